@@ -20,7 +20,7 @@ describe('during a partition', () => {
       const servesMajority = cells.blocked.kind !== 'answer' || cells.blocked.is !== 'poor';
       // In a sharded store, each side can serve its own shards while requests for the others fail.
       const servesAllKeys =
-        setup.protocol.replicasOfKey === undefined || spreadIn(cells.failedRequests).median === 0;
+        setup.protocol.replicasOfKey === undefined || spreadIn(cells.failedRequests).p50 === 0;
       expect(isLinearizable && servesMinority && servesMajority && servesAllKeys).toBe(false);
     },
   );
