@@ -4,8 +4,8 @@ import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { VitePWA } from 'vite-plugin-pwa';
 import { defineConfig } from 'vitest/config';
-import { catalogue } from './src/cli/tooling/catalogue.mjs';
-import { notices } from './src/cli/tooling/notices.mjs';
+import { catalogue } from './src/tools/tooling/catalogue.mjs';
+import { notices } from './src/tools/tooling/notices.mjs';
 
 /**
  * The development server injects an inline module for fast refresh and talks to the page over a

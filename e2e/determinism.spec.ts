@@ -9,7 +9,7 @@ import { json } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { type BrowserType, chromium, expect, firefox, test, webkit } from '@playwright/test';
 import { build } from 'vite';
-import { BROWSER_VARIABLE, browserFlags } from '../src/cli/tooling/browser.mjs';
+import { BROWSER_VARIABLE, browserFlags } from '../src/tools/tooling/browser.mjs';
 
 /*
  * The same scenario gives the same run, event for event, in every browser and in Node: the fingerprints

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { measureFirstLoad } from '../src/cli/bench/first-load.ts';
+import { measureFirstLoad } from '../src/tools/bench/first-load.ts';
 import { buildFolder } from './host.ts';
 
 test('the page, scripts and styles of the first load stay under 160 KiB gzipped', async () => {

@@ -2,7 +2,7 @@ import { execFileSync, execSync, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { root } from '../src/cli/tooling/process.mjs';
+import { root } from '../src/tools/tooling/process.mjs';
 
 /**
  * Packs the checkout and unpacks it in an empty project. Its declared dependencies are linked instead of

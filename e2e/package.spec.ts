@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { root } from '../src/cli/tooling/process.mjs';
-import { serveFolder } from '../src/cli/tooling/static-server.mjs';
+import { serveFolder } from '../src/cli/site/static-server.mjs';
 import { parseCourse } from '../src/course/course-text.ts';
 import { loadCourse } from '../src/course/load-course.ts';
 import { HOMEWORK, perfectWork, submissionText } from '../src/course/testing/homework.ts';
+import { root } from '../src/tools/tooling/process.mjs';
 import { nodeOf, stageOf } from './cluster.ts';
 import { installPackage } from './installed-package.ts';
 

@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { BROWSER_VARIABLE, browserFlags } from '../src/cli/tooling/browser.mjs';
+import { BROWSER_VARIABLE, browserFlags } from '../src/tools/tooling/browser.mjs';
 
 const port = Number(process.env['QUORATE_E2E_PORT'] ?? 4317);
 /** Several folders deep, so that an address that is not relative fails a test. */
@@ -31,7 +31,7 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `node ../src/cli/tooling/serve.mjs ${port} ${base}`,
+    command: `node ../src/tools/tooling/serve.mjs ${port} ${base}`,
     url: `http://127.0.0.1:${port}${base}`,
     reuseExistingServer: false,
   },

@@ -80,12 +80,12 @@ function judgeImport(from: Place, layer: Layer, fact: ImportFact): string | unde
     // Custom protocols are compiled after the page is built.
     if (from.path === 'custom/register.ts') return undefined;
     // Mutants are temporary copies of a protocol, so their paths cannot be written out.
-    if (from.path === 'cli/hunt-benchmark/mutate.ts') return undefined;
+    if (from.path === 'tools/hunt-benchmark/mutate.ts') return undefined;
     return `loads a computed address (${specifier}). Write each address out as a plain string, so that it can be checked and bundled.`;
   }
   if (specifier.startsWith('node:')) {
     if (layer.runsInNode === true || from.isTestCode) return undefined;
-    return `${says} Only src/cli and tests run in Node. ${layer.instead}`;
+    return `${says} Only src/cli, src/tools and tests run in Node. ${layer.instead}`;
   }
   if (!specifier.startsWith('.')) {
     const allowed = [

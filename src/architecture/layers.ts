@@ -167,10 +167,17 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   cli: {
     mayImport: [...DOMAIN, 'custom', 'workers', 'hunt', 'compare', 'course'],
-    packages: ['playwright', '@valibot/to-json-schema', 'commander', 'rolldown', 'tsx', 'vite'],
+    packages: ['@valibot/to-json-schema', 'commander', 'rolldown', 'tsx', 'vite'],
     runsInNode: true,
     instead:
       'The command line runs without a page: move what it needs down into sim, protocols, check or scenario.',
+  },
+  tools: {
+    mayImport: [...DOMAIN, 'custom', 'workers', 'hunt', 'compare', 'course', 'cli'],
+    packages: ['playwright', 'commander', 'rolldown', 'tsx', 'vite'],
+    runsInNode: true,
+    instead:
+      'The tools run without a page: move what they need down into sim, protocols, check or scenario.',
   },
   offline: {
     mayImport: [],

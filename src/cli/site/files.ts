@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CUSTOM_SITE_ID, type CustomSite } from '../../custom/site.ts';
-import { describeProtocol } from '../catalogue/entry.ts';
 import { UsageError } from '../command.ts';
 import type { CustomProtocols } from '../custom/load.ts';
 import { packageRoot } from '../package-info.ts';
+import { describeProtocol } from './describe-protocol.ts';
 
 /** File contents by their path in the site. */
 export type SiteFiles = ReadonlyMap<string, string | Uint8Array>;

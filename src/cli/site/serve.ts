@@ -5,10 +5,10 @@ import {
   parserWithProtocols,
 } from '../command.ts';
 import { parseInteger } from '../option-values.ts';
-import { serveFolder } from '../tooling/static-server.mjs';
 import { DEFAULT_PORT } from './address.ts';
 import { builtSiteFolder } from './files.ts';
 import { liveOverlay } from './live-overlay.ts';
+import { serveFolder } from './static-server.mjs';
 
 /** Runs `quorate serve`. The server keeps the process alive after this returns. */
 export const serveCommand = defineCommand(async (args, terminal) => {

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { parseProtocolIds } from '../cli/script-arguments.ts';
+import { exitOnOutputError } from '../cli/standard-output.ts';
 import { loadProtocol } from '../protocols/index.ts';
 import type { PinnedProtocol } from '../scenario/pins/fingerprints.ts';
 import { type Pins, pinsOf } from '../scenario/pins/verdicts.ts';
-import { parseProtocolIds } from './script-arguments.ts';
-import { exitOnOutputError } from './standard-output.ts';
 
 /** Returns every pin as text, under a name such as `raft/figure-8 (verdicts)`. */
 const flatten = (id: string, pins: Partial<Pins>): ReadonlyMap<string, string> => {

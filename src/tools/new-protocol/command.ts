@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { defineCommand, parseArguments, UsageError } from '../command.ts';
+import { defineCommand, parseArguments, UsageError } from '../../cli/command.ts';
 import { nameProblem, scaffold } from './scaffold.ts';
 
 /** The checkout to add the protocol to. */
@@ -21,8 +21,8 @@ const steps = (name: string): readonly Parameters<Checkout['runTool']>[] => [
     'biome',
     ['check', '--write', `src/protocols/${name}`, 'src/protocols/index.ts'],
   ],
-  ['tsx', 'tsx', ['src/cli/pin-fingerprints.ts', name]],
-  ['tsx', 'tsx', ['src/cli/matrix.ts', name]],
+  ['tsx', 'tsx', ['src/tools/pin-fingerprints.ts', name]],
+  ['tsx', 'tsx', ['src/tools/matrix.ts', name]],
 ];
 
 /** Runs `npm run new-protocol`, which adds a built-in protocol to the checkout. */

@@ -6,10 +6,10 @@ import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } f
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Argument } from 'commander';
+import { parseScriptArguments } from '../cli/script-arguments.ts';
+import { exitOnOutputError } from '../cli/standard-output.ts';
 import type { Fault } from './faults/fault.ts';
 import { faults } from './faults/list.ts';
-import { parseScriptArguments } from './script-arguments.ts';
-import { exitOnOutputError } from './standard-output.ts';
 
 exitOnOutputError();
 

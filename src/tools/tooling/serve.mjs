@@ -3,8 +3,8 @@
  * the page works in any folder of any host.
  */
 import { join } from 'node:path';
+import { serveFolder } from '../../cli/site/static-server.mjs';
 import { root, runMain, ToolingError } from './process.mjs';
-import { serveFolder } from './static-server.mjs';
 
 await runMain(async () => {
   const port = Number(process.argv[2]);

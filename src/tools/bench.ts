@@ -1,4 +1,5 @@
 import type { CheckBenchRow } from '../check/bench.ts';
+import { exitOnOutputError } from '../cli/standard-output.ts';
 import type { HuntBenchRow } from '../hunt/bench.ts';
 import { withBuiltPage, withMeasure } from './bench/built.ts';
 import { measureDiagram } from './bench/diagram.ts';
@@ -23,7 +24,6 @@ import {
   protocolsTable,
   seekTable,
 } from './bench/tables.ts';
-import { exitOnOutputError } from './standard-output.ts';
 
 exitOnOutputError();
 

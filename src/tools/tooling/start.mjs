@@ -28,7 +28,7 @@ await runMain(async () => {
     throw new ToolingError('The build failed; the message above says where.');
   }
   // Imported late, because it needs the installed packages.
-  const { serveFolder } = await import('./static-server.mjs');
+  const { serveFolder } = await import('../../cli/site/static-server.mjs');
   const { url } = await serveFolder({ folder: join(root, 'dist'), port });
   console.log(`\n  Quorate is running at  ${url}\n  Ctrl+C stops it.\n`);
 });

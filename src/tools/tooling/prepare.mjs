@@ -67,5 +67,5 @@ await runMain(async () => {
   if (process.env['QUORATE_REUSE_SITE'] === undefined)
     await runOrFail('vite', 'vite', ['build', '--logLevel=warn']);
   await buildLibrary();
-  await runOrFail('typescript', 'tsc', ['--project', 'src/cli/tooling/tsconfig.types.json']);
+  await runOrFail('typescript', 'tsc', ['--project', 'src/tools/tooling/tsconfig.types.json']);
 });

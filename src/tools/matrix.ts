@@ -2,13 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { parseProtocolIds } from '../cli/script-arguments.ts';
 import { measureMatrixEntry } from '../compare/matrix.ts';
 import { setUpColumn } from '../compare/setup.ts';
 import { storyList } from '../compare/story.ts';
 import { defaultWorkload } from '../compare/workload.ts';
 import { loadProtocol, protocols } from '../protocols/index.ts';
 import type { MatrixEntry } from '../sim/evaluation.ts';
-import { parseProtocolIds } from './script-arguments.ts';
 
 const RUNS = 20;
 

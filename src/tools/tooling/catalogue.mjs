@@ -12,10 +12,16 @@ async function measureAll() {
   const parts = availableParallelism();
   const lists = await Promise.all(
     Array.from({ length: parts }, async (_, part) => {
-      const words = ['--import', 'tsx', join(root, 'src/cli/catalogue.ts'), `${part}`, `${parts}`];
+      const words = [
+        '--import',
+        'tsx',
+        join(root, 'src/tools/catalogue.ts'),
+        `${part}`,
+        `${parts}`,
+      ];
       const options = { cwd: root, maxBuffer: 64 * 1024 * 1024 };
       const { stdout } = await promisify(execFile)(process.execPath, words, options);
-      return /** @type {unknown[]} */ (JSON.parse(stdout)); // the output of src/cli/catalogue.ts
+      return /** @type {unknown[]} */ (JSON.parse(stdout)); // the output of src/tools/catalogue.ts
     }),
   );
   const count = lists.reduce((sum, list) => sum + list.length, 0);

@@ -1,7 +1,7 @@
 import { type Browser, chromium, type Page } from 'playwright';
 import { type Distribution, distributionOf } from '../../check/metrics/distribution.ts';
+import { serveFolder } from '../../cli/site/static-server.mjs';
 import { browserFlags, findBrowser } from '../tooling/browser.mjs';
-import { serveFolder } from '../tooling/static-server.mjs';
 import { scriptPerFrame, type TraceEvent } from './trace.ts';
 
 /** Serves a build and opens a browser for the duration of `use`. */

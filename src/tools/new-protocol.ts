@@ -1,6 +1,6 @@
+import { exitOnOutputError } from '../cli/standard-output.ts';
+import { processTerminal } from '../cli/terminal.ts';
 import { newProtocolCommand } from './new-protocol/command.ts';
-import { exitOnOutputError } from './standard-output.ts';
-import { processTerminal } from './terminal.ts';
 import { root, runTool } from './tooling/process.mjs';
 
 exitOnOutputError();

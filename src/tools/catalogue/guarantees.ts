@@ -1,3 +1,4 @@
+import { verdictTitle } from '../../cli/site/describe-protocol.ts';
 import type { Glance, GuaranteeStatus, PropertySummary } from '../../protocols/catalogue-entry.ts';
 import type { Guarantee, Protocol } from '../../sim/protocol.ts';
 
@@ -5,14 +6,6 @@ type Fault = Guarantee['under'][number];
 
 /** The parts of a protocol needed to summarise its guarantees. */
 type GuaranteeSource = Pick<Protocol, 'guarantees' | 'monitors' | 'parameters' | 'scenarios'>;
-
-/** Converts a history property's ID to a title: `no-lost-writes` becomes `No lost writes`. */
-const criterionTitle = (id: string): string =>
-  `${id.charAt(0).toUpperCase()}${id.slice(1).replaceAll('-', ' ')}`;
-
-/** Returns a property's display title. */
-export const verdictTitle = ({ monitors }: Pick<Protocol, 'monitors'>, id: string): string =>
-  monitors.find((monitor) => monitor.id === id)?.title ?? criterionTitle(id);
 
 const isAboutAcknowledgedWrites = ({ monitors }: GuaranteeSource, verdict: string): boolean =>
   verdict === 'no-lost-writes' ||

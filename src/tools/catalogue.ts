@@ -8,10 +8,10 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { exitOnOutputError } from '../cli/standard-output.ts';
 import type { CatalogueProtocol } from '../protocols/catalogue-entry.ts';
 import { protocols } from '../protocols/index.ts';
 import { buildEntry } from './catalogue/entry.ts';
-import { exitOnOutputError } from './standard-output.ts';
 import { root } from './tooling/process.mjs';
 
 exitOnOutputError();
@@ -29,7 +29,7 @@ const textsBelow = (folder: string): readonly string[] =>
     .sort()
     .map((file) => `${file}\n${readFileSync(join(root, folder, file), 'utf8')}`);
 
-const shared = ['src/sim', 'src/kit', 'src/check', 'src/scenario', 'src/cli/catalogue'];
+const shared = ['src/sim', 'src/kit', 'src/check', 'src/scenario', 'src/tools/catalogue'];
 const sharedTexts = shared.flatMap(textsBelow);
 
 const known = async (id: string, load: (typeof protocols)[number]['load']) => {

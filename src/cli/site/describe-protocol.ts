@@ -1,17 +1,14 @@
 import { loadEvaluation } from '../../compare/contender.ts';
 import type { CatalogueProtocol } from '../../protocols/catalogue-entry.ts';
-import { assumptionsOf } from '../../sim/assumptions.ts';
 import type { Protocol } from '../../sim/protocol.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import { parametersOf } from '../../sim/world/nodes.ts';
-import { summariseGuarantees, summariseProperties, verdictTitle } from './guarantees.ts';
-import { measure } from './measure.ts';
-import { createThumbnail } from './thumbnail.ts';
 
-const openedWith = (protocol: Protocol, scenario: Scenario) => ({
-  parameters: parametersOf(protocol, scenario),
-  servers: scenario.nodes,
-});
+/** Converts a history property's ID to a title: `no-lost-writes` becomes `No lost writes`. */
+const criterionTitle = (id: string): string =>
+  `${id.charAt(0).toUpperCase()}${id.slice(1).replaceAll('-', ' ')}`;
+
+/** Returns a property's display title. */
+export const verdictTitle = ({ monitors }: Pick<Protocol, 'monitors'>, id: string): string =>
+  monitors.find((monitor) => monitor.id === id)?.title ?? criterionTitle(id);
 
 /** Builds the part of a catalogue entry that needs no runs. */
 export const describeProtocol = async (protocol: Protocol): Promise<CatalogueProtocol> => {
@@ -53,28 +50,6 @@ export const describeProtocol = async (protocol: Protocol): Promise<CataloguePro
           kept.length === expected.length &&
           properties.every((property) => kept.includes(property)),
       };
-    }),
-  };
-};
-
-/** Builds a protocol's full catalogue entry by running it. Deterministic. */
-export const buildEntry = async (protocol: Protocol): Promise<CatalogueProtocol> => {
-  const entry = await describeProtocol(protocol);
-  const opened = protocol.scenarios[0]?.scenario;
-  return {
-    ...entry,
-    glance: {
-      ...(entry.matrix
-        ? {
-            ...summariseGuarantees(protocol),
-            measured: measure(protocol, await loadEvaluation(protocol)),
-          }
-        : { properties: summariseProperties(protocol) }),
-      assumes: opened === undefined ? [] : assumptionsOf(protocol, openedWith(protocol, opened)),
-    },
-    scenarios: entry.scenarios.map((listed, index) => {
-      const scenario = protocol.scenarios[index]?.scenario;
-      return { ...listed, ...(scenario && { thumbnail: createThumbnail(protocol, scenario) }) };
     }),
   };
 };

@@ -1,6 +1,6 @@
+import { exitOnOutputError } from '../cli/standard-output.ts';
+import { processTerminal } from '../cli/terminal.ts';
 import { huntBenchmarkCommand } from './hunt-benchmark/command.ts';
-import { exitOnOutputError } from './standard-output.ts';
-import { processTerminal } from './terminal.ts';
 
 exitOnOutputError();
 

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
+import { defineCommand, parseArguments } from '../../cli/command.ts';
+import { parseInteger } from '../../cli/option-values.ts';
 import { protocols } from '../../protocols/index.ts';
-import { defineCommand, parseArguments } from '../command.ts';
-import { parseInteger } from '../option-values.ts';
 import { benchmarkCases, runsToFind } from './cases.ts';
 
 const createParser = () =>

@@ -1,13 +1,13 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { parseProtocolIds } from '../cli/script-arguments.ts';
+import { exitOnOutputError } from '../cli/standard-output.ts';
+import { startThreads } from '../cli/threads/start.ts';
 import { loadExperiments } from '../compare/experiments.ts';
 import type { CompareApi } from '../compare/jobs.ts';
 import { type ExperimentResult, runExperiment } from '../compare/run-experiment.ts';
 import { loadProtocol } from '../protocols/index.ts';
 import { figuresBy, publishedSection, withSection } from './published/section.ts';
-import { parseProtocolIds } from './script-arguments.ts';
-import { exitOnOutputError } from './standard-output.ts';
-import { startThreads } from './threads/start.ts';
 
 exitOnOutputError();
 
