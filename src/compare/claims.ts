@@ -1,5 +1,5 @@
 import type { TextbookClaim, TextbookClaims } from '../sim/evaluation.ts';
-import type { Column } from './comparison.ts';
+import type { CheckedClaim, Column } from './comparison.ts';
 
 /** For each expected outcome, whether the cells show it; null if they cannot tell. */
 const outcomes: Readonly<
@@ -18,17 +18,20 @@ const outcomes: Readonly<
     cell.kind === 'number' ? cell.spread.p50 > 2 : null,
 };
 
-/** Checks a protocol's textbook claims against its measured cells. Rows without a value get no claim. */
-export const checkClaims = (claims: TextbookClaims, cells: Column['cells']): Column['books'] => {
-  const emptyRows = Object.entries(cells).flatMap(([row, { kind }]) =>
-    kind === 'none' || kind === 'pending' ? [row] : [],
-  );
-  return Object.fromEntries(
-    Object.entries(claims)
-      .filter(([row]) => !emptyRows.includes(row))
-      .map(([row, { expects, says, source, why = 'These runs show otherwise.' }]) => {
+/** Checks a protocol's textbook claims against its measured cells. A row without a value is not judged. */
+export const checkClaims = (claims: TextbookClaims, cells: Column['cells']): Column['books'] =>
+  Object.fromEntries(
+    Object.entries(claims).map(
+      ([row, { expects, says, source, why = 'These runs show otherwise.' }]) => {
         const agrees = expects === undefined ? null : outcomes[expects](cells);
         return [row, { says, source, agrees, why: agrees === false ? why : null }];
-      }),
+      },
+    ),
   );
-};
+
+/** Returns the claim to display in a row of a column. A row without a value shows none. */
+export const shownClaim = (
+  { books, cells }: Column,
+  row: keyof Column['cells'],
+): CheckedClaim | undefined =>
+  cells[row].kind === 'none' || cells[row].kind === 'pending' ? undefined : books[row];

@@ -1,4 +1,5 @@
 import { formatCount, formatDuration } from '../kit/words.ts';
+import { shownClaim } from './claims.ts';
 import {
   type Cell,
   type Column,
@@ -133,7 +134,7 @@ export const tableOf = ({ columns }: Comparison): readonly (readonly string[])[]
     ['Timeouts', ...columns.map(({ timeouts }) => timeouts.join(', '))],
     ...measures.flatMap(({ id, title }) => [
       [title, ...columns.map(({ cells }) => cellText(cells[id]))],
-      ['  textbook', ...columns.map(({ books }) => books[id]?.says ?? '')],
+      ['  textbook', ...columns.map((column) => shownClaim(column, id)?.says ?? '')],
     ]),
   ].filter(([, ...cells]) => cells.some((cell) => cell !== '')),
 ];

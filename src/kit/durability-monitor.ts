@@ -86,6 +86,7 @@ export const durabilityMonitor = <Change extends StateChange>(
   kind: 'always',
   about: 'acknowledged-writes',
   detectsLostWrites: true,
+  tellsOfLoss: true,
   watch: withRelevance(writeRelevance(keeping), (setup) => {
     const { changes, executed, has, lastEpoch, log } = keeping;
     const changesIn = changes(setup);

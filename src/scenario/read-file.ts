@@ -28,19 +28,30 @@ export type ReadFile =
       readonly details: StoryDetails | null;
       /** Returns the line, counted from 1, that sets a part of the scenario. */
       readonly lineOf: (path: ScenarioPath) => number;
+      /** The lines that are valid but may not mean what their author intended. */
+      readonly notices?: readonly StoryProblem[];
     }
   | { readonly kind: 'problem'; readonly problem: FileProblem };
 
 type LoadProtocol = (id: string) => Promise<Protocol | null>;
 
+/** Formats an error or a notice with its line number. */
+export const lineText = ({ line, sentence }: StoryProblem): string => `Line ${line}: ${sentence}`;
+
 /** Formats the errors in a file, one to a line. */
 export const fileProblemText = ({ code, sentence, line, mistakes }: FileProblem): string =>
-  mistakes?.map((each) => `Line ${each.line}: ${each.sentence}`).join('\n') ??
+  mistakes?.map(lineText).join('\n') ??
   (line === undefined || code === 'not-json' ? sentence : `Line ${line}: ${sentence}`);
 
-const refuse = (problems: readonly StoryProblem[]): ReadFile => {
-  const mistakes = sortProblems(problems);
-  return { kind: 'problem', problem: { code: 'invalid', sentence: '', ...mistakes[0], mistakes } };
+/** Notices are listed with the errors, because a misread line may be their cause. */
+const refuse = (
+  problems: readonly StoryProblem[],
+  notices: readonly StoryProblem[] = [],
+): ReadFile => {
+  const [first] = sortProblems(problems);
+  const causes = notices.filter(({ line }) => !problems.some((each) => each.line === line));
+  const mistakes = sortProblems([...problems, ...causes]);
+  return { kind: 'problem', problem: { code: 'invalid', sentence: '', ...first, mistakes } };
 };
 
 /** Reports an unknown protocol and suggests the closest one. */
@@ -76,6 +87,7 @@ const readStory = async (text: string, load: LoadProtocol): Promise<ReadFile> =>
   const { parsed, problems } = parsePartialStory(text, fileVocabulary(protocol));
   if (parsed === null) return refuse(problems);
   const { scenario, ...details } = parsed.story;
+  const { notices } = parsed;
   const lineAt = (path: ScenarioPath): number => {
     const property =
       path[0] === 'expectations' ? scenario.expectations?.[Number(path[1])]?.verdict : undefined;
@@ -83,19 +95,26 @@ const readStory = async (text: string, load: LoadProtocol): Promise<ReadFile> =>
   };
   const checked = parseScenario(scenario);
   if (checked.kind === 'scenario' && problems.length === 0) {
-    return { kind: 'scenario', protocol, scenario: checked.scenario, details, lineOf: lineAt };
+    return {
+      kind: 'scenario',
+      protocol,
+      scenario: checked.scenario,
+      details,
+      lineOf: lineAt,
+      notices,
+    };
   }
   // A question that lost options to syntax errors needs no second error from the schema.
   if (
     checked.kind === 'problem' &&
     (problems.length === 0 || !checked.report.path.includes('ask'))
   ) {
-    return refuse([
-      ...problems,
-      { line: lineAt(checked.report.path), sentence: checked.report.sentence },
-    ]);
+    return refuse(
+      [...problems, { line: lineAt(checked.report.path), sentence: checked.report.sentence }],
+      notices,
+    );
   }
-  return refuse([...problems, ...findProblems(protocol, scenario, lineAt)]);
+  return refuse([...problems, ...findProblems(protocol, scenario, lineAt)], notices);
 };
 
 const readJson = async (text: string, load: LoadProtocol): Promise<ReadFile> => {
@@ -145,7 +164,7 @@ export const readScenarioFile = async (raw: string, load: LoadProtocol): Promise
 /** Parses a file and also checks it against its protocol, reporting all errors at once. */
 export const readRunnableFile = async (raw: string, load: LoadProtocol): Promise<ReadFile> => {
   const read = await readScenarioFile(raw, load);
-  const problems =
-    read.kind === 'problem' ? [] : findProblems(read.protocol, read.scenario, read.lineOf);
-  return problems.length === 0 ? read : refuse(problems);
+  if (read.kind === 'problem') return read;
+  const problems = findProblems(read.protocol, read.scenario, read.lineOf);
+  return problems.length === 0 ? read : refuse(problems, read.notices);
 };

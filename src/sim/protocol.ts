@@ -617,6 +617,11 @@ export interface Protocol {
   readonly loadView?: () => Promise<ProtocolView>;
 }
 
+/** A protocol as `defineProtocol` returns it, with its story words filled in. */
+export interface DefinedProtocol extends Protocol {
+  readonly storyWords: StoryWords & Required<Pick<StoryWords, 'deeds'>>;
+}
+
 /** @deprecated Use the names on the left. */
 export {
   type ByzantineBehaviour as TraitorBehaviour,

@@ -9,6 +9,7 @@ import { linkNotices } from '../../scenario/link-notices.ts';
 import { normalizeLink } from '../../scenario/link-text.ts';
 import {
   fileProblemText,
+  lineText,
   readRunnableFile,
   type StoryDetails,
   unknownProtocolText,
@@ -83,9 +84,10 @@ const loadFile = async (path: string, warn: Warn): Promise<LoadedScenario> => {
   }
   if (detectFileKind(text) === 'link') return loadLink(cleanText(text), warn);
   const read = await readRunnableFile(text, loadProtocol);
-  return read.kind === 'scenario'
-    ? read
-    : problem(fileProblemText(read.problem).replace(/^/gm, () => `${path}: `));
+  if (read.kind === 'problem')
+    return problem(fileProblemText(read.problem).replace(/^/gm, () => `${path}: `));
+  for (const notice of read.notices ?? []) warn(`${path}: ${lineText(notice)}\n`);
+  return read;
 };
 
 const isFile = (path: string): Promise<boolean> =>
@@ -96,7 +98,7 @@ const isFile = (path: string): Promise<boolean> =>
 
 /**
  * Loads a library story (`raft/figure-8`), a file or a link, in that order of preference. Notices about
- * a link go to `warn`.
+ * a file or link go to `warn`.
  */
 export const loadScenario = async (
   input: string,

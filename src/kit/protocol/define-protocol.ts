@@ -1,8 +1,9 @@
 import { isCustomKind } from '../../sim/custom-operation.ts';
 import { invariant } from '../../sim/errors.ts';
 import type { OperationKind } from '../../sim/operation.ts';
-import type { Protocol } from '../../sim/protocol.ts';
+import type { DefinedProtocol, Monitor, Protocol } from '../../sim/protocol.ts';
 import type { NodeState } from '../../sim/record.ts';
+import type { StoryWords } from '../../sim/story-words.ts';
 import { narrator } from '../explain.ts';
 import { holdsUnder, nonByzantineFaults } from '../faults.ts';
 import type {
@@ -57,6 +58,16 @@ const defaultOperations = (definition: Definition): readonly OperationKind[] => 
 const replicaFrom = (fields: readonly string[]) => (state: NodeState) =>
   fields.map((field) => inCanonicalOrder((state.context as AnyState)[field]));
 
+/** Sets `tellsOfLoss` too, for programs that read the deprecated name. */
+const withReleasedNames = (monitor: Monitor): Monitor =>
+  monitor.detectsLostWrites ? { ...monitor, tellsOfLoss: true } : monitor;
+
+/** Lists a protocol's verbs under `deeds` too, for programs that read the deprecated name. */
+const withAllVerbs = (words: StoryWords): DefinedProtocol['storyWords'] => ({
+  ...words,
+  deeds: { ...words.deeds, ...words.actions },
+});
+
 /**
  * Defines a protocol. It needs an `id`, an `initialState` and `states`; everything else has a default.
  * @example
@@ -69,12 +80,12 @@ const replicaFrom = (fields: readonly string[]) => (state: NodeState) =>
  */
 export function defineProtocol<T extends PartialNodeTypes>(
   definition: ProtocolOptions<WithDefaults<T>> & NodeBehaviour<WithDefaults<T>>,
-): Protocol;
+): DefinedProtocol;
 /** Defines a protocol whose servers were built with `defineNode`. */
 export function defineProtocol<T extends NodeTypes>(
   definition: ProtocolOptions<NoInfer<T>> & { readonly node: DefinedNode<T> },
-): Protocol;
-export function defineProtocol(typed: object): Protocol {
+): DefinedProtocol;
+export function defineProtocol(typed: object): DefinedProtocol {
   const definition = typed as Definition;
   const { id, rules = [], parameters = [], guarantees = [], stories = '' } = definition;
   invariant(
@@ -103,7 +114,7 @@ export function defineProtocol(typed: object): Protocol {
   const invariants = (definition.invariants ?? []).map((each) =>
     invariantMonitor(each, { id, paper }, node.read),
   );
-  const monitors = [...invariants, ...(definition.monitors ?? [])];
+  const monitors = [...invariants, ...(definition.monitors ?? []).map(withReleasedNames)];
   const repeated = monitors.find(
     (monitor, index) => monitors.findIndex((each) => each.id === monitor.id) < index,
   );
@@ -132,6 +143,7 @@ export function defineProtocol(typed: object): Protocol {
     ...definition,
     ...grouped,
     ...library,
+    storyWords: withAllVerbs(library.storyWords ?? storyWords),
     title,
     paper,
     rules,

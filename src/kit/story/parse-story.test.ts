@@ -304,7 +304,7 @@ describe('a stop of a story', () => {
         "2: This line needs a caption above it, such as: 12 ms "n1 is the leader."",
         "4: This option needs a "question" line above it.",
         "5: A question needs two to five options, but this one has 1. Write each on its own line: - "n1" -> "Correct."",
-        "7: The caption above already has a question. Add another caption for this one.",
+        "7: Unknown kind of answer "anybody". Use one of: option, leader, committed, outcome, value, role, epoch, field, agree, holds.",
         "8: Unknown condition "rain". Use one of: apart, healed, down, up, paused, written.",
         "9: Expected a node n1, a link n1<>n2, a message n1>n2#14, n1 entry 3, or panel logs but found "n1>n2".",
       ]

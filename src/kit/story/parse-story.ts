@@ -123,12 +123,19 @@ const storyOf = (heading: Heading, draft: Draft, vocabulary: Vocabulary): Story 
   };
 };
 
+interface ParsedParagraph {
+  readonly story: Story;
+  readonly lines: StoryLines;
+  /** The lines that are valid but may not mean what their author intended. */
+  readonly notices: readonly StoryProblem[];
+}
+
 /** Parses one story and appends its errors to `problems`. Lines with errors are left out of the result. */
 const parseParagraph = (
   lines: readonly Line[],
   vocabulary: Vocabulary,
   problems: StoryProblem[],
-): { readonly story: Story; readonly lines: StoryLines } | null => {
+): ParsedParagraph | null => {
   const attemptAt =
     ({ number }: Line, hint = ''): Attempt =>
     (read) => {
@@ -166,6 +173,7 @@ const parseParagraph = (
   return {
     story: storyOf(heading, draft, vocabulary),
     lines: { heading: first.number, ...draft.lines },
+    notices: draft.notices,
   };
 };
 
@@ -230,7 +238,7 @@ export const parsePartialStory = (
   text: string,
   vocabulary: Vocabulary,
 ): {
-  readonly parsed: { readonly story: Story; readonly lines: StoryLines } | null;
+  readonly parsed: ParsedParagraph | null;
   readonly problems: readonly StoryProblem[];
 } => {
   const problems: StoryProblem[] = [];
@@ -253,7 +261,7 @@ export const parseStory = (text: string, vocabulary: Vocabulary): ParsedStory =>
   const { parsed, problems } = parsePartialStory(text, vocabulary);
   return parsed === null || problems.length > 0
     ? { kind: 'problems', problems }
-    : { kind: 'story', ...parsed };
+    : { kind: 'story', story: parsed.story, lines: parsed.lines };
 };
 
 /** Memoises a function without arguments. */

@@ -14,7 +14,7 @@ import { type ChallengeKeyword, challengeReaders, challengeWords } from './read-
 import { normalizeSettings, readSetting } from './read-settings.ts';
 import { type EmptyPart, mergeSettings, startingSettings, withEmptyPart } from './settings.ts';
 import { readAwaited, readOption, readPointer, readQuestion } from './stop-words.ts';
-import type { Story } from './story.ts';
+import type { Story, StoryProblem } from './story.ts';
 import { readTime } from './time-text.ts';
 import { Reader, StorySyntaxError, splitAtCommas, type Token, tokenize } from './tokens.ts';
 import type { Vocabulary } from './vocabulary.ts';
@@ -37,6 +37,10 @@ export interface Draft {
   readonly items: ExpectationItem[];
   readonly script: ScriptEntry[];
   readonly captions: Caption[];
+  /** The indexes of the captions that hold a further question of the caption before. */
+  readonly followUps: Set<number>;
+  /** The lines that are valid but may not mean what their author intended. */
+  readonly notices: StoryProblem[];
   afterwards: string | null;
   challenge?: Challenge;
   /** Checks that run after the whole story has been parsed. */
@@ -65,6 +69,8 @@ export const emptyDraft = (line: number, { defaultNodes = 5 }: Vocabulary): Draf
   items: [],
   script: [],
   captions: [],
+  followUps: new Set(),
+  notices: [],
   afterwards: null,
   checks: [],
   hasClientCount: false,
@@ -267,15 +273,19 @@ const readEvent: LineReader = (tokens, draft, attempt, vocabulary) => {
   for (const reader of readers) attempt(() => readPart(reader));
 };
 
-/** Updates the last stop. */
-const addToStop = ({ captions }: Draft, update: (caption: Caption) => Partial<Caption>) => {
-  const last = captions.at(-1);
-  if (last === undefined) {
+/** Updates a stop, by default the last one. */
+const addToStop = (
+  { captions }: Draft,
+  update: (caption: Caption) => Partial<Caption>,
+  index = captions.length - 1,
+) => {
+  const caption = captions[index];
+  if (caption === undefined) {
     throw new StorySyntaxError(
       'This line needs a caption above it, such as: 12 ms "n1 is the leader."',
     );
   }
-  captions[captions.length - 1] = { ...last, ...update(last) };
+  captions[index] = { ...caption, ...update(caption) };
 };
 
 const readPoints: LineReader = (tokens, draft, attempt) =>
@@ -291,14 +301,19 @@ const readAwaits = (tokens: readonly Token[], draft: Draft) => {
   const reader = new Reader(tokens);
   const awaits = readAwaited(reader);
   reader.end('the condition');
-  addToStop(draft, () => ({ awaits }));
+  // The action happens at the time that the author wrote, not at that of a further question.
+  const index = draft.captions.findLastIndex((_, each) => !draft.followUps.has(each));
+  addToStop(draft, () => ({ awaits }), index);
 };
 
 const readAsk: LineReader = (tokens, draft, attempt, { properties = [] }) => {
-  if (draft.captions.at(-1)?.ask !== undefined) {
-    throw new StorySyntaxError(
-      'The caption above already has a question. Add another caption for this one.',
-    );
+  const above = draft.captions.at(-1);
+  if (above?.ask !== undefined) {
+    // A stop has one question, so a further one gets its own stop at the next microsecond.
+    const { ask: _ask, awaits: _awaits, ...caption } = above;
+    draft.followUps.add(draft.captions.length);
+    draft.captions.push({ ...caption, atMicros: above.atMicros + 1 });
+    draft.lines.captions.push(draft.line);
   }
   // Set first, so that an error in the question is not reported again for each option.
   addToStop(draft, () => ({
@@ -411,6 +426,8 @@ const readSummary = (text: string, { summary }: Draft): void => {
 
 const MAX_DESCRIPTION_LINES = 200;
 
+const SENTENCE = /^\p{Lu}.*[.!]$/u;
+
 const readers = {
   with: readWith,
   expect: readExpect,
@@ -454,8 +471,19 @@ export const readLines = (
   attemptAt: (line: Line, hint?: string) => Attempt,
 ): void => {
   let inDescription = true;
+  let inSentences = true;
   const classified = lines.map((line, index) => {
-    const statement = classifyLine(line.text, vocabulary, inDescription);
+    let statement = classifyLine(line.text, vocabulary, inDescription);
+    inSentences &&= statement.kind === 'description' || SENTENCE.test(line.text);
+    if (inSentences && statement.kind === 'unknown') {
+      // The description continues after a sentence that was read as a setting.
+      statement = { kind: 'description', rest: line.text };
+    } else if (inSentences && statement.kind !== 'description') {
+      draft.notices.push({
+        line: line.number,
+        sentence: `${excerpt(line.text)} is read as a setting. If it is part of the description, put it in quotes.`,
+      });
+    }
     const mayBeProse = inDescription && /^\p{Lu}/u.test(line.text);
     inDescription &&= statement.kind === 'description' && index < MAX_DESCRIPTION_LINES;
     return {

@@ -49,7 +49,7 @@ export const vocabularyOf = ({
   ...plainVocabulary,
   safe: monitors.filter(({ kind }) => kind === 'always').map((monitor) => monitor.id),
   ...storyWords,
-  deeds: storyWords?.actions ?? storyWords?.deeds ?? {},
+  deeds: { ...storyWords?.deeds, ...storyWords?.actions },
   protocol: id,
   customOperations: operations.filter(isCustomKind),
   parameters,

@@ -2,7 +2,12 @@ import { findChallengeFlaw } from '../../course/challenges/judge.ts';
 import { printStory, storyOfScenario } from '../../kit/story/print-story.ts';
 import type { StoryProblem } from '../../kit/story/story.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { fileVocabulary, readRunnableFile, type StoryDetails } from '../../scenario/read-file.ts';
+import {
+  fileVocabulary,
+  lineText,
+  readRunnableFile,
+  type StoryDetails,
+} from '../../scenario/read-file.ts';
 import { session, useSession } from '../../session/store.ts';
 import { ScenarioError } from '../../sim/errors.ts';
 import type { Protocol } from '../../sim/protocol.ts';
@@ -36,13 +41,13 @@ export const findTextErrors = async (text: string): Promise<readonly StoryProble
 export const playText = async (text: string): Promise<readonly StoryProblem[]> => {
   const read = await readRunnableFile(text, loadProtocol);
   if (read.kind !== 'scenario') return findTextErrors(text);
-  const { lineOf, protocol, scenario, details } = read;
+  const { lineOf, protocol, scenario, details, notices = [] } = read;
   const flaw = findChallengeFlaw(protocol, scenario);
   if (flaw !== null) return [{ line: lineOf(['challenge', flaw.field]), sentence: flaw.sentence }];
   try {
     if (protocol.id === useSession.getState().run?.protocol.id) session.rewrite(scenario);
     else session.open(protocol, scenario, details?.opensAtMicros);
-    useSession.setState({ storyDetails: details });
+    useSession.setState({ storyDetails: details, notices: notices.map(lineText) });
     return [];
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;

@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { shownClaim } from '../../compare/claims.ts';
 import type { CheckedClaim, Column, Comparison, RunReference } from '../../compare/comparison.ts';
 import { formatRedundancy } from '../../compare/format.ts';
 import { openingOf } from '../../compare/opening.ts';
@@ -66,7 +67,7 @@ const Cell = ({ column, comparison, row, title }: CellProps) => {
   const [main, worst] = runLinksOf(cell);
   const share = barShare(row, column, comparison.columns);
   const [text, note] = displayLines(cell);
-  const claim = column.books[row];
+  const claim = shownClaim(column, row);
   const open = (shown: RunReference): void => {
     openingOf(comparison.order, column.contender, shown, loadProtocol).then(
       ({ protocol, ...opening }) => openRun(protocol, opening),

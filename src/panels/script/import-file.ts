@@ -4,7 +4,7 @@ import { cleanText } from '../../scenario/files/clean-text.ts';
 import { decodeText } from '../../scenario/files/decode-text.ts';
 import { detectFileKind } from '../../scenario/files/file-kind.ts';
 import { normalizeLink } from '../../scenario/link-text.ts';
-import { fileProblemText, readRunnableFile } from '../../scenario/read-file.ts';
+import { fileProblemText, lineText, readRunnableFile } from '../../scenario/read-file.ts';
 import { session } from '../../session/store.ts';
 import { ScenarioError } from '../../sim/errors.ts';
 import { openCourseFiles } from '../course/open-files.ts';
@@ -49,11 +49,11 @@ const openOther = async (name: string, text: string, scenarioError: string): Pro
 const openText = async (name: string, text: string): Promise<boolean> => {
   const read = await readRunnableFile(text, loadProtocol);
   if (read.kind === 'problem') return openOther(name, text, fileProblemText(read.problem));
-  const { protocol, scenario, details, lineOf } = read;
+  const { protocol, scenario, details, lineOf, notices = [] } = read;
   try {
     session.open(protocol, scenario, details?.opensAtMicros, {
       storyDetails: details,
-      notices: details?.summary ? [details.summary] : [],
+      notices: [...(details?.summary ? [details.summary] : []), ...notices.map(lineText)],
     });
     return true;
   } catch (error) {

@@ -26,5 +26,7 @@ it.each(['detectsLostWrites', 'tellsOfLoss'])('`%s` marks a durability monitor',
 it.each(['actions', 'deeds'])('`%s` adds verbs to the story language', (option) => {
   const verbs = { campaign: { kind: 'fireTimer', timer: 'electionTimeout' } };
   const storyWords = { settings: {}, [option]: verbs };
-  expect(vocabularyOf({ id: 'test', monitors: [], parameters: [], storyWords }).deeds).toBe(verbs);
+  expect(vocabularyOf({ id: 'test', monitors: [], parameters: [], storyWords }).deeds).toEqual(
+    verbs,
+  );
 });
