@@ -153,6 +153,8 @@ export default defineConfig({
   test: {
     environment: 'node',
     include: ['src/**/*.test.{ts,tsx}'],
+    // The files in `every-folder/shards` run these, once for each protocol.
+    exclude: ['**/*.shared.test.{ts,tsx}'],
     setupFiles: ['src/cli/testing/seed-properties.ts', 'src/session/testing/reset-work.ts'],
     // Test files share loaded modules for speed; tests that use the page's session store reset it.
     isolate: false,

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { loadProtocol } from '../protocols/index.ts';
-import { comparedProtocols } from '../protocols/testing/every-folder/selected.ts';
 import { cellText } from './format.ts';
 import { measureLoad } from './measure.ts';
 import { atSaturation, setUpColumn } from './setup.ts';
@@ -8,23 +7,6 @@ import { measureColumn, spreadIn } from './testing/measure-column.ts';
 import { defaultWorkload } from './workload.ts';
 
 describe('during a partition', () => {
-  it.each(comparedProtocols.map(({ id }) => id))(
-    '%s is not both linearizable and available on both sides',
-    async (id) => {
-      const { cells, measures, setup } = await measureColumn('leader-cut-off', id, 3);
-      const isLinearizable =
-        cells.consistency.kind === 'consistency' && cells.consistency.held === 'linearizable';
-      const servesMinority = measures.some(({ availability }) =>
-        ['c1', 'c3'].some((client) => !availability?.blocked.includes(client)),
-      );
-      const servesMajority = cells.blocked.kind !== 'answer' || cells.blocked.is !== 'poor';
-      // In a sharded store, each side can serve its own shards while requests for the others fail.
-      const servesAllKeys =
-        setup.protocol.replicasOfKey === undefined || spreadIn(cells.failedRequests).p50 === 0;
-      expect(isLinearizable && servesMinority && servesMajority && servesAllKeys).toBe(false);
-    },
-  );
-
   it('Raft stays linearizable and serves only the majority', async () => {
     const { cells, measures } = await measureColumn('leader-cut-off', 'raft', 3);
     expect(cellText(cells.consistency)).toBe('linearizable; guaranteed');

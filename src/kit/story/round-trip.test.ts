@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { selectedProtocols } from '../../protocols/testing/every-folder/selected.ts';
 import { arbitraryScenario } from '../../scenario/testing/arbitrary-scenario.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import type { StorySettings } from '../../sim/story-words.ts';
@@ -8,7 +7,7 @@ import { scaledRuns } from '../../sim/testing/soak.ts';
 import { type ParsedStory, parseStories, parseStory } from './parse-story.ts';
 import { printStory, storyOfScenario } from './print-story.ts';
 import type { Story } from './story.ts';
-import { plainVocabulary, type Vocabulary, vocabularyOf } from './vocabulary.ts';
+import { plainVocabulary, type Vocabulary } from './vocabulary.ts';
 
 /** Generates a subset of a scenario's settings, for use as a preset. */
 const someSettings = (scenario: Scenario, draw: readonly boolean[]): StorySettings => {
@@ -251,26 +250,3 @@ describe('a story as text', () => {
     );
   });
 });
-
-describe.each(selectedProtocols.map(({ id, load }) => [id, load] as const))(
-  'the stories of %s',
-  (_, load) => {
-    it('round-trip, including the counterexamples for rules', async () => {
-      const protocol = await load();
-      const vocabulary = vocabularyOf(protocol);
-      const stories = protocol.scenarios.map((entry): Story => ({ ...entry, rule: null }));
-      const ofRules = (protocol.ruleScenarios?.() ?? []).map(({ scenario }) =>
-        storyOfScenario(scenario),
-      );
-      expect(stories.length).toBeGreaterThan(0);
-      const text = [...stories, ...ofRules]
-        .map((story) => printStory(story, vocabulary))
-        .join('\n');
-      const parsed = parseStories(text, vocabulary);
-      expect(parsed).toMatchObject({ kind: 'stories' });
-      if (parsed.kind === 'problems') return;
-      expect(parsed.stories).toEqual([...stories, ...ofRules]);
-      expect(parsed.scenarios).toEqual(protocol.scenarios);
-    });
-  },
-);

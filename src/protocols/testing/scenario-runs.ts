@@ -5,13 +5,14 @@ import { vocabularyOf } from '../../kit/story/vocabulary.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
 import type { Intervention } from '../../sim/intervention.ts';
 import { operationText } from '../../sim/operation.ts';
+import { operationsAfter } from '../../sim/operations-log.ts';
 import type { NodeDescription, Protocol } from '../../sim/protocol.ts';
 import { Run } from '../../sim/run.ts';
 import type { Expectation, Scenario } from '../../sim/scenario.ts';
 import { type Micros, seconds } from '../../sim/time.ts';
 
 /** Long scenarios are tested only up to this time. */
-const LONGEST_TESTED: Micros = seconds(6);
+export const LONGEST_TESTED: Micros = seconds(6);
 
 /** Runs a scenario to its end or to the test limit. */
 export const runOf = (protocol: Protocol, scenario: Scenario): Run => {
@@ -83,12 +84,12 @@ const described = (run: Run, node: NodeId): string => {
 };
 
 /**
- * Formats a run as text: its interventions, their effects and the final state. `standing` describes
- * a server, for protocols that need more detail than the page shows.
+ * Formats a run up to its current moment: its interventions, their effects and its state. `standing`
+ * describes a server, for protocols that need more detail than the page shows.
  */
 export const traceOf = (run: Run, standing: typeof described = described): string => {
   const lines: string[] = [];
-  for (const record of run.records) {
+  for (const record of run.records.between(0, run.eventCount)) {
     const time = milliseconds(record.atMicros);
     if (record.kind === 'intervention') {
       lines.push(`${time}     > ${interventionText(record.entry.intervention)}`);
@@ -97,14 +98,16 @@ export const traceOf = (run: Run, standing: typeof described = described): strin
     if (told) lines.push(`${time}  ${run.matters(record) ? '*' : ' '} ${record.node} ${told.text}`);
   }
   const servers = serversOf(run).map((node) => standing(run, node));
-  const operations = run.operations.map(
+  const operations = operationsAfter(run.operations, run.eventCount).map(
     ({ id, operation, outcome, invokedAtMicros, completedAtMicros, result }) =>
       `${id} ${operationText(operation)}: ${outcome}${result?.kind === 'value' ? ` (${result.value ?? 'nothing'})` : ''}${completedAtMicros === null ? '' : ` after ${(completedAtMicros - invokedAtMicros) / 1_000} ms`}`,
   );
-  const found = [...run.broken, ...run.seen].map(
-    ({ monitor, atMicros, violation }) =>
-      `${milliseconds(atMicros)} ${monitor.kind === 'always' ? 'broken' : 'seen'}: ${monitor.id}: ${violation.sentence}`,
-  );
+  const found = [...run.broken, ...run.seen]
+    .filter(({ atEvent }) => atEvent < run.eventCount)
+    .map(
+      ({ monitor, atMicros, violation }) =>
+        `${milliseconds(atMicros)} ${monitor.kind === 'always' ? 'broken' : 'seen'}: ${monitor.id}: ${violation.sentence}`,
+    );
   return [
     ...lines,
     '',

@@ -12,7 +12,8 @@ export interface Pins extends PinnedProtocol {
   readonly verdicts: PinnedProtocol<VerdictPin>;
 }
 
-const toPin = (verdicts: readonly PropertyVerdict[]): VerdictPin => {
+/** Returns the pinned form of a run's verdicts. */
+export const toPin = (verdicts: readonly PropertyVerdict[]): VerdictPin => {
   const pin: VerdictPin = {};
   for (const { id, status } of verdicts)
     if (status !== 'holds' && status !== 'not-seen')

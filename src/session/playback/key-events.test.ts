@@ -1,68 +1,7 @@
-import { describe, expect, test } from 'vitest';
-import { loadProtocol } from '../../protocols/index.ts';
-import { selectedProtocols } from '../../protocols/testing/every-folder/selected.ts';
+import { expect, test } from 'vitest';
 import { writeNow } from '../actions/commands.ts';
-import { nextWrite } from '../actions/next-operation.ts';
 import { describeEvent } from '../history/narration.ts';
-import { createSession } from '../store.ts';
-
-const openPlayground = async (id: string) => {
-  const protocol = await loadProtocol(id);
-  const entry = protocol?.scenarios.find((each) => each.id === 'playground');
-  if (protocol === null || entry === undefined) throw new Error(`${id} has no playground.`);
-  const session = createSession();
-  const settle = () => {
-    while (session.store.getState().pendingSeek !== null) session.frame(16);
-    const { nowMicros, records, eventCount } = session.playback.theRun();
-    return {
-      nowMicros,
-      record: records.at(eventCount - 1),
-      text: session.store.getState().announcement,
-    };
-  };
-  session.open(
-    protocol,
-    { ...entry.scenario, untilMicros: 15_000_000 },
-    Math.max(entry.opensAtMicros ?? 0, 1_500_000),
-  );
-  settle();
-  const next = () => {
-    session.nextMoment();
-    return settle();
-  };
-  return { session, next, run: session.playback.theRun, protocol };
-};
-
-describe.each(selectedProtocols.map(({ id }) => id))('Next in %s', (id) => {
-  test('follows a write to its reply, and Back retraces the stops', async ({ skip }) => {
-    const { session, next, run } = await openPlayground(id);
-    if (nextWrite(run()) === null) skip();
-    const startMicros = run().nowMicros;
-    writeNow(undefined, session);
-    const replyMicros = () =>
-      run().operations.find(({ invokedAtMicros }) => invokedAtMicros === startMicros)
-        ?.completedAtMicros ?? Number.POSITIVE_INFINITY;
-    const stops = [next()];
-    while (run().nowMicros < replyMicros() && stops.length < 60) stops.push(next());
-    expect(run().nowMicros).toBe(replyMicros());
-    expect(stops.length).toBeGreaterThan(1);
-    for (const { nowMicros, text } of stops.reverse()) {
-      expect(text).toMatch(/^\d+\.\d+ s: \w/);
-      expect(run().nowMicros).toBe(nowMicros);
-      session.previousMoment();
-    }
-    expect(run().nowMicros).toBe(startMicros);
-  });
-
-  test('moves on after a crash, unless no message is ever sent to the node', async () => {
-    const { session, next, run } = await openPlayground(id);
-    session.intervene({ kind: 'kill', node: 'n1' });
-    const { nowMicros, eventCount } = run();
-    const hasMoved = next().nowMicros > nowMicros;
-    const later = [...run().records.between(eventCount, Number.POSITIVE_INFINITY)];
-    expect(hasMoved || later.every(({ kind }) => kind !== 'lost')).toBe(true);
-  });
-});
+import { openPlayground } from '../testing/open-playground.ts';
 
 test('a Raft write stops at the append, each follower, the commit and the reply', async () => {
   const { session, next } = await openPlayground('raft');

@@ -1,45 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
-import { selectedProtocols } from '../../protocols/testing/every-folder/selected.ts';
 import { Run } from '../../sim/run.ts';
-import { isSoak } from '../../sim/testing/soak.ts';
 import { explainUncommitted, explainUnreached, waitsOf } from './why-not.ts';
-
-/** The number of events between checks. Checking every event would be slow. */
-const EVENTS_BETWEEN = 23;
-const MAX_EVENTS = isSoak ? 4_000 : 1_000;
-
-describe.each(selectedProtocols)('what the nodes of $id wait for', ({ load }) => {
-  it('uses full sentences that refer only to existing nodes and cut links', async () => {
-    const protocol = await load();
-    let told = 0;
-    for (const { scenario } of protocol.scenarios.filter(({ scenario: { nodes } }) => nodes < 30)) {
-      const run = Run.start(protocol, scenario);
-      while (run.eventCount < MAX_EVENTS && run.stepForward() !== null) {
-        if (run.eventCount % EVENTS_BETWEEN !== 0) continue;
-        const { world } = run;
-        for (const node of world.nodeIds) {
-          const { kind, state } = world.node(node);
-          const log = kind === 'server' ? protocol.describeNode(state).log : [];
-          const entries = log
-            .filter(({ committed }) => !committed)
-            .flatMap(({ index }) => explainUncommitted(run, node, index) ?? []);
-          for (const { question, answer } of [...waitsOf(run, node), ...entries]) {
-            told++;
-            const all = `${scenario.title}, ${run.eventCount}: ${question} ${answer}`;
-            expect(question, all).toMatch(/^Why .*\?$/);
-            expect(answer, all).toMatch(/^[A-Za-z\d].*[^.]\.$/);
-            expect(answer, all).not.toMatch(/undefined|null|\.\.| {2}|, and \.|\bno more of/);
-            const named = `${question} ${answer}`.match(/\bn\d+\b/g) ?? [];
-            for (const each of named) expect(world.nodeIds, all).toContain(each);
-            if (/\bcut\b/.test(answer)) expect(world.cutLinks().length, all).toBeGreaterThan(0);
-          }
-        }
-      }
-    }
-    expect(told).toBeGreaterThan(10);
-  });
-});
 
 describe('a client’s reason for waiting', () => {
   const cluster = (): Run => {

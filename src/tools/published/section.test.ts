@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { loadExperiments } from '../../compare/experiments.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { selectedProtocols } from '../../protocols/testing/every-folder/selected.ts';
 import { figuresBy, formatFigure, withSection } from './section.ts';
 
 const section = '## Published figures\n\nNew.\n';
@@ -53,9 +52,9 @@ it.each(told)('is up to date for $id in the README of $protocol', ({ figures, id
   }
 });
 
-it.each(selectedProtocols.filter(({ id }) => told.some(({ protocol }) => protocol === id)))(
-  'is the only table of its kind in the README of $id',
-  ({ id }) => {
+it.each([...new Set(told.map(({ protocol }) => protocol))])(
+  'is the only table of its kind in the README of %s',
+  (id) => {
     const heads = readmeOf(id)
       .split('\n')
       .filter((line) => /^\|.*\b(?:ours|tolerance)\b/i.test(line));

@@ -7,13 +7,14 @@ import { protocols } from '../../index.ts';
 export const isSelected = ({ id }: { readonly id: string }): boolean =>
   process.env['QUORATE_PROTOCOLS']?.split(',').includes(id) ?? true;
 
-/** The registry entries under test. */
-export const selectedProtocols = protocols.filter(isSelected);
+/** Whether a protocol is in the library, which the template is not. */
+export const isRegistered = ({ id }: Protocol): boolean =>
+  protocols.some((entry) => entry.id === id);
 
-/** The entries under test that take part in comparisons. */
-export const comparedProtocols = selectedProtocols.filter(({ id }) =>
-  existsSync(new URL(`../../${id}/matrix.json`, import.meta.url)),
-);
+/** Whether a protocol takes part in comparisons. */
+export const isCompared = (protocol: Protocol): boolean =>
+  isRegistered(protocol) &&
+  existsSync(new URL(`../../${protocol.id}/matrix.json`, import.meta.url));
 
 /** The stories for tests that replay each one. Those with 100 nodes or more are left to `soak`. */
 export const storiesUnderTest = ({ scenarios }: Protocol): Protocol['scenarios'] =>

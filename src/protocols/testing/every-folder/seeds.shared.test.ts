@@ -1,0 +1,92 @@
+import { expect, it } from 'vitest';
+import { lazy } from '../../../kit/lazy.ts';
+import { Run } from '../../../sim/run.ts';
+import { seconds } from '../../../sim/time.ts';
+import { runOf, shown, verdictOf } from '../scenario-runs.ts';
+import { conformanceOf } from './conformance-of.ts';
+import {
+  faultSetsOf,
+  firstSeed,
+  guaranteedIn,
+  HEALED_AT_MICROS,
+  positionalEdits,
+  randomRun,
+  replayOf,
+  seedCount,
+} from './folders.ts';
+import type { SharedTests } from './shared-runs.ts';
+
+const SHARED_SEEDS = 4;
+
+export const tests: SharedTests = (protocol, runs) => {
+  it(`keeps its guarantees and reaches every coverage check in ${seedCount} random runs`, () => {
+    const sets = faultSetsOf(protocol);
+    const coverageChecks = protocol.monitors.flatMap(({ id, kind }) =>
+      kind === 'sometimes' ? [id] : [],
+    );
+    const guaranteed = new Set(
+      protocol.guarantees.flatMap(({ holds, verdict }) =>
+        holds && !coverageChecks.includes(verdict) ? [verdict] : [],
+      ),
+    );
+    const seen = new Set<string>();
+    const checked = new Set<string>();
+    const failures: string[] = [];
+    const {
+      // Many list edits with unknown outcomes can be ordered in more ways than the checker can try.
+      checkableOperations = protocol.operations.filter((kind) => !positionalEdits.includes(kind)),
+      recoveryMicros = 0,
+      regressionSeeds = [],
+    } = conformanceOf(protocol);
+    const seeds = Array.from({ length: seedCount }, (_, index) => firstSeed + index);
+    for (const seed of [...seeds, ...regressionSeeds]) {
+      const faults = sets[seed % sets.length] ?? [];
+      const scenario = randomRun(protocol, seed, faults);
+      // Other tests use the first seeds too. A run that may be prolonged cannot be shared.
+      const isShared = seed <= SHARED_SEEDS && recoveryMicros === 0;
+      const run = isShared ? runs.of(scenario) : Run.start(protocol, scenario);
+      run.advanceTo(scenario.untilMicros);
+      for (const { monitor } of run.seen) seen.add(monitor.id);
+      // A coverage check need not be reached in every run.
+      const verdicts = guaranteedIn(protocol, scenario.parameters ?? {}, faults).filter(
+        (verdict) => !coverageChecks.includes(verdict),
+      );
+      for (const verdict of verdicts) checked.add(verdict);
+      const holding = verdicts.map((verdict) => ({ verdict, holds: true }));
+      // A request from before the healing counts too, because it can block its client for a long time.
+      const isServed = () =>
+        run.operations.some(
+          ({ completedAtMicros, outcome }) =>
+            outcome === 'ok' && (completedAtMicros ?? 0) > HEALED_AT_MICROS + seconds(0.5),
+        );
+      if (recoveryMicros > 0 && !isServed()) {
+        run.prolong(scenario.untilMicros + recoveryMicros);
+        run.advanceTo(run.scenario.untilMicros);
+      }
+      const canRecover = !conformanceOf(protocol).exceedsFaultBound?.(run);
+      if (
+        !isServed() &&
+        canRecover &&
+        protocol.operations.length > 0 &&
+        faults.includes('restarts')
+      ) {
+        failures.push(`seed ${seed}: nobody is served again (${replayOf(protocol, seed)})`);
+      }
+      const checkable = lazy(() =>
+        runOf(protocol, randomRun({ ...protocol, operations: checkableOperations }, seed, faults)),
+      );
+      for (const { verdict, holds } of shown(run, holding)) {
+        const result = holds ?? verdictOf(checkable(), verdict);
+        if (result) continue;
+        const found = run.broken.find(({ monitor }) => monitor.id === verdict);
+        const sentence = found?.violation.sentence ?? (result === null ? 'undecided' : 'violated');
+        failures.push(`seed ${seed}: ${verdict}: ${sentence} (${replayOf(protocol, seed)})`);
+      }
+    }
+    expect(failures).toEqual([]);
+    if (seedCount < 50) return;
+    expect(coverageChecks.filter((id) => !seen.has(id))).toEqual([]);
+    // Every guarantee must have been checked in some run.
+    expect([...checked].toSorted()).toEqual([...guaranteed].toSorted());
+  });
+};

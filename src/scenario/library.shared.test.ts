@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { loadProtocol } from '../protocols/index.ts';
+import { isRegistered } from '../protocols/testing/every-folder/selected.ts';
+import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.ts';
+import { decodeLink, encodeLink } from './link.ts';
+import { resolveLink } from './resolve-link.ts';
+import { parseScenario } from './schema.ts';
+
+export const appliesTo = isRegistered;
+
+export const tests: SharedTests = ({ id, scenarios }) => {
+  it('has valid stories, each with a short link', async () => {
+    expect(scenarios.length).toBeGreaterThan(0);
+    for (const entry of scenarios) {
+      const { scenario } = entry;
+      expect(parseScenario(scenario)).toEqual({ kind: 'scenario', scenario });
+      const encoded = encodeLink({ scenario, atMicros: 1_000, eventCount: null }, scenarios);
+      expect(encoded).toEqual({ kind: 'link', hash: `#/${id}/${entry.id}?t=0.001` });
+      expect(await resolveLink(decodeLink(`#/${id}/${entry.id}`), loadProtocol)).toMatchObject({
+        kind: 'scenario',
+        library: entry,
+      });
+    }
+  });
+
+  it("writes ’ and not ' in its stories", () => {
+    expect(JSON.stringify(scenarios)).not.toMatch(/\w'\w/);
+  });
+
+  it('opens its first story at its own address', async () => {
+    const [library] = scenarios;
+    expect(await resolveLink(decodeLink(`#/${id}`), loadProtocol)).toMatchObject({ library });
+  });
+};

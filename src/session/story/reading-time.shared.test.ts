@@ -1,0 +1,52 @@
+import { expect, it, vi } from 'vitest';
+import { isRegistered, storiesUnderTest } from '../../protocols/testing/every-folder/selected.ts';
+import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
+import { readingMillis, stopsOf } from '../../scenario/story-stops.ts';
+import { session, useSession } from '../store.ts';
+import { story } from './story.ts';
+import { awaitsUser, firstStopMicros, isStory, storyPositionOf } from './story-state.ts';
+
+const FRAME_MILLIS = 50;
+
+export const appliesTo = isRegistered;
+
+export const tests: SharedTests = (protocol) => {
+  it('gives every stop enough reading time during playback', () => {
+    // A frozen clock: no budget ever runs out, however slow the machine.
+    vi.spyOn(performance, 'now').mockReturnValue(0);
+    for (const entry of storiesUnderTest(protocol).filter(({ scenario }) => isStory(scenario))) {
+      session.open(protocol, entry.scenario, firstStopMicros(entry.scenario) ?? 0);
+      session.setSpeed(1);
+      const shownMillis = new Map<string, number>();
+      session.play();
+      for (let frames = 0; storyPositionOf(session.playback.theRun())?.isOver === false; frames++) {
+        if (frames > 1_000_000) throw new Error(`${entry.id} never ends.`);
+        const run = session.playback.theRun();
+        if (awaitsUser(run, useSession.getState().answers)) {
+          // Answer each question and perform each awaited action immediately.
+          story.answer(0);
+          const awaiting = storyPositionOf(run)?.awaiting ?? null;
+          if (awaiting !== null) {
+            shownMillis.set(awaiting.text, Number.POSITIVE_INFINITY);
+            story.next();
+          }
+        }
+        const place = storyPositionOf(session.playback.theRun());
+        const text = place?.stops[place.index]?.text ?? '';
+        if (useSession.getState().mode === 'paused') {
+          // Playback stays paused at a violation until the user continues.
+          shownMillis.set(text, Number.POSITIVE_INFINITY);
+          session.play();
+        }
+        shownMillis.set(text, (shownMillis.get(text) ?? 0) + FRAME_MILLIS);
+        session.frame(FRAME_MILLIS);
+      }
+      // Pressing Play dismisses the first stop.
+      for (const { text } of stopsOf(entry.scenario.captions).slice(1)) {
+        expect(shownMillis.get(text), `${entry.id}: ${text}`).toBeGreaterThanOrEqual(
+          readingMillis(text),
+        );
+      }
+    }
+  });
+};
