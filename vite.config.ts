@@ -131,7 +131,7 @@ export default defineConfig({
     // The library's catalogue is one large, lazily loaded chunk.
     chunkSizeWarningLimit: 1_000,
     rolldownOptions: {
-      // The catalogue plugin is slow by design: it runs every protocol.
+      // Timings depend on the machine's load, so they are no reason for a warning.
       checks: { pluginTimings: false },
       treeshake,
       output: { codeSplitting: { groups: pieces } },

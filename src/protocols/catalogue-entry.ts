@@ -30,7 +30,7 @@ export interface WriteCost {
   readonly messageDelays: number;
 }
 
-/** The results of running a protocol at build time. */
+/** The results of running a protocol in `npm run measure`. */
 export interface Measured {
   /** The cluster size in the runs with faults. */
   readonly servers: number;

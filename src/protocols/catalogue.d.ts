@@ -1,4 +1,4 @@
-/** The library's metadata, generated from the protocols at build time by src/tools/catalogue. */
+/** The library's metadata: every `catalogue.json` that `npm run measure` wrote, in library order. */
 declare module 'virtual:catalogue' {
   export const catalogue: readonly import('./catalogue-entry.ts').CatalogueProtocol[];
 }

@@ -16,14 +16,15 @@ export interface ThreadData {
   readonly customCode: string | undefined;
 }
 
-/** Starts `count` threads, or one per core. `Api` is the part of `ThreadApi` that the caller uses. */
+/** Starts `count` threads, or one per core. `Api` is the part of the script's handlers that the caller uses. */
 export const startThreads = <Api extends Handlers>(
   count: number | null,
   customCode?: string,
+  script: URL = new URL('./thread.mjs', import.meta.url),
 ): readonly PoolWorker<Api>[] =>
   Array.from({ length: count ?? availableParallelism() }, () => {
     const { port1, port2 } = new MessageChannel();
-    const thread = new Worker(new URL('./thread.mjs', import.meta.url), {
+    const thread = new Worker(script, {
       workerData: { port: port2, customCode } satisfies ThreadData,
       // The DOM's and Node's types describe the same class.
       transferList: [port2 as unknown as TransferListItem],

@@ -14,14 +14,14 @@ const openedWith = (protocol: Protocol, scenario: Scenario) => ({
   servers: scenario.nodes,
 });
 
-/** Builds a protocol's full catalogue entry by running it. Deterministic. */
+/** Runs a protocol and returns its catalogue entry, without the row that `matrix.json` holds. Deterministic. */
 export const buildEntry = async (protocol: Protocol): Promise<CatalogueProtocol> => {
-  const entry = await describeProtocol(protocol);
+  const { matrix, ...entry } = await describeProtocol(protocol);
   const opened = protocol.scenarios[0]?.scenario;
   return {
     ...entry,
     glance: {
-      ...(entry.matrix
+      ...(matrix
         ? {
             ...summariseGuarantees(protocol),
             measured: measure(protocol, await loadEvaluation(protocol)),

@@ -1,19 +1,24 @@
 import { findLostWrites } from '../../check/durability/lost-writes.ts';
-import { operationCosts } from '../../check/messages-per-operation.ts';
+import { OperationCostLog } from '../../check/messages-per-operation.ts';
 import { distributionOf } from '../../check/metrics/distribution.ts';
 import { historyOperationOf } from '../../check/run-history.ts';
+import { isWriteKind, writeKindOf } from '../../compare/contender.ts';
 import type { Measured, PartitionAvailability } from '../../protocols/catalogue-entry.ts';
 import { randomFaultScript } from '../../scenario/random-faults.ts';
 import type { Evaluation } from '../../sim/evaluation.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
 import type { Intervention } from '../../sim/intervention.ts';
-import type { OperationKind } from '../../sim/operation.ts';
+import { Monitoring } from '../../sim/monitoring.ts';
+import type { OperationRecord } from '../../sim/operation.ts';
+import { OperationsLog } from '../../sim/operations-log.ts';
 import type { Protocol } from '../../sim/protocol.ts';
-import { Run } from '../../sim/run.ts';
+import type { EventRecord } from '../../sim/record.ts';
 import type { ClientSpecification, Scenario } from '../../sim/scenario.ts';
 import { type Micros, milliseconds, seconds } from '../../sim/time.ts';
+import { serverIds } from '../../sim/world/nodes.ts';
+import { World } from '../../sim/world/world.ts';
 
-/** Caps the cluster size to keep the build fast. */
+/** Caps the cluster size because every combination of crashes is tried. */
 const MAX_SERVERS = 5;
 
 /** Faults are injected both at start-up and in steady state. */
@@ -25,33 +30,23 @@ const WATCHED_MICROS: Micros = seconds(6);
 
 const RANDOM_RUNS = 20;
 
-const serverNames = (count: number): readonly NodeId[] =>
-  Array.from({ length: count }, (_, place) => `n${place + 1}`);
+/** The clients of `normalCase`. */
+const CLIENTS: readonly NodeId[] = ['c1', 'c2'];
 
-/** The read-only operations. */
-const reads: readonly OperationKind[] = ['get'];
-
-/**
- * Picks the workload's operations: the playground's writes, preferring plain ones, or reads if the
- * protocol has no writes.
- */
-const writesOf = (protocol: Protocol, clients: readonly ClientSpecification[]) => {
-  const drawn = clients.flatMap(({ workload }) => workload?.operations ?? []);
-  const kinds = [drawn, protocol.operations].map((each) =>
-    each.filter((kind) => !reads.includes(kind)),
-  );
-  const written = kinds.find((each) => each.length > 0) ?? protocol.operations;
-  return written.includes('put') ? (['put'] as const) : written.slice(0, 1);
-};
+/** Interventions that happen at one time. */
+interface Fault {
+  readonly atMicros: Micros;
+  readonly interventions: readonly Intervention[];
+}
 
 /** Returns the playground without faults and with two clients that only write. */
 const normalCase = (protocol: Protocol): Scenario => {
   const opened = protocol.scenarios[0]?.scenario;
   if (opened === undefined) throw new Error(`${protocol.title} has no scenario to measure.`);
-  const operations = writesOf(protocol, opened.clients);
+  const operations = [writeKindOf(protocol)];
   const [first, second] = opened.clients;
   const nodes = Math.min(opened.nodes, MAX_SERVERS);
-  const servers = serverNames(nodes);
+  const servers = serverIds({ nodes });
   /** Substitutes the last server for one that the smaller cluster lacks. */
   const nearest = (server: NodeId): NodeId => (servers.includes(server) ? server : `n${nodes}`);
   const writing = (client: ClientSpecification | undefined): ClientSpecification => ({
@@ -73,34 +68,31 @@ const normalCase = (protocol: Protocol): Scenario => {
   };
 };
 
-const runOf = (protocol: Protocol, scenario: Scenario, monitors = false): Run => {
-  const run = Run.start(protocol, scenario, { monitors });
-  run.advanceTo(scenario.untilMicros);
-  return run;
+/** Runs a scenario to its end without keeping its events, and returns the clients' operations. */
+const play = (
+  protocol: Protocol,
+  scenario: Scenario,
+  observer: { readonly observe: (record: EventRecord) => void },
+): readonly OperationRecord[] => {
+  const log = new OperationsLog(protocol);
+  const onRecord = (record: EventRecord): void => {
+    log.observe(record);
+    observer.observe(record);
+  };
+  new World(protocol, scenario, { onRecord }).advanceTo(scenario.untilMicros);
+  return log.records;
 };
 
 const costOf = (protocol: Protocol, scenario: Scenario): Measured['cost'] => {
-  const { records, operations } = runOf(protocol, scenario);
-  const clients = new Set(operations.map(({ client }) => client));
-  const ofClients = new Map<string, number>();
-  for (const { sent } of records) {
-    for (const { operation, from, to } of sent) {
-      if (operation === null || !(clients.has(from) || clients.has(to))) continue;
-      ofClients.set(operation, (ofClients.get(operation) ?? 0) + 1);
-    }
-  }
-  const onlyReads = protocol.operations.every((kind) => reads.includes(kind));
-  const answered = operationCosts(records, operations).filter(
-    (_, place) =>
-      operations[place]?.outcome === 'ok' &&
-      (onlyReads || operations[place].operation.kind !== 'get'),
+  const log = new OperationCostLog();
+  const hasWrites = protocol.operations.some(isWriteKind);
+  const costs = log.costs(
+    play(protocol, scenario, log).filter(
+      ({ operation, outcome }) => outcome === 'ok' && (!hasWrites || isWriteKind(operation.kind)),
+    ),
   );
-  const messages = distributionOf(
-    answered.map((cost) => cost.messages - (ofClients.get(cost.id) ?? 0)),
-  );
-  const delays = distributionOf(
-    answered.flatMap(({ messageDelays }) => (messageDelays === null ? [] : [messageDelays])),
-  );
+  const messages = distributionOf(costs.map(({ betweenServers }) => betweenServers));
+  const delays = distributionOf(costs.flatMap(({ messageDelays }) => messageDelays ?? []));
   if (messages === null || delays === null) return null;
   return { servers: scenario.nodes, messages: messages.p50, messageDelays: delays.p50 };
 };
@@ -108,109 +100,105 @@ const costOf = (protocol: Protocol, scenario: Scenario): Measured['cost'] => {
 /** Lists all combinations of a given size. */
 const choicesOf = (servers: readonly NodeId[], count: number): readonly (readonly NodeId[])[] => {
   if (count === 0) return [[]];
-  return servers.flatMap((server, place) =>
-    choicesOf(servers.slice(place + 1), count - 1).map((others) => [server, ...others]),
+  return servers.flatMap((server, index) =>
+    choicesOf(servers.slice(index + 1), count - 1).map((others) => [server, ...others]),
   );
 };
 
-/** Returns the clients that can still complete a write after these interventions. */
+/** Returns those of `clients` that complete a write which they began after recovery from a fault. */
 const servedAfter = (
   protocol: Protocol,
   scenario: Scenario,
-  interventions: readonly Intervention[],
-  atMicros: Micros,
-): ReadonlySet<NodeId> => {
-  const from = atMicros + GRACE_MICROS;
-  const { operations } = runOf(protocol, {
-    ...scenario,
-    script: interventions.map((intervention) => ({ atMicros, intervention })),
-    untilMicros: from + WATCHED_MICROS,
-  });
-  return new Set(
-    operations
-      .filter(({ outcome, invokedAtMicros }) => outcome === 'ok' && invokedAtMicros >= from)
-      .map(({ client }) => client),
-  );
+  { atMicros, interventions }: Fault,
+  clients: readonly NodeId[],
+): readonly NodeId[] => {
+  const fromMicros = atMicros + GRACE_MICROS;
+  const untilMicros = fromMicros + WATCHED_MICROS;
+  const script = interventions.map((intervention) => ({ atMicros, intervention }));
+  const world = new World(protocol, { ...scenario, script, untilMicros });
+  world.advanceTo(fromMicros - 1);
+  const log = new OperationsLog(protocol);
+  world.recordTo((record) => log.observe(record));
+  const isServed = (id: NodeId): boolean =>
+    log.records.some(({ client, outcome }) => client === id && outcome === 'ok');
+  // Once every client is served, the rest of the run cannot change the answer.
+  while (world.nowMicros < untilMicros && !clients.every(isServed))
+    world.advanceTo(Math.min(world.nowMicros + milliseconds(100), untilMicros));
+  return clients.filter(isServed);
 };
 
-const clientNames = (scenario: Scenario): readonly NodeId[] =>
-  scenario.clients.map((_, place) => `c${place + 1}`);
+const atEachTime = (interventions: readonly Intervention[]): readonly Fault[] =>
+  strikesAtMicros.map((atMicros) => ({ atMicros, interventions }));
 
 const crashesTolerated = (protocol: Protocol, scenario: Scenario): number => {
-  const servers = serverNames(scenario.nodes);
-  const clients = clientNames(scenario);
-  const survives = (killed: readonly NodeId[]): boolean => {
-    const kills = killed.map((node): Intervention => ({ kind: 'kill', node }));
-    return strikesAtMicros.every((atMicros) => {
-      const served = servedAfter(protocol, scenario, kills, atMicros);
-      return clients.every((client) => served.has(client));
-    });
-  };
+  const servers = serverIds(scenario);
+  const survives = (killed: readonly NodeId[]): boolean =>
+    atEachTime(killed.map((node) => ({ kind: 'kill', node }))).every(
+      (fault) => servedAfter(protocol, scenario, fault, CLIENTS).length === CLIENTS.length,
+    );
   let tolerated = 0;
-  while (
-    tolerated < servers.length - 1 &&
-    choicesOf(servers, tolerated + 1).every((killed) => survives(killed))
-  ) {
+  while (tolerated < servers.length - 1 && choicesOf(servers, tolerated + 1).every(survives))
     tolerated += 1;
-  }
   return tolerated;
 };
 
 /** Tests partitions with c1 on the majority side and c2 on the minority side. */
 const cutAvailability = (protocol: Protocol, scenario: Scenario): PartitionAvailability => {
-  const servers = serverNames(scenario.nodes);
-  const cuts = choicesOf(servers, Math.max(1, Math.floor((servers.length - 1) / 2)));
-  const served = cuts.flatMap((smaller) => {
+  const servers = serverIds(scenario);
+  const minorities = choicesOf(servers, Math.max(1, Math.floor((servers.length - 1) / 2)));
+  const faults = minorities.flatMap((smaller) => {
     const larger = servers.filter((server) => !smaller.includes(server));
-    const parting: Intervention = {
-      kind: 'partition',
-      groups: [
-        [...larger, 'c1'],
-        [...smaller, 'c2'],
-      ],
-    };
-    return strikesAtMicros.map((atMicros) => servedAfter(protocol, scenario, [parting], atMicros));
+    const groups = [
+      [...larger, 'c1'],
+      [...smaller, 'c2'],
+    ];
+    return atEachTime([{ kind: 'partition', groups }]);
   });
-  if (!served.every((clients) => clients.has('c1'))) return 'neither';
-  return served.every((clients) => clients.has('c2')) ? 'both' : 'larger';
+  let alwaysServed = CLIENTS;
+  for (const fault of faults) {
+    alwaysServed = servedAfter(protocol, scenario, fault, alwaysServed);
+    if (!alwaysServed.includes('c1')) return 'neither';
+  }
+  return alwaysServed.includes('c2') ? 'both' : 'larger';
 };
 
-const randomFaultRuns = (protocol: Protocol, scenario: Scenario): readonly Run[] =>
-  Array.from({ length: RANDOM_RUNS }, (_, seed) => {
-    const healedAtMicros = seconds(6);
-    const clients = scenario.clients.map((client): ClientSpecification => {
-      if (client.workload === undefined) return client;
-      const [kind = 'put'] = client.workload.operations;
-      const operations = protocol.operations.includes('get') ? [kind, 'get' as const] : [kind];
-      const everyMicros = [milliseconds(60), milliseconds(160)] as const;
-      return { ...client, workload: { ...client.workload, operations, everyMicros } };
-    });
-    return runOf(
-      protocol,
-      {
-        ...scenario,
-        seed,
-        clients,
-        script: randomFaultScript(seed, scenario.nodes, healedAtMicros),
-        untilMicros: healedAtMicros + seconds(4),
-      },
-      true,
-    );
+const withRandomFaults = (protocol: Protocol, scenario: Scenario, seed: number): Scenario => {
+  const healedAtMicros = seconds(6);
+  const clients = scenario.clients.map((client): ClientSpecification => {
+    if (client.workload === undefined) return client;
+    const [kind = 'put'] = client.workload.operations;
+    const operations = protocol.operations.includes('get') ? [kind, 'get' as const] : [kind];
+    const everyMicros = [milliseconds(60), milliseconds(160)] as const;
+    return { ...client, workload: { ...client.workload, operations, everyMicros } };
   });
+  return {
+    ...scenario,
+    seed,
+    clients,
+    script: randomFaultScript(seed, scenario.nodes, healedAtMicros),
+    untilMicros: healedAtMicros + seconds(4),
+  };
+};
 
-const losesWrites = ({ operations }: Run): boolean =>
-  findLostWrites(
-    operations.flatMap((operation) => {
-      const judged = historyOperationOf(operation);
-      return judged === null ? [] : [judged];
-    }),
-  ).length > 0;
+const runMonitored = (protocol: Protocol, scenario: Scenario) => {
+  const monitoring = new Monitoring(protocol, scenario);
+  const operations = play(protocol, scenario, monitoring);
+  const broken = monitoring.found.flatMap(({ monitor: { id, kind } }) =>
+    kind === 'always' ? [id] : [],
+  );
+  return { operations, broken };
+};
+
+const losesWrites = (operations: readonly OperationRecord[]): boolean =>
+  findLostWrites(operations.map(historyOperationOf).filter((each) => each !== null)).length > 0;
 
 /** Measures a protocol's cost and availability, with and without faults. Deterministic. */
 export const measure = (protocol: Protocol, { costStory }: Evaluation): Measured => {
   const scenario = normalCase(protocol);
   const toCount = protocol.scenarios.find(({ id }) => id === costStory)?.scenario;
-  const faulty = randomFaultRuns(protocol, scenario);
+  const faulty = Array.from({ length: RANDOM_RUNS }, (_, seed) =>
+    runMonitored(protocol, withRandomFaults(protocol, scenario, seed)),
+  );
   const isReadable = protocol.operations.includes('get') && protocol.operations.includes('put');
   return {
     servers: scenario.nodes,
@@ -218,8 +206,11 @@ export const measure = (protocol: Protocol, { costStory }: Evaluation): Measured
     crashesTolerated: crashesTolerated(protocol, scenario),
     cut: cutAvailability(protocol, scenario),
     lostWrites: isReadable
-      ? { runs: faulty.length, losing: faulty.filter(losesWrites).length }
+      ? {
+          runs: faulty.length,
+          losing: faulty.filter(({ operations }) => losesWrites(operations)).length,
+        }
       : null,
-    broken: [...new Set(faulty.flatMap(({ broken }) => broken.map(({ monitor }) => monitor.id)))],
+    broken: [...new Set(faulty.flatMap(({ broken }) => broken))],
   };
 };

@@ -10,7 +10,7 @@ import { World } from '../../sim/world/world.ts';
 const COLUMNS = 48;
 const MAX_ROWS = 9;
 const MAX_MESSAGES = 32;
-/** Bounds the build time. A longer story is drawn up to this event. */
+/** Bounds the cost. A longer story is drawn up to this event. */
 const MAX_EVENTS = 4_000;
 
 const endOf = ({ captions = [] }: Scenario): Micros =>

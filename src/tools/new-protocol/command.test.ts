@@ -58,7 +58,7 @@ describe('a new folder', () => {
     const { status, said, tools } = await command('pulse-check');
     expect(status).toBe(0);
     expect(said).toContain('npm test -- pulse-check');
-    expect(tools).toEqual(['biome', 'tsx', 'tsx']);
+    expect(tools).toEqual(['biome', 'tsx']);
     const files = readdirSync(protocolsOf(place, 'pulse-check'), { recursive: true }).map(String);
     expect(files).toEqual(
       expect.arrayContaining(['README.md', 'index.ts', 'pulse-check.test.ts', 'traces/crash.txt']),

@@ -14,15 +14,14 @@ export interface Checkout {
   ) => Promise<number>;
 }
 
-/** The commands that format a new folder, pin its runs and measure its comparison row. */
+/** The commands that format a new folder and write its generated files. */
 const steps = (name: string): readonly Parameters<Checkout['runTool']>[] => [
   [
     '@biomejs/biome',
     'biome',
     ['check', '--write', `src/protocols/${name}`, 'src/protocols/index.ts'],
   ],
-  ['tsx', 'tsx', ['src/tools/pin-fingerprints.ts', name]],
-  ['tsx', 'tsx', ['src/tools/matrix.ts', name]],
+  ['tsx', 'tsx', ['src/tools/measure.ts', '--add-matrix', name]],
 ];
 
 /** Runs `npm run new-protocol`, which adds a built-in protocol to the checkout. */

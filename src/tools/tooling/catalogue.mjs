@@ -1,35 +1,27 @@
 /**
- * A Vite plugin that generates the library's catalogue on first import.
+ * A Vite plugin that joins the protocols' generated catalogue entries into one module.
  */
-import { execFile } from 'node:child_process';
-import { availableParallelism } from 'node:os';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
-import { root } from './process.mjs';
+import { readJson, root } from './process.mjs';
 
-/** Measures the protocols in one process per core, and returns the entries in library order. */
-async function measureAll() {
-  const parts = availableParallelism();
-  const lists = await Promise.all(
-    Array.from({ length: parts }, async (_, part) => {
-      const words = [
-        '--import',
-        'tsx',
-        join(root, 'src/tools/catalogue.ts'),
-        `${part}`,
-        `${parts}`,
-      ];
-      const options = { cwd: root, maxBuffer: 64 * 1024 * 1024 };
-      const { stdout } = await promisify(execFile)(process.execPath, words, options);
-      return /** @type {unknown[]} */ (JSON.parse(stdout)); // the output of src/tools/catalogue.ts
-    }),
-  );
-  const count = lists.reduce((sum, list) => sum + list.length, 0);
-  return Array.from(
-    { length: count },
-    (_, place) => lists[place % parts]?.[Math.floor(place / parts)],
-  );
-}
+/** @typedef {import('../../protocols/catalogue-entry.ts').CatalogueProtocol} Entry */
+
+const folder = join(root, 'src', 'protocols');
+
+/**
+ * Reads every entry, and adds the matrix row to those that take part in comparisons.
+ * @param {(file: string) => unknown} read
+ */
+const readEntries = (read) =>
+  readdirSync(folder)
+    .filter((id) => existsSync(join(folder, id, 'catalogue.json')))
+    .sort()
+    .map((id) => {
+      const entry = /** @type {Entry} */ (read(join(folder, id, 'catalogue.json'))); // written by `measure`
+      const isCompared = entry.glance !== undefined && 'measured' in entry.glance;
+      return isCompared ? { ...entry, matrix: read(join(folder, id, 'matrix.json')) } : entry;
+    });
 
 /** @returns {import('vite').Plugin} */
 export const catalogue = () => ({
@@ -37,6 +29,15 @@ export const catalogue = () => ({
   resolveId: { filter: { id: /^virtual:catalogue$/ }, handler: (id) => `\0${id}` },
   load: {
     filter: { id: /^\0virtual:catalogue$/ },
-    handler: async () => `export const catalogue = ${JSON.stringify(await measureAll())};`,
+    handler() {
+      const entries = readEntries((file) => {
+        this.addWatchFile(file);
+        return readJson(file);
+      });
+      // Both the bundler and the browser parse a JSON string faster than an object literal.
+      return `import { protocols } from '/src/protocols/index.ts';
+const entries = JSON.parse(${JSON.stringify(JSON.stringify(entries))});
+export const catalogue = protocols.flatMap(({ id }) => entries.filter((entry) => entry.id === id));`;
+    },
   },
 });

@@ -1,0 +1,17 @@
+import { fileURLToPath } from 'node:url';
+
+/** The kinds of generated file in a protocol's folder, the most expensive first. */
+export const PARTS = ['matrix', 'catalogue', 'pins'] as const;
+
+/** A kind of generated file. */
+export type Part = (typeof PARTS)[number];
+
+/** One part of one protocol, which a thread measures by itself. */
+export interface Task {
+  readonly id: string;
+  readonly part: Part;
+}
+
+/** Returns the path of a built-in protocol's folder. */
+export const folderOf = (id: string): string =>
+  fileURLToPath(new URL(`../../protocols/${id}`, import.meta.url));
