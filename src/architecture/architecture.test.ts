@@ -110,7 +110,7 @@ describe('directions between layers', () => {
     ],
     ['sim/world.ts', "import { useState } from 'react';", /only xstate/],
     ['sim/world.ts', "import 'react/jsx-runtime';", /only xstate/],
-    ['sim/world.ts', "import { readFileSync } from 'node:fs';", /Only src\/cli and tests/],
+    ['sim/world.ts', "import { readFileSync } from 'node:fs';", /src\/tools and tests/],
     ['sim/world.ts', "type T = import('../session/store.ts').T;", /may import no other layer/],
     ['sim/world.ts', "const later = () => import('../stage/stage.tsx');", /no other layer/],
     ['sim/world.ts', "export { a } from '../check/a.ts';", /may import no other layer/],
