@@ -1,12 +1,11 @@
 import type { OperationId } from '../sim/identifiers.ts';
 import type { OperationRecord } from '../sim/operation.ts';
 import type { Micros } from '../sim/time.ts';
-import { describeUncheckedKeys, type Verdict } from './verdict.ts';
+import type { Verdict } from './verdict.ts';
 
 /** A checker's verdict on a run without its witness, small enough to send from a worker. */
 export type CheckResult =
-  /** `exceptions` is a sentence that names the keys that were not checked. */
-  | { readonly kind: 'holds'; readonly exceptions?: string }
+  | Pick<Extract<Verdict, { readonly kind: 'holds' }>, 'kind' | 'evidence'>
   | {
       readonly kind: 'violated';
       readonly sentence: string;
@@ -26,8 +25,8 @@ export const toCheckResult = (
   completions: readonly Completion[] = [],
 ): CheckResult => {
   if (verdict.kind === 'holds') {
-    const unchecked = describeUncheckedKeys(verdict.silent);
-    return unchecked === null ? { kind: 'holds' } : { kind: 'holds', exceptions: unchecked };
+    const { evidence } = verdict;
+    return { kind: 'holds', ...(evidence && { evidence }) };
   }
   if (verdict.kind !== 'violated') return verdict;
   const { firstBrokenAtMicros: atMicros, operations, sentence } = verdict;

@@ -216,3 +216,22 @@ export const sameRecord = (a: HistoryOperation, b: HistoryOperation): boolean =>
 
 const sameFlatData = (a: Operation | Result | null, b: Operation | Result | null): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
+
+/** Replaces each successful multi-key read by reads of its keys, and drops the unanswered ones. */
+export const splitMultiKeyReads = (
+  history: readonly HistoryOperation[],
+): readonly HistoryOperation[] =>
+  history.flatMap((record) => {
+    const { operation, result } = record;
+    if (!('keys' in operation)) return [record];
+    if (result?.kind !== 'values') return [];
+    const keys = [...keysOf(operation).entries()];
+    // Reading the earlier keys again puts each value after all the others, as in a snapshot.
+    return [...keys, ...keys.slice(0, -1)].map(
+      ([index, key]): HistoryOperation => ({
+        ...record,
+        operation: { kind: 'get', key },
+        result: { kind: 'value', value: result.values[index] ?? null },
+      }),
+    );
+  });

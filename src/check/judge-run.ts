@@ -2,6 +2,8 @@ import { CRITERIA, type Criterion } from '../sim/criteria.ts';
 import type { Run } from '../sim/run.ts';
 import { serverIds } from '../sim/world/nodes.ts';
 import { toCheckResult } from './check-result.ts';
+import type { DurabilityWatch } from './durability/durability-watch.ts';
+import { requireEvidence } from './evidence.ts';
 import { judgeHistory } from './judge.ts';
 import {
   assembleVerdicts,
@@ -25,6 +27,8 @@ export interface JudgeRunOptions {
   readonly budgetSteps?: number | undefined;
   /** Replica states collected while the run played. Without them, convergence replays the run. */
   readonly replicas?: ReplicaHistory;
+  /** The same for `no-lost-writes`. */
+  readonly durability?: DurabilityWatch;
 }
 
 const checkHistory = (
@@ -39,12 +43,15 @@ const checkHistory = (
     history === null ? {} : judgeHistory(history, Number.POSITIVE_INFINITY, options).verdicts;
   const transactional: Verdict = { kind: 'doesNotApply', reason: NO_SINGLE_KEY };
   return Object.fromEntries(
-    criteria.map((id) => [id, toCheckResult(verdicts[id] ?? transactional, operations)]),
+    criteria.map((id) => [
+      id,
+      toCheckResult(requireEvidence(id, verdicts[id] ?? transactional, history ?? []), operations),
+    ]),
   );
 };
 
-const checkDurability = (run: JudgeableRun): CheckResults => {
-  const { count, verdict } = lostWritesOf(run);
+const checkDurability = (run: JudgeableRun, watch: DurabilityWatch | undefined): CheckResults => {
+  const { count, verdict } = lostWritesOf(run, watch);
   return { 'no-lost-writes': verdict, lostWrites: count };
 };
 
@@ -57,13 +64,13 @@ const replayReplicas = ({ protocol, records, scenario }: JudgeableRun): ReplicaH
 /** Judges a run up to its current moment: the protocol's monitors, the history criteria, then convergence. */
 export const judgeRun = (
   run: JudgeableRun,
-  { budgetSteps, properties, replicas }: JudgeRunOptions = {},
+  { budgetSteps, durability, properties, replicas }: JudgeRunOptions = {},
 ): readonly PropertyVerdict[] => {
   const isRequested = (id: string): boolean => properties?.includes(id) ?? true;
   const criteria = CRITERIA.filter((id) => id !== 'no-lost-writes' && isRequested(id));
   const results: CheckResults = {
     ...checkHistory(run, criteria, budgetSteps),
-    ...(isRequested('no-lost-writes') && checkDurability(run)),
+    ...(isRequested('no-lost-writes') && checkDurability(run, durability)),
     ...(isRequested('convergence') && {
       convergence: toCheckResult(convergenceOf(run, replicas ?? replayReplicas(run))),
     }),

@@ -3,7 +3,13 @@ import { judgeCausal } from './consistency/causal.ts';
 import { judgeSequential } from './consistency/sequential.ts';
 import { judgeSessionGuarantee } from './consistency/session-guarantees.ts';
 import { judgeLostWrites } from './durability/lost-writes.ts';
-import { byObject, type HistoryOperation, historyUntil, sameRecord } from './history.ts';
+import {
+  byObject,
+  type HistoryOperation,
+  historyUntil,
+  sameRecord,
+  splitMultiKeyReads,
+} from './history.ts';
 import {
   type CheckOptions,
   combineKeys,
@@ -110,16 +116,16 @@ const judgeUntil = (
       case 'causal':
       case 'causal-convergence':
       case 'causal-memory':
-        verdicts[criterion] = judgeCausal(seen, criterion);
+        verdicts[criterion] = judgeCausal(splitMultiKeyReads(seen), criterion);
         break;
       case 'read-your-writes':
       case 'monotonic-reads':
       case 'monotonic-writes':
       case 'writes-follow-reads':
-        verdicts[criterion] = judgeSessionGuarantee(seen, criterion);
+        verdicts[criterion] = judgeSessionGuarantee(splitMultiKeyReads(seen), criterion);
         break;
       case 'no-lost-writes':
-        verdicts[criterion] = judgeLostWrites(seen);
+        verdicts[criterion] = judgeLostWrites(splitMultiKeyReads(seen));
         break;
     }
   }

@@ -7,7 +7,6 @@ import type { Micros } from '../sim/time.ts';
 import { parametersOf } from '../sim/world/nodes.ts';
 import type { CheckResult } from './check-result.ts';
 import { guarantorOf } from './guarantees.ts';
-import { VACUOUS_WARNING } from './metrics/outcome-counts.ts';
 
 /** The verdict on one property of a run. */
 export interface PropertyVerdict {
@@ -28,6 +27,8 @@ export interface PropertyVerdict {
   readonly atEvent: number | null;
   /** The number of acknowledged writes lost. Only `no-lost-writes` has it. */
   readonly lostWrites?: number;
+  /** Set if a criterion is unjudged because the history has no case for it to examine. */
+  readonly isVacuous?: true;
 }
 
 /** The parts of a run that verdicts are assembled from. */
@@ -57,7 +58,10 @@ export interface CheckResults extends Partial<Readonly<Record<CommonProperty, Ch
   readonly lostWrites?: number;
 }
 
-type Outcome = Pick<PropertyVerdict, 'status' | 'holds' | 'sentence' | 'atMicros' | 'atEvent'>;
+type Outcome = Pick<
+  PropertyVerdict,
+  'status' | 'holds' | 'sentence' | 'atMicros' | 'atEvent' | 'isVacuous'
+>;
 
 const HOLDS: Outcome = {
   status: 'holds',
@@ -97,7 +101,10 @@ const monitorOutcome = (run: MonitoredRun, { id, kind }: Monitor): Outcome => {
 const checkOutcome = (result: CheckResult): Outcome => {
   switch (result.kind) {
     case 'holds':
-      return { ...HOLDS, sentence: result.exceptions ?? null };
+      return {
+        ...HOLDS,
+        sentence: result.evidence === undefined ? null : `${result.evidence.text}.`,
+      };
     case 'violated': {
       const { atEvent, atMicros, sentence } = result;
       return { status: 'violated', holds: false, sentence, atMicros, atEvent };
@@ -110,22 +117,17 @@ const checkOutcome = (result: CheckResult): Outcome => {
         sentence: `Undecided after ${result.steps} search steps.`,
       };
     case 'doesNotApply':
-      return notApplicable(result.reason);
+      return {
+        ...notApplicable(result.reason),
+        ...(result.unjudged === 'vacuous' && { isVacuous: true }),
+      };
   }
 };
 
 const historyOutcome = ({ eventCount, operations }: MonitoredRun, result: CheckResult): Outcome => {
   if (!operations.some(({ invokedByEvent }) => invokedByEvent < eventCount))
     return notApplicable('no client has sent a request');
-  const hasSuccess = operations.some(
-    ({ completedByEvent, operation, outcome }) =>
-      outcome === 'ok' &&
-      operation.kind !== 'administer' &&
-      (completedByEvent ?? eventCount) < eventCount,
-  );
-  return result.kind === 'holds' && !hasSuccess
-    ? { ...HOLDS, sentence: VACUOUS_WARNING }
-    : checkOutcome(result);
+  return checkOutcome(result);
 };
 
 /**
@@ -191,6 +193,8 @@ export const assembleVerdicts = (
  * `expect safe` names every invariant, including those that do not apply.
  */
 export const isVacuouslyTrue = (
-  { holds, kind }: PropertyVerdict,
+  { holds, isVacuous = false, kind }: PropertyVerdict,
   operationCount: number,
-): boolean => holds === null && (kind === 'always' || (kind === 'history' && operationCount === 0));
+): boolean =>
+  holds === null &&
+  (isVacuous || kind === 'always' || (kind === 'history' && operationCount === 0));

@@ -1,16 +1,17 @@
 import { count, describeMicros, describeOperation } from './describe.ts';
 import { escapeControls } from './escape-controls.ts';
+import { requireEvidence } from './evidence.ts';
 import { byKey, type HistoryOperation } from './history.ts';
 import { type Criterion, judgeHistory } from './judge.ts';
 import type { LazyVerdict } from './linearizability/linearizable.ts';
 import { type Initial, inferModel, type ModelName } from './linearizability/models.ts';
-import { countOutcomes, formatOutcomes, VACUOUS_WARNING } from './metrics/outcome-counts.ts';
+import { countOutcomes, formatOutcomes } from './metrics/outcome-counts.ts';
 import { decideRecorded } from './recorded/decide-recorded.ts';
 import type { IgnoredLines } from './recorded/event.ts';
 import { FIELD_REASON } from './recorded/event-maps.ts';
 import { BadInput } from './recorded/located.ts';
 import { type HistoryRead, readHistory } from './recorded/read-history.ts';
-import { describeUncheckedKeys, type Verdict, type Violation } from './verdict.ts';
+import type { Verdict, Violation } from './verdict.ts';
 
 const EXIT = { holds: 0, violated: 1, badInput: 2, undecided: 3 } as const;
 
@@ -96,7 +97,7 @@ const report = (
     verdicts.set(criterion, verdict);
   }
   const told = [...verdicts.values()];
-  const exitStatus = exitStatusOf(told.map(({ kind }) => kind));
+  const exitStatus = exitStatusOf(told);
   if (exitStatus === EXIT.badInput) {
     const unfit = told.find((verdict) => 'reason' in verdict);
     return {
@@ -112,7 +113,6 @@ const report = (
   const vacuous = outcomes.ok === 0;
   // Scripts compare the output of --decide-only with a single line.
   if (!asked.decidesOnly || vacuous) tellWords(`  operations: ${formatOutcomes(outcomes)}\n`);
-  if (vacuous) tellWords(`  warning: ${VACUOUS_WARNING}\n`);
   if (isJson)
     say(
       `${JSON.stringify(
@@ -141,6 +141,8 @@ const report = (
 /** A full verdict, or only its kind if no explanation was requested. */
 type Told = Verdict | { readonly kind: Verdict['kind'] };
 
+const isUnjudged = (verdict: Told): boolean => 'unjudged' in verdict;
+
 /** Checks one criterion, and prints the verdict followed by its evidence. */
 const judge = (
   read: HistoryRead,
@@ -160,6 +162,13 @@ const judge = (
             criteria: [criterion],
           }).verdicts[criterion],
         );
+  if (kind === 'holds') {
+    const verdict = requireEvidence(criterion, explain(), read.history);
+    const details =
+      decidesOnly && verdict.kind === kind ? IN_A_WORD[kind] : detailsOf(verdict, read);
+    tell(kind, `${criterion}: ${details}\n`);
+    return decidesOnly && verdict.kind === kind ? { kind } : verdict;
+  }
   if (decidesOnly) {
     tell(kind, `${criterion}: ${IN_A_WORD[kind]}\n`);
     return { kind };
@@ -189,10 +198,12 @@ const modelOf = ({ model, history }: HistoryRead): string => {
 };
 
 /** Returns the exit status of the worst verdict. If no criterion applies, the input is invalid. */
-const exitStatusOf = (kinds: readonly Verdict['kind'][]): number => {
+const exitStatusOf = (verdicts: readonly Told[]): number => {
+  const kinds = verdicts.map(({ kind }) => kind);
   if (kinds.includes('violated')) return EXIT.violated;
   if (kinds.includes('undecided')) return EXIT.undecided;
-  return kinds.every((kind) => kind === 'doesNotApply') ? EXIT.badInput : EXIT.holds;
+  if (kinds.includes('holds')) return EXIT.holds;
+  return verdicts.some(isUnjudged) ? EXIT.undecided : EXIT.badInput;
 };
 
 const MAX_LINES = 8;
@@ -217,13 +228,11 @@ const linesOf = (record: HistoryOperation, { history, lines }: HistoryRead): str
 const detailsOf = (verdict: Verdict, read: HistoryRead): string => {
   switch (verdict.kind) {
     case 'holds':
-      return verdict.silent.length === 0
-        ? 'holds'
-        : `holds\n  ${escapeControls(describeUncheckedKeys(verdict.silent) ?? '')}`;
+      return 'holds';
     case 'undecided':
       return `undecided after ${count(verdict.steps, 'step')}`;
     case 'doesNotApply':
-      return `does not apply: ${escapeControls(verdict.reason)}`;
+      return `${isUnjudged(verdict) ? 'unjudged' : 'does not apply'}: ${escapeControls(verdict.reason)}`;
     case 'violated':
       return violationInWords(verdict, read);
   }

@@ -11,10 +11,11 @@ import {
   judgeConvergence,
   STATE_HASH_KEY,
 } from './consistency/convergence.ts';
+import { count, describeMicros } from './describe.ts';
 import { replicaContents } from './replica-contents.ts';
 import type { ReplicaHistory } from './replica-history.ts';
 import { toStore } from './run-lost-writes.ts';
-import { HOLDS, type Verdict } from './verdict.ts';
+import type { Verdict } from './verdict.ts';
 
 /** The default time allowed for convergence after the last fault and the last write. */
 const USUALLY_WITHIN_MICROS: Micros = 1_000_000;
@@ -81,6 +82,16 @@ const storesIn = ({ protocol, world }: JudgedRun, servers: ReadonlySet<NodeId>) 
     }),
   );
 
+const TOO_FEW: Verdict = { kind: 'doesNotApply', reason: 'there are no two replicas to compare' };
+
+const converged = (cases: number, text: string): Verdict => ({
+  kind: 'holds',
+  order: [],
+  effects: [],
+  silent: [],
+  evidence: { count: cases, text },
+});
+
 /** Judges a sharded store by comparing each key among its own replicas, at the moment shown. */
 const judgeByKey = (
   { nowMicros, protocol, world }: JudgedRun,
@@ -94,6 +105,7 @@ const judgeByKey = (
       new Map(Object.entries(protocol.describeNode(state).stores ?? {})),
     ]),
   );
+  const compared = new Set<string>();
   for (const { id, state } of nodes) {
     for (const key of stores.get(id)?.keys() ?? []) {
       const replicas = (protocol.replicasOfKey?.(state, key) ?? [])
@@ -102,11 +114,13 @@ const judgeByKey = (
           const value = stores.get(replica)?.get(key);
           return { replica, store: value === undefined ? {} : { [key]: value } };
         });
+      if (replicas.length > 1) compared.add(key);
       if (groupByState(replicas).length > 1)
         return judgeConvergence({ ...timing, samples: [{ atMicros: nowMicros, replicas }] });
     }
   }
-  return HOLDS;
+  const { size } = compared;
+  return size === 0 ? TOO_FEW : converged(size, `the replicas of ${count(size, 'key')} are equal`);
 };
 
 /** Judges whether the replicas have converged after the last fault and write. */
@@ -150,6 +164,15 @@ export const convergenceOf = (
       samples: [...samples, { atMicros: nowMicros, replicas: samples.at(-1)?.replicas ?? [] }],
     });
   const verdict = judge(sampled);
+  if (verdict.kind === 'holds') {
+    const equal = sampled.at(-1)?.replicas.length ?? 0;
+    return equal < 2
+      ? TOO_FEW
+      : converged(
+          equal,
+          `${equal} replicas equal at the deadline, ${describeMicros(dueAtMicros)}, and since`,
+        );
+  }
   if (verdict.kind !== 'violated') return verdict;
   const reason = whatHinders(run);
   if (reason !== null) return { kind: 'doesNotApply', reason };

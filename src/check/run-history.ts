@@ -1,5 +1,5 @@
 import { isCustomOperation, parseSignature } from '../sim/custom-operation.ts';
-import type { OperationRecord } from '../sim/operation.ts';
+import { isRead, type OperationRecord } from '../sim/operation.ts';
 import { type HistoryOperation, readOfAll, stillOpen } from './history.ts';
 
 type RunOperation = OperationRecord['operation'];
@@ -42,6 +42,14 @@ const historyOperation = (
     case 'transaction':
       return null;
   }
+};
+
+/** Returns an operation's writes, one for each key. */
+export const writesOf = (operation: RunOperation): readonly HistoryOperation['operation'][] => {
+  if (isRead(operation.kind) || operation.kind === 'administer') return [];
+  if ('writes' in operation) return operation.writes.map((write) => ({ kind: 'put', ...write }));
+  const write = historyOperation(operation);
+  return write === null ? [] : [write];
 };
 
 /** The reason why no criterion applies to a history with transactions. */

@@ -1,18 +1,26 @@
+import type { NodeId } from '../sim/identifiers.ts';
 import { isRead } from '../sim/operation.ts';
 import { operationsAfter } from '../sim/operations-log.ts';
 import type { Monitor } from '../sim/protocol.ts';
 import type { Finding, Run } from '../sim/run.ts';
+import type { Micros } from '../sim/time.ts';
 import { type CheckResult, toCheckResult } from './check-result.ts';
+import { count } from './describe.ts';
+import { DurabilityWatch } from './durability/durability-watch.ts';
 import { findLostWrites, judgeLostWrites, type ReplicaState } from './durability/lost-writes.ts';
+import { nothingToCheck } from './evidence.ts';
 import { detectsLostWrites } from './guarantees.ts';
+import { splitMultiKeyReads } from './history.ts';
 import { storeOf } from './replica-history.ts';
-import { clientHistoryOf, NO_SINGLE_KEY } from './run-history.ts';
+import { clientHistoryOf, writesOf } from './run-history.ts';
+import { describeLeftOut, type UncheckedKey, type Verdict } from './verdict.ts';
 
 /** The parts of a run needed to detect lost writes. */
 type ReadableRun = Pick<
   Run,
   'protocol' | 'world' | 'operations' | 'eventCount' | 'nowMicros' | 'broken'
->;
+> &
+  Partial<Pick<Run, 'records'>>;
 
 /** Converts a replica to a string store. An array is read as key-value pairs. */
 export const toStore = (replica: unknown, id: string): ReplicaState['store'] =>
@@ -44,7 +52,7 @@ export const isAboutDurability = (monitor: Monitor): boolean =>
   monitor.detectsFork === true;
 
 /** Returns the finding by which a monitor shows that an acknowledged write was discarded. */
-export const reportedLossOf = ({
+const reportedLossOf = ({
   broken,
   eventCount,
   operations,
@@ -64,33 +72,102 @@ export const reportedLossOf = ({
   );
 };
 
-/**
- * Counts and judges the acknowledged writes lost up to the moment shown. A write is lost if a monitor saw it
- * discarded, or if reads miss it and no server or disk holds it or a later write. A stale read alone is no loss.
- */
-export const lostWritesOf = (
-  run: ReadableRun,
-): { readonly count: number; readonly verdict: CheckResult } => {
+/** Returns whether the replicas have been connected and idle for long enough to converge. */
+const isSettled = ({ nowMicros, operations, eventCount, world }: ReadableRun): boolean => {
+  const isRecent = (micros: Micros | null): boolean =>
+    micros === null || (micros <= nowMicros && nowMicros - micros < SETTLING_MICROS);
+  const servers = world.nodeIds.filter((id) => world.node(id).kind === 'server');
+  return (
+    world.cutLinks().length === 0 &&
+    !world.isHolding &&
+    servers.every((id) => ['up', 'removed'].includes(world.node(id).status)) &&
+    servers.every((from) =>
+      servers.every((to) => from === to || world.linkSettings(from, to).loss === 0),
+    ) &&
+    !world.scenario.script.some(({ atMicros }) => isRecent(atMicros)) &&
+    !operationsAfter(operations, eventCount).some(
+      ({ completedAtMicros, operation }) => !isRead(operation.kind) && isRecent(completedAtMicros),
+    )
+  );
+};
+
+const SETTLING_MICROS: Micros = 5_000_000;
+
+const replay = ({ eventCount, protocol, records }: ReadableRun): DurabilityWatch => {
+  const watch = new DurabilityWatch(protocol);
+  for (const record of records?.between(0, eventCount) ?? []) watch.observe(record);
+  return watch;
+};
+
+type Violated = Extract<CheckResult, { kind: 'violated' }>;
+
+/** Finds the writes that the final reads miss and that no surviving server's store reflects. */
+const missedByReads = (run: ReadableRun, survivors: readonly NodeId[]) => {
   const { broken, eventCount, operations } = run;
-  const history = clientHistoryOf(operations, eventCount);
+  const history = splitMultiKeyReads(clientHistoryOf(operations, eventCount) ?? []);
+  if (findLostWrites(history).length === 0) return { ids: [], verdict: null };
   // After a fork, a copy on the other branch will never reach the replicas that serve reads.
   const isForked = broken.some(
     ({ atEvent, monitor }) => atEvent < eventCount && monitor.detectsFork,
   );
-  const copies = isForked ? [] : heldIn(run);
-  const count = history === null ? 0 : findLostWrites(history, copies).length;
+  const copies = isForked ? [] : heldIn(run).filter(({ replica }) => survivors.includes(replica));
+  const verdict = toCheckResult(judgeLostWrites(history, copies), operations);
+  return {
+    ids: findLostWrites(history, copies).map(({ write }) => write.id),
+    verdict: verdict.kind === 'violated' ? verdict : null,
+  };
+};
+
+const verdictWithoutLoss = (
+  { eventCount, operations, protocol }: ReadableRun,
+  unchecked: readonly UncheckedKey[],
+): Verdict => {
+  const acknowledged = operationsAfter(operations, eventCount).filter(
+    ({ operation, outcome, result }) =>
+      outcome === 'ok' &&
+      writesOf(operation).length > 0 &&
+      !(result?.kind === 'swapped' && !result.swapped),
+  ).length;
+  if (acknowledged === 0) return nothingToCheck('no write was acknowledged');
+  // A monitor that detects lost writes follows every write, whatever its kind.
+  if (unchecked.length > 0 && !protocol.monitors.some(detectsLostWrites))
+    return { kind: 'doesNotApply', reason: describeLeftOut(unchecked), unjudged: 'partial' };
+  const text = `${count(acknowledged, 'acknowledged write')}, none lost`;
+  return {
+    kind: 'holds',
+    order: [],
+    effects: [],
+    silent: [],
+    evidence: { count: acknowledged, text },
+  };
+};
+
+/**
+ * Counts and judges the acknowledged writes lost up to the moment shown. A write is lost if it is rolled back, or if
+ * no surviving copy reflects it or a write that may have replaced it. A stale read alone is no loss.
+ *
+ * @param watch has observed the run up to that moment; by default the run is replayed
+ */
+export const lostWritesOf = (
+  run: ReadableRun,
+  watch: DurabilityWatch = replay(run),
+): { readonly count: number; readonly verdict: CheckResult } => {
+  const { losses, survivors, unchecked } = watch.result({
+    diskOf: (server) => run.world.node(server).durable,
+    isSettled: isSettled(run),
+  });
+  const missed = missedByReads(run, survivors);
   const reported = reportedLossOf(run);
+  const found: Violated[] = losses.map((loss) => ({ kind: 'violated', ...loss }));
   if (reported !== undefined) {
-    const {
-      atEvent,
-      atMicros,
-      violation: { sentence },
-    } = reported;
-    return {
-      count: Math.max(1, count),
-      verdict: { kind: 'violated', operations: [], sentence, atEvent, atMicros },
-    };
+    const { atEvent, atMicros, violation } = reported;
+    const { sentence } = violation;
+    found.unshift({ kind: 'violated', operations: [], sentence, atEvent, atMicros });
   }
-  if (history === null) return { count, verdict: { kind: 'doesNotApply', reason: NO_SINGLE_KEY } };
-  return { count, verdict: toCheckResult(judgeLostWrites(history, copies), operations) };
+  if (missed.verdict !== null) found.push(missed.verdict);
+  const [first] = found.sort((a, b) => a.atMicros - b.atMicros);
+  if (first === undefined)
+    return { count: 0, verdict: toCheckResult(verdictWithoutLoss(run, unchecked)) };
+  const lost = new Set([...losses.flatMap(({ operations }) => operations), ...missed.ids]);
+  return { count: Math.max(1, lost.size), verdict: first };
 };

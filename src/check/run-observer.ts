@@ -6,12 +6,13 @@ import type { EventRecord, InterventionRecord } from '../sim/record.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { serverIds } from '../sim/world/nodes.ts';
 import type { World } from '../sim/world/world.ts';
+import { DurabilityWatch } from './durability/durability-watch.ts';
 import { type JudgeRunOptions, judgeRun } from './judge-run.ts';
 import type { PropertyVerdict } from './property-verdict.ts';
 import { ReplicaHistory } from './replica-history.ts';
 import { isAboutDurability } from './run-lost-writes.ts';
 
-type ObserverOptions = Omit<JudgeRunOptions, 'replicas'>;
+type ObserverOptions = Omit<JudgeRunOptions, 'durability' | 'replicas'>;
 
 /** Collects what `judgeRun` needs from a `World`, which keeps no past. Pass `observe` as its `onRecord`. */
 export class RunObserver {
@@ -23,6 +24,7 @@ export class RunObserver {
   readonly #operations: OperationsLog;
   readonly #interventions: InterventionRecord[] = [];
   readonly #tracksReplicas: boolean;
+  readonly #durability: DurabilityWatch | null;
 
   constructor(protocol: Protocol, scenario: Scenario, options: ObserverOptions = {}) {
     this.#protocol = protocol;
@@ -35,6 +37,7 @@ export class RunObserver {
     this.#monitoring = new Monitoring({ ...protocol, monitors }, scenario);
     this.#operations = new OperationsLog(protocol);
     this.#tracksReplicas = this.#isRequested('convergence');
+    this.#durability = this.#isRequested('no-lost-writes') ? new DurabilityWatch(protocol) : null;
     this.replicas = new ReplicaHistory(protocol, serverIds(scenario));
   }
 
@@ -42,6 +45,7 @@ export class RunObserver {
     this.#monitoring.observe(record);
     this.#operations.observe(record);
     if (record.kind === 'intervention') this.#interventions.push(record);
+    this.#durability?.observe(record);
     if (this.#tracksReplicas) this.replicas.take(record);
   };
 
@@ -73,7 +77,11 @@ export class RunObserver {
       seen: found.filter(({ monitor }) => monitor.kind === 'sometimes'),
       uncheckedReason: (id: string) => this.#monitoring.uncheckedReason(id, eventCount),
     };
-    return judgeRun(run, { ...this.#options, replicas: this.replicas });
+    return judgeRun(run, {
+      ...this.#options,
+      replicas: this.replicas,
+      ...(this.#durability && { durability: this.#durability }),
+    });
   }
 
   #isRequested(id: string): boolean {

@@ -64,10 +64,17 @@ export type Verdict =
       readonly effects: readonly EffectPoint[];
       /** The keys that were not checked. */
       readonly silent: readonly UncheckedKey[];
+      /** The number of cases examined, and a phrase that describes them. */
+      readonly evidence?: { readonly count: number; readonly text: string };
     }
   | Violation
   | { readonly kind: 'undecided'; readonly steps: number }
-  | { readonly kind: 'doesNotApply'; readonly reason: string };
+  | {
+      readonly kind: 'doesNotApply';
+      readonly reason: string;
+      /** Set if no violation was found, but there was no case to examine or some were left out. */
+      readonly unjudged?: 'vacuous' | 'partial';
+    };
 
 /** The verdict for a criterion that holds without a single witness order. */
 export const HOLDS: Verdict = { kind: 'holds', order: [], effects: [], silent: [] };
@@ -80,10 +87,8 @@ export const holdsExcept = (silent: readonly UncheckedKey[], keys: number): Verd
     : { ...HOLDS, silent };
 };
 
-/** Returns a sentence that names the unchecked keys, or null if there are none. */
-export const describeUncheckedKeys = (silent: readonly UncheckedKey[]): string | null =>
-  silent.length === 0
-    ? null
-    : `Not checked: ${silent
-        .map(({ key, reason }) => `${key === '' ? 'the object' : key} (${reason})`)
-        .join(', ')}.`;
+/** Returns a clause that names the unchecked keys. */
+export const describeLeftOut = (silent: readonly UncheckedKey[]): string =>
+  `the check left out ${silent
+    .map(({ key, reason }) => `${key === '' ? 'the object' : key} (${reason})`)
+    .join(', ')}`;

@@ -409,7 +409,8 @@ export const generalTerms: readonly GeneralTerm[] = [
     term: 'Durability',
     synonyms: ['durable'],
     keywords: ['data loss', 'lost write'],
-    definition: 'The guarantee that an acknowledged write survives later failures.',
+    definition:
+      'The guarantee that no acknowledged write is lost. A write is lost if it is rolled back, or if no surviving copy holds it or a later or overlapping write.',
     example: { protocol: 'primary-backup', story: 'asynchronous', atMillis: 900 },
   },
   {

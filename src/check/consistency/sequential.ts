@@ -1,5 +1,10 @@
 import { describeSessions } from '../describe.ts';
-import { byKey, type HistoryOperation, inInvocationOrder } from '../history.ts';
+import {
+  byObject,
+  type HistoryOperation,
+  inInvocationOrder,
+  splitMultiKeyReads,
+} from '../history.ts';
 import { type CompiledModel, REFUSED } from '../linearizability/compiled-model.ts';
 import { MAX_MEMOIZED, nameConfiguration } from '../linearizability/configuration.ts';
 import { searchLinearization } from '../linearizability/linear-search.ts';
@@ -7,9 +12,10 @@ import {
   type CheckOptions,
   DEFAULT_BUDGET_STEPS,
   explainBudget,
-  fitToModel,
+  fitObject,
 } from '../linearizability/linearizable.ts';
-import { compileModel, type ModelName } from '../linearizability/models.ts';
+import type { ModelName } from '../linearizability/models.ts';
+import { compileObject } from '../linearizability/multi-key.ts';
 import { countPending } from '../linearizability/pending.ts';
 import {
   firstViolationTime,
@@ -53,8 +59,8 @@ export const judgeSequential = (
   const models = new Map<string, ModelName>();
   const silent: UncheckedKey[] = [];
   const fitted = new Map<HistoryOperation, HistoryOperation>();
-  for (const [key, ofKey] of byKey(records)) {
-    const fit = fitToModel(ofKey, options);
+  for (const [key, ofKey] of byObject(records)) {
+    const fit = fitObject(ofKey, options);
     if (typeof fit === 'string') {
       silent.push({ key, reason: fit });
       continue;
@@ -84,7 +90,7 @@ export const judgeSequential = (
   };
   /** A single key usually contains the violation, and is much cheaper to search. */
   const isBroken = (relaxed: readonly HistoryOperation[]): boolean | null => {
-    const keys = [...byKey(relaxed).values()].filter((ofKey) => !ofKey.every(isFree));
+    const keys = [...byObject(relaxed).values()].filter((ofKey) => !ofKey.every(isFree));
     return (
       (keys.length > 1 && keys.some((ofKey) => isImpossible(ofKey) === true)) ||
       isImpossible(keys.flat())
@@ -139,7 +145,7 @@ const linearizeAll = (
   budgetSteps: number,
 ): readonly string[] | null => {
   const effects: { id: string; atMicros: number }[] = [];
-  for (const [key, all] of byKey(history)) {
+  for (const [key, all] of byObject(history)) {
     const operations = all.filter(({ outcome }) => outcome !== 'fail');
     const found = searchLinearization(operations, models.get(key) ?? 'key-value', budgetSteps);
     if (found.kind !== 'ordered') return null;
@@ -192,9 +198,9 @@ const searchOrder = (
 ): Attempt => {
   const keys: KeyState[] = [];
   const places = new Map<HistoryOperation, { key: KeyState; index: number }>();
-  for (const [name, all] of byKey(history)) {
+  for (const [name, all] of byObject(history)) {
     const operations = all.filter(({ outcome }) => outcome !== 'fail');
-    const compiled = compileModel(models.get(name) ?? 'key-value', operations);
+    const compiled = compileObject(models.get(name) ?? 'key-value', operations);
     const taking = [...operations.keys()].filter((i) => compiled.neverNeeded[i] !== true);
     const pending = countPending(compiled, taking);
     if (pending.isHopeless(compiled.initial)) return { kind: 'impossible', steps: 0 };
@@ -202,6 +208,10 @@ const searchOrder = (
     keys.push(key);
     for (const index of taking) places.set(operations[index] as HistoryOperation, { key, index }); // taken from its keys
   }
+  // The parts of a multi-key read force an order too, which refutes most histories without a search.
+  const hasMultiKeyReads = history.some(({ operation }) => 'keys' in operation);
+  if (hasMultiKeyReads && closeForcedOrder(buildCausalGraph(splitMultiKeyReads(history))) === null)
+    return { kind: 'impossible', steps: 0 };
   const graph = buildCausalGraph(history, (record) => places.has(record));
   const forced = closeForcedOrder(graph);
   if (forced === null) return { kind: 'impossible', steps: 0 };

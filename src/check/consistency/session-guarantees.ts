@@ -80,7 +80,7 @@ export const judgeSessionGuarantee = (
   const least = findEarliest(rest, viewKeys(rest), guarantee) ?? finding;
   return {
     kind: 'violated',
-    operations: held.map((record) => record.id),
+    operations: [...new Set(held.map((record) => record.id))],
     tried: sessionEdges(held),
     sentence: explain(least, guarantee),
     firstBrokenAtMicros: brokenAtMicros,

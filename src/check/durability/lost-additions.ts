@@ -28,14 +28,14 @@ export const isCounter = (records: readonly HistoryOperation[]): boolean =>
   records.some(({ operation }) => operation.kind === 'add') &&
   records.every(({ operation }) => operation.kind === 'add' || operation.kind === 'get');
 
-/** Returns an acknowledged addition that is missing from a total read at the time of `read`. */
-const missingFrom = (
+/** Returns a required addition that a total cannot include, whichever of the others it includes. */
+export const missingFromTotal = (
   total: number,
-  read: HistoryOperation,
   additions: readonly HistoryOperation[],
+  isRequired: (addition: HistoryOperation) => boolean,
 ): HistoryOperation | undefined => {
-  const required = additions.filter((each) => precedesInRealTime(each, read));
-  const optional = additions.filter((each) => !precedesInRealTime(each, read)).map(amountOf);
+  const required = additions.filter(isRequired);
+  const optional = additions.filter((each) => !isRequired(each)).map(amountOf);
   const surplus = total - sumOf(required.map(amountOf));
   const possible = subsetSums(optional);
   if (possible?.has(surplus)) return undefined;
@@ -47,6 +47,13 @@ const missingFrom = (
     return required.findLast((each) => amountOf(each) < 0);
   return undefined;
 };
+
+/** Returns an acknowledged addition that is missing from a total read at the time of `read`. */
+const missingFrom = (
+  total: number,
+  read: HistoryOperation,
+  additions: readonly HistoryOperation[],
+) => missingFromTotal(total, additions, (each) => precedesInRealTime(each, read));
 
 /**
  * Finds an acknowledged addition that a counter's final reads miss: the last read and those concurrent with it.

@@ -145,7 +145,7 @@ export const fitToModel = (
 };
 
 /** Like `fitToModel`, for one key or a group of keys that are checked together. */
-const fitObject = (records: readonly HistoryOperation[], options: CheckOptions) =>
+export const fitObject = (records: readonly HistoryOperation[], options: CheckOptions) =>
   isMultiKey(records)
     ? (whyNotMultiKey(records) ?? { model: 'key-value' as const, operations: records })
     : fitToModel(records, options);

@@ -1,8 +1,5 @@
 import type { HistoryOperation, Outcome } from '../history.ts';
 
-/** Accompanies a criterion that holds only because there was nothing to check. */
-export const VACUOUS_WARNING = 'No read or write succeeded, so this result is vacuous.';
-
 export type OutcomeCounts = Readonly<Record<Outcome, number>>;
 
 /** Counts the operations of a history by outcome. */

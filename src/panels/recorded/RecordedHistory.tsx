@@ -1,11 +1,8 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { count } from '../../check/describe.ts';
-import {
-  countOutcomes,
-  formatOutcomes,
-  VACUOUS_WARNING,
-} from '../../check/metrics/outcome-counts.ts';
-import { describeUncheckedKeys, type Verdict } from '../../check/verdict.ts';
+import { requireEvidence } from '../../check/evidence.ts';
+import { countOutcomes, formatOutcomes } from '../../check/metrics/outcome-counts.ts';
+import type { Verdict } from '../../check/verdict.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import looks from '../clients/ClientsStrip.module.css';
 import styles from './RecordedHistory.module.css';
@@ -15,13 +12,13 @@ import { type OpenedHistory, useRecorded } from './recorded-store.ts';
 const verdictText = (verdict: Verdict): string => {
   switch (verdict.kind) {
     case 'holds':
-      return ['Linearizable.', describeUncheckedKeys(verdict.silent)].filter(Boolean).join(' ');
+      return 'Linearizable.';
     case 'violated':
       return `Not linearizable: ${verdict.sentence}.${verdict.restsOnEmptyStart ? ' This assumes that the object starts empty.' : ''}`;
     case 'undecided':
       return `Not decided after ${count(verdict.steps, 'step')} of search.`;
     case 'doesNotApply':
-      return `Linearizability does not apply: ${verdict.reason}.`;
+      return `Linearizability ${verdict.unjudged ? 'is unjudged' : 'does not apply'}: ${verdict.reason}.`;
   }
 };
 
@@ -81,8 +78,7 @@ const History = ({ history, name, notRead, verdict }: OpenedHistory) => {
         className={verdict.kind === 'violated' ? styles['broken'] : styles['verdict']}
         role="status"
       >
-        {verdictText(verdict)}
-        {outcomes.ok === 0 && ` ${VACUOUS_WARNING}`}
+        {verdictText(requireEvidence('linearizable', verdict, history))}
       </p>
       <p className={styles['about']}>
         {count(history.length, 'operation')} by {count(clients.length, 'client')}:{' '}

@@ -30,6 +30,7 @@ export const crdt: Protocol = defineProtocol({
   guarantees: [
     ...guaranteed.map(({ id }) => holdsUnder(id, nonByzantineFaults)),
     holdsUnder(noLostUpdates.id, nonByzantineFaults, { registerType: 'mv' }),
+    holdsUnder('no-lost-writes', nonByzantineFaults, { registerType: 'mv' }),
     violatedUnder(noLostUpdates.id, [], { registerType: 'lww' }),
     violatedUnder(nonNegative.id, [], { counterType: 'guarded' }),
     violatedUnder('linearizable', []),

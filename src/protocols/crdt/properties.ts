@@ -170,7 +170,7 @@ const meetsSpecification = specificationMonitor(
 
 /** The property that separates the multi-value register from last writer wins. */
 export const noLostUpdates = specificationMonitor(
-  { ...properties['no-lost-updates'], about: 'acknowledged-writes', detectsLostWrites: true },
+  properties['no-lost-updates'],
   (specification, object, parameters) => {
     const written =
       object.family === 'Register' ? specification.check(object, parameters, false) : null;

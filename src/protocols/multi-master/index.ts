@@ -17,6 +17,7 @@ const kept = 'multi-master/acknowledged-writes-kept';
 const guarantees: readonly Guarantee[] = [
   holdsUnder('multi-master/same-writes-same-state', nonByzantineFaults),
   holdsUnder(kept, nonByzantineFaults, { conflicts: 'keep-both' }),
+  holdsUnder('no-lost-writes', nonByzantineFaults, { conflicts: 'keep-both' }),
   violatedUnder(kept, [], { conflicts: 'last-writer-wins' }),
 ];
 

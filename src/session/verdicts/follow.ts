@@ -9,7 +9,7 @@ import type { Judged } from './messages.ts';
 import { replicasOf } from './replicas-of.ts';
 import { useVerdicts } from './verdict-store.ts';
 import type { PropertyViolation } from './violation-stops.ts';
-import { withDurability } from './with-durability.ts';
+import { durabilityReader, withDurability } from './with-durability.ts';
 import { createJudge } from './worker.ts';
 
 /** The minimum interval between checks of replica state during playback. */
@@ -44,9 +44,17 @@ export const subscribeToVerdicts = (
   run: Run,
   onVerdicts: (judged: Judged) => void,
 ): { readonly look: (isPlaying: boolean) => void; readonly end: () => void } => {
+  const readDurability = durabilityReader(run);
+  let cancelRetry = (): void => {};
+  const complete = (judged: Judged, isRetry: boolean): void => {
+    cancelRetry();
+    const watch = readDurability();
+    if (watch === null) cancelRetry = systemPage.later(() => complete(judged, true), 10);
+    if (watch !== null || !isRetry) onVerdicts(withDurability(run, judged, watch));
+  };
   const follower = new CheckScheduler(judge.nextRun(), run, {
     ...systemPage,
-    onVerdicts: (judged) => onVerdicts(withDurability(run, judged)),
+    onVerdicts: (judged) => complete(judged, false),
   });
   const stopHearing = judge.hear(
     (judged) => follower.answer(judged),
@@ -55,6 +63,7 @@ export const subscribeToVerdicts = (
   return {
     look: (isPlaying) => follower.look(isPlaying),
     end: () => {
+      cancelRetry();
       follower.end();
       stopHearing();
     },

@@ -1,5 +1,6 @@
 import { toCheckResult } from '../../check/check-result.ts';
 import { findLostWrites } from '../../check/durability/lost-writes.ts';
+import { requireEvidence } from '../../check/evidence.ts';
 import { type HistoryOperation, historyUntil, stillOpen } from '../../check/history.ts';
 import { CRITERIA, createHistoryJudge, type HistoryJudge } from '../../check/judge.ts';
 import { isDataOperation, NO_SINGLE_KEY } from '../../check/run-history.ts';
@@ -99,13 +100,21 @@ export class RunJudge {
     }
     const history = historyFor(known, question).filter(isDataOperation);
     const { verdicts } = known.judge.judge(history, question.nowMicros);
+    const seen = historyUntil(history, question.nowMicros);
     const linearizable = verdicts.linearizable;
     return answer(
       CRITERIA.flatMap((criterion) => {
         const verdict = verdicts[criterion];
-        return verdict === undefined ? [] : [{ criterion, ...toCheckResult(verdict, operations) }];
+        return verdict === undefined
+          ? []
+          : [
+              {
+                criterion,
+                ...toCheckResult(requireEvidence(criterion, verdict, seen), operations),
+              },
+            ];
       }),
-      findLostWrites(historyUntil(history, question.nowMicros)).length,
+      findLostWrites(seen).length,
       linearizable?.kind === 'holds'
         ? new Map(linearizable.effects.map(({ id, atMicros }) => [id, atMicros]))
         : new Map(),

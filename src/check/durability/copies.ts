@@ -1,0 +1,95 @@
+import type { NodeId } from '../../sim/identifiers.ts';
+import type { NodeDescription, Protocol } from '../../sim/protocol.ts';
+import type { NodeState } from '../../sim/record.ts';
+import { isMap } from '../../sim/shared-map.ts';
+
+/** A server's memory and disk at one moment. */
+export interface Copy {
+  readonly id: NodeId;
+  readonly incarnation: number;
+  readonly status: 'up' | 'down' | 'removed';
+  /** The last state, which a server that is down has lost. */
+  readonly state: NodeState;
+  readonly disk: unknown;
+  /** The event at which it took its role; 0 if that was before the first fault. */
+  readonly roleSinceEvent: number;
+}
+
+/** The server whose log the others must adopt. */
+export interface Leader extends Pick<Copy, 'id' | 'roleSinceEvent'> {
+  readonly epoch: number | null;
+}
+
+/** Returns whether a server has any data left. */
+export const hasData = ({ disk, status }: Copy): boolean =>
+  status === 'up' || (status === 'down' && disk !== null);
+
+const textOf = (value: unknown): string | null => {
+  if (value === null || value === undefined) return null;
+  if (typeof value !== 'object') return String(value);
+  if (Symbol.iterator in value) return Array.from(value as Iterable<unknown>, textOf).join(','); // it has an iterator
+  return 'value' in value ? textOf(value.value) : '';
+};
+
+const valueIn = (store: unknown, key: string): unknown => {
+  if (typeof store !== 'object' || store === null) return store;
+  if (isMap(store)) return store.get(key);
+  if (Array.isArray(store))
+    return store.find((entry: unknown) => Array.isArray(entry) && entry[0] === key)?.[1];
+  return Object.hasOwn(store, key) ? Reflect.get(store, key) : null;
+};
+
+/** Reads servers through what their protocol declares, and describes each state at most once. */
+export class CopyReader {
+  readonly #protocol: Pick<Protocol, 'describeNode' | 'logs'>;
+  readonly #descriptions = new WeakMap<NodeState, NodeDescription>();
+
+  constructor(protocol: Pick<Protocol, 'describeNode' | 'logs'>) {
+    this.#protocol = protocol;
+  }
+
+  #describe({ state }: Copy): NodeDescription {
+    const description = this.#descriptions.get(state) ?? this.#protocol.describeNode(state);
+    this.#descriptions.set(state, description);
+    return description;
+  }
+
+  /** Returns a key's value, with commas between siblings or elements; undefined if the server has no store. */
+  valueOf(copy: Copy, key: string): string | null | undefined {
+    const { replica, stores } = this.#describe(copy);
+    const store = stores ?? replica;
+    return store === undefined || store === null ? undefined : textOf(valueIn(store, key));
+  }
+
+  /** Returns whether a server shows a log that is committed to its end. */
+  hasAppliedAll(copy: Copy): boolean {
+    const { committedLength, logLength } = this.#describe(copy);
+    return logLength > 0 && committedLength === logLength;
+  }
+
+  /** Returns the newest leader of a replicated log, preferring one that is running. */
+  leaderAmong(copies: readonly Copy[]): Leader | null {
+    if (this.#protocol.logs === 'own') return null;
+    const leaders = copies.filter((copy) => {
+      const description = this.#describe(copy);
+      return hasData(copy) && description.leads && description.replica !== undefined;
+    });
+    const running = leaders.filter(({ status }) => status === 'up');
+    const [newest = null] = (running.length > 0 ? running : leaders)
+      .map((copy) => ({ ...copy, epoch: this.#describe(copy).epoch }))
+      .sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0) || b.roleSinceEvent - a.roleSinceEvent);
+    return newest;
+  }
+
+  /**
+   * Returns whether a server must give up whatever the leader's epoch lacks. In a correct consensus
+   * protocol, quorum intersection puts every acknowledged write on a server that is not superseded.
+   */
+  isSuperseded(copy: Copy, leader: Leader | null): boolean {
+    if (leader === null || leader.id === copy.id) return false;
+    const { epoch, leads } = this.#describe(copy);
+    return epoch === null || leader.epoch === null
+      ? leads && copy.roleSinceEvent < leader.roleSinceEvent
+      : epoch < leader.epoch;
+  }
+}

@@ -1,0 +1,303 @@
+import { effectsByKind } from '../../sim/effects-by-kind.ts';
+import { isServerId, type NodeId, operationIdOf } from '../../sim/identifiers.ts';
+import type { Protocol } from '../../sim/protocol.ts';
+import type { EventRecord } from '../../sim/record.ts';
+import type { Micros } from '../../sim/time.ts';
+import { describeAcknowledgement } from '../describe.ts';
+import { type HistoryOperation, precedesInRealTime } from '../history.ts';
+import { writesOf } from '../run-history.ts';
+import type { UncheckedKey } from '../verdict.ts';
+import { type Copy, CopyReader, hasData, type Leader } from './copies.ts';
+import { findMissingWrites, type KeyType, keyTypeOf, reflects } from './missing-writes.ts';
+
+/** Acknowledged writes of one key that the servers no longer reflect. */
+export interface Loss {
+  readonly operations: readonly string[];
+  readonly sentence: string;
+  readonly atEvent: number;
+  readonly atMicros: Micros;
+}
+
+/** What is known about one key. */
+interface Ledger {
+  readonly key: string;
+  /** The writes that may have taken effect, without those that a checked write has replaced. */
+  writes: readonly HistoryOperation[];
+  /** The last event at which the key was checked or a write of it was acknowledged. */
+  since: Moment;
+  /** The server that acknowledged the latest write, if its store showed that write. */
+  witness: Pick<Copy, 'id' | 'incarnation'> | null;
+  /** Whether a write has ever been found on a server. Otherwise the encoding may hide them. */
+  isVisible: boolean;
+  /** A loss that is withdrawn if the writes reappear, and the writes known when it was found. */
+  open: { readonly loss: Loss; readonly writes: readonly HistoryOperation[] } | null;
+  final: readonly Loss[];
+  uncheckedReason: string | null;
+  readonly acknowledgers: Set<NodeId | null>;
+}
+
+type Moment = Pick<Loss, 'atEvent' | 'atMicros'>;
+type Copies = ReadonlyMap<NodeId, Copy>;
+
+/** The state of the run when a verdict is requested. */
+export interface Present {
+  readonly diskOf: (server: NodeId) => unknown;
+  /** Whether the replicas have had the time and the connectivity to converge. */
+  readonly isSettled: boolean;
+}
+
+/** After this many changes, all keys are checked and the changes are forgotten. */
+const CHANGES_KEPT = 4_096;
+/** A leader can change without a change of role, so it is looked up again after this many events. */
+const LEADER_CACHE_EVENTS = 256;
+
+/**
+ * Looks for acknowledged writes on the servers as a run plays. A key is checked when a write of it is
+ * acknowledged and before it is overwritten, so that a later write cannot hide a loss.
+ */
+export class DurabilityWatch {
+  readonly #reader: CopyReader;
+  readonly #copies = new Map<NodeId, Copy>();
+  readonly #ledgers = new Map<string, Ledger>();
+  readonly #pending = new Map<string, readonly HistoryOperation[]>();
+  /** Recent changes of servers, with which to find the moment of a loss. */
+  #changes: (Moment & { readonly before: Copy })[] = [];
+  #leader: { readonly leader: Leader | null; readonly atEvent: number } | null = null;
+  #hasFaults = false;
+
+  constructor(protocol: Pick<Protocol, 'describeNode' | 'logs'>) {
+    this.#reader = new CopyReader(protocol);
+  }
+
+  observe(record: EventRecord): void {
+    if (record.kind === 'intervention') this.#observeFault(record);
+    if (record.node === null) return;
+    if (isServerId(record.node)) this.#observeServer(record, record.node);
+    else if (record.effects.length > 0) this.#observeClient(record);
+  }
+
+  /** Returns the losses in time order, the keys that could not be checked, and the servers that count. */
+  result({ diskOf, isSettled }: Present) {
+    const down = [...this.#copies.values()].filter(({ status }) => status === 'down');
+    // A crash may have interrupted the last disk write.
+    const crashed = new Map(down.map((copy) => [copy, { ...copy, disk: diskOf(copy.id) }]));
+    const correct = (copy: Copy): Copy => crashed.get(copy) ?? copy;
+    const copies = [...this.#copies.values()].map(correct);
+    const leader = this.#reader.leaderAmong(copies);
+    const ledgers = [...this.#ledgers.values()].map((ledger) => ({ ...ledger }));
+    for (const ledger of ledgers) this.#check(ledger, leader, correct, isSettled);
+    return {
+      losses: ledgers
+        .flatMap(({ final, open }) => (open === null ? final : [...final, open.loss]))
+        .sort((a, b) => a.atEvent - b.atEvent),
+      unchecked: ledgers.flatMap(({ key, uncheckedReason: reason }): UncheckedKey[] =>
+        reason === null ? [] : [{ key, reason }],
+      ),
+      survivors: this.#survivorsOf(copies, leader).map(({ id }) => id),
+    };
+  }
+
+  #observeFault(record: Extract<EventRecord, { kind: 'intervention' }>): void {
+    const { kind } = record.entry.intervention;
+    if (record.skipped !== undefined || 'operation' in record.entry.intervention) return;
+    this.#hasFaults = true;
+    this.#leader = null;
+    const { intervention } = record.entry;
+    const copy = 'node' in intervention ? this.#copies.get(intervention.node) : undefined;
+    if (copy === undefined) return;
+    if (kind === 'kill') this.#change(record, { ...copy, status: 'down' });
+    if (kind === 'wipeDisk') this.#change(record, { ...copy, disk: null });
+    if (kind === 'removeNode') this.#change(record, { ...copy, status: 'removed' });
+  }
+
+  #observeServer(record: EventRecord, id: NodeId): void {
+    const { after: state, effects, index, kind } = record;
+    const before = this.#copies.get(id);
+    const { stores } = effectsByKind(effects);
+    if (state === null || (kind !== 'start' && state === record.before && stores === 0)) return;
+    const write = stores > 0 ? effects.findLast((each) => each.kind === 'persist') : undefined;
+    const isSameRole = before?.state.value === state.value;
+    if (!isSameRole || kind === 'start') this.#leader = null;
+    this.#change(record, {
+      id,
+      incarnation: record.kind === 'start' ? record.incarnation : (before?.incarnation ?? 0),
+      status: 'up',
+      state,
+      disk: write === undefined ? (before?.disk ?? null) : write.durable,
+      roleSinceEvent: isSameRole ? before.roleSinceEvent : this.#hasFaults ? index : 0,
+    });
+  }
+
+  #change({ atMicros, index: atEvent }: EventRecord, copy: Copy): void {
+    const before = this.#copies.get(copy.id);
+    this.#copies.set(copy.id, copy);
+    if (before === undefined || this.#ledgers.size === 0) return;
+    if (this.#changes.push({ atEvent, atMicros, before }) < CHANGES_KEPT) return;
+    for (const ledger of this.#ledgers.values()) this.#checkAt({ atEvent, atMicros }, ledger);
+    this.#changes = [];
+  }
+
+  #observeClient({ atMicros, effects, index: atEvent }: EventRecord): void {
+    const now = { atEvent, atMicros };
+    const { ends, invocations } = effectsByKind(effects);
+    for (const { operation, request } of invocations) {
+      const id = operationIdOf(request);
+      const writes = writesOf(operation).map(
+        (part): HistoryOperation => ({
+          id,
+          client: request.client,
+          operation: part,
+          invokedAtMicros: atMicros,
+          completedAtMicros: null,
+          outcome: 'unknown',
+          result: null,
+        }),
+      );
+      if (writes.length > 0) this.#pending.set(id, writes);
+      for (const write of writes) {
+        const ledger = this.#ledgerOf(write.operation.key, now);
+        if (keyTypeOf([write]) === 'register') this.#checkAt(now, ledger);
+        ledger.writes = [...ledger.writes, write];
+      }
+    }
+    for (const { answeredBy, outcome, request, result } of ends) {
+      const id = operationIdOf(request);
+      const hasNoEffect = outcome === 'fail' || (result?.kind === 'swapped' && !result.swapped);
+      for (const write of this.#pending.get(id) ?? []) {
+        const ledger = this.#ledgerOf(write.operation.key, now);
+        const done = { ...write, completedAtMicros: atMicros, outcome, result };
+        if (hasNoEffect) ledger.writes = ledger.writes.filter((each) => each !== write);
+        else if (outcome === 'ok') this.#acknowledge(now, ledger, done, answeredBy);
+      }
+      this.#pending.delete(id);
+    }
+  }
+
+  #acknowledge(now: Moment, ledger: Ledger, write: HistoryOperation, by: NodeId | null): void {
+    const isAssignment = keyTypeOf([write]) === 'register';
+    ledger.writes = ledger.writes
+      .filter((each) => !isAssignment || !precedesInRealTime(each, write))
+      .map((each) => (each.id === write.id ? write : each));
+    ledger.since = now;
+    ledger.acknowledgers.add(by);
+    if (!isAssignment) return;
+    const copy = this.#copies.get(by ?? '');
+    const shown = copy && this.#reader.valueOf(copy, ledger.key);
+    ledger.witness = copy && reflects(shown, write, ledger.writes) ? copy : null;
+    this.#checkAt(now, ledger);
+  }
+
+  #ledgerOf(key: string, since: Moment): Ledger {
+    const ledger: Ledger = this.#ledgers.get(key) ?? {
+      key,
+      writes: [],
+      since,
+      witness: null,
+      isVisible: false,
+      open: null,
+      final: [],
+      uncheckedReason: null,
+      acknowledgers: new Set(),
+    };
+    this.#ledgers.set(key, ledger);
+    return ledger;
+  }
+
+  #checkAt(now: Moment, ledger: Ledger): void {
+    if (this.#leader === null || now.atEvent - this.#leader.atEvent > LEADER_CACHE_EVENTS)
+      this.#leader = { ...now, leader: this.#reader.leaderAmong([...this.#copies.values()]) };
+    this.#check(ledger, this.#leader.leader);
+    ledger.since = now;
+  }
+
+  #survivorsOf(copies: readonly Copy[], leader: Leader | null): readonly Copy[] {
+    return copies.filter((copy) => hasData(copy) && !this.#reader.isSuperseded(copy, leader));
+  }
+
+  /** Updates a ledger's losses from the servers' current state. */
+  #check(ledger: Ledger, leader: Leader | null, correct = (copy: Copy) => copy, isSettled = false) {
+    const { key, open, witness, writes } = ledger;
+    if (!writes.some(({ outcome }) => outcome === 'ok')) return;
+    const type = keyTypeOf(writes);
+    if (typeof type !== 'string') {
+      ledger.uncheckedReason ??= type.reason;
+      return;
+    }
+    const reader = this.#reader;
+    const current = [...this.#copies.values()].map(correct);
+    const isOverwrittenIn = (copies: readonly Copy[]): boolean =>
+      copies.some((copy) => {
+        if (copy.id !== witness?.id || copy.incarnation !== witness.incarnation) return false;
+        const shown = reader.valueOf(copy, key);
+        const isReplaced = (write: HistoryOperation) =>
+          write.outcome === 'ok' && !reflects(shown, write, writes);
+        return type === 'register' && typeof shown === 'string' && writes.some(isReplaced);
+      });
+    const missingIn = (copies: readonly Copy[], head: Leader | null, among = writes) =>
+      findMissingWrites(keyTypeOf(among) as KeyType, {
+        // only checked writes are passed
+        key,
+        writes: among,
+        copies: this.#survivorsOf(copies, head),
+        reader,
+        isOnlyKey: this.#ledgers.size === 1,
+        isOverwritten: isOverwrittenIn(copies),
+        isMerged: isSettled || head !== null || ledger.acknowledgers.size === 1,
+      });
+    const missing = missingIn(current, leader);
+    const [first] = missing;
+    if (first === undefined) {
+      ledger.isVisible = true;
+      if (open === null || missingIn(current, leader, open.writes).length === 0) ledger.open = null;
+      else if (!writes.some(({ id }) => open.loss.operations.includes(id))) {
+        ledger.final = [...ledger.final, open.loss];
+        ledger.open = null;
+      }
+      return;
+    }
+    const operations = [...new Set([...(open?.loss.operations ?? []), ...missing.map(idOf)])];
+    if (open !== null) {
+      ledger.open = { loss: { ...open.loss, operations }, writes };
+      return;
+    }
+    const shown = current.map((copy) => reader.valueOf(copy, key));
+    if (!ledger.isVisible && shown.every((value) => value === undefined || value === '')) {
+      ledger.uncheckedReason ??= 'the servers do not show its value';
+      return;
+    }
+    const { copies, ...moment } = this.#firstMoment(ledger.since, (past) => {
+      const then = [...past.values()].map(correct);
+      return missingIn(then, reader.leaderAmong(then)).length > 0;
+    });
+    const then = [...copies.values()].map(correct);
+    const holders = then.filter((copy) => !missingIn([copy], null).includes(first)).map(idOf);
+    const successor = reader.leaderAmong(then);
+    const how =
+      holders.length > 0 && successor !== null
+        ? `only ${holders.join(' and ')} stored it when ${successor.id} had taken over, so it will be discarded`
+        : 'no server or disk holds that write any more';
+    const sentence = `${describeAcknowledgement(first)}, but ${how}.`;
+    ledger.open = { loss: { operations, sentence, ...moment }, writes };
+  }
+
+  /** Bisects the changes after `since` for the first moment at which a loss is evident. */
+  #firstMoment(since: Moment, isLost: (copies: Copies) => boolean): Moment & { copies: Copies } {
+    const changes = this.#changes.filter(({ atEvent }) => atEvent > since.atEvent);
+    const copiesAfter = (count: number): Copies => {
+      const copies = new Map(this.#copies);
+      for (const { before } of changes.slice(count).reverse()) copies.set(before.id, before);
+      return copies;
+    };
+    let low = 0;
+    let high = changes.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (isLost(copiesAfter(middle))) high = middle;
+      else low = middle + 1;
+    }
+    const { atEvent, atMicros } = changes[low - 1] ?? since;
+    return { atEvent, atMicros, copies: copiesAfter(low) };
+  }
+}
+
+const idOf = ({ id }: { readonly id: string }): string => id;

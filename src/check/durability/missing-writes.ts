@@ -1,0 +1,151 @@
+import { TOMBSTONE } from '../../sim/operation.ts';
+import { type HistoryOperation, operationName, precedesInRealTime } from '../history.ts';
+import { isElement } from '../key-view.ts';
+import { type Copy, type CopyReader, hasData } from './copies.ts';
+import { missingFromTotal } from './lost-additions.ts';
+import { valuesStoredWith } from './stored-values.ts';
+
+/** The input of a search for one key's acknowledged writes. */
+export interface KeySearch {
+  readonly key: string;
+  /** The writes that may have taken effect, in invocation order. */
+  readonly writes: readonly HistoryOperation[];
+  /** The servers from which a write can still be recovered. */
+  readonly copies: readonly Copy[];
+  readonly reader: CopyReader;
+  /** A server that stores a single register need not store its name. */
+  readonly isOnlyKey: boolean;
+  /** Whether a server has replaced the latest write by an older one. A copy in a log is then no help. */
+  readonly isOverwritten: boolean;
+  /** Whether some replica should by now have counted every addition. */
+  readonly isMerged: boolean;
+}
+
+export type KeyType = 'register' | 'collection' | 'counter';
+
+const isAssignment = ({ operation: { kind } }: HistoryOperation): boolean =>
+  kind === 'put' || kind === 'cas' || kind === 'delete';
+
+const isAcknowledged = ({ outcome }: HistoryOperation): boolean => outcome === 'ok';
+
+/** Classifies a key by its writes, or explains why its value does not reveal them. */
+export const keyTypeOf = (writes: readonly HistoryOperation[]): KeyType | { reason: string } => {
+  if (writes.every(isAssignment)) return 'register';
+  const [first, second] = writes;
+  const hasInitialValue =
+    first && second && isAssignment(first) && precedesInRealTime(first, second);
+  const updates = hasInitialValue ? writes.slice(1) : writes;
+  if (updates.every(({ operation }) => isElement(operation))) return 'collection';
+  if (updates.every(({ operation }) => operation.kind === 'add')) return 'counter';
+  const names = new Set(writes.map(({ operation }) => operationName(operation)));
+  return { reason: `a value does not identify the writes after ${[...names].join(' and ')}` };
+};
+
+const writtenBy = ({ operation }: HistoryOperation): string | null =>
+  'value' in operation ? operation.value : null;
+
+const includes = (shown: string | null | undefined, value: string | null): boolean =>
+  value === null
+    ? shown === null || shown === '' || includes(shown, TOMBSTONE)
+    : typeof shown === 'string' && `,${shown},`.includes(`,${value},`);
+
+/** Returns the writes whose value reflects a write: itself and those that may have replaced it. */
+const successorsOf = (write: HistoryOperation, writes: readonly HistoryOperation[]) =>
+  writes.filter((other) => other === write || !precedesInRealTime(other, write));
+
+/** Returns whether a server's store reflects a write to a register. */
+export const reflects = (
+  shown: string | null | undefined,
+  write: HistoryOperation,
+  writes: readonly HistoryOperation[],
+): boolean => successorsOf(write, writes).some((other) => includes(shown, writtenBy(other)));
+
+/** Returns the values in a running server's memory, or on a crashed one's disk. */
+const storedReader = ({ isOnlyKey, key }: KeySearch) => {
+  const cache = new Map<Copy, ReadonlySet<string>>();
+  return (copy: Copy): ReadonlySet<string> => {
+    const known = cache.get(copy);
+    if (known !== undefined) return known;
+    const data = copy.status === 'up' ? copy.state.context : copy.disk;
+    const withKey = valuesStoredWith(data, key);
+    const values = isOnlyKey && withKey.size === 0 ? valuesStoredWith(data, null) : withKey;
+    cache.set(copy, values);
+    return values;
+  };
+};
+
+/** Creates a test of whether any server holds one of the values, applied or still in a log. */
+const holdingTest = (search: KeySearch) => {
+  const { copies, isOverwritten, key, reader } = search;
+  const storedBy = storedReader(search);
+  return (values: readonly (string | null)[]): boolean => {
+    const isShown = (copy: Copy) =>
+      values.some((value) => includes(reader.valueOf(copy, key), value));
+    const isStored = (copy: Copy) =>
+      values.some((value) =>
+        value === null
+          ? isShown(copy) || storedBy(copy).has('delete')
+          : value.split(',').every((part) => storedBy(copy).has(part)),
+      );
+    return (
+      (copies.length === 0 && values.includes(null)) ||
+      copies.some((copy) => copy.status === 'up' && isShown(copy)) ||
+      copies.some((copy) => (!isOverwritten || isShown(copy)) && isStored(copy))
+    );
+  };
+};
+
+const missingAdditions = (search: KeySearch): readonly HistoryOperation[] => {
+  const { copies, isMerged, key, reader, writes } = search;
+  const amountOf = (write: HistoryOperation): number =>
+    write.operation.kind === 'add' ? write.operation.amount : Number(writtenBy(write));
+  const additions = writes.map(
+    (write): HistoryOperation => ({
+      ...write,
+      operation: { kind: 'add', key, amount: amountOf(write) },
+    }),
+  );
+  const totals = copies.flatMap((copy) => {
+    const shown = hasData(copy) ? reader.valueOf(copy, key) : undefined;
+    return shown === undefined ? [] : [Number(shown)];
+  });
+  const misses = (required: (addition: HistoryOperation) => boolean) => {
+    const each = (totals.length > 0 ? totals : [0]).map((total) =>
+      missingFromTotal(total, additions, required),
+    );
+    return each.includes(undefined) ? undefined : each[0];
+  };
+  const missing = misses(isAcknowledged);
+  if (missing === undefined) return [];
+  const storedBy = storedReader(search);
+  const isInLog = (addition: HistoryOperation): boolean =>
+    copies.some(
+      (copy) => !reader.hasAppliedAll(copy) && storedBy(copy).has(String(amountOf(addition))),
+    );
+  const acknowledged = additions.filter(isAcknowledged);
+  // Before replicas have merged, each may count a different subset, so only a small history is searched.
+  const lost =
+    (isMerged || totals.length <= 1) && !acknowledged.some(isInLog)
+      ? missing
+      : additions.length > MAX_SEARCHED_ADDITIONS
+        ? undefined
+        : acknowledged.find((one) => !isInLog(one) && misses((other) => other === one));
+  return writes.filter(({ id }) => id === lost?.id);
+};
+
+const MAX_SEARCHED_ADDITIONS = 12;
+
+/** Returns a key's acknowledged writes that no server reflects. A counter reports at most one. */
+export const findMissingWrites = (
+  type: KeyType,
+  search: KeySearch,
+): readonly HistoryOperation[] => {
+  if (type === 'counter') return missingAdditions(search);
+  const { writes } = search;
+  const isHeld = holdingTest(search);
+  return writes.filter((write) => {
+    if (!isAcknowledged(write)) return false;
+    if (type === 'register') return !isHeld(successorsOf(write, writes).map(writtenBy));
+    return writtenBy(write) !== null && !isHeld([writtenBy(write)]);
+  });
+};
