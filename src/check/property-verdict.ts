@@ -193,8 +193,8 @@ export const assembleVerdicts = (
  * `expect safe` names every invariant, including those that do not apply.
  */
 export const isVacuouslyTrue = (
-  { holds, isVacuous = false, kind }: PropertyVerdict,
+  { holds, isVacuous, kind }: PropertyVerdict,
   operationCount: number,
 ): boolean =>
   holds === null &&
-  (isVacuous || kind === 'always' || (kind === 'history' && operationCount === 0));
+  (isVacuous === true || kind === 'always' || (kind === 'history' && operationCount === 0));

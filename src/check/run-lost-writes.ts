@@ -18,7 +18,7 @@ import { describeLeftOut, type UncheckedKey, type Verdict } from './verdict.ts';
 /** The parts of a run needed to detect lost writes. */
 type ReadableRun = Pick<
   Run,
-  'protocol' | 'world' | 'operations' | 'eventCount' | 'nowMicros' | 'broken'
+  'protocol' | 'scenario' | 'world' | 'operations' | 'eventCount' | 'nowMicros' | 'broken'
 > &
   Partial<Pick<Run, 'records'>>;
 
@@ -73,7 +73,13 @@ const reportedLossOf = ({
 };
 
 /** Returns whether the replicas have been connected and idle for long enough to converge. */
-const isSettled = ({ nowMicros, operations, eventCount, world }: ReadableRun): boolean => {
+const isSettled = ({
+  nowMicros,
+  operations,
+  eventCount,
+  scenario,
+  world,
+}: ReadableRun): boolean => {
   const isRecent = (micros: Micros | null): boolean =>
     micros === null || (micros <= nowMicros && nowMicros - micros < SETTLING_MICROS);
   const servers = world.nodeIds.filter((id) => world.node(id).kind === 'server');
@@ -84,7 +90,7 @@ const isSettled = ({ nowMicros, operations, eventCount, world }: ReadableRun): b
     servers.every((from) =>
       servers.every((to) => from === to || world.linkSettings(from, to).loss === 0),
     ) &&
-    !world.scenario.script.some(({ atMicros }) => isRecent(atMicros)) &&
+    !scenario.script.some(({ atMicros }) => isRecent(atMicros)) &&
     !operationsAfter(operations, eventCount).some(
       ({ completedAtMicros, operation }) => !isRead(operation.kind) && isRecent(completedAtMicros),
     )

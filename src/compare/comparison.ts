@@ -171,7 +171,7 @@ export interface ConsistencyCell {
   readonly kind: 'consistency';
   /** The strongest model that held in every run. */
   readonly held: string | null;
-  /** Whether the protocol guarantees `held` under the story's faults; without reads, all of its invariants. */
+  /** Whether the protocol guarantees `held` under the story's faults; without reads, atomicity or else all of its invariants. */
   readonly guaranteed: boolean;
   /** The weakest model that a run violated. */
   readonly broke: string | null;

@@ -119,7 +119,8 @@ const lostWritesCell = (runs: readonly RunMeasures[]): Cell => {
   const id = 'no-lost-writes';
   if (runs.every(({ unjudged }) => unjudged.includes(id)))
     return none('not checked for this protocol');
-  const flags = sample(runs, ({ violations }) => {
+  const flags = sample(runs, ({ unjudged, violations }) => {
+    if (unjudged.includes(id)) return null;
     const loss = violations.find(({ verdict }) => verdict === id);
     return loss === undefined ? 0 : { value: 1, atMicros: loss.atMicros };
   });

@@ -60,9 +60,12 @@ export const consistencyCell = (runs: readonly RunMeasures[], protocol: Protocol
     : null;
   const broke = counts.findLast(({ broken }) => broken > 0)?.verdict ?? null;
   const brokenPromise = invariants.find(({ broken }) => broken > 0) ?? null;
+  // A commit protocol is judged by atomicity, not by side properties that it never promises.
+  const atomicity = monitors.find(({ about }) => about === 'whole-transactions');
+  const required = atomicity ? [atomicity.id] : invariants.map(({ verdict }) => verdict);
   const guaranteed = hasReads
     ? held !== null && isGuaranteed(runs, held)
-    : invariants.length > 0 && invariants.every(({ verdict }) => isGuaranteed(runs, verdict));
+    : required.length > 0 && required.every((id) => isGuaranteed(runs, id));
   const shown = violationsOf(runs, broke ?? brokenPromise?.verdict)[0] ?? atOutage(runs[0]);
   return { kind: 'consistency', held, guaranteed, broke, counts, promises, brokenPromise, shown };
 };

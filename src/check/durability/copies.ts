@@ -31,8 +31,7 @@ const textOf = (value: unknown): string | null => {
   return 'value' in value ? textOf(value.value) : '';
 };
 
-const valueIn = (store: unknown, key: string): unknown => {
-  if (typeof store !== 'object' || store === null) return store;
+const valueIn = (store: object, key: string): unknown => {
   if (isMap(store)) return store.get(key);
   if (Array.isArray(store))
     return store.find((entry: unknown) => Array.isArray(entry) && entry[0] === key)?.[1];
@@ -58,7 +57,8 @@ export class CopyReader {
   valueOf(copy: Copy, key: string): string | null | undefined {
     const { replica, stores } = this.#describe(copy);
     const store = stores ?? replica;
-    return store === undefined || store === null ? undefined : textOf(valueIn(store, key));
+    // A replica that is a single value is a decision, which need not be any client's write.
+    return typeof store === 'object' && store !== null ? textOf(valueIn(store, key)) : undefined;
   }
 
   /** Returns whether a server shows a log that is committed to its end. */

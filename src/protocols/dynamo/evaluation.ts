@@ -10,10 +10,10 @@ const source = {
 
 /** How this protocol is set up, described and measured in comparisons and experiments. */
 export const evaluation: Evaluation = {
-  describe: (servers, { N, R, W, quorum }) => {
+  describe: (servers, { N, R, W, quorum, versions }) => {
     const copies = Math.min(Number(N), servers);
     return {
-      variant: `R = ${R}, W = ${W}, ${quorum} quorum`,
+      variant: `R = ${R}, W = ${W}, ${quorum} quorum, ${versions === 'lww' ? 'last writer wins' : 'siblings'}`,
       copies,
       faults: Math.max(
         0,

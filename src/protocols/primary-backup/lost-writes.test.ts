@@ -19,22 +19,16 @@ const lostAfter = (milliseconds: number, script: string) =>
 
 it('counts a discarded write as lost even if its key was written again', () => {
   const another = '950 ms c2 put x=3 to n2';
-  expect(lostAfter(1_400, another)).toMatchObject({ count: 0, verdict: { kind: 'holds' } });
+  expect(lostAfter(1_400, another)).toMatchObject({ count: 1, verdict: { kind: 'violated' } });
   expect(lostAfter(3_500, `${another}\n1.5 s heal`)).toMatchObject({
     count: 1,
-    verdict: { sentence: 'c1 was told that x=2 is done, and n1 discards it.' },
+    verdict: { sentence: expect.stringContaining('only n1 stored it when n2 had taken over') },
   });
 });
 
-it('does not count a write as lost until the last disk that holds it is wiped', () => {
-  const read = '1 s c2 get x to n2';
-  const killed = `${read}\n1.1 s kill n1`;
-  expect(lostAfter(1_050, read).count).toBe(0);
-  expect(lostAfter(1_400, killed).count).toBe(0);
-  expect(lostAfter(1_400, `${killed}\n1.2 s wipe n1`)).toMatchObject({
-    count: 1,
-    verdict: { sentence: expect.stringContaining('and n1 held the last copy') },
-  });
+it('counts a write on a deposed primary as lost while that primary is cut off or down', () => {
+  expect(lostAfter(1_050, '').count).toBe(1);
+  expect(lostAfter(1_400, '1.1 s kill n1').count).toBe(1);
 });
 
 it('does not count a deposed primary’s copy of a retried write as lost', () => {

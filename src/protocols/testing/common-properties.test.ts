@@ -38,7 +38,7 @@ it.each([
     'loses to a write that completed before it began',
     'crdt',
     `with nodes 2, latency 10 ms
-    0 ms partition n1 c1 | n2 c2
+    0 ms partition n1 c1 | n2 c2, clock n2 rate 0.2
     20 ms c1 put x=1 to n1
     100 ms c1 put x=2 to n1
     200 ms c2 put x=3 to n2
