@@ -1,11 +1,14 @@
 /**
  * `npm test` installs missing packages and a browser, then runs every check. Arguments select stages
- * (`unit`), a protocol (`raft`) or test paths. The summary counts each test, and each other stage as one.
+ * (`unit`), a protocol (`raft`) or test paths; `changed [COMMIT]` selects what a change can affect.
+ * The summary counts each test, and each other stage as one.
  */
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { toInvocation } from './affected.mjs';
 import { BROWSER_VARIABLE, findBrowser } from './browser.mjs';
+import { selectChangedSince } from './changes.mjs';
 import { packagesWithoutHash } from './dependencies.mjs';
 import {
   installWhatIsMissing,
@@ -31,8 +34,8 @@ let browser;
 /** @type {readonly string[]} which unit tests to run; all when empty */
 let filters = [];
 
-/** @type {readonly string[]} the protocols that the shared tests cover; all if empty */
-let protocols = [];
+/** @type {Record<string, string>} the variables that limit the shared tests */
+let env = {};
 
 /** @type {import('./stages.mjs').Stage[]} */
 const stages = [
@@ -83,9 +86,7 @@ const stages = [
         'vitest',
         'vitest',
         ['run', ...filters, ...reporters, ...output],
-        {
-          env: protocols.length > 0 ? { QUORATE_PROTOCOLS: protocols.join(',') } : {},
-        },
+        { env },
       );
       return judgeTests(status, ifReported(vitestReport, tallyVitest));
     },
@@ -160,10 +161,16 @@ await runMain(async () => {
   let picked;
   try {
     const words = process.argv.slice(2);
-    const asked = splitArguments(stages, words, (folder) => existsSync(join(root, folder)));
-    picked = pickStages(stages, asked.names);
-    filters = asked.filters;
-    protocols = asked.protocols;
+    if (words[0] === 'changed') {
+      const selection = selectChangedSince(words[1] ?? 'HEAD');
+      if (selection !== null) ({ filters, env } = toInvocation(selection));
+      picked = pickStages(stages, ['types', 'lint', 'unit']);
+    } else {
+      const asked = splitArguments(stages, words, (folder) => existsSync(join(root, folder)));
+      picked = pickStages(stages, asked.names);
+      filters = asked.filters;
+      if (asked.protocols.length > 0) env = { QUORATE_PROTOCOLS: asked.protocols.join(',') };
+    }
   } catch (error) {
     throw new ToolingError(error instanceof Error ? error.message : String(error));
   }
