@@ -26,9 +26,9 @@ it.each([
   expect(check(steps).exitStatus).toBe(status);
 });
 
-it('warns that a history without a successful operation is vacuous', () => {
+it('leaves a history without a successful operation unjudged', () => {
   expect(check('add 1 fail, add 2 info').out).toMatch(
-    /0 ok, 1 failed, 1 unknown\n +warning: .*vacuous/,
+    /unjudged: no read or write succeeded\n +operations: 0 ok, 1 failed, 1 unknown/,
   );
-  expect(check('add 1, read 1').out).not.toContain('vacuous');
+  expect(check('add 1, read 1').out).toContain('holds');
 });

@@ -123,11 +123,13 @@ describe.each(['raft', 'multi-paxos'])('a membership change in %s', (id) => {
     4 s crash ${crashed}`,
     );
 
-  it('keeps its leader while a quorum of members runs, and stays linearizable', async () => {
+  it('keeps its leader while a quorum of members runs, and loses no write', async () => {
     const { leaderless, verdict } = await shrink('n3 n4 n5');
     expect(leaderless.map(({ because }) => because)).toEqual(['start']);
-    for (const property of ['linearizable', 'sequential', 'no-lost-writes'])
-      expect(verdict(property)).toMatchObject({ holds: true, promised: true, sentence: null });
+    expect(verdict('no-lost-writes')).toMatchObject({ holds: true, promised: true });
+    // The story has no reads.
+    for (const property of ['linearizable', 'sequential'])
+      expect(verdict(property)).toMatchObject({ isVacuous: true, promised: true });
   });
 
   it('does not count former members towards a quorum', async () => {

@@ -64,7 +64,7 @@ describe('the history checker', () => {
 
   it('checks a run up to the requested time', () => {
     const judge = deskThatKnows(...staleRead);
-    expect(linearizable(ask(judge, 40))?.kind).toBe('holds');
+    expect(linearizable(ask(judge, 40))).toMatchObject({ unjudged: 'vacuous' });
     expect(linearizable(ask(judge, 41))).toMatchObject({
       kind: 'violated',
       sentence: 'c2 read x = nothing after c1 was told that x = 7; x could only be 7 then.',
@@ -80,7 +80,7 @@ describe('the history checker', () => {
       ...staleRead.map((each) => ({ ...each, completedAtMicros: each.completedAtMicros })),
     );
     // The violating response is due at the current time but has not happened yet.
-    expect(linearizable(ask(judge, 40, 40))?.kind).toBe('holds');
+    expect(linearizable(ask(judge, 40, 40))).toMatchObject({ unjudged: 'vacuous' });
   });
 
   it('counts lost acknowledged writes', () => {
@@ -125,7 +125,7 @@ describe('the history checker', () => {
   it('keeps runs apart', () => {
     const judge = deskThatKnows(...staleRead);
     const other = judge.take({ kind: 'judge', run: 2, question: 1, eventCount: 41, nowMicros: 40 });
-    expect(other === null ? null : linearizable(other)?.kind).toBe('holds');
+    expect(other === null ? null : linearizable(other)).toMatchObject({ unjudged: 'vacuous' });
   });
 
   it('checks nothing once an operation without a single key has been invoked', () => {

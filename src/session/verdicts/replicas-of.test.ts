@@ -305,7 +305,7 @@ describe('convergence', () => {
     lying.advanceTo(2_900_000);
     expect(differing(lying).kind).toBe('violated');
     lying.advanceTo(3_500_000);
-    expect(differing(lying).kind).toBe('holds');
+    expect(differing(lying)).toMatchObject({ reason: 'there are no two replicas to compare' });
   });
 
   it('reports differences when histories keep only a hash, and forgets deleted keys', () => {
