@@ -73,9 +73,9 @@ const pieces = [
     name: 'stage',
     test: sources(
       'stage/Stage',
-      'kit/(?!index|claims|experiments)[^/]+',
+      'kit/(?!(index|internal|claims|experiments)\\.)[^/]+',
       'kit/(protocol|monitors)/[^/]+',
-      'kit/story/[^/]+',
+      'story/[^/]+',
     ),
   },
   {
@@ -103,8 +103,15 @@ const pieces = [
   },
 ];
 
-/** Lets a protocol import the kit's entry point without loading the parts that it does not use. */
-const treeshake = { moduleSideEffects: [{ test: sources('kit/.+'), sideEffects: false }] };
+/** Lets a protocol import the kit, or a protocol that it builds on, without loading the parts that it does not use. */
+const treeshake = {
+  moduleSideEffects: [
+    {
+      test: sources('(kit|story|deprecated)/.+', 'protocols/[^/]+/(?!view).+'),
+      sideEffects: false,
+    },
+  ],
+};
 
 const { page: noticesOfPage, workers: noticesOfWorkers } = notices();
 

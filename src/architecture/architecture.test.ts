@@ -40,7 +40,7 @@ describe('the source tree', () => {
     expect([...below]).toEqual([]);
   });
 
-  it('has protocols that use the kit and engine only through the public API', () => {
+  it('has protocols that use the kit and engine only through the unpublished entry point', () => {
     const imports = files
       .filter(({ path }) => /^protocols\/[^/]+\//.test(path) && !/\.test\.|testing/.test(path))
       .flatMap(({ path, text }) =>
@@ -50,12 +50,13 @@ describe('the source tree', () => {
           specifier,
         })),
       )
-      .filter(({ specifier }) => /\.\.\/(kit|sim)\//.test(specifier));
-    const isPublic = ({ specifier }: { specifier: string }) => specifier.endsWith('/kit/index.ts');
-    // A folder written before the entry point existed never imports it, and stays valid.
-    const migrated = new Set(imports.filter(isPublic).map(({ folder }) => folder));
-    expect(migrated.size).toBeGreaterThanOrEqual(18);
-    expect(imports.filter((each) => migrated.has(each.folder) && !isPublic(each))).toEqual([]);
+      .filter(({ specifier }) => /\.\.\/(kit|sim|deprecated)\//.test(specifier));
+    const isInternal = ({ specifier }: { specifier: string }) =>
+      specifier.endsWith('/kit/internal.ts');
+    // A folder written against a release never imports it, and stays valid.
+    const migrated = new Set(imports.filter(isInternal).map(({ folder }) => folder));
+    expect(migrated.size).toBeGreaterThanOrEqual(44);
+    expect(imports.filter((each) => migrated.has(each.folder) && !isInternal(each))).toEqual([]);
   });
 
   it('was really read: the guard judged files of every layer that exists, and many imports', () => {
@@ -75,6 +76,9 @@ describe('directions between layers', () => {
   const ALLOWED: readonly (readonly [path: string, text: string])[] = [
     ['sim/world.ts', "import { setup } from 'xstate'; import type { Micros } from './time.ts';"],
     ['protocols/raft/raft.ts', "import type { Effect } from '../../sim/effect.ts';"],
+    ['protocols/multi-raft/groups.ts', "import '../raft/index.ts';"],
+    ['protocols/cops/node.ts', "import '../families/causal/store.ts';"],
+    ['protocols/mine/index.ts', "import '../../kit/index.ts'; import '../../kit/facts.ts';"],
     ['protocols/raft/raft.ts', "import type { Protocol } from '../protocol.ts';"],
     ['protocols/index.ts', "export const raft = () => import('./raft/index.ts');"],
     ['protocols/index.ts', "export const raft = () => import('./raft/view.tsx');"],
@@ -118,10 +122,15 @@ describe('directions between layers', () => {
     ['sim/world.test.ts', "import '../protocols/index.ts';", /as data or as a function argument/],
     ['sim/world.ts', 'const load = (name) => import(`./${name}.ts`);', /Write each address out/],
     ['sim/world.ts', 'const load = (name) => import(name);', /Write each address out/],
-    ['protocols/raft/rules.ts', "import '../zab/rules.ts';", /repeat the few lines/],
-    ['protocols/raft/rules.ts', "import '../index.ts';", /repeat the few lines/],
-    ['protocols/raft/view.tsx', "import '../zab/view.tsx';", /repeat the few lines/],
-    ['protocols/raft/raft.test.ts', "import '../zab/rules.ts';", /repeat the few lines/],
+    ['protocols/raft/rules.ts', "import '../zab/rules.ts';", /only through its index/],
+    ['protocols/raft/rules.ts', "import '../index.ts';", /does not know the registry/],
+    ['protocols/families/commit/log.ts', "import '../../raft/index.ts';", /none of its protocols/],
+    ['kit/node.ts', "import './index.ts';", /knows none of them/],
+    ['story/tokens.ts', "import '../kit/words.ts';", /knows no protocol/],
+    ['session/store.ts', "import '../deprecated/exports.ts';", /src\/session may import only/],
+    ['cli/sim.ts', "import '../tools/bench.ts';", /src\/cli may import only/],
+    ['protocols/raft/view.tsx', "import '../zab/view.tsx';", /only through its index/],
+    ['protocols/raft/raft.test.ts', "import '../zab/rules.ts';", /only through its index/],
     ['protocols/raft/rules.ts', "import { a } from '../../ui/button.tsx';", /into its figure\.ts/],
     ['protocols/raft/rules.ts', "import { useId } from 'react';", /into its figure\.ts/],
     ['protocols/raft/rules.ts', "import '../../check/a.ts';", /builds on src\/sim and src\/kit/],

@@ -1,6 +1,14 @@
 import { posix } from 'node:path';
 import { BANNED_GLOBALS, BANNED_METHODS, EXACT_MATH, insteadOfMath } from './banned.ts';
-import { LAYERS, type Layer, TEST_PACKAGES, VIEW_EXTRAS } from './layers.ts';
+import {
+  LAYERS,
+  type Layer,
+  PUBLISHED_ENTRY,
+  RELEASED_PATHS,
+  TEMPLATE_FOLDER,
+  TEST_PACKAGES,
+  VIEW_EXTRAS,
+} from './layers.ts';
 import { type ImportFact, readFacts, type SourceFacts } from './source-facts.ts';
 
 /** One source file: its path from src/, with forward slashes, and its text. */
@@ -17,7 +25,7 @@ export type Violation = {
 type Place = {
   readonly path: string;
   readonly layer: string;
-  /** The protocol folder that contains the file; undefined for files that all protocols share. */
+  /** The protocol folder that contains the file, or `families`; undefined for files that all protocols share. */
   readonly protocol: string | undefined;
   readonly isView: boolean;
   readonly isTestCode: boolean;
@@ -33,7 +41,7 @@ export function findViolations(files: readonly SourceFile[]): Violation[] {
     const facts = readFacts(path, text);
     const place = placeOf(path);
     const layer = LAYERS[place.layer];
-    const stars = facts.starExports.map((line) => ({
+    const stars = (path === PUBLISHED_ENTRY ? [] : facts.starExports).map((line) => ({
       path,
       line,
       message: 'uses "export *". Name what is exported, so that a reader can find it.',
@@ -58,10 +66,16 @@ export function describe({ path, line, message }: Violation): string {
   return `src/${path}:${line} ${message}`;
 }
 
+function layerOf(path: string): string {
+  if (RELEASED_PATHS.includes(path)) return 'deprecated';
+  if (path.startsWith(TEMPLATE_FOLDER)) return 'protocols';
+  return path.includes('/') ? path.slice(0, path.indexOf('/')) : 'main';
+}
+
 function placeOf(path: string): Place {
-  const [first = '', second = '', third] = path.split('/');
+  const [, second = '', third] = path.split('/');
   const isTestCode = /\.(test|testing)\.tsx?$/.test(path) || path.split('/').includes('testing');
-  const layer = second === '' ? 'main' : first;
+  const layer = layerOf(path);
   const inProtocol = layer === 'protocols' && third !== undefined && second !== 'testing';
   return {
     path,
@@ -110,7 +124,7 @@ function judgeImport(from: Place, layer: Layer, fact: ImportFact): string | unde
   if (to.layer !== from.layer) {
     const allowed = [
       ...layer.mayImport,
-      ...(from.isTestCode ? (layer.testsMayImport ?? []) : []),
+      ...(from.isTestCode ? ['deprecated', ...(layer.testsMayImport ?? [])] : []),
       ...(from.isView ? VIEW_EXTRAS.layers : []),
     ];
     if (to.layer === 'main') {
@@ -124,10 +138,8 @@ function judgeImport(from: Place, layer: Layer, fact: ImportFact): string | unde
     }
   }
   if (from.protocol !== undefined && to.layer === 'protocols' && to.protocol !== from.protocol) {
-    const isTheList = /^protocols\/index\.tsx?$/.test(target);
-    if (to.protocol !== undefined || isTheList) {
-      return `${says} A protocol never imports another: repeat the few lines, or move what is no protocol's own into src/sim.`;
-    }
+    const problem = judgeProtocolImport(from, to);
+    if (problem !== undefined) return `${says} ${problem}`;
   }
   if (to.isView && !fact.typeOnly && !fact.lazy && !from.isTestCode) {
     const mayDraw = from.isView || ['stage', 'panels', 'main'].includes(from.layer);
@@ -136,6 +148,20 @@ function judgeImport(from: Place, layer: Layer, fact: ImportFact): string | unde
     }
   }
   return undefined;
+}
+
+/** Returns why a file in one protocol folder may not import a file outside it, or undefined if it may. */
+function judgeProtocolImport(from: Place, to: Place): string | undefined {
+  if (to.path === 'protocols/index.ts') {
+    return 'A protocol does not know the registry: import the index of the protocol that it builds on.';
+  }
+  if (to.protocol === undefined || to.protocol === 'families') return undefined;
+  if (from.protocol === 'families') {
+    return 'Code that a family shares knows none of its protocols: take what differs as an argument.';
+  }
+  return to.path === `protocols/${to.protocol}/index.ts`
+    ? undefined
+    : 'A protocol imports another only through its index: export what it needs from there.';
 }
 
 function bannedUses(path: string, facts: SourceFacts): Violation[] {

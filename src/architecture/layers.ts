@@ -18,13 +18,14 @@ export type Layer = {
 };
 
 const DRAWING = ['react', 'react-dom', 'framer-motion', '@base-ui/react', 'lucide-react'];
-const DOMAIN = ['sim', 'kit', 'protocols', 'check', 'scenario'];
+const DOMAIN = ['sim', 'story', 'kit', 'protocols', 'check', 'scenario'];
 
 /**
  * The layers and their directions:
  *
- *     sim <- kit <- protocols <- scenario <- session <- stage, panels <- main
+ *     sim <- story <- kit <- protocols <- scenario <- session <- stage, panels <- main
  *     scenario, check, workers <- hunt, compare <- course <- session, panels, cli
+ *     protocols <- deprecated <- custom, cli
  *     sim <- check.  ui <- figures <- panels.  ui <- stage, and protocols/<name>/view.tsx.
  */
 export const LAYERS: Readonly<Record<string, Layer>> = {
@@ -35,8 +36,15 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     instead:
       'The kernel knows nothing above it: hand it what it needs as data or as a function argument.',
   },
-  kit: {
+  story: {
     mayImport: ['sim'],
+    testsMayImport: ['kit', 'protocols', 'scenario'],
+    packages: ['fastest-levenshtein'],
+    deterministic: true,
+    instead: 'The story language knows no protocol: take its words from the vocabulary argument.',
+  },
+  kit: {
+    mayImport: ['sim', 'story'],
     testsMayImport: ['protocols', 'scenario'],
     packages: ['fastest-levenshtein', 'xstate'],
     deterministic: true,
@@ -44,12 +52,19 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'The kit is what protocols are written with and knows none of them: take what differs as an argument.',
   },
   protocols: {
-    mayImport: ['sim', 'kit'],
-    testsMayImport: ['check', 'scenario'],
+    // Protocols written against a release import `kit/index.ts` or older paths.
+    mayImport: ['sim', 'kit', 'deprecated'],
+    testsMayImport: ['story', 'check', 'scenario'],
     packages: ['xstate'],
     deterministic: true,
     instead:
       'A protocol builds on src/sim and src/kit. Put what is drawn into its figure.ts, and what judges or stores runs into the layer that does so.',
+  },
+  deprecated: {
+    mayImport: ['sim', 'story', 'kit', 'protocols'],
+    packages: [],
+    deterministic: true,
+    instead: 'This layer only re-exports released names: put code in the layer that it is about.',
   },
   check: {
     mayImport: ['sim'],
@@ -60,13 +75,13 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'A check judges a history and knows no protocol: take what it needs from the history, or as an argument.',
   },
   scenario: {
-    mayImport: ['sim', 'kit', 'protocols', 'check'],
+    mayImport: ['sim', 'story', 'kit', 'protocols', 'check'],
     packages: ['valibot', 'fflate', 'jsonc-parser'],
     instead:
       'A scenario is data, read and written without a page: move what needs the page up into src/session.',
   },
   custom: {
-    mayImport: ['sim', 'kit', 'protocols'],
+    mayImport: ['sim', 'kit', 'protocols', 'deprecated'],
     packages: [],
     instead: 'This layer only registers compiled protocols: compile them in src/cli.',
   },
@@ -77,14 +92,14 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'The pool is independent of its tasks: add a handler to src/worker.ts or src/cli/threads.',
   },
   hunt: {
-    mayImport: ['sim', 'kit', 'protocols', 'check', 'scenario', 'workers'],
+    mayImport: [...DOMAIN, 'workers'],
     packages: [],
     deterministic: true,
     instead:
       'A hunt runs scenarios on any thread and draws nothing: hand it threads and clocks from src/cli or src/panels.',
   },
   compare: {
-    mayImport: ['sim', 'kit', 'protocols', 'check', 'scenario', 'workers'],
+    mayImport: [...DOMAIN, 'workers'],
     packages: ['valibot'],
     deterministic: true,
     instead:
@@ -166,7 +181,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'src/main.tsx only puts the layers together: move the work into the layer it is about.',
   },
   cli: {
-    mayImport: [...DOMAIN, 'custom', 'workers', 'hunt', 'compare', 'course'],
+    mayImport: [...DOMAIN, 'deprecated', 'custom', 'workers', 'hunt', 'compare', 'course'],
     packages: ['@valibot/to-json-schema', 'commander', 'rolldown', 'tsx', 'vite'],
     runsInNode: true,
     instead:
@@ -191,6 +206,30 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     instead: 'The guard reads the other layers as text and imports none of them.',
   },
 };
+
+/** The entry point of the package `quorate`: the documented core and the deprecated names. */
+export const PUBLISHED_ENTRY = 'kit/index.ts';
+
+/** Files that released protocols import by path. They only re-export, and belong to the layer `deprecated`. */
+export const RELEASED_PATHS: readonly string[] = [
+  PUBLISHED_ENTRY,
+  'kit/acknowledged.ts',
+  'kit/commit-log.ts',
+  'kit/commit-measures.ts',
+  'kit/facts.ts',
+  'kit/log.ts',
+  'kit/merkle.ts',
+  'kit/reach.ts',
+  'kit/story/parse-story.ts',
+  'kit/story/vocabulary.ts',
+  'kit/transactions.ts',
+  'sim/once.ts',
+  'sim/past.ts',
+  'sim/spread.ts',
+];
+
+/** The folder that `npm run new-protocol` copies. It follows the rules of a protocol. */
+export const TEMPLATE_FOLDER = 'tools/protocol-template/';
 
 /** Additional packages that test files may import. */
 export const TEST_PACKAGES: readonly string[] = [

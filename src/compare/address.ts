@@ -1,10 +1,10 @@
-import { findProtocolId } from '../kit/story/names.ts';
 import { protocols } from '../protocols/index.ts';
 import { normalizeLink } from '../scenario/link-text.ts';
 import { formatSeconds, parseSeconds } from '../scenario/seconds.ts';
 import { quoted } from '../scenario/wording.ts';
 import type { ParameterValue } from '../sim/protocol-setup.ts';
 import { type Micros, milliseconds } from '../sim/time.ts';
+import { findProtocolId } from '../story/names.ts';
 import type { ComparisonSpec, Seeds } from './comparison.ts';
 import type { Contender } from './contender.ts';
 import { decodeUserActions, encodeUserActions, type UserActions } from './user-actions.ts';

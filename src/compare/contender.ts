@@ -1,9 +1,9 @@
-import { findName } from '../kit/story/names.ts';
 import type { Evaluation } from '../sim/evaluation.ts';
 import type { RuleId } from '../sim/identifiers.ts';
 import { isRead, type OperationKind } from '../sim/operation.ts';
 import type { Protocol } from '../sim/protocol.ts';
 import type { ParameterValue } from '../sim/protocol-setup.ts';
+import { findName } from '../story/names.ts';
 
 /** One column of a comparison: a protocol, with the user's changes to its parameters and rules. */
 export interface Contender {

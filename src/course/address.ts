@@ -1,7 +1,7 @@
-import { unknownName } from '../kit/story/names.ts';
 import { cleanText } from '../scenario/files/clean-text.ts';
 import { normalizeLink } from '../scenario/link-text.ts';
 import { packText, unpackText } from '../scenario/payload.ts';
+import { unknownName } from '../story/names.ts';
 import { BUILT_IN_COURSE } from './built-in.ts';
 import { COURSE_VERSION, type Course, CourseError, courseLimits } from './course.ts';
 import { formatCourse, parseCourse } from './course-text.ts';

@@ -1,9 +1,9 @@
-import { unknownName } from '../kit/story/names.ts';
 import { formatInteger } from '../kit/words.ts';
 import { cleanText } from '../scenario/files/clean-text.ts';
 import { detectFileKind, wrongKindMessages } from '../scenario/files/file-kind.ts';
 import { normalizeLink } from '../scenario/link-text.ts';
 import { capitalised, quoted } from '../scenario/wording.ts';
+import { unknownName } from '../story/names.ts';
 import {
   type Block,
   COURSE_VERSION,

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { defineProtocol } from '../kit/index.ts';
-import { parseStory } from '../kit/story/parse-story.ts';
-import { printStory, storyOfScenario } from '../kit/story/print-story.ts';
-import { vocabularyOf } from '../kit/story/vocabulary.ts';
 import lockService from '../kit/testing/lock-service.ts';
 import { scenarioOf } from '../protocols/testing/scenario-runs.ts';
 import { decodeLink, encodeLink } from '../scenario/link.ts';
 import { parseScenario } from '../scenario/schema.ts';
 import type { Scenario } from '../sim/scenario.ts';
+import { parseStory } from '../story/parse-story.ts';
+import { printStory, storyOfScenario } from '../story/print-story.ts';
+import { vocabularyOf } from '../story/vocabulary.ts';
 import { boundsFor } from './bounds.ts';
 import { explore } from './explore/explore.ts';
 import { firstFind } from './testing/plans.ts';

@@ -1,116 +1,13 @@
-import type { NodeId } from '../sim/identifiers.ts';
-import type { LogCell, Violation } from '../sim/protocol.ts';
-import type { SharedList } from '../sim/shared-list.ts';
-import { lastCells } from './explain.ts';
-import { violation } from './monitors/fact-monitors.ts';
-import {
-  type Decision,
-  decisionLabels,
-  operationOf,
-  requestOf,
-  type TransactionId,
-} from './transactions.ts';
+// A released import path.
 
-/**
- * A write-ahead log record. A forced record reaches the disk before later messages leave; other
- * records stay in memory until the next forced write.
- */
-export interface CommitRecord {
-  readonly kind: string;
-  readonly transaction: TransactionId;
-  readonly forced: boolean;
-}
-
-/** A write-ahead log and the length of its forced prefix. Declare `log` as durable with the policy `along`. */
-export interface CommitLog<LogRecord extends CommitRecord> {
-  log: SharedList<LogRecord>;
-  forcedLength: number;
-}
-
-/** The handler context of a server with a write-ahead log. */
-interface Logging<LogRecord extends CommitRecord> {
-  readonly state: CommitLog<LogRecord>;
-  persist(): void;
-}
-
-/** Writes the whole log to disk. Later messages wait for the write. */
-export const forceLog = <LogRecord extends CommitRecord>(node: Logging<LogRecord>): void => {
-  node.persist();
-  node.state.forcedLength = node.state.log.length;
-};
-
-/** Appends a record, and forces the log if the record requires it. */
-export const writeLogRecord = <LogRecord extends CommitRecord>(
-  node: Logging<LogRecord>,
-  record: LogRecord,
-): void => {
-  node.state.log = node.state.log.append(record);
-  if (record.forced) forceLog(node);
-};
-
-/** Returns the records that a state change appended to the log; none on a start. */
-export const appendedRecords = <LogRecord extends CommitRecord>(
-  before: Readonly<Pick<CommitLog<LogRecord>, 'log'>> | null,
-  { log }: Readonly<Pick<CommitLog<LogRecord>, 'log'>>,
-): readonly LogRecord[] =>
-  before === null || before.log === log ? [] : log.slice(before.log.length);
-
-/** A record that is stable in a server's log. */
-export interface Logged<LogRecord extends CommitRecord> {
-  readonly node: NodeId;
-  readonly record: LogRecord;
-}
-
-/** Checks atomicity: no transaction is both committed and aborted, on any servers. */
-export const decisionsAgree = () => {
-  const first = new Map<TransactionId, { readonly node: NodeId; readonly decision: Decision }>();
-  return ({ node, record: { kind, transaction } }: Logged<CommitRecord>): Violation | null => {
-    if (kind !== 'commit' && kind !== 'abort') return null;
-    const known = first.get(transaction) ?? { node, decision: kind };
-    first.set(transaction, known);
-    return known.decision === kind
-      ? null
-      : violation(
-          [known.node, node],
-          `${known.node} has ${decisionLabels[known.decision]} ${operationOf(transaction)}, but ${node} has ${decisionLabels[kind]} it.`,
-        );
-  };
-};
-
-/** Formats a record. A star marks a forced record, and parentheses one that is only in memory. */
-export const recordText = (
-  { forced, kind, transaction }: CommitRecord,
-  isOnDisk: boolean,
-): string => {
-  const text = `${kind}${forced ? '*' : ''} ${operationOf(transaction)}`;
-  return isOnDisk ? text : `(${text})`;
-};
-
-/** Labels a cell with the record's kind, in parentheses until it is on disk. */
-const cellLabel = ({ kind }: CommitRecord, isOnDisk: boolean): string => {
-  const label = kind.replace(/[A-Z]/g, '-$&').toLowerCase();
-  return isOnDisk ? label : `(${label})`;
-};
-
-const isCommitted = ({ kind }: CommitRecord): boolean => kind === 'commit' || kind === 'end';
-
-/** Returns the tail of the log as cells, filled for committed transactions. */
-export const cellsOfLog = <LogRecord extends CommitRecord>({
-  forcedLength,
-  log,
-}: Readonly<CommitLog<LogRecord>>): readonly LogCell[] =>
-  lastCells(log, (record, index) => ({
-    epoch: requestOf(record.transaction).sequence,
-    label: cellLabel(record, index <= forcedLength),
-    committed: log
-      .slice(index - 1)
-      .some((each) => each.transaction === record.transaction && isCommitted(each)),
-  }));
-
-/** @deprecated Use the names on the left. */
 export {
-  appendedRecords as addedTo,
-  decisionsAgree as decideAlike,
-  forceLog as force,
-  writeLogRecord as write,
-};
+  /** @deprecated */ appendedRecords as addedTo,
+  /** @deprecated */ type CommitLog,
+  /** @deprecated */ type CommitRecord,
+  /** @deprecated */ cellsOfLog,
+  /** @deprecated */ decisionsAgree as decideAlike,
+  /** @deprecated */ forceLog as force,
+  /** @deprecated */ type Logged,
+  /** @deprecated */ recordText,
+  /** @deprecated */ writeLogRecord as write,
+} from '../protocols/families/commit/log.ts';

@@ -1,124 +1,20 @@
-import { formatFailureReason } from '../sim/failure-reason.ts';
-import type { NodeId, OperationId, RequestId } from '../sim/identifiers.ts';
-import type { Operation, Outcome } from '../sim/operation.ts';
-import { choiceParameter } from './parameters.ts';
-import { outcomeText } from './words.ts';
+// A released import path.
 
-/**
- * A unique transaction ID: operation and coordinator (`c1#3@n2`), plus the incarnation after a restart
- * (`c1#3@n2.1`).
- */
-export type TransactionId = string;
-
-/** A transaction's write to one key. */
-export interface Write {
-  readonly key: string;
-  readonly value: string;
-}
-
-/** Returns the ID of the transaction that a coordinator starts for a request. */
-export const transactionIdOf = (
-  request: RequestId,
-  coordinator: NodeId,
-  incarnation: number,
-): TransactionId =>
-  `${request.client}#${request.sequence}@${coordinator}${incarnation === 0 ? '' : `.${incarnation}`}`;
-
-/** Returns a transaction's client operation, which is also its short display name. */
-export const operationOf = (transaction: TransactionId): OperationId =>
-  transaction.slice(0, transaction.indexOf('@'));
-
-/** Returns a transaction's client request. */
-export const requestOf = (transaction: TransactionId): RequestId => {
-  const [client = '', sequence = ''] = operationOf(transaction).split('#');
-  return { client, sequence: Number(sequence) };
-};
-
-/** Returns a transaction's coordinator. */
-export const coordinatorOf = (transaction: TransactionId): NodeId => {
-  const [coordinator = ''] = transaction.slice(transaction.indexOf('@') + 1).split('.');
-  return coordinator;
-};
-
-/** Returns the writes of a transaction or put, or null for other operations. */
-export const writesOf = (operation: Operation): readonly Write[] | null => {
-  if (operation.kind === 'transaction') return operation.writes;
-  return operation.kind === 'put' ? [{ key: operation.key, value: operation.value }] : null;
-};
-
-/** Formats writes: `a=1 b=1`. */
-export const writesText = (writes: readonly Write[]): string =>
-  writes.map(({ key, value }) => `${key}=${value}`).join(' ');
-
-const alphabet = 'abcdefghijklmnopqrstuvwxyz';
-const CODE_OF_A = 97;
-
-/** Returns the zero-based index of the server that stores a key. */
-const shardIndexOf = (key: string, count: number): number => {
-  const place = key.length === 0 ? 0 : key.charCodeAt(0) - CODE_OF_A;
-  return ((place % count) + count) % count;
-};
-
-/** Returns the server that stores a key. First letters are assigned to servers round-robin. */
-export const shardOf = (key: string, servers: readonly NodeId[]): NodeId => {
-  const home = servers[shardIndexOf(key, servers.length)];
-  if (home === undefined)
-    throw new RangeError('Cannot assign a key to a server: the server list is empty.');
-  return home;
-};
-
-/** Formats the first letters of the keys that a server stores: `a d g j …`. */
-export const shardLabel = (server: NodeId, servers: readonly NodeId[]): string =>
-  [...alphabet].filter((letter) => shardOf(letter, servers) === server).join(' ');
-
-/** Groups writes by the server that stores their key, in server order. */
-export const writesByShard = (
-  writes: readonly Write[],
-  servers: readonly NodeId[],
-): ReadonlyMap<NodeId, readonly Write[]> =>
-  new Map(
-    servers.flatMap((server) => {
-      const own = writes.filter(({ key }) => shardOf(key, servers) === server);
-      return own.length === 0 ? [] : [[server, own]];
-    }),
-  );
-
-/** The outcome of a transaction. */
-export type Decision = 'commit' | 'abort';
-
-/** The past participle of each decision. */
-export const decisionLabels: Readonly<Record<Decision, string>> = {
-  commit: 'committed',
-  abort: 'aborted',
-};
-
-/** Formats the reply to a transaction's client. */
-export const formatTransactionOutcome = (outcome: Outcome): string => {
-  if (outcome.kind === 'ok') return decisionLabels.commit;
-  return outcome.kind === 'fail'
-    ? `${decisionLabels.abort}: ${formatFailureReason(outcome.reason)}`
-    : outcomeText(outcome);
-};
-
-/** The largest cluster that the commit protocols support. */
-export const MAX_PARTICIPANTS = 9;
-
-const someServer = Array.from({ length: MAX_PARTICIPANTS }, (_, place) => `n${place + 1}`);
-
-/** The parameter that makes one server vote no. */
-export const refusingServerParameter = choiceParameter({
-  label: 'Participant that votes no',
-  explanation: 'This node votes no on every transaction that writes one of its keys.',
-  choices: Object.fromEntries(['nobody', ...someServer].map((each) => [each, each])),
-});
-
-/** @deprecated Use the names on the left. */
 export {
-  decisionLabels as became,
-  formatTransactionOutcome as endText,
-  MAX_PARTICIPANTS as MOST_SERVERS,
-  refusingServerParameter as refuses,
-  shardLabel as lettersOf,
-  shardOf as homeOf,
-  writesByShard as writesByHome,
-};
+  /** @deprecated */ coordinatorOf,
+  /** @deprecated */ type Decision,
+  /** @deprecated */ decisionLabels as became,
+  /** @deprecated */ formatTransactionOutcome as endText,
+  /** @deprecated */ MAX_PARTICIPANTS as MOST_SERVERS,
+  /** @deprecated */ operationOf,
+  /** @deprecated */ refusingServerParameter as refuses,
+  /** @deprecated */ requestOf,
+  /** @deprecated */ shardLabel as lettersOf,
+  /** @deprecated */ shardOf as homeOf,
+  /** @deprecated */ type TransactionId,
+  /** @deprecated */ transactionIdOf,
+  /** @deprecated */ type Write,
+  /** @deprecated */ writesByShard as writesByHome,
+  /** @deprecated */ writesOf,
+  /** @deprecated */ writesText,
+} from '../protocols/families/commit/transactions.ts';

@@ -1,6 +1,6 @@
-import type { StoryProblem } from '../kit/story/story.ts';
 import { formatInteger } from '../kit/words.ts';
 import type { Scenario } from '../sim/scenario.ts';
+import type { StoryProblem } from '../story/story.ts';
 import { findJsonError, positionOfPath } from './files/json.ts';
 import { findUnsafeValue } from './plain.ts';
 import type { ScenarioPath } from './report.ts';

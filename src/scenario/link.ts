@@ -1,9 +1,9 @@
-import { findProtocolId } from '../kit/story/names.ts';
 import { formatInteger } from '../kit/words.ts';
 import { protocols } from '../protocols/index.ts';
 import type { LibraryScenario } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import type { Micros } from '../sim/time.ts';
+import { findProtocolId } from '../story/names.ts';
 import { parseTree, plainTree, type SharedTree } from './branch-tree.ts';
 import { type Difference, differenceBetween, parseDifference } from './difference.ts';
 import { type LinkFailure, libraryChanged, linkFailure } from './link-problem.ts';

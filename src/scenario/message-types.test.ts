@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { skippedStepsOf } from '../check/skipped-steps.ts';
-import { printStory, storyOfScenario } from '../kit/story/print-story.ts';
-import { plainVocabulary } from '../kit/story/vocabulary.ts';
 import { loadProtocol } from '../protocols/index.ts';
 import { Run } from '../sim/run.ts';
+import { printStory, storyOfScenario } from '../story/print-story.ts';
+import { plainVocabulary } from '../story/vocabulary.ts';
 import { readRunnableFile } from './read-file.ts';
 
 const play = async (lines: string): Promise<Run> => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { printStory, storyOfScenario } from '../kit/story/print-story.ts';
-import { plainVocabulary } from '../kit/story/vocabulary.ts';
 import { loadProtocol } from '../protocols/index.ts';
+import { printStory, storyOfScenario } from '../story/print-story.ts';
+import { plainVocabulary } from '../story/vocabulary.ts';
 import { formatScenario } from './file.ts';
 import { readScenarioFile } from './read-file.ts';
 import { arbitraryScenario } from './testing/arbitrary-scenario.ts';

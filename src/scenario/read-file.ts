@@ -1,11 +1,11 @@
-import { findProtocolId, unknownName } from '../kit/story/names.ts';
-import { lineOf, parsePartialStory } from '../kit/story/parse-story.ts';
-import type { Story, StoryProblem } from '../kit/story/story.ts';
-import { plainVocabulary, type Vocabulary, vocabularyOf } from '../kit/story/vocabulary.ts';
 import { protocols } from '../protocols/index.ts';
 import { CUSTOM_PROTOCOL_HINT } from '../protocols/registry.ts';
 import { behaviourNames, type Protocol } from '../sim/protocol.ts';
 import type { Scenario } from '../sim/scenario.ts';
+import { findProtocolId, unknownName } from '../story/names.ts';
+import { lineOf, parsePartialStory } from '../story/parse-story.ts';
+import type { Story, StoryProblem } from '../story/story.ts';
+import { plainVocabulary, type Vocabulary, vocabularyOf } from '../story/vocabulary.ts';
 import { type FileProblem, MAXIMUM_FILE_CHARACTERS, parseScenarioFile } from './file.ts';
 import { cleanText } from './files/clean-text.ts';
 import { detectFileKind, wrongKindMessages } from './files/file-kind.ts';

@@ -1,5 +1,4 @@
 import { readFile, stat } from 'node:fs/promises';
-import { findName, findProtocolId, unknownName } from '../../kit/story/names.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
 import { cleanText } from '../../scenario/files/clean-text.ts';
 import { decodeText } from '../../scenario/files/decode-text.ts';
@@ -18,6 +17,7 @@ import type { ScenarioPath } from '../../scenario/report.ts';
 import { resolveLink } from '../../scenario/resolve-link.ts';
 import type { Protocol } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { findName, findProtocolId, unknownName } from '../../story/names.ts';
 
 /** A scenario with its protocol, or an error message. */
 export type LoadedScenario =

@@ -1,14 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { actionVerbs } from '../../kit/story/action-words.ts';
-import { lineWords } from '../../kit/story/line-kind.ts';
-import { operationKinds } from '../../kit/story/operation-words.ts';
-import { parseStory } from '../../kit/story/parse-story.ts';
-import { settingWords } from '../../kit/story/settings.ts';
-import { plainVocabulary } from '../../kit/story/vocabulary.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readScenarioFile } from '../../scenario/read-file.ts';
 import { hyphenateSelector } from '../../sim/selector.ts';
+import { actionVerbs } from '../../story/action-words.ts';
+import { lineWords } from '../../story/line-kind.ts';
+import { operationKinds } from '../../story/operation-words.ts';
+import { parseStory } from '../../story/parse-story.ts';
+import { settingWords } from '../../story/settings.ts';
+import { plainVocabulary } from '../../story/vocabulary.ts';
 import { runSeed } from './run-seed.ts';
 
 const readPage = (name: string) =>

@@ -1,11 +1,11 @@
 import type { Interval } from '../../check/metrics/availability.ts';
 import type { Distribution } from '../../check/metrics/distribution.ts';
 import type { Election, LeaderlessPeriod } from '../../check/metrics/elections.ts';
-import { printActions } from '../../kit/story/action-words.ts';
-import { plainVocabulary } from '../../kit/story/vocabulary.ts';
 import { formatInteger } from '../../kit/words.ts';
 import { textTable } from '../../scenario/table.ts';
 import type { Measure, Protocol } from '../../sim/protocol.ts';
+import { printActions } from '../../story/action-words.ts';
+import { plainVocabulary } from '../../story/vocabulary.ts';
 import type { RunReport } from './report.ts';
 import type { Verdict } from './verdicts.ts';
 import { countText, measuredText, momentText, spanText } from './words.ts';

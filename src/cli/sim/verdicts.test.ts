@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { judgeRun } from '../../check/judge-run.ts';
-import { parseStory } from '../../kit/story/parse-story.ts';
-import { vocabularyOf } from '../../kit/story/vocabulary.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { parseStory } from '../../story/parse-story.ts';
+import { vocabularyOf } from '../../story/vocabulary.ts';
 import { runAndReport } from './report.ts';
 import { reportText } from './text.ts';
 

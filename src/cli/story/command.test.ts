@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { parseStories, parseStory } from '../../kit/story/parse-story.ts';
-import { vocabularyOf } from '../../kit/story/vocabulary.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { encodeLink } from '../../scenario/link.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { parseStories, parseStory } from '../../story/parse-story.ts';
+import { vocabularyOf } from '../../story/vocabulary.ts';
 import { storyCommand } from './command.ts';
 
 const story = async (...words: readonly string[]) => {

@@ -1,9 +1,9 @@
-import { storiesOfLibrary } from '../../kit/story/library-stories.ts';
-import { printStory, storyOfScenario } from '../../kit/story/print-story.ts';
-import type { Story } from '../../kit/story/story.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { fileVocabulary } from '../../scenario/read-file.ts';
 import type { Protocol } from '../../sim/protocol.ts';
+import { storiesOfLibrary } from '../../story/library-stories.ts';
+import { printStory, storyOfScenario } from '../../story/print-story.ts';
+import type { Story } from '../../story/story.ts';
 import {
   defineCommand,
   type ProtocolOption,

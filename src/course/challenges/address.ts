@@ -1,4 +1,3 @@
-import { unknownName } from '../../kit/story/names.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { findProblems } from '../../scenario/files/find-problems.ts';
 import { decodeLink } from '../../scenario/link.ts';
@@ -6,6 +5,7 @@ import { packText, unpackText } from '../../scenario/payload.ts';
 import { resolveLink } from '../../scenario/resolve-link.ts';
 import { CURRENT_VERSION } from '../../scenario/versions.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { unknownName } from '../../story/names.ts';
 import { judgeChallenge } from './judge.ts';
 import { builtInChallenges, type LoadedChallenge, loadChallenge } from './library.ts';
 

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { challengeWords } from '../../kit/story/read-challenge.ts';
 import { moveKinds } from '../../sim/challenge.ts';
+import { challengeWords } from '../../story/read-challenge.ts';
 import { challengeAddress, readChallengeAddress } from './address.ts';
 import { findChallengeFlaw, judgeChallenge } from './judge.ts';
 import { readChallenge } from './testing/read-challenge.ts';

@@ -1,9 +1,9 @@
-import { excerpt, unknownName } from '../../kit/story/names.ts';
-import { printMove } from '../../kit/story/print-challenge.ts';
 import { withProtection } from '../../scenario/protection.ts';
 import { ScenarioError } from '../../sim/errors.ts';
 import type { Protocol } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { excerpt, unknownName } from '../../story/names.ts';
+import { printMove } from '../../story/print-challenge.ts';
 import { fieldsOf } from './conditions.ts';
 import { Game } from './game.ts';
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { printStory, storyOfScenario } from '../../kit/story/print-story.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { formatScenario } from '../../scenario/file.ts';
 import { normalizeLink } from '../../scenario/link-text.ts';
@@ -7,6 +6,7 @@ import { withProtection } from '../../scenario/protection.ts';
 import { fileVocabulary, readRunnableFile } from '../../scenario/read-file.ts';
 import { Run } from '../../sim/run.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { printStory, storyOfScenario } from '../../story/print-story.ts';
 import { challengeAddress, readChallengeAddress } from './address.ts';
 import { judgeChallenge, replay, replayProtected, storedSolution } from './judge.ts';
 import { builtInChallenges } from './library.ts';

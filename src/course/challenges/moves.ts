@@ -1,7 +1,3 @@
-import { printMove } from '../../kit/story/print-challenge.ts';
-import { readMoves } from '../../kit/story/read-challenge.ts';
-import { Reader, StorySyntaxError, tokenize } from '../../kit/story/tokens.ts';
-import { vocabularyOf } from '../../kit/story/vocabulary.ts';
 import { sameData } from '../../scenario/same-data.ts';
 import type { Allowance, Move, MoveKind } from '../../sim/challenge.ts';
 import { isServerId, type MessageId, type NodeId } from '../../sim/identifiers.ts';
@@ -10,6 +6,10 @@ import { matchesPattern, parseMessagePattern } from '../../sim/message-pattern.t
 import type { Protocol } from '../../sim/protocol.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/record.ts';
 import type { WorldView } from '../../sim/world-view.ts';
+import { printMove } from '../../story/print-challenge.ts';
+import { readMoves } from '../../story/read-challenge.ts';
+import { Reader, StorySyntaxError, tokenize } from '../../story/tokens.ts';
+import { vocabularyOf } from '../../story/vocabulary.ts';
 
 const MAX_MOVE_CHARACTERS = 1_000;
 

@@ -1,6 +1,6 @@
 import { lazy } from '../../kit/lazy.ts';
-import { unknownName } from '../../kit/story/names.ts';
 import { InvariantError } from '../../sim/errors.ts';
+import { unknownName } from '../../story/names.ts';
 import { readExerciseAddress } from '../address.ts';
 import { CourseError } from '../course.ts';
 import { markExercise } from '../exercises/exercise.ts';

@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/identifiers.ts';
 import type { Monitor, MonitorSetup, Violation } from '../../sim/protocol.ts';
 import type { EventRecord, NodeState } from '../../sim/record.ts';
 import type { Micros } from '../../sim/time.ts';
-import type { Property } from '../facts.ts';
+import type { Property } from '../monitors/fact-monitors.ts';
 import { Stability } from './stability.ts';
 
 /** The ground truth on which a liveness property is judged. */

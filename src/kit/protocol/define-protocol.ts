@@ -4,6 +4,8 @@ import type { OperationKind } from '../../sim/operation.ts';
 import type { DefinedProtocol, Monitor, Protocol } from '../../sim/protocol.ts';
 import type { NodeState } from '../../sim/record.ts';
 import type { StoryWords } from '../../sim/story-words.ts';
+import { operationKinds } from '../../story/operation-words.ts';
+import { defineStories } from '../../story/parse-story.ts';
 import { narrator } from '../explain.ts';
 import { holdsUnder, nonByzantineFaults } from '../faults.ts';
 import type {
@@ -17,8 +19,6 @@ import type {
 } from '../node/types.ts';
 import { inCanonicalOrder } from '../node/values.ts';
 import { defineNode } from '../node.ts';
-import { operationKinds } from '../story/operation-words.ts';
-import { defineStories } from '../story/parse-story.ts';
 import {
   defaultPlayground,
   describeAnyMessage,

@@ -4,8 +4,8 @@ import type { Monitor, MonitorWatch } from '../../sim/protocol.ts';
 import type { NodeState } from '../../sim/record.ts';
 import type { Micros } from '../../sim/time.ts';
 import { Connectivity } from '../connectivity.ts';
-import { type Property, violation } from '../facts.ts';
 import type { Terms } from '../liveness.ts';
+import { type Property, violation } from '../monitors/fact-monitors.ts';
 import { formatDuration } from '../words.ts';
 
 interface Settling<Server> extends Pick<Terms, 'within' | 'patience'> {

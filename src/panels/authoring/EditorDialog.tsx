@@ -1,8 +1,8 @@
 import type { EditorView } from '@codemirror/view';
 import { useCallback, useRef, useState } from 'react';
-import type { StoryProblem } from '../../kit/story/story.ts';
 import { setAuthoring } from '../../session/story/authoring.ts';
 import type { Run } from '../../sim/run.ts';
+import type { StoryProblem } from '../../story/story.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { fileNameOf, saveFile } from '../../ui/save-file.ts';

@@ -1,6 +1,5 @@
 import { describeCondition } from '../../course/challenges/conditions.ts';
 import { serversOf } from '../../course/challenges/moves.ts';
-import { printAllowance } from '../../kit/story/print-challenge.ts';
 import { propertyIds } from '../../scenario/files/find-problems.ts';
 import { capitalised } from '../../scenario/wording.ts';
 import { nextRead, nextWrite } from '../../session/actions/next-operation.ts';
@@ -9,6 +8,7 @@ import { isServerId } from '../../sim/identifiers.ts';
 import { operationText } from '../../sim/operation.ts';
 import { behaviourNames } from '../../sim/protocol.ts';
 import type { Run } from '../../sim/run.ts';
+import { printAllowance } from '../../story/print-challenge.ts';
 import { moveKindLabels } from '../challenge/move-menu.ts';
 
 /** Identifies a condition, apart from the value that a field must have. */

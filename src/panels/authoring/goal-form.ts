@@ -1,5 +1,4 @@
 import { findChallengeFlaw } from '../../course/challenges/judge.ts';
-import { impliedClients } from '../../kit/story/client-settings.ts';
 import { limits } from '../../scenario/schema.ts';
 import { formatSeconds } from '../../scenario/seconds.ts';
 import type { Allowance, Challenge, WinCondition } from '../../sim/challenge.ts';
@@ -7,6 +6,7 @@ import type { ScriptEntry } from '../../sim/intervention.ts';
 import type { Run } from '../../sim/run.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { type Micros, seconds } from '../../sim/time.ts';
+import { impliedClients } from '../../story/client-settings.ts';
 import type { FormValues } from './drafts.ts';
 import { FieldError, readSeconds, readText, rowsOf } from './form-values.ts';
 import { conditionChoices, conditionKey, moveChoices } from './goal-choices.ts';

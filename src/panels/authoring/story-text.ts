@@ -1,6 +1,4 @@
 import { findChallengeFlaw } from '../../course/challenges/judge.ts';
-import { printStory, storyOfScenario } from '../../kit/story/print-story.ts';
-import type { StoryProblem } from '../../kit/story/story.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import {
   fileVocabulary,
@@ -12,6 +10,8 @@ import { session, useSession } from '../../session/store.ts';
 import { ScenarioError } from '../../sim/errors.ts';
 import type { Protocol } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { printStory, storyOfScenario } from '../../story/print-story.ts';
+import type { StoryProblem } from '../../story/story.ts';
 
 /** Formats a scenario as a story file, with the ID, description and opening time that it was opened with. */
 export const textOfScenario = (

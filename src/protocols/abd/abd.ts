@@ -13,7 +13,7 @@ import {
   type StartInput,
   withEntry,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 
 /*

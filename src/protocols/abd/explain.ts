@@ -10,7 +10,7 @@ import {
   nodeDescription,
   type Protocol,
   type QuorumMeter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   abdNode,
   formatCopy,

@@ -4,7 +4,7 @@ import {
   type GridDiagram,
   majorityOf,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { abdNode, type Message } from './abd.ts';
 
 const PHASES = {

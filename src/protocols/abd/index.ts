@@ -5,7 +5,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { abdNode } from './abd.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { abdParameters, cite, rules } from './paper.ts';

@@ -6,7 +6,7 @@ import {
   defineRules,
   durationParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing({
   paper:

@@ -14,7 +14,7 @@ import {
   stableFacts,
   violation,
   withMemory,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { abdNode, type Copy, formatCopy, isLater, type Server, type Timestamp } from './abd.ts';
 import { cite } from './paper.ts';
 

@@ -4,7 +4,7 @@ import {
   type NodeState,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { abdNode, quorumSize } from './abd.ts';
 
 /** Explains which replicas each pending operation is waiting for. */

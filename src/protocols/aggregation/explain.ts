@@ -7,7 +7,7 @@ import {
   type NodeState,
   narrator,
   nodeDescription,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { isShare } from './measures.ts';
 import { aggregationNode, estimateOf, formatAmount, type Share } from './node.ts';
 import { cite, rules } from './paper.ts';

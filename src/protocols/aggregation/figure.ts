@@ -1,12 +1,12 @@
-import {
-  type EventRecord,
-  type FigureBox,
-  type FigureInput,
-  type Figures,
-  type GridDiagram,
-  type Micros,
-  Timeline,
-} from '../../kit/index.ts';
+import type {
+  EventRecord,
+  FigureBox,
+  FigureInput,
+  Figures,
+  GridDiagram,
+  Micros,
+} from '../../kit/internal.ts';
+import { Timeline } from '../families/epidemic/timeline.ts';
 import { MassLedger, totalMass, trueValue } from './measures.ts';
 import { aggregationNode, estimateOf, formatAmount, type Mass } from './node.ts';
 

@@ -4,7 +4,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { ConvergenceLog } from './convergence.ts';
 import { presentation } from './explain.ts';
 import { aggregationNode } from './node.ts';

@@ -5,7 +5,7 @@ import {
   measure,
   type NodeId,
   type WireMessage,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   type Aggregator,
   addMass,

@@ -9,7 +9,7 @@ import {
   randomBelow,
   type ServerState,
   type WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, rules } from './paper.ts';
 
 /** The pair (s, w) of push-sum. */

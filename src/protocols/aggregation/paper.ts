@@ -6,7 +6,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 /** Cites the push-sum paper, or with the prefix J the paper that adds epochs. */
 export const cite = citing(

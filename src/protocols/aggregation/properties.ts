@@ -6,7 +6,7 @@ import {
   stableLiveness,
   type Violation,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { isShare, MassLedger, trueValue } from './measures.ts';
 import {
   addMass,

@@ -1,4 +1,4 @@
-import { type Evaluation, ms, probabilityFigure, samplingTolerance } from '../../kit/index.ts';
+import { type Evaluation, ms, probabilityFigure, samplingTolerance } from '../../kit/internal.ts';
 
 const TRIALS = 200;
 const MEMBERS = 50;

@@ -8,7 +8,7 @@ import {
   type NodeState,
   narrator,
   nodeDescription,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   type Buffered,
   formatId,

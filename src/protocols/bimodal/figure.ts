@@ -1,10 +1,5 @@
-import {
-  type Figure,
-  type FigureBox,
-  type Figures,
-  nodeHeading,
-  Timeline,
-} from '../../kit/index.ts';
+import { type Figure, type FigureBox, type Figures, nodeHeading } from '../../kit/internal.ts';
+import { Timeline } from '../families/epidemic/timeline.ts';
 import { MulticastLog, type Spread } from './measures.ts';
 import { formatId, hasSkipped, isOutstanding, lacks, type Member } from './member.ts';
 import { bimodalNode } from './node.ts';

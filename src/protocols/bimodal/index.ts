@@ -4,7 +4,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { presentation } from './explain.ts';
 import { MulticastLog } from './measures.ts';
 import { bimodalNode } from './node.ts';

@@ -1,12 +1,12 @@
 import {
-  CrashLog,
   type EventRecord,
   type Measure,
   type MetricsCollector,
   measure,
   type NodeId,
-  Timeline,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { CrashLog } from '../families/epidemic/crash-log.ts';
+import { Timeline } from '../families/epidemic/timeline.ts';
 import { type Buffered, formatId } from './member.ts';
 import { bimodalNode } from './node.ts';
 

@@ -6,7 +6,7 @@ import {
   SharedList,
   shuffled,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   findBuffered,
   formatId,

@@ -1,11 +1,11 @@
 import {
-  CrashLog,
   type EventRecord,
   type MonitorSetup,
   type NodeId,
   type Violation,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { CrashLog } from '../families/epidemic/crash-log.ts';
 import { isPartial, receiptIn } from './measures.ts';
 import { type Buffered, formatId, type MulticastId } from './member.ts';
 import { bimodalNode } from './node.ts';

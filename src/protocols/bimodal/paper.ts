@@ -5,7 +5,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 /** Cites a part of the bimodal multicast paper. */
 export const cite = citing(

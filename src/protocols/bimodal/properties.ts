@@ -6,7 +6,7 @@ import {
   type StableView,
   taskLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { receiptIn } from './measures.ts';
 import { formatId, isOutstanding, type Member } from './member.ts';
 import { bimodalNode } from './node.ts';

@@ -1,9 +1,7 @@
 import {
-  type BrachaInstance,
   colouredByValue,
   defineWhyNot,
   describeObstacles,
-  durableLinks,
   explainWait,
   formatList,
   lastCells,
@@ -11,12 +9,12 @@ import {
   type NodeDescription,
   type NodeState,
   narrator,
-  newBrachaInstance,
   nodeDescription,
   type QuorumMeter,
-  type Votes,
-  votersFor,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
+import { type Votes, votersFor } from '../families/agreement/votes.ts';
+import { type BrachaInstance, newBrachaInstance } from './bracha.ts';
 import { brachaNode } from './node.ts';
 import { cite, rules } from './paper.ts';
 import { formatBroadcast, instanceOf, type Message, type Server, thresholdsOf } from './state.ts';

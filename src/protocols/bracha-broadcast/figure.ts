@@ -1,16 +1,13 @@
 import {
-  brachaThresholds,
-  byzantineLimit,
   type FigureBox,
   type Figures,
   type GridDiagram,
-  newBrachaInstance,
   nodeHeading,
   recentEvents,
   sequenceDiagram,
-  type Votes,
-  votersFor,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { byzantineLimit, type Votes, votersFor } from '../families/agreement/votes.ts';
+import { brachaThresholds, newBrachaInstance } from './bracha.ts';
 import { brachaNode } from './node.ts';
 import { instanceOf, type Message, thresholdsOf } from './state.ts';
 

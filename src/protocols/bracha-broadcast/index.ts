@@ -1,22 +1,33 @@
 import {
-  brachaThresholds,
-  byzantineLimit,
-  collectMeasures,
-  countMessages,
   defineProtocol,
-  describeQuorumSide,
-  forgingBehaviours,
   holdsUnder,
   ms,
   nonByzantineFaults,
   type Protocol,
+} from '../../kit/internal.ts';
+import { forgingBehaviours } from '../families/agreement/byzantine.ts';
+import {
+  collectMeasures,
+  countMessages,
+  describeQuorumSide,
   timeOfLastNote,
-} from '../../kit/index.ts';
+} from '../families/agreement/reporting.ts';
+import { byzantineLimit } from '../families/agreement/votes.ts';
+import { brachaThresholds } from './bracha.ts';
 import { describeMessage, describeNode, narrate, whyNot } from './explain.ts';
 import { brachaNode } from './node.ts';
 import { cite, parameters, rules } from './paper.ts';
 import { coverage, properties } from './properties.ts';
 import { stories } from './scenarios.ts';
+
+// Randomised consensus builds on these.
+export {
+  type BrachaInstance,
+  type BrachaType,
+  brachaThresholds,
+  newBrachaInstance,
+  stepBracha,
+} from './bracha.ts';
 
 /** Bracha's Byzantine reliable broadcast. */
 export const brachaBroadcast: Protocol = defineProtocol({

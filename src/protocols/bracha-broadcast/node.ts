@@ -1,17 +1,16 @@
 import {
-  type BrachaType,
   defineNode,
   done,
-  durableLinks,
   type EventOf,
   formatCount,
   type NodeContext,
   type NodeId,
   SharedList,
   SharedMap,
-  stepBracha,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
+import { type BrachaType, stepBracha } from './bracha.ts';
 import {
   type Bracha,
   type Broadcast,

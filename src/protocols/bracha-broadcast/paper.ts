@@ -1,4 +1,5 @@
-import { citing, defineParameters, defineRules, durableLinks } from '../../kit/index.ts';
+import { citing, defineParameters, defineRules } from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
 
 export const cite = citing('Gabriel Bracha, Asynchronous Byzantine Agreement Protocols, 1987');
 

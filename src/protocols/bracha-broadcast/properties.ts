@@ -1,12 +1,8 @@
 import {
   agreeByKey,
-  byzantineLimit,
   Cluster,
-  correctQuorumObligation,
-  corruptedBy,
   coverageChecks,
   defineProperties,
-  durableLinks,
   formatList,
   fullyConnected,
   honestOnly,
@@ -17,7 +13,10 @@ import {
   stableFacts,
   terminationLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { correctQuorumObligation, corruptedBy } from '../families/agreement/byzantine.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
+import { byzantineLimit } from '../families/agreement/votes.ts';
 import { brachaNode } from './node.ts';
 import { cite } from './paper.ts';
 import {

@@ -1,13 +1,5 @@
 import {
-  type BrachaInstance,
-  type BrachaThresholds,
-  type BrachaType,
-  brachaThresholds,
-  type LinkMessage,
-  type LinkState,
   type NodeId,
-  type Numbered,
-  newBrachaInstance,
   type ParameterValues,
   type RequestId,
   type ServerState,
@@ -15,7 +7,15 @@ import {
   SharedMap,
   type WithDefaults,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { LinkMessage, LinkState, Numbered } from '../families/agreement/durable-links.ts';
+import {
+  type BrachaInstance,
+  type BrachaThresholds,
+  type BrachaType,
+  brachaThresholds,
+  newBrachaInstance,
+} from './bracha.ts';
 import type { parameters, rules } from './paper.ts';
 
 /** Identifies a broadcast. Each sender numbers its own from 1. */

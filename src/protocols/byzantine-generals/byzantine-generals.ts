@@ -11,7 +11,7 @@ import {
   type Signature,
   signatureOf,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { decisionOf, formatVotes, ordersReceived } from './decision.ts';
 import type { Parameters, RuleId } from './paper.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../kit/index.ts';
+import type { NodeId } from '../../kit/internal.ts';
 import type { Parameters } from './paper.ts';
 
 /** The inputs to a lieutenant's decision. */

@@ -5,7 +5,7 @@ import {
   type NodeState,
   narrator,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { commanderOf, generalsNode, type Order } from './byzantine-generals.ts';
 import { cite, rules } from './paper.ts';
 

@@ -7,7 +7,7 @@ import {
   type GridDiagram,
   nodeHeading,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { commanderOf, type General, generalsNode, type Order } from './byzantine-generals.ts';
 import { buildReportTree, type ReportTree } from './decision.ts';
 

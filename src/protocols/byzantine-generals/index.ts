@@ -4,7 +4,7 @@ import {
   holdsUnder,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { generalsNode } from './byzantine-generals.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { cite, generalsParameters, rules } from './paper.ts';

@@ -6,7 +6,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing({
   paper: 'Leslie Lamport, Robert Shostak and Marshall Pease, The Byzantine Generals Problem, 1982',

@@ -11,7 +11,7 @@ import {
   unforgeable,
   type Violation,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { commanderOf, type General, generalsNode } from './byzantine-generals.ts';
 import { cite } from './paper.ts';
 

@@ -1,4 +1,4 @@
-import { defineStories, type StoryWords } from '../../kit/index.ts';
+import { defineStories, type StoryWords } from '../../kit/internal.ts';
 import { generalsParameters, rules } from './paper.ts';
 import { coverage, safety } from './properties.ts';
 

@@ -5,7 +5,7 @@ import {
   type NodeState,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { commanderOf, generalsNode } from './byzantine-generals.ts';
 
 /** Explains why a general has not decided, and which messages are missing. */

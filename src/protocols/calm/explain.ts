@@ -8,7 +8,7 @@ import {
   messageDescriber,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { formatInput } from './programs.ts';
 import { progressOf } from './queries.ts';
 import { calmNode } from './server.ts';

@@ -9,7 +9,7 @@ import {
   type GridDiagram,
   nodeHeading,
   recentEvents,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   actionsOf,
   cartItems,

@@ -8,7 +8,7 @@ import {
   type Protocol,
   seconds,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, whyNot } from './explain.ts';
 import { cite, parameters, rules } from './paper.ts';
 import { confluent, coverage, liveness, noRetraction, safety } from './properties.ts';

@@ -1,4 +1,4 @@
-import type { NodeId, Operation, OperationResult } from '../../kit/index.ts';
+import type { NodeId, Operation, OperationResult } from '../../kit/internal.ts';
 import { ANSWERS, type Edge, isDeadlocked, isGarbage } from './programs.ts';
 
 /** The quantities that an item may have, given that unacknowledged actions may or may not count. */

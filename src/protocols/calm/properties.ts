@@ -11,7 +11,7 @@ import {
   serverChanges,
   terminationLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { Oracle } from './oracle.ts';
 import { cite } from './paper.ts';
 import { actionsOf, cartItems } from './programs.ts';

@@ -9,7 +9,7 @@ import {
   type RequestId,
   withEntry,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { ANSWERS, actionsOf, cartItems, edgesOf, isDeadlocked, isGarbage } from './programs.ts';
 import type { Counts, Query, Server, Types } from './state.ts';
 

@@ -7,7 +7,7 @@ import {
   type NodeId,
   SharedList,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { formatInput, type Input } from './programs.ts';
 import { answerQueries, detect, onBarrierAck, sendBarrier, startQuery } from './queries.ts';
 import type { Counts, Types } from './state.ts';

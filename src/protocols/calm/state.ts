@@ -1,4 +1,10 @@
-import type { NodeId, RequestId, ServerState, SharedList, WithDefaults } from '../../kit/index.ts';
+import type {
+  NodeId,
+  RequestId,
+  ServerState,
+  SharedList,
+  WithDefaults,
+} from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 import type { Input } from './programs.ts';
 

@@ -1,4 +1,4 @@
-import { type Command, inNodeOrder, type NodeId, type RequestId } from '../../kit/index.ts';
+import { type Command, inNodeOrder, type NodeId, type RequestId } from '../../kit/internal.ts';
 import { DEPOSIT } from './paper.ts';
 import type { Evidence, Vote } from './votes.ts';
 

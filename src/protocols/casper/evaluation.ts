@@ -4,7 +4,7 @@ import {
   type NamedExperiment,
   serverLevels,
   strongConsistency,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { toleratedFaults } from './checkpoints.ts';
 import matrix from './matrix.json' with { type: 'json' };
 import { cite } from './paper.ts';

@@ -8,7 +8,7 @@ import {
   lazyNodeDescription,
   messageDescriber,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { chainAbove, justifiedAncestor, requiredStake, stakeOf, votersOf } from './checkpoints.ts';
 import { proposerOf } from './proposer.ts';
 import type { Message } from './state.ts';

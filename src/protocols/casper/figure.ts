@@ -7,7 +7,7 @@ import {
   type GraphVertex,
   type GridDiagram,
   nodeHeading,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   type Block,
   chainAbove,

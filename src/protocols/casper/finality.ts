@@ -1,4 +1,4 @@
-import { answerFromSession, applyToStore, isStaleRequest, withEntry } from '../../kit/index.ts';
+import { answerFromSession, applyToStore, isStaleRequest, withEntry } from '../../kit/internal.ts';
 import {
   type Block,
   chainAbove,

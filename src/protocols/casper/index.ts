@@ -7,7 +7,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { toleratedFaults } from './checkpoints.ts';
 import { describeMessage, describeNode, describePart, whyNot } from './explain.ts';
 import { measureChain } from './measures.ts';

@@ -1,4 +1,4 @@
-import { type MetricsCollector, measure } from '../../kit/index.ts';
+import { type MetricsCollector, measure } from '../../kit/internal.ts';
 import { genesisOf, stakeOf } from './checkpoints.ts';
 import type { Validator } from './state.ts';
 import { validatorNode } from './validator.ts';

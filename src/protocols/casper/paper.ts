@@ -6,7 +6,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing({
   paper: 'Vitalik Buterin and Virgil Griffith, Casper the Friendly Finality Gadget, 2017',

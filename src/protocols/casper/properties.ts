@@ -18,7 +18,7 @@ import {
   terminationLiveness,
   type Violation,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Block, descendsFrom, genesisOf, stakeOf, toleratedFaults } from './checkpoints.ts';
 import { cite } from './paper.ts';
 import type { Validator } from './state.ts';

@@ -1,4 +1,4 @@
-import { formatList, hashOf, isSameRequest, type NodeId, withEntry } from '../../kit/index.ts';
+import { formatList, hashOf, isSameRequest, type NodeId, withEntry } from '../../kit/internal.ts';
 import { type Block, chainAbove, type Deposits } from './checkpoints.ts';
 import { voteFor } from './finality.ts';
 import type { Node, Validator } from './state.ts';

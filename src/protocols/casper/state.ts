@@ -6,7 +6,7 @@ import type {
   SharedList,
   Store,
   WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Block, Transaction, Tree } from './checkpoints.ts';
 import type { Parameters, RuleId } from './paper.ts';
 import type { Evidence, Vote, VoteHistory } from './votes.ts';

@@ -7,7 +7,7 @@ import {
   SharedList,
   SharedMap,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Block, genesisOf, type Transaction } from './checkpoints.ts';
 import { acceptVote, answerClients, chooseHead, voteFor } from './finality.ts';
 import { acceptBlock, propose } from './proposer.ts';

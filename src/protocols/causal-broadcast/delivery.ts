@@ -1,13 +1,6 @@
-import {
-  admitRequest,
-  defineNode,
-  done,
-  formatList,
-  indexOfServer,
-  laggingEntries,
-  SharedList,
-  zeroVector,
-} from '../../kit/index.ts';
+import { defineNode, done, formatList, SharedList } from '../../kit/internal.ts';
+import { admitRequest } from '../families/causal/store.ts';
+import { indexOfServer, laggingEntries, zeroVector } from '../families/causal/vectors.ts';
 import { repairHandlers, retain, scheduleRepair } from './repair.ts';
 import {
   type Broadcast,

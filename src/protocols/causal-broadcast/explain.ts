@@ -5,13 +5,13 @@ import {
   explainWait,
   formatCount,
   formatList,
-  formatVector,
   lastCells,
   messageDescriber,
   narrator,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { formatVector } from '../families/causal/vectors.ts';
 import { awaitedBy, broadcastNode } from './delivery.ts';
 import { cite, rules } from './paper.ts';
 import { unconfirmedPeers } from './repair.ts';

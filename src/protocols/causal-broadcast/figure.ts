@@ -1,10 +1,10 @@
 import {
   type FigureBox,
   type Figures,
-  formatVector,
   type GridDiagram,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { formatVector } from '../families/causal/vectors.ts';
 import { broadcastNode } from './delivery.ts';
 import { formatHeader } from './explain.ts';
 import type { Broadcast, Message } from './state.ts';

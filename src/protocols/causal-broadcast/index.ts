@@ -5,7 +5,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { broadcastNode } from './delivery.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { cite, parameters, rules } from './paper.ts';

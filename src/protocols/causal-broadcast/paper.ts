@@ -4,7 +4,7 @@ import {
   defineParameters,
   defineRules,
   durationParameter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing(
   'Kenneth Birman, André Schiper and Pat Stephenson, Lightweight Causal and Atomic Group Multicast, 1991',

@@ -2,14 +2,14 @@ import {
   coverageChecks,
   defineProperties,
   effectsByKind,
-  LogIndex,
   type Monitor,
   type NodeId,
   type Property,
-  propagationLiveness,
   type Violation,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { LogIndex } from '../families/causal/log-index.ts';
+import { propagationLiveness } from '../families/causal/monitors.ts';
 import { broadcastNode } from './delivery.ts';
 import { cite } from './paper.ts';
 import type { Broadcast } from './state.ts';

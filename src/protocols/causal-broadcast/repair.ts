@@ -1,4 +1,4 @@
-import { type EventOf, formatTruncatedList, type NodeId, withEntry } from '../../kit/index.ts';
+import { type EventOf, formatTruncatedList, type NodeId, withEntry } from '../../kit/internal.ts';
 import { type Broadcast, hasReceived, type Node, type Server, type Types } from './state.ts';
 
 /** The most IDs in a periodic digest, whose recipient may be unreachable. */

@@ -1,13 +1,12 @@
-import {
-  indexOfServer,
-  type NodeContext,
-  type NodeId,
-  type ParameterValues,
-  type ServerState,
-  type SharedList,
-  type Vector,
-  type WithDefaults,
-} from '../../kit/index.ts';
+import type {
+  NodeContext,
+  NodeId,
+  ParameterValues,
+  ServerState,
+  SharedList,
+  WithDefaults,
+} from '../../kit/internal.ts';
+import { indexOfServer, type Vector } from '../families/causal/vectors.ts';
 import type { parameters, rules } from './paper.ts';
 
 /** Identifies a broadcast. Each sender numbers its own from 1. */

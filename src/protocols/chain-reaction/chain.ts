@@ -1,22 +1,26 @@
 import {
-  admitRequest,
-  applyVersionedWrite,
-  centreOf,
-  coversVersion,
   done,
-  enqueue,
-  formatVersion,
   formatWithVerb,
-  formatWrite,
-  layoutOf,
-  nextReadyWrite,
   operationIdOf,
   type RequestId,
+  withEntry,
+} from '../../kit/internal.ts';
+import {
+  centreOf,
+  coversVersion,
+  formatVersion,
+  layoutOf,
   streamOf,
   versionOf,
+} from '../families/causal/data-centres.ts';
+import { nextReadyWrite } from '../families/causal/dependency-checks.ts';
+import { enqueue } from '../families/causal/queues.ts';
+import {
+  admitRequest,
+  applyVersionedWrite,
+  formatWrite,
   type WriteVersion,
-  withEntry,
-} from '../../kit/index.ts';
+} from '../families/causal/store.ts';
 import {
   type ChainMessage,
   chainOf,

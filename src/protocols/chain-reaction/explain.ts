@@ -3,14 +3,10 @@ import {
   colouredByValue,
   defineWhyNot,
   describeObstacles,
-  describeVersionedStore,
-  explainBacklog,
   explainWait,
   formatCount,
   formatList,
   formatTruncatedList,
-  formatVersion,
-  formatWrite,
   lastCells,
   messageDescriber,
   narrator,
@@ -19,7 +15,10 @@ import {
   type Protocol,
   type Topology,
   type TopologyInput,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { formatVersion } from '../families/causal/data-centres.ts';
+import { explainBacklog } from '../families/causal/presentation.ts';
+import { describeVersionedStore, formatWrite } from '../families/causal/store.ts';
 import { cite, rules } from './paper.ts';
 import { serverNode } from './server.ts';
 import { chainOf, checks, isStable, type Message, originalChainOf, tailOf } from './state.ts';

@@ -1,17 +1,12 @@
+import type { Figures, GraphVertex, GridDiagram, NodeId } from '../../kit/internal.ts';
 import {
   centreOf,
-  dependencyFigure,
-  type Figures,
   formatVersion,
-  formatWrite,
-  type GraphVertex,
-  type GridDiagram,
   layoutOf,
-  type NodeId,
-  recentKeys,
   ringReplicas,
-  sessionTokens,
-} from '../../kit/index.ts';
+} from '../families/causal/data-centres.ts';
+import { dependencyFigure, recentKeys, sessionTokens } from '../families/causal/presentation.ts';
+import { formatWrite } from '../families/causal/store.ts';
 import { entryFor } from './proxy.ts';
 import { serverNode } from './server.ts';
 import { isStable, type Metadata, originalChainOf, type Server } from './state.ts';

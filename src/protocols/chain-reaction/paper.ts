@@ -1,10 +1,5 @@
-import {
-  citing,
-  defineParameters,
-  defineRules,
-  integerParameter,
-  queueResendParameter,
-} from '../../kit/index.ts';
+import { citing, defineParameters, defineRules, integerParameter } from '../../kit/internal.ts';
+import { queueResendParameter } from '../families/causal/queues.ts';
 
 export const cite = citing({
   paper:

@@ -1,21 +1,22 @@
 import {
-  causalVisibility,
   coverageChecks,
   defineProperties,
-  formatWrite,
   fullQuorum,
   fullyConnected,
-  globalReplicas,
-  LogIndex,
-  layoutOf,
   type Monitor,
   operationIdOf,
+  terminationLiveness,
+  violation,
+} from '../../kit/internal.ts';
+import { globalReplicas, layoutOf } from '../families/causal/data-centres.ts';
+import { LogIndex } from '../families/causal/log-index.ts';
+import {
+  causalVisibility,
   propagationLiveness,
   retransmissionTerms,
   strongConvergence,
-  terminationLiveness,
-  violation,
-} from '../../kit/index.ts';
+} from '../families/causal/monitors.ts';
+import { formatWrite } from '../families/causal/store.ts';
 import { cite } from './paper.ts';
 import { serverNode } from './server.ts';
 import { chainNear } from './state.ts';

@@ -1,21 +1,22 @@
 import {
-  centreOf,
-  coversVersion,
   failed,
-  formatCentre,
-  formatVersion,
   formatWithVerb,
-  formatWrite,
   found,
-  isNewerVersion,
-  layoutOf,
   type RequestId,
   type RequestMessage,
-  replicaReads,
-  versionOf,
   withEntry,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import {
+  centreOf,
+  coversVersion,
+  formatCentre,
+  formatVersion,
+  layoutOf,
+  versionOf,
+} from '../families/causal/data-centres.ts';
+import { replicaReads } from '../families/causal/replica-reads.ts';
+import { formatWrite, isNewerVersion } from '../families/causal/store.ts';
 import { readCopy, startWrite } from './chain.ts';
 import {
   chainOf,

@@ -1,11 +1,7 @@
-import {
-  closeQueue,
-  formatList,
-  layoutOf,
-  serverAtIndex,
-  streamOf,
-  versionOf,
-} from '../../kit/index.ts';
+import { formatList } from '../../kit/internal.ts';
+import { layoutOf, streamOf, versionOf } from '../families/causal/data-centres.ts';
+import { closeQueue } from '../families/causal/queues.ts';
+import { serverAtIndex } from '../families/causal/vectors.ts';
 import { markStable, passDown, sendToOtherHeads } from './chain.ts';
 import { chainOf, headsOf, isStable, type Node } from './state.ts';
 

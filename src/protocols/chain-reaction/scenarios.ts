@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies } from '../../kit/index.ts';
+import { defineStories, fixedLatencies } from '../../kit/internal.ts';
 import { parameters, rules } from './paper.ts';
 import { monitors } from './properties.ts';
 

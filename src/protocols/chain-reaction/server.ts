@@ -1,17 +1,15 @@
+import { defineNode, type NodeId, type RequestMessage } from '../../kit/internal.ts';
+import { noChecks } from '../families/causal/dependency-checks.ts';
 import {
-  defineNode,
   dequeue,
   emptyQueues,
-  emptyVersionedStore,
-  type NodeId,
-  noChecks,
   onQueueAck,
   onQueueTimeout,
   type Queued,
   queuedStoreDurability,
-  type RequestMessage,
   startQueues,
-} from '../../kit/index.ts';
+} from '../families/causal/queues.ts';
+import { emptyVersionedStore } from '../families/causal/store.ts';
 import { readCopy, receive, releaseRemoteWrites, startWrite } from './chain.ts';
 import { finishRead, proxyRequest, reads, releasePuts } from './proxy.ts';
 import { repairChains } from './repair.ts';

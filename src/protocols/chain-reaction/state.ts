@@ -1,27 +1,22 @@
+import type {
+  NodeContext,
+  NodeId,
+  ParameterValues,
+  RequestId,
+  RequestMessage,
+  ServerState,
+  WithDefaults,
+} from '../../kit/internal.ts';
+import { centreOf, layoutOf, ringReplicas, streamOf } from '../families/causal/data-centres.ts';
 import {
   type CheckMessage,
   type CheckState,
-  centreOf,
   type DependencyChecks,
   dependencyChecks,
-  layoutOf,
-  type NodeContext,
-  type NodeId,
-  type ParameterValues,
-  type QueueAck,
-  type Queued,
-  type QueueState,
-  type ReplicaRead,
-  type RequestId,
-  type RequestMessage,
-  ringReplicas,
-  type ServerState,
-  streamOf,
-  type VersionedStore,
-  type VersionedWrite,
-  type WithDefaults,
-  type WriteVersion,
-} from '../../kit/index.ts';
+} from '../families/causal/dependency-checks.ts';
+import type { QueueAck, Queued, QueueState } from '../families/causal/queues.ts';
+import type { ReplicaRead } from '../families/causal/replica-reads.ts';
+import type { VersionedStore, VersionedWrite, WriteVersion } from '../families/causal/store.ts';
 import type { parameters, rules } from './paper.ts';
 
 /** A version that a client has seen, and its chain index: the first `index` servers of the original chain are known to have it. */

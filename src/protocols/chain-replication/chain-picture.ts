@@ -4,7 +4,7 @@ import {
   inKeyOrder,
   type NodeId,
   type PictureProps,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { chainNode } from './chain-replication.ts';
 import { roleOf, sentList } from './explain.ts';
 import type { Server } from './state.ts';

@@ -9,7 +9,7 @@ import {
   resetChannel,
   type StartInput,
   sendInOrder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { detectFailures, onHeartbeat, startMonitoring } from './master.ts';
 import {
   onVersionQuery,

@@ -9,7 +9,7 @@ import {
   narrator,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { chainNode } from './chain-replication.ts';
 import { cite, rules } from './paper.ts';
 import { initialChain, type Message, type Neighbour, type Server } from './state.ts';

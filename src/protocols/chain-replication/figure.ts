@@ -5,7 +5,7 @@ import {
   type GraphVertex,
   logGrid,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { chainPicture, type Link } from './chain-picture.ts';
 import type { Message } from './state.ts';
 

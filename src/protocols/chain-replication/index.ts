@@ -5,7 +5,7 @@ import {
   nodeAndLinkFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { chainNode } from './chain-replication.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { chainParameters, checkParameters, cite, rules } from './paper.ts';

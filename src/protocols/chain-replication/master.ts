@@ -4,7 +4,7 @@ import {
   formatList,
   type NodeId,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type {
   ChainReplication,
   Configuration,

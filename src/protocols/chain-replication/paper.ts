@@ -7,7 +7,7 @@ import {
   type ParameterValues,
   requireOrder,
   resendAfter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 /** Cites van Renesse and Schneider, or the source named by the section's prefix. */
 export const cite = citing(

@@ -12,7 +12,7 @@ import {
   stableFacts,
   terminationLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { chainNode } from './chain-replication.ts';
 import { sentList } from './explain.ts';
 import { cite } from './paper.ts';

@@ -3,7 +3,7 @@ import {
   operationIdOf,
   type RequestId,
   type RequestMessage,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { ChainReplication, Node, PendingRead } from './state.ts';
 import { newestVersion, type Version, versionsOf } from './store.ts';
 

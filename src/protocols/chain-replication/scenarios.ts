@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies, type StoryWords } from '../../kit/index.ts';
+import { defineStories, fixedLatencies, type StoryWords } from '../../kit/internal.ts';
 import { chainParameters, rules } from './paper.ts';
 import { coverage, guaranteed } from './properties.ts';
 

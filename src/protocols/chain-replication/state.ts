@@ -8,7 +8,7 @@ import {
   type RequestId,
   type Sequenced,
   type ServerState,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 import type { Store, Update, Version } from './store.ts';
 

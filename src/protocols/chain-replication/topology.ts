@@ -1,4 +1,4 @@
-import { chainTopology, type Topology, type TopologyInput } from '../../kit/index.ts';
+import { chainTopology, type Topology, type TopologyInput } from '../../kit/internal.ts';
 import { chainNode } from './chain-replication.ts';
 
 /** Returns the chain from head to tail, as the master has configured it. */

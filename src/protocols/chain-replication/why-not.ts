@@ -8,7 +8,7 @@ import {
   type NodeState,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { chainNode } from './chain-replication.ts';
 import { sentList } from './explain.ts';
 import { initialChain, type Server } from './state.ts';

@@ -2,13 +2,13 @@ import {
   answerFromSession,
   applyToStore,
   byNodeNumber,
-  durableLinks,
   type EventOf,
   found,
   isSameRequest,
   type NodeId,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
 import { startRound } from './consensus.ts';
 import type { Batch, ChandraToueg, Command, Node, Server } from './state.ts';
 

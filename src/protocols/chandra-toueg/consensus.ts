@@ -1,10 +1,5 @@
-import {
-  durableLinks,
-  majorityOf,
-  type NodeId,
-  type NoteOptions,
-  withEntry,
-} from '../../kit/index.ts';
+import { majorityOf, type NodeId, type NoteOptions, withEntry } from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
 import { pingCoordinator } from './detector.ts';
 import {
   abbreviateBatch,

@@ -1,4 +1,4 @@
-import { type EventOf, formatDuration, including } from '../../kit/index.ts';
+import { type EventOf, formatDuration, including } from '../../kit/internal.ts';
 import { type ChandraToueg, coordinatorOf, type Node } from './state.ts';
 
 /** Pings the coordinator, which must answer before the timer expires. */

@@ -4,7 +4,7 @@ import {
   exactFigures,
   majorityOf,
   serverLevels,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import matrix from './matrix.json' with { type: 'json' };
 
 const SIZES = [3, 5, 7];

@@ -4,7 +4,6 @@ import {
   describeMissing,
   describeObstacles,
   describeValues,
-  durableLinks,
   explainWait,
   formatDuration,
   inKeyOrder,
@@ -18,7 +17,8 @@ import {
   narrator,
   type Protocol,
   type QuorumMeter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
 import { chandraTouegNode } from './node.ts';
 import { cite, rules } from './paper.ts';
 import {

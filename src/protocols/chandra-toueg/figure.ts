@@ -8,7 +8,7 @@ import {
   logGrid,
   type NodeId,
   nodeHeading,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { chandraTouegNode } from './node.ts';
 import { coordinatorOf, type Server } from './state.ts';
 

@@ -1,14 +1,16 @@
 import {
-  collectMeasures,
-  countMessages,
   defineProtocol,
-  describeQuorumSide,
   holdsUnder,
   ms,
   nonByzantineFaults,
   type Protocol,
+} from '../../kit/internal.ts';
+import {
+  collectMeasures,
+  countMessages,
+  describeQuorumSide,
   timeOfLastNote,
-} from '../../kit/index.ts';
+} from '../families/agreement/reporting.ts';
 import { describeMessage, describeNode, narrate, whyNot } from './explain.ts';
 import { chandraTouegNode } from './node.ts';
 import { cite, parameters, rules } from './paper.ts';

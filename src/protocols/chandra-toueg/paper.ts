@@ -1,10 +1,5 @@
-import {
-  citing,
-  defineParameters,
-  defineRules,
-  durableLinks,
-  durationParameter,
-} from '../../kit/index.ts';
+import { citing, defineParameters, defineRules, durationParameter } from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
 
 export const cite = citing(
   'Tushar Chandra and Sam Toueg, Unreliable Failure Detectors for Reliable Distributed Systems, 1996',

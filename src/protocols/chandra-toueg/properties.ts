@@ -3,7 +3,6 @@ import {
   Cluster,
   coverageChecks,
   defineProperties,
-  durableLinks,
   isSameRequest,
   isSameValue,
   type Micros,
@@ -20,7 +19,8 @@ import {
   operationText,
   stableFacts,
   terminationLiveness,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
 import { chandraTouegNode } from './node.ts';
 import { cite } from './paper.ts';
 import {

@@ -1,11 +1,8 @@
 import {
   commandText,
-  type LinkMessage,
-  type LinkState,
   type Micros,
   type NodeContext,
   type NodeId,
-  type Numbered,
   type OneOf,
   type Operation,
   type ParameterValues,
@@ -14,7 +11,8 @@ import {
   type SharedList,
   type Store,
   type WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { LinkMessage, LinkState, Numbered } from '../families/agreement/durable-links.ts';
 import type { parameters, rules } from './paper.ts';
 
 /** A client's operation, as a message of atomic broadcast. */

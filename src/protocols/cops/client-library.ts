@@ -1,8 +1,6 @@
 import {
   done,
-  formatCentre,
   formatList,
-  formatVersion,
   found,
   isSameValue,
   keysOf,
@@ -10,7 +8,8 @@ import {
   type RequestDelivered,
   withEntry,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { formatCentre, formatVersion } from '../families/causal/data-centres.ts';
 import { type Context, extendContext, missedVersions } from './context.ts';
 import { type Call, type Node, ownCentre, primaryOf, type Query, type Result } from './state.ts';
 import { execute } from './store.ts';

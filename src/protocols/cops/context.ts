@@ -1,10 +1,9 @@
+import { coversVersion, versionOf } from '../families/causal/data-centres.ts';
 import {
-  coversVersion,
   isNewerVersion,
   type VersionedWrite,
-  versionOf,
   type WriteVersion,
-} from '../../kit/index.ts';
+} from '../families/causal/store.ts';
 
 /** The two dependency lists of Figure 6. */
 export interface Dependencies {

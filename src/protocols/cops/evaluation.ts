@@ -4,7 +4,7 @@ import {
   type NamedExperiment,
   readCostMeasures,
   writeCostMeasures,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import matrix from './matrix.json' with { type: 'json' };
 
 const source = {

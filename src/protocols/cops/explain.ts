@@ -2,19 +2,17 @@ import {
   colouredByValue,
   defineWhyNot,
   describeObstacles,
-  describeVersionedStore,
-  explainBacklog,
   explainWait,
-  formatCentre,
   formatCount,
   formatTruncatedList,
-  formatVersion,
-  formatWrite,
   messageDescriber,
   narrator,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { formatCentre, formatVersion } from '../families/causal/data-centres.ts';
+import { explainBacklog } from '../families/causal/presentation.ts';
+import { describeVersionedStore, formatWrite } from '../families/causal/store.ts';
 import { cite, rules } from './paper.ts';
 import { copsNode } from './server.ts';
 import { type Message, ownCentre, primaryOf } from './state.ts';

@@ -1,17 +1,7 @@
-import {
-  dependencyFigure,
-  type Figures,
-  formatCentre,
-  formatVersion,
-  formatWrite,
-  type GraphDiagram,
-  type GraphVertex,
-  type GridDiagram,
-  isNewerVersion,
-  sessionTokens,
-  streamOf,
-  type WriteVersion,
-} from '../../kit/index.ts';
+import type { Figures, GraphDiagram, GraphVertex, GridDiagram } from '../../kit/internal.ts';
+import { formatCentre, formatVersion, streamOf } from '../families/causal/data-centres.ts';
+import { dependencyFigure, sessionTokens } from '../families/causal/presentation.ts';
+import { formatWrite, isNewerVersion, type WriteVersion } from '../families/causal/store.ts';
 import type { Context, Write } from './context.ts';
 import { copsNode } from './server.ts';
 import { ownCentre, primaryOf, type Server } from './state.ts';

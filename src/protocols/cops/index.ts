@@ -1,13 +1,11 @@
+import { defineProtocol, type Protocol } from '../../kit/internal.ts';
+import { globalReplicas, layoutOf } from '../families/causal/data-centres.ts';
 import {
   causalGuarantees,
-  defineProtocol,
-  describeCentrePart,
-  globalReplicas,
-  layoutOf,
-  type Protocol,
   retransmissionTerms,
   sessionClientSettings,
-} from '../../kit/index.ts';
+} from '../families/causal/monitors.ts';
+import { describeCentrePart } from '../families/causal/presentation.ts';
 import { describeMessage, describeNode, narrate, whyNot } from './explain.ts';
 import { cite, parameters, rules } from './paper.ts';
 import { guaranteed, monitors } from './properties.ts';

@@ -1,25 +1,26 @@
 import {
-  ClientHistory,
-  type ClientSession,
-  causalVisibility,
-  centreOf,
   coverageChecks,
   defineProperties,
   effectsByKind,
-  formatWrite,
-  globalReplicas,
-  isNewerVersion,
   keysOf,
-  LogIndex,
-  layoutOf,
   type Monitor,
+  violation,
+} from '../../kit/internal.ts';
+import { ClientHistory, type ClientSession } from '../families/causal/client-history.ts';
+import {
+  centreOf,
+  globalReplicas,
+  layoutOf,
+  ringReplicas,
+} from '../families/causal/data-centres.ts';
+import { LogIndex } from '../families/causal/log-index.ts';
+import {
+  causalVisibility,
   propagationLiveness,
   retransmissionTerms,
-  ringReplicas,
   strongConvergence,
-  type VersionedWrite,
-  violation,
-} from '../../kit/index.ts';
+} from '../families/causal/monitors.ts';
+import { formatWrite, isNewerVersion, type VersionedWrite } from '../families/causal/store.ts';
 import { cite } from './paper.ts';
 import { copsNode } from './server.ts';
 

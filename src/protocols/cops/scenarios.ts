@@ -1,4 +1,4 @@
-import { defineStories } from '../../kit/index.ts';
+import { defineStories } from '../../kit/internal.ts';
 import { parameters, rules } from './paper.ts';
 import { monitors } from './properties.ts';
 

@@ -1,22 +1,16 @@
-import {
-  type CheckMessage,
-  type CheckState,
-  centreOf,
-  layoutOf,
-  type NodeContext,
-  type NodeId,
-  type Operation,
-  type ParameterValues,
-  type QueueAck,
-  type Queued,
-  type QueueState,
-  type RequestId,
-  ringReplicas,
-  type ServerState,
-  type VersionedStore,
-  type WithDefaults,
-  type WriteVersion,
-} from '../../kit/index.ts';
+import type {
+  NodeContext,
+  NodeId,
+  Operation,
+  ParameterValues,
+  RequestId,
+  ServerState,
+  WithDefaults,
+} from '../../kit/internal.ts';
+import { centreOf, layoutOf, ringReplicas } from '../families/causal/data-centres.ts';
+import type { CheckMessage, CheckState } from '../families/causal/dependency-checks.ts';
+import type { QueueAck, Queued, QueueState } from '../families/causal/queues.ts';
+import type { VersionedStore, WriteVersion } from '../families/causal/store.ts';
 import type { Context, Dependencies, Write } from './context.ts';
 import type { parameters, rules } from './paper.ts';
 

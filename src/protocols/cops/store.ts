@@ -1,23 +1,23 @@
+import { type EventOf, formatList, operationIdOf, withEntry } from '../../kit/internal.ts';
+import {
+  formatVersion,
+  globalReplicas,
+  layoutOf,
+  streamOf,
+} from '../families/causal/data-centres.ts';
+import {
+  type DependencyChecks,
+  dependencyChecks,
+  nextReadyWrite,
+} from '../families/causal/dependency-checks.ts';
+import { dequeue, enqueue } from '../families/causal/queues.ts';
 import {
   admitRequest,
   applyVersionedWrite,
-  type DependencyChecks,
-  dependencyChecks,
-  dequeue,
-  type EventOf,
-  enqueue,
-  formatList,
-  formatVersion,
   formatWrite,
-  globalReplicas,
   isNewerVersion,
-  layoutOf,
-  nextReadyWrite,
-  operationIdOf,
-  streamOf,
   type WriteVersion,
-  withEntry,
-} from '../../kit/index.ts';
+} from '../families/causal/store.ts';
 import type { Write } from './context.ts';
 import { type Node, primaryOf, type Query, type Result, type Server, type Types } from './state.ts';
 

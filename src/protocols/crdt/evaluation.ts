@@ -1,4 +1,4 @@
-import { type Evaluation, exactFigures, ms, type NamedExperiment } from '../../kit/index.ts';
+import { type Evaluation, exactFigures, ms, type NamedExperiment } from '../../kit/internal.ts';
 import matrix from './matrix.json' with { type: 'json' };
 import { cite } from './paper.ts';
 

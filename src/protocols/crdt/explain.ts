@@ -13,7 +13,7 @@ import {
   type NodeState,
   operationText,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { formatObject, readKey } from './objects.ts';
 import { peersBehind, replicaNode } from './replica.ts';
 import type { Message, Update } from './state.ts';

@@ -10,7 +10,7 @@ import {
   nodeHeading,
   recentEvents,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { FAMILIES, type Family, formatObject, isEdit, objectIdOf, typeOf } from './objects.ts';
 import { replicaNode } from './replica.ts';
 import type { Message, Replica } from './state.ts';

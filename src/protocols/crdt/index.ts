@@ -7,7 +7,7 @@ import {
   type Protocol,
   seconds,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, replicaContent, whyNot } from './explain.ts';
 import { measureMessages } from './measures.ts';
 import { cite, parameters, rules } from './paper.ts';

@@ -1,4 +1,4 @@
-import { type MetricsCollector, measure } from '../../kit/index.ts';
+import { type MetricsCollector, measure } from '../../kit/internal.ts';
 import { typeOf } from './objects.ts';
 import { replicaNode } from './replica.ts';
 import type { Message } from './state.ts';

@@ -5,7 +5,7 @@ import {
   defineRules,
   durationParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing(
   'Marc Shapiro, Nuno Preguiça, Carlos Baquero and Marek Zawirski, A Comprehensive Study of Convergent and Commutative Replicated Data Types, 2011',

@@ -22,7 +22,7 @@ import {
   terminationLiveness,
   violation,
   withMemory,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { formatObject, isEdit, objectIdOf, type ReplicatedObject, valuesOf } from './objects.ts';
 import { cite, type Parameters } from './paper.ts';
 import { replicaNode } from './replica.ts';

@@ -10,7 +10,7 @@ import {
   type Outcome,
   operationText,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { FAMILIES, isEdit, objectIdOf, readKey, typeOf, valuesOf } from './objects.ts';
 import type { Replica, Types, Update } from './state.ts';
 import type { Edit } from './types/data-type.ts';

@@ -1,4 +1,4 @@
-import { formatTruncatedList } from '../../kit/index.ts';
+import { formatTruncatedList } from '../../kit/internal.ts';
 import { objectIdOf, type ReplicatedObject, typeOf, valuesOf } from './objects.ts';
 import type { Parameters } from './paper.ts';
 import type { Replica, Update } from './state.ts';

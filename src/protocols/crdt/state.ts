@@ -1,4 +1,4 @@
-import type { NodeId, Outcome, ServerState, WithDefaults } from '../../kit/index.ts';
+import type { NodeId, Outcome, ServerState, WithDefaults } from '../../kit/internal.ts';
 import type { Objects } from './objects.ts';
 import type { Parameters, RuleId } from './paper.ts';
 import type { Edit } from './types/data-type.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../kit/index.ts';
+import type { NodeId } from '../../kit/internal.ts';
 
 /** A number for each replica. Absent entries are 0. */
 export type Vector = Readonly<Record<NodeId, number>>;

@@ -1,14 +1,11 @@
+import { type EventOf, formatList, type NodeId, streamKey } from '../../kit/internal.ts';
 import {
   childrenOf,
   depthOf,
   differingNodes,
-  type EventOf,
-  formatList,
   type Hashed,
-  type NodeId,
   nodeHash,
-  streamKey,
-} from '../../kit/index.ts';
+} from '../families/epidemic/merkle.ts';
 import {
   type Dynamo,
   type Entry,

@@ -9,7 +9,7 @@ import {
   type RequestId,
   withEntry,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { isReachable, isRead, quorumSize, targetsFor } from './quorum.ts';
 import {
   type Dynamo,

@@ -1,4 +1,4 @@
-import { defineNode, type EventOf, type NodeId, withoutEntry } from '../../kit/index.ts';
+import { defineNode, type EventOf, type NodeId, withoutEntry } from '../../kit/internal.ts';
 import { beginAntiEntropy, onTreeEntries, onTreeHashes } from './anti-entropy.ts';
 import { onForwardReply, onReadReply, onWriteAck, startRequest, storeAt } from './coordinator.ts';
 import { handOff, onHandoff, onHandoffAck } from './hinted-handoff.ts';

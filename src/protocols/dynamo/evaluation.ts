@@ -1,4 +1,4 @@
-import type { Evaluation } from '../../kit/index.ts';
+import type { Evaluation } from '../../kit/internal.ts';
 import { experiments } from './experiments.ts';
 import matrix from './matrix.json' with { type: 'json' };
 

@@ -12,7 +12,7 @@ import {
   operationText,
   type Protocol,
   type QuorumMeter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { dynamoNode } from './dynamo.ts';
 import { cite, rules } from './paper.ts';
 import { quorumSize } from './quorum.ts';

@@ -8,7 +8,7 @@ import {
   nodeHeading,
   recentEvents,
   versionGraph,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { dynamoNode } from './dynamo.ts';
 import { replicasOf, type Server } from './replica.ts';
 import {

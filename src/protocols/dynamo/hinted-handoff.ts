@@ -1,4 +1,4 @@
-import { type EventOf, withoutEntry } from '../../kit/index.ts';
+import { type EventOf, withoutEntry } from '../../kit/internal.ts';
 import { type Dynamo, type Node, store } from './replica.ts';
 import { digestOf, formatItem } from './versions.ts';
 

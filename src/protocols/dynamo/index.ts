@@ -5,7 +5,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { dynamoNode } from './dynamo.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { checkParameters, cite, dynamoParameters, rules } from './paper.ts';

@@ -7,7 +7,7 @@ import {
   integerParameter,
   type ParameterValues,
   requireOrder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing(
   {

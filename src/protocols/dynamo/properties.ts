@@ -17,7 +17,7 @@ import {
   responseLiveness,
   stableFacts,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { dynamoNode } from './dynamo.ts';
 import { cite, type Parameters } from './paper.ts';
 import { quorumSize } from './quorum.ts';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../kit/index.ts';
+import type { NodeId } from '../../kit/internal.ts';
 import type { Parameters } from './paper.ts';
 import { type Node, type Request, replicasOf, type Target } from './replica.ts';
 import { preferenceList } from './ring.ts';

@@ -7,10 +7,10 @@ import {
   type RequestId,
   type ServerState,
   type StartInput,
-  type TreeNode,
   withEntry,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { TreeNode } from '../families/epidemic/merkle.ts';
 import type { Parameters, RuleId } from './paper.ts';
 import { clockwiseFrom, preferenceList, type Ring, ringOf } from './ring.ts';
 import {

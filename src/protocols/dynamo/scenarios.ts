@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies, type StoryWords } from '../../kit/index.ts';
+import { defineStories, fixedLatencies, type StoryWords } from '../../kit/internal.ts';
 import { dynamoParameters, rules } from './paper.ts';
 import { coverage, safety } from './properties.ts';
 

@@ -1,4 +1,4 @@
-import { formatFailureReason, formatList, type NodeId, withEntry } from '../../kit/index.ts';
+import { formatFailureReason, formatList, type NodeId, withEntry } from '../../kit/internal.ts';
 import {
   advance,
   contact,

@@ -1,4 +1,4 @@
-import type { Topology, TopologyInput } from '../../kit/index.ts';
+import type { Topology, TopologyInput } from '../../kit/internal.ts';
 import { dynamoNode } from './dynamo.ts';
 import { replicasOf } from './replica.ts';
 import { clockwiseFrom, hashKey } from './ring.ts';

@@ -4,7 +4,7 @@ import {
   type NodeState,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { dynamoNode } from './dynamo.ts';
 import { formatPhase } from './explain.ts';
 import { quorumSize } from './quorum.ts';

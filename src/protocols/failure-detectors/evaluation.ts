@@ -1,4 +1,4 @@
-import { type Evaluation, ms } from '../../kit/index.ts';
+import { type Evaluation, ms } from '../../kit/internal.ts';
 import { DETECTORS, detectorNames } from './paper.ts';
 
 /** Timeouts in milliseconds, each with the phi threshold that is compared with it. */

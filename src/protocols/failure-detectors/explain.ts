@@ -10,7 +10,7 @@ import {
   narrator,
   nodeDescription,
   type WireMessage,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { detectorNode, type Message, suspectsOf } from './node.ts';
 import { cite, DETECTORS, detectorNames, rules } from './paper.ts';
 

@@ -5,7 +5,7 @@ import {
   formatDuration,
   type Micros,
   nodeHeading,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { detectorNode, lastSignMicros, type Observer, type Peer } from './node.ts';
 import { DETECTORS, type Detector } from './paper.ts';
 import { MAX_PHI, phiCurve } from './phi.ts';

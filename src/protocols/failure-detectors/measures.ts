@@ -1,11 +1,11 @@
 import {
-  CrashLog,
   type EventRecord,
   type MetricsCollector,
   measure,
   none,
   type Scenario,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { CrashLog } from '../families/epidemic/crash-log.ts';
 import { detectorNode, type Peer } from './node.ts';
 import { DETECTORS, type Detector } from './paper.ts';
 

@@ -9,7 +9,7 @@ import {
   type ServerState,
   shuffled,
   type WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { DETECTORS, type Detector, detectorNames, type Parameters, type rules } from './paper.ts';
 import { silenceAtLevel } from './phi.ts';
 

@@ -6,7 +6,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 /** Cites Chandra and Toueg, or with a prefix the papers on gossip (G) and phi accrual (P). */
 export const cite = citing(

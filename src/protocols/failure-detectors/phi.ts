@@ -1,4 +1,4 @@
-import type { Micros } from '../../kit/index.ts';
+import type { Micros } from '../../kit/internal.ts';
 import type { Parameters } from './paper.ts';
 
 /**

@@ -1,5 +1,4 @@
 import {
-  CrashLog,
   coverageChecks,
   defineProperties,
   type EventRecord,
@@ -14,7 +13,8 @@ import {
   stableLiveness,
   type Violation,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { CrashLog } from '../families/epidemic/crash-log.ts';
 import { falseSuspects, newSuspects } from './measures.ts';
 import { type Beat, detectorNode, type Observer, type Peer } from './node.ts';
 import { cite, DETECTORS, type Detector, detectorNames } from './paper.ts';

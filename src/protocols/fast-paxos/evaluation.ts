@@ -2,12 +2,12 @@ import {
   barrettTable,
   type Evaluation,
   exactFigures,
-  fastQuorums,
   type NamedExperiment,
   probabilityFigure,
   serverLevels,
   strongConsistency,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { fastQuorums } from '../families/agreement/fast-quorums.ts';
 import matrix from './matrix.json' with { type: 'json' };
 
 const TRIALS = 300;

@@ -2,9 +2,7 @@ import {
   colouredByValue,
   defineWhyNot,
   describeObstacles,
-  describeQuorumSide,
   explainWait,
-  fastQuorums,
   formatList,
   messageDescriber,
   type NodeDescription,
@@ -13,8 +11,10 @@ import {
   nodeDescription,
   type Protocol,
   type QuorumMeter,
-  votersFor,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { fastQuorums } from '../families/agreement/fast-quorums.ts';
+import { describeQuorumSide } from '../families/agreement/reporting.ts';
+import { votersFor } from '../families/agreement/votes.ts';
 import { isCoordinating } from './handlers.ts';
 import { fastPaxosNode } from './node.ts';
 import { cite, rules } from './paper.ts';

@@ -4,9 +4,8 @@ import {
   type Figures,
   type GridDiagram,
   sequenceDiagram,
-  type Votes,
-  votersFor,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { type Votes, votersFor } from '../families/agreement/votes.ts';
 import { fastPaxosNode } from './node.ts';
 import { kindOf, quorumOf, quorumsOf } from './rounds.ts';
 import type { Message } from './state.ts';

@@ -6,10 +6,9 @@ import {
   inNodeOrder,
   isSameValue,
   type NodeId,
-  type Votes,
-  votersFor,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { type Votes, votersFor } from '../families/agreement/votes.ts';
 import {
   acceptorsOf,
   firstUnusedRound,

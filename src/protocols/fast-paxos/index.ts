@@ -1,13 +1,11 @@
 import {
-  collectMeasures,
-  countMessages,
   defineProtocol,
   holdsUnder,
   ms,
   nonByzantineFaults,
   type Protocol,
-  timeOfLastNote,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { collectMeasures, countMessages, timeOfLastNote } from '../families/agreement/reporting.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { fastPaxosNode } from './node.ts';
 import { cite, parameters, rules } from './paper.ts';

@@ -4,8 +4,8 @@ import {
   defineParameters,
   defineRules,
   durationParameter,
-  fastQuorumParameter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { fastQuorumParameter } from '../families/agreement/fast-quorums.ts';
 
 export const cite = citing({
   paper: 'Leslie Lamport, Fast Paxos, 2006',

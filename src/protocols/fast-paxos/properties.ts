@@ -2,7 +2,6 @@ import {
   coverageChecks,
   defineProperties,
   effectsByKind,
-  fastQuorums,
   type Monitor,
   monitorsOf,
   type NodeId,
@@ -13,7 +12,8 @@ import {
   terminationLiveness,
   violation,
   withMemory,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { fastQuorums } from '../families/agreement/fast-quorums.ts';
 import { fastPaxosNode } from './node.ts';
 import { cite } from './paper.ts';
 import { quorumOf } from './rounds.ts';

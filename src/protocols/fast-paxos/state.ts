@@ -5,9 +5,9 @@ import type {
   ParameterValues,
   RequestId,
   ServerState,
-  Votes,
   WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { Votes } from '../families/agreement/votes.ts';
 import type { parameters, rules } from './paper.ts';
 
 /** The paper's vrnd and vval. */

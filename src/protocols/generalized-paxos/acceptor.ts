@@ -1,4 +1,4 @@
-import type { EventOf, NodeId } from '../../kit/index.ts';
+import type { EventOf, NodeId } from '../../kit/internal.ts';
 import { type Command, formatHistory } from './history.ts';
 import { covers, extend, type GeneralizedPaxos, type Node, type Vote } from './state.ts';
 

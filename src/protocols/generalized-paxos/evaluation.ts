@@ -2,10 +2,10 @@ import {
   consensusClaims,
   type Evaluation,
   exactFigures,
-  fastQuorums,
   type NamedExperiment,
   probabilityFigure,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { fastQuorums } from '../families/agreement/fast-quorums.ts';
 import matrix from './matrix.json' with { type: 'json' };
 
 const TRIALS = 300;

@@ -3,10 +3,8 @@ import {
   defineWhyNot,
   describeMissing,
   describeObstacles,
-  describeQuorumSide,
   describeValues,
   explainWait,
-  fastQuorums,
   formatList,
   formatPreview,
   lazyNodeDescription,
@@ -17,7 +15,9 @@ import {
   narrator,
   type Protocol,
   type QuorumMeter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { fastQuorums } from '../families/agreement/fast-quorums.ts';
+import { describeQuorumSide } from '../families/agreement/reporting.ts';
 import { contains, formatCommand, formatHistory, hasPrefix } from './history.ts';
 import { generalizedPaxosNode } from './node.ts';
 import { cite, rules } from './paper.ts';

@@ -5,7 +5,7 @@ import {
   type GraphDiagram,
   type GraphVertex,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { formatCommand, hasPrefix } from './history.ts';
 import { generalizedPaxosNode } from './node.ts';
 import { type Message, quorumsOf, type Server } from './state.ts';

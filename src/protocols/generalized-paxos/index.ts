@@ -1,12 +1,11 @@
 import {
-  collectMeasures,
   defineProtocol,
   holdsUnder,
   ms,
   nonByzantineFaults,
   type Protocol,
-  timeOfLastNote,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { collectMeasures, timeOfLastNote } from '../families/agreement/reporting.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { generalizedPaxosNode } from './node.ts';
 import { cite, parameters, rules } from './paper.ts';

@@ -5,7 +5,7 @@ import {
   type Micros,
   type NodeId,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { castVote, observeBallot } from './acceptor.ts';
 import { append, areCompatible, commandsOf, type History, sharedPrefix } from './history.ts';
 import {

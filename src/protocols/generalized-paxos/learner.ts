@@ -1,4 +1,4 @@
-import { answerFromSession, applyToStore, type NodeId, type Store } from '../../kit/index.ts';
+import { answerFromSession, applyToStore, type NodeId, type Store } from '../../kit/internal.ts';
 import {
   CHECKPOINT,
   type Command,

@@ -4,7 +4,7 @@ import {
   type EventOf,
   emptyStore,
   operationIdOf,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { addProposal, observeBallot, onAccept, onPrepare, voteFast } from './acceptor.ts';
 import type { Command } from './history.ts';
 import {

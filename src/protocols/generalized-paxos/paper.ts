@@ -3,9 +3,9 @@ import {
   defineParameters,
   defineRules,
   durationParameter,
-  fastQuorumParameter,
   integerParameter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { fastQuorumParameter } from '../families/agreement/fast-quorums.ts';
 
 export const cite = citing('Leslie Lamport, Generalized Consensus and Paxos, 2005');
 

@@ -4,7 +4,6 @@ import {
   coverageChecks,
   defineProperties,
   effectsByKind,
-  fastQuorums,
   fullyConnected,
   haveBoth,
   isSameValue,
@@ -16,7 +15,8 @@ import {
   type Store,
   stableFacts,
   terminationLiveness,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { fastQuorums } from '../families/agreement/fast-quorums.ts';
 import { generalizedPaxosNode } from './node.ts';
 import { cite } from './paper.ts';
 import { covers, type Server } from './state.ts';

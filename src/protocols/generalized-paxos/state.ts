@@ -1,6 +1,4 @@
 import {
-  type FastQuorums,
-  fastQuorums,
   type Micros,
   majorityOf,
   type NodeContext,
@@ -10,7 +8,8 @@ import {
   type ServerState,
   type Store,
   type WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { type FastQuorums, fastQuorums } from '../families/agreement/fast-quorums.ts';
 import {
   append,
   CHECKPOINT,

@@ -1,13 +1,11 @@
+import type { EventOf, Micros, NodeId } from '../../kit/internal.ts';
 import {
   childrenOf,
   depthOf,
   differingNodes,
-  type EventOf,
-  type Micros,
-  type NodeId,
   nodeHash,
   pathOf,
-} from '../../kit/index.ts';
+} from '../families/epidemic/merkle.ts';
 import { type Database, type Entry, entriesIn, isSameUpdate, withEntry } from './database.ts';
 import {
   type Flow,

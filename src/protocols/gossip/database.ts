@@ -8,7 +8,7 @@ import {
   parseRecord,
   parseString,
   streamKey,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 /** Identifies an update by its timestamp and originating site (section 1.1). */
 export interface UpdateId {

@@ -13,10 +13,10 @@ import {
   narrator,
   nodeDescription,
   type Protocol,
-  pathOf,
   type Surroundings,
   spellNumber,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { pathOf } from '../families/epidemic/merkle.ts';
 import {
   type Entry,
   entriesIn,

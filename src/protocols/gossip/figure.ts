@@ -1,4 +1,4 @@
-import type { Figures } from '../../kit/index.ts';
+import type { Figures } from '../../kit/internal.ts';
 import { formatUpdate } from './database.ts';
 import { gossipNode } from './gossip.ts';
 import { EpidemicLog } from './measures.ts';

@@ -8,7 +8,7 @@ import {
   milliseconds,
   type StartInput,
   split,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   beginAntiEntropy,
   onAskEntries,

@@ -5,7 +5,7 @@ import {
   type Micros,
   measure,
   type NodeId,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Entry, isLater, isSameUpdate } from './database.ts';
 import { gossipNode } from './gossip.ts';
 import type { Parameters } from './paper.ts';

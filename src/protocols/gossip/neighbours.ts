@@ -1,4 +1,4 @@
-import { inNodeOrder, type NodeId, randomBelow, shuffled, split } from '../../kit/index.ts';
+import { inNodeOrder, type NodeId, randomBelow, shuffled, split } from '../../kit/internal.ts';
 import type { Parameters } from './paper.ts';
 
 /**

@@ -8,7 +8,7 @@ import {
   integerParameter,
   type ParameterValue,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing({
   paper:

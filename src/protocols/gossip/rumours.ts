@@ -1,4 +1,4 @@
-import { type EventOf, type NodeId, split, withProbability } from '../../kit/index.ts';
+import { type EventOf, type NodeId, split, withProbability } from '../../kit/internal.ts';
 import { type Entry, isSameUpdate } from './database.ts';
 import type { Parameters } from './paper.ts';
 import {

@@ -1,4 +1,4 @@
-import { defineStories, type NodeId, type StoryWords } from '../../kit/index.ts';
+import { defineStories, type NodeId, type StoryWords } from '../../kit/internal.ts';
 import { gossipParameters, rules } from './paper.ts';
 import { monitors, safety } from './properties.ts';
 

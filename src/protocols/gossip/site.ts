@@ -5,8 +5,8 @@ import {
   type NodeId,
   type OneOf,
   type ServerState,
-  type TreeNode,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { TreeNode } from '../families/epidemic/merkle.ts';
 import {
   type Database,
   type Entry,

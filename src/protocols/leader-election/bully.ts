@@ -1,4 +1,4 @@
-import { formatList } from '../../kit/index.ts';
+import { formatList } from '../../kit/internal.ts';
 import { follow, lead } from './leadership.ts';
 import { higherPeers, type Node, outranks, type Received } from './state.ts';
 

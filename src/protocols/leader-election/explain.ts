@@ -9,7 +9,7 @@ import {
   type Protocol,
   type Topology,
   type TopologyInput,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { electionNode } from './node.ts';
 import { cite, rules } from './paper.ts';
 import { successor } from './ring.ts';

@@ -1,4 +1,4 @@
-import { type FigureBox, type Figures, sequenceDiagram } from '../../kit/index.ts';
+import { type FigureBox, type Figures, sequenceDiagram } from '../../kit/internal.ts';
 import { electionNode } from './node.ts';
 import type { Message } from './state.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../kit/index.ts';
+import type { NodeId } from '../../kit/internal.ts';
 import { type Node, outranks, type Received } from './state.ts';
 
 /** Makes this server the leader. */

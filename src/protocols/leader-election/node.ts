@@ -1,4 +1,4 @@
-import { defineNode, done, found } from '../../kit/index.ts';
+import { defineNode, done, found } from '../../kit/internal.ts';
 import {
   declareVictory,
   onAnswer,

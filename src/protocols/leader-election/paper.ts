@@ -7,7 +7,7 @@ import {
   durationParameter,
   type ParameterValues,
   requireOrder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing(
   'Hector Garcia-Molina, Elections in a Distributed Computing System, 1982',

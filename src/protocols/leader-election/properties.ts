@@ -9,7 +9,7 @@ import {
   type NodeId,
   settlingLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { electionNode } from './node.ts';
 import { cite, type Parameters } from './paper.ts';
 import { outranks } from './state.ts';

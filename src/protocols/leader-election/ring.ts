@@ -1,4 +1,4 @@
-import { inNodeOrder, type NodeId } from '../../kit/index.ts';
+import { inNodeOrder, type NodeId } from '../../kit/internal.ts';
 import { follow, lead } from './leadership.ts';
 import { type Hop, type Node, outranks, type Received } from './state.ts';
 

@@ -6,7 +6,7 @@ import {
   type NodeId,
   type ServerState,
   type WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 
 /** A ring message. `hop` identifies one transmission, for its acknowledgement. */

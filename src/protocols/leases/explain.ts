@@ -7,7 +7,7 @@ import {
   narrator,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { leaseNode } from './node.ts';
 import { cite, rules } from './paper.ts';
 import { formatValue, LOCK_SERVICE, type Message, type Server, STORAGE } from './state.ts';

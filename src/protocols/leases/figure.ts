@@ -5,7 +5,7 @@ import {
   formatDuration,
   nodeHeading,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { leaseNode } from './node.ts';
 import { type Message, STORAGE } from './state.ts';
 

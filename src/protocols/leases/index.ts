@@ -6,7 +6,7 @@ import {
   type Protocol,
   seconds,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { leaseNode } from './node.ts';
 import { checkParameters, cite, parameters, rules } from './paper.ts';

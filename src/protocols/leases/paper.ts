@@ -8,7 +8,7 @@ import {
   type Micros,
   type ParameterValues,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing({
   paper: 'Martin Kleppmann, How to do distributed locking, 2016',

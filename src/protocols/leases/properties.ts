@@ -14,7 +14,7 @@ import {
   terminationLiveness,
   violation,
   withMemory,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { leaseNode } from './node.ts';
 import { cite, type Parameters, usableMicros } from './paper.ts';
 import {

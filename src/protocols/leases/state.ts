@@ -7,7 +7,7 @@ import type {
   RequestId,
   ServerState,
   WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 
 export const LOCK_SERVICE = 'n1';

@@ -1,4 +1,4 @@
-import { withEntry } from '../../kit/index.ts';
+import { withEntry } from '../../kit/internal.ts';
 import type { Node, Received } from './state.ts';
 
 /** Rejects a request with a stale token. Returns whether it did. */

@@ -1,4 +1,4 @@
-import { done, executeWrite, formatDuration, found, type Outcome } from '../../kit/index.ts';
+import { done, executeWrite, formatDuration, found, type Outcome } from '../../kit/internal.ts';
 import { usableMicros } from './paper.ts';
 import {
   attemptOf,

@@ -1,4 +1,4 @@
-import { asynchronousClaims, barrettTable, type Evaluation } from '../../kit/index.ts';
+import { asynchronousClaims, barrettTable, type Evaluation } from '../../kit/internal.ts';
 import matrix from './matrix.json' with { type: 'json' };
 
 /** How this protocol is set up, described and measured in comparisons and experiments. */

@@ -12,7 +12,7 @@ import {
   narrator,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Message, multiMasterNode, type Server } from './multi-master.ts';
 import { cite, rules } from './paper.ts';
 import type { Item } from './versions.ts';

@@ -4,7 +4,7 @@ import {
   recentEvents,
   sequenceDiagram,
   versionGraph,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Message, multiMasterNode, type Server } from './multi-master.ts';
 import { dominates, isSameWrite } from './versions.ts';
 

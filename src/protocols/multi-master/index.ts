@@ -5,7 +5,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { multiMasterNode } from './multi-master.ts';
 import { cite, multiMasterParameters, replicationSection, rules } from './paper.ts';

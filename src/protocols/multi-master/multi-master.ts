@@ -11,7 +11,7 @@ import {
   type ServerState,
   type StartInput,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Parameters, type RuleId, replicationSection, versionVectorSection } from './paper.ts';
 import {
   areConcurrent,

@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies, type StoryWords } from '../../kit/index.ts';
+import { defineStories, fixedLatencies, type StoryWords } from '../../kit/internal.ts';
 import { multiMasterParameters, rules } from './paper.ts';
 import { monitors } from './properties.ts';
 

@@ -1,4 +1,4 @@
-import type { EventOf, NodeId } from '../../kit/index.ts';
+import type { EventOf, NodeId } from '../../kit/internal.ts';
 import { follow } from './leadership.ts';
 import { grantLease, isLeasedToOther } from './lease.ts';
 import { learnUpTo, withCheckpoint } from './replica.ts';

@@ -12,7 +12,7 @@ import {
   nodeDescription,
   outcomeText,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { droppedSlots } from './checkpoint.ts';
 import { multiPaxosNode } from './multi-paxos.ts';
 import { cite, rules } from './paper.ts';

@@ -4,7 +4,7 @@ import {
   type GridDiagram,
   nodeHeading,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Message } from './server.ts';
 import { type SlotCell, slotTable, slotTableText } from './slot-table.ts';
 

@@ -17,7 +17,7 @@ import {
   rejectValue,
   SharedList,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { multiPaxosNode } from './multi-paxos.ts';
 import { checkParameters, cite, multiPaxosParameters, rules } from './paper.ts';

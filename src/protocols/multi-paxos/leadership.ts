@@ -1,4 +1,4 @@
-import type { EventOf, MicrosRange, NodeId } from '../../kit/index.ts';
+import type { EventOf, MicrosRange, NodeId } from '../../kit/internal.ts';
 import {
   emptyLeaderState,
   type MultiPaxos,

@@ -6,7 +6,7 @@ import {
   type KeyValueOperation,
   type NodeId,
   type RequestId,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { isQuorum } from './quorums.ts';
 import { type MultiPaxos, type Node, openConfigurations, type State, slotOutOf } from './server.ts';
 

@@ -8,7 +8,7 @@ import {
   integerParameter,
   type ParameterValues,
   requireOrder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 /** Cites the sources. The protocol itself is §3 of Paxos Made Simple. */
 export const cite = citing(

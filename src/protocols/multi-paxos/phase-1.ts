@@ -1,4 +1,4 @@
-import { type EventOf, formatCount, including, type NodeId } from '../../kit/index.ts';
+import { type EventOf, formatCount, including, type NodeId } from '../../kit/internal.ts';
 import { rejectBallot, reportFrom } from './acceptor.ts';
 import { resetLeaderTimeout, sendPrepares, stepDown } from './leadership.ts';
 import { isLeasedToOther } from './lease.ts';

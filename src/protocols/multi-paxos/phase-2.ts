@@ -7,7 +7,7 @@ import {
   type KeyValueOperation,
   type NodeId,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { withAccepted } from './acceptor.ts';
 import { sendPrepares } from './leadership.ts';
 import { grantLease, tryLeaseRead } from './lease.ts';

@@ -17,7 +17,7 @@ import {
   violation,
   volatileFacts,
   withMemory,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { checkpointFor } from './checkpoint.ts';
 import { multiPaxosNode } from './multi-paxos.ts';
 import { cite } from './paper.ts';

@@ -1,4 +1,4 @@
-import { majorityOf, type NodeId } from '../../kit/index.ts';
+import { majorityOf, type NodeId } from '../../kit/internal.ts';
 import type { Parameters } from './paper.ts';
 
 /** Phase 1 elects a leader; phase 2 chooses commands. */

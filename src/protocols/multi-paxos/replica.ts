@@ -1,4 +1,4 @@
-import { type EventOf, isSameRequest, withoutEntry } from '../../kit/index.ts';
+import { type EventOf, isSameRequest, withoutEntry } from '../../kit/internal.ts';
 import {
   type Checkpoint,
   checkpointFor,

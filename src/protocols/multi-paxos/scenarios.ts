@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies, type StoryWords, seconds } from '../../kit/index.ts';
+import { defineStories, fixedLatencies, type StoryWords, seconds } from '../../kit/internal.ts';
 import { multiPaxosParameters, rules } from './paper.ts';
 import { coverage, liveness, safety } from './properties.ts';
 

@@ -7,7 +7,7 @@ import {
   type ServerState,
   SharedList,
   type StartInput,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Checkpoint, checkpointFor, type ExecutedLog } from './checkpoint.ts';
 import type { Parameters, RuleId } from './paper.ts';
 import { isQuorum, type QuorumSettings } from './quorums.ts';

@@ -1,4 +1,4 @@
-import { formatList, type NodeId, type PictureProps } from '../../kit/index.ts';
+import { formatList, type NodeId, type PictureProps } from '../../kit/internal.ts';
 import { droppedSlots } from './checkpoint.ts';
 import { lastSlotOf, slotsFrom } from './explain.ts';
 import { multiPaxosNode } from './multi-paxos.ts';

@@ -10,7 +10,7 @@ import {
   type RequestId,
   type Store,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 /** A new set of acceptors, decided like any command ("Paxos Made Simple", §3). */
 export interface Reconfiguration {

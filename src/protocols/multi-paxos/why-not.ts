@@ -5,7 +5,7 @@ import {
   type NodeState,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { quorumsOf } from './explain.ts';
 import { multiPaxosNode } from './multi-paxos.ts';
 import { isPrepared, type Server, slotOutOf } from './server.ts';

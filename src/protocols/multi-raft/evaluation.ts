@@ -1,4 +1,4 @@
-import { type Evaluation, formatCount, strongConsistency } from '../../kit/index.ts';
+import { type Evaluation, formatCount, strongConsistency } from '../../kit/internal.ts';
 import { experiments } from './experiments.ts';
 import matrix from './matrix.json' with { type: 'json' };
 import { REPLICATION_FACTOR } from './ranges.ts';

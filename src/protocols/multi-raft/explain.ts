@@ -10,14 +10,14 @@ import {
   formatPreview,
   type MessageStyle,
   majorityOf,
-  matchIndexOf,
   messageDescriber,
   narrator,
   nodeDescription,
   type Protocol,
   type QuorumMeter,
   resultText,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { matchIndexOf } from '../raft/index.ts';
 import { multiRaftNode } from './multi-raft.ts';
 import { cite, rules } from './paper.ts';
 import { byStart, formatRange, REPLICATION_FACTOR } from './ranges.ts';

@@ -5,7 +5,7 @@ import {
   formatPreview,
   type GridDiagram,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { colourKey } from './explain.ts';
 import { multiRaftNode } from './multi-raft.ts';
 import { byStart, contains, findRoute, formatRange, type KeyRange, positionOf } from './ranges.ts';

@@ -5,7 +5,7 @@ import {
   type Operation,
   withEntry,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { nextMember, withRoute } from './ranges.ts';
 import { propose } from './shards.ts';
 import {

@@ -1,13 +1,11 @@
+import { type NodeId, randomInRange, withEntry } from '../../kit/internal.ts';
 import {
   createRaftServer,
-  type NodeId,
   type RaftDurable,
   type RaftInput,
   type RaftMessage,
-  randomInRange,
   stepRaftServer,
-  withEntry,
-} from '../../kit/index.ts';
+} from '../raft/index.ts';
 import { type KeyRange, withRoute } from './ranges.ts';
 import { type Envelope, groupsLedBy, type Node } from './state.ts';
 

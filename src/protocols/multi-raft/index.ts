@@ -5,7 +5,7 @@ import {
   type Protocol,
   requireOrder,
   seconds,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { measuring } from './measures.ts';
 import { multiRaftNode, multiRaftOperations } from './multi-raft.ts';

@@ -1,4 +1,4 @@
-import { type MetricsCollector, measure, type Scenario, seconds } from '../../kit/index.ts';
+import { type MetricsCollector, measure, type Scenario, seconds } from '../../kit/internal.ts';
 import { multiRaftNode } from './multi-raft.ts';
 
 /** Heartbeats are counted after this time, by which the first elections have finished. */

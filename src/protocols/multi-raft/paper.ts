@@ -7,7 +7,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing('Dongxu Huang and others, TiDB: A Raft-based HTAP Database, 2020', {
   Raft: 'Diego Ongaro and John Ousterhout, In Search of an Understandable Consensus Algorithm (Extended Version), 2014',

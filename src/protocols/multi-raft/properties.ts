@@ -13,7 +13,7 @@ import {
   settlingLiveness,
   stableFacts,
   stateless,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { multiRaftNode } from './multi-raft.ts';
 import { cite, type MultiRaftParameters } from './paper.ts';
 import { contains, formatRange, positionOf, REPLICATION_FACTOR } from './ranges.ts';

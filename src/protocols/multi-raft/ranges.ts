@@ -1,4 +1,4 @@
-import { draw, type NodeId, randomBelow, streamKey } from '../../kit/index.ts';
+import { draw, type NodeId, randomBelow, streamKey } from '../../kit/internal.ts';
 import type { MultiRaftParameters } from './paper.ts';
 
 /** The number of replicas in each group. */

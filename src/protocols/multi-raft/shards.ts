@@ -5,10 +5,10 @@ import {
   isSameValue,
   type NodeId,
   type OperationResult,
-  type RaftServer,
   SharedMap,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { RaftServer } from '../raft/index.ts';
 import { sendEach, startReplica, stepGroup } from './groups.ts';
 import { contains, formatRange, type KeyRange, nextMember, positionOf } from './ranges.ts';
 import {

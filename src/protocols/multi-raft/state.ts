@@ -8,15 +8,12 @@ import {
   type NodeContext,
   type NodeId,
   type OperationResult,
-  type RaftDurable,
-  type RaftEntry,
-  type RaftMessage,
-  type RaftServer,
   type RequestId,
   type ServerState,
   type StartInput,
   type Store,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { RaftDurable, RaftEntry, RaftMessage, RaftServer } from '../raft/index.ts';
 import type { MultiRaftParameters, RuleId } from './paper.ts';
 import { findRoute, initialRoutes, type KeyRange, positionOf, type Route } from './ranges.ts';
 

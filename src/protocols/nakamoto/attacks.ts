@@ -1,4 +1,4 @@
-import { formatCount, type NodeId } from '../../kit/index.ts';
+import { formatCount, type NodeId } from '../../kit/internal.ts';
 import { blockOf, type ConnectedBlock, commonAncestor, recentBlocks, type Tree } from './chain.ts';
 import { adopt, type Node, toWireBlock } from './miner.ts';
 

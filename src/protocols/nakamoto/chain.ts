@@ -9,7 +9,7 @@ import {
   SharedMap,
   type Store,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters } from './paper.ts';
 
 /** A block as it is sent. Its unique name, such as `n3.2` for the second block of n3, replaces a hash. */

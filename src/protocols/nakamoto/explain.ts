@@ -8,7 +8,7 @@ import {
   type NodeState,
   narrator,
   nodeDescription,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { ancestry, type Block, blockOf, nextDifficulty } from './chain.ts';
 import type { Message } from './miner.ts';
 import { nakamotoNode } from './nakamoto.ts';

@@ -6,7 +6,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { measureBlocks } from './measures.ts';
 import { nakamotoNode } from './nakamoto.ts';

@@ -1,4 +1,4 @@
-import { type MetricsCollector, measure, type NodeId } from '../../kit/index.ts';
+import { type MetricsCollector, measure, type NodeId } from '../../kit/internal.ts';
 import { ancestry, blockOf } from './chain.ts';
 import type { Miner } from './miner.ts';
 import { nakamotoNode } from './nakamoto.ts';

@@ -8,7 +8,7 @@ import {
   operationIdOf,
   type RequestId,
   type ServerState,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   ancestry,
   type Block,

@@ -11,7 +11,7 @@ import {
   type NodeId,
   operationIdOf,
   type RequestDelivered,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { continuePrivateFork, continueSelfishMining, isTied, publishWithheld } from './attacks.ts';
 import {
   addBlock,

@@ -6,7 +6,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing({
   paper: 'Satoshi Nakamoto, Bitcoin: A Peer-to-Peer Electronic Cash System, 2008',

@@ -17,7 +17,7 @@ import {
   stableFacts,
   type Violation,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   ancestry,
   blockOf,

@@ -1,4 +1,4 @@
-import { defineStories, type StoryWords, seconds } from '../../kit/index.ts';
+import { defineStories, type StoryWords, seconds } from '../../kit/internal.ts';
 import { nakamotoParameters, rules } from './paper.ts';
 import { coverage, safety } from './properties.ts';
 

@@ -1,4 +1,4 @@
-import { commandText, formatCount, type NodeId, type PictureProps } from '../../kit/index.ts';
+import { commandText, formatCount, type NodeId, type PictureProps } from '../../kit/internal.ts';
 import { ancestry, type Block, blockOf, type ConnectedBlock, recentBlocks } from './chain.ts';
 import { type Miner, meanBlockMicros } from './miner.ts';
 import { nakamotoNode } from './nakamoto.ts';

@@ -5,7 +5,7 @@ import {
   operationIdOf,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { ancestry, type Block, blockOf } from './chain.ts';
 import { nakamotoNode } from './nakamoto.ts';
 

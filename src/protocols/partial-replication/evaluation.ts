@@ -4,9 +4,9 @@ import {
   ms,
   type NamedExperiment,
   type Scenario,
-  serverAtIndex,
   serverLevels,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { serverAtIndex } from '../families/causal/vectors.ts';
 import matrix from './matrix.json' with { type: 'json' };
 
 const SITES = 4;

@@ -2,19 +2,18 @@ import {
   colouredByValue,
   defineWhyNot,
   describeObstacles,
-  describeVersionedStore,
-  explainBacklog,
   explainWait,
   formatCount,
   formatList,
   formatTruncatedList,
-  formatVector,
-  formatWrite,
   messageDescriber,
   narrator,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { explainBacklog } from '../families/causal/presentation.ts';
+import { describeVersionedStore, formatWrite } from '../families/causal/store.ts';
+import { formatVector } from '../families/causal/vectors.ts';
 import { cite, rules } from './paper.ts';
 import { siteNode } from './site.ts';
 import type { Message } from './state.ts';

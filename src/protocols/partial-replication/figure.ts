@@ -1,12 +1,6 @@
-import {
-  dependencyFigure,
-  type FigureBox,
-  type Figures,
-  formatWrite,
-  type GridDiagram,
-  isNewerVersion,
-  recentKeys,
-} from '../../kit/index.ts';
+import type { FigureBox, Figures, GridDiagram } from '../../kit/internal.ts';
+import { dependencyFigure, recentKeys } from '../families/causal/presentation.ts';
+import { formatWrite, isNewerVersion } from '../families/causal/store.ts';
 import { siteNode } from './site.ts';
 import { replicasOf, type Server, type Write } from './state.ts';
 

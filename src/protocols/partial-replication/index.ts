@@ -1,10 +1,9 @@
+import { defineProtocol, type Protocol } from '../../kit/internal.ts';
 import {
   causalGuarantees,
-  defineProtocol,
-  type Protocol,
   retransmissionTerms,
   sessionClientSettings,
-} from '../../kit/index.ts';
+} from '../families/causal/monitors.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { measuring } from './measures.ts';
 import { cite, parameters, rules } from './paper.ts';

@@ -1,4 +1,4 @@
-import { effectsByKind, type MetricsCollector, measure } from '../../kit/index.ts';
+import { effectsByKind, type MetricsCollector, measure } from '../../kit/internal.ts';
 import type { Message } from './state.ts';
 
 /** Measures the traffic between sites and the size of its causal metadata. */

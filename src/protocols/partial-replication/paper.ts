@@ -1,10 +1,5 @@
-import {
-  citing,
-  defineParameters,
-  defineRules,
-  integerParameter,
-  queueResendParameter,
-} from '../../kit/index.ts';
+import { citing, defineParameters, defineRules, integerParameter } from '../../kit/internal.ts';
+import { queueResendParameter } from '../families/causal/queues.ts';
 
 export const cite = citing(
   'Min Shen, Ajay Kshemkalyani and Ta-yuan Hsu, Causal Consistency for Geo-Replicated Cloud Storage under Partial Replication, 2015',

@@ -1,21 +1,23 @@
 import {
-  causalVisibility,
   coverageChecks,
   defineProperties,
   effectsByKind,
-  formatWrite,
   fullQuorum,
   fullyConnected,
-  LogIndex,
   type Micros,
   type Monitor,
   type Obligation,
   operationIdOf,
+  terminationLiveness,
+} from '../../kit/internal.ts';
+import { LogIndex } from '../families/causal/log-index.ts';
+import {
+  causalVisibility,
   propagationLiveness,
   retransmissionTerms,
   strongConvergence,
-  terminationLiveness,
-} from '../../kit/index.ts';
+} from '../families/causal/monitors.ts';
+import { formatWrite } from '../families/causal/store.ts';
 import { cite } from './paper.ts';
 import { siteNode } from './site.ts';
 import { replicasOf } from './state.ts';

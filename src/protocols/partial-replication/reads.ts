@@ -1,15 +1,13 @@
 import {
-  dominates,
   formatList,
   found,
-  laggingEntries,
-  mergeVectors,
   type NodeId,
   type RequestId,
-  replicaReads,
   withEntry,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { replicaReads } from '../families/causal/replica-reads.ts';
+import { dominates, laggingEntries, mergeVectors } from '../families/causal/vectors.ts';
 import { columnOf, type Fetch, type Node, type Past, type Write } from './state.ts';
 
 const mergePasts = (a: Past, b: Past): Past => ({

@@ -1,15 +1,14 @@
+import { defineNode } from '../../kit/internal.ts';
 import {
-  admitRequest,
-  defineNode,
   dequeue,
   emptyQueues,
-  emptyVersionedStore,
   onQueueAck,
   onQueueTimeout,
   queuedStoreDurability,
   startQueues,
-  zeroVector,
-} from '../../kit/index.ts';
+} from '../families/causal/queues.ts';
+import { admitRequest, emptyVersionedStore } from '../families/causal/store.ts';
+import { zeroVector } from '../families/causal/vectors.ts';
 import { finishRead, onFetch, reads } from './reads.ts';
 import { type Past, replicasOf, type Types, zeroMatrix } from './state.ts';
 import { acceptWrite, receiveUpdate } from './updates.ts';

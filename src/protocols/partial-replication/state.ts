@@ -1,22 +1,16 @@
-import {
-  globalReplicas,
-  indexOfServer,
-  layoutOf,
-  type NodeContext,
-  type NodeId,
-  type ParameterValues,
-  type QueueAck,
-  type Queued,
-  type QueueState,
-  type ReplicaRead,
-  type RequestId,
-  type ServerState,
-  type Vector,
-  type VersionedStore,
-  type VersionedWrite,
-  type WithDefaults,
-  zeroVector,
-} from '../../kit/index.ts';
+import type {
+  NodeContext,
+  NodeId,
+  ParameterValues,
+  RequestId,
+  ServerState,
+  WithDefaults,
+} from '../../kit/internal.ts';
+import { globalReplicas, layoutOf } from '../families/causal/data-centres.ts';
+import type { QueueAck, Queued, QueueState } from '../families/causal/queues.ts';
+import type { ReplicaRead } from '../families/causal/replica-reads.ts';
+import type { VersionedStore, VersionedWrite } from '../families/causal/store.ts';
+import { indexOfServer, type Vector, zeroVector } from '../families/causal/vectors.ts';
 import type { parameters, rules } from './paper.ts';
 
 /** Entry [j][k] counts the updates in the causal past that site j sent to site k. */

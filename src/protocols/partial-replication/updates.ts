@@ -1,17 +1,14 @@
 import {
-  applyVersionedWrite,
   done,
-  enqueue,
   formatList,
-  formatWrite,
-  indexOfServer,
-  laggingEntries,
   type NodeId,
-  nextReadyWrite,
   operationIdOf,
   type RequestId,
-  serverAtIndex,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { nextReadyWrite } from '../families/causal/dependency-checks.ts';
+import { enqueue } from '../families/causal/queues.ts';
+import { applyVersionedWrite, formatWrite } from '../families/causal/store.ts';
+import { indexOfServer, laggingEntries, serverAtIndex } from '../families/causal/vectors.ts';
 import { serveFetches } from './reads.ts';
 import { columnOf, type Node, type Past, replicasOf, type Server, type Write } from './state.ts';
 

@@ -1,10 +1,5 @@
-import {
-  formatList,
-  type NodeId,
-  operationOf,
-  type TransactionId,
-  withEntry,
-} from '../../kit/index.ts';
+import { formatList, type NodeId, withEntry } from '../../kit/internal.ts';
+import { operationOf, type TransactionId } from '../families/commit/transactions.ts';
 import { ballotAbove, firstLeaderOf } from './configuration.ts';
 import { algorithm, ballotOf, learnersOf, onPhase2b } from './learner.ts';
 import { type Accepted, type AcceptorState, findManagerState, type Value } from './log.ts';

@@ -1,4 +1,5 @@
-import { coordinatorOf, type NodeId, type TransactionId } from '../../kit/index.ts';
+import type { NodeId } from '../../kit/internal.ts';
+import { coordinatorOf, type TransactionId } from '../families/commit/transactions.ts';
 import type { Parameters } from './paper.ts';
 
 /** The assignment of roles to servers. */

@@ -1,21 +1,23 @@
 import {
-  cellsOfLog,
   formatList,
   formatPreview,
-  formatTransactionOutcome,
   inKeyOrder,
   majorityOf,
   messageDescriber,
   type NodeState,
   narrator,
   nodeDescription,
-  operationOf,
   type Protocol,
+} from '../../kit/internal.ts';
+import { cellsOfLog } from '../families/commit/log.ts';
+import {
+  formatTransactionOutcome,
+  operationOf,
   requestOf,
   shardLabel,
   type TransactionId,
   writesText,
-} from '../../kit/index.ts';
+} from '../families/commit/transactions.ts';
 import type { Accepted, Value } from './log.ts';
 import { cite, rules } from './paper.ts';
 import { paxosCommitNode } from './paxos-commit.ts';

@@ -3,8 +3,8 @@ import {
   type Figures,
   type GridDiagram,
   sequenceDiagram,
-  shardGrid,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { shardGrid } from '../families/commit/shard-grid.ts';
 import { type Instances, instancesOf, type TransactionInstances } from './instances.ts';
 import type { Value } from './log.ts';
 import type { Message } from './server.ts';

@@ -2,12 +2,12 @@ import {
   defineProtocol,
   type Guarantee,
   holdsUnder,
-  MAX_PARTICIPANTS,
-  measureCommits,
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { measureCommits } from '../families/commit/measures.ts';
+import { MAX_PARTICIPANTS } from '../families/commit/transactions.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { checkParameters, cite, paxosCommitParameters, rules } from './paper.ts';
 import { paxosCommitNode } from './paxos-commit.ts';

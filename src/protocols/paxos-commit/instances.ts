@@ -1,12 +1,5 @@
-import {
-  formatList,
-  inNodeOrder,
-  type NodeId,
-  operationOf,
-  type PictureProps,
-  requestOf,
-  type TransactionId,
-} from '../../kit/index.ts';
+import { formatList, inNodeOrder, type NodeId, type PictureProps } from '../../kit/internal.ts';
+import { operationOf, requestOf, type TransactionId } from '../families/commit/transactions.ts';
 import type { Accepted, Value } from './log.ts';
 import { paxosCommitNode } from './paxos-commit.ts';
 import type { Server } from './server.ts';

@@ -1,17 +1,19 @@
 import {
-  coordinatorOf,
-  type Decision,
   done,
   failed,
   formatList,
   formatWithVerb,
   type NodeId,
+  withEntry,
+} from '../../kit/internal.ts';
+import { writeIndexedRecord } from '../families/commit/log-index.ts';
+import {
+  coordinatorOf,
+  type Decision,
   operationOf,
   requestOf,
   type TransactionId,
-  withEntry,
-  writeIndexedRecord,
-} from '../../kit/index.ts';
+} from '../families/commit/transactions.ts';
 import { findManagerState } from './log.ts';
 import { type Ballot, closeTransaction, type Node, type Received, setBallot } from './server.ts';
 

@@ -1,12 +1,6 @@
-import {
-  type Decision,
-  findLastRecord,
-  type IndexedLog,
-  type NodeId,
-  type OneOf,
-  type TransactionId,
-  type Write,
-} from '../../kit/index.ts';
+import type { NodeId, OneOf } from '../../kit/internal.ts';
+import { findLastRecord, type IndexedLog } from '../families/commit/log-index.ts';
+import type { Decision, TransactionId, Write } from '../families/commit/transactions.ts';
 
 /** A resource manager's vote: the value that its Paxos instance chooses. */
 export type Value = 'Prepared' | 'Aborted';

@@ -7,9 +7,9 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-  refusingServerParameter,
   requireOrder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { refusingServerParameter } from '../families/commit/transactions.ts';
 
 /** The paper: Gray and Lamport, 2006. */
 export const cite = citing({

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { DrivenNode, type DrivenNodeOptions } from '../../kit/testing/driven-node.ts';
-import { MAX_PARTICIPANTS } from '../../kit/transactions.ts';
 import type { Operation } from '../../sim/operation.ts';
 import { Run } from '../../sim/run.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { milliseconds, seconds } from '../../sim/time.ts';
+import { MAX_PARTICIPANTS } from '../families/commit/transactions.ts';
 import { libraryRun, runOf, storyRun, verdictOf } from '../testing/scenario-runs.ts';
 import { assignRoles, ballotAbove } from './configuration.ts';
 import { paxosCommit } from './index.ts';

@@ -1,4 +1,4 @@
-import { defineNode } from '../../kit/index.ts';
+import { defineNode } from '../../kit/internal.ts';
 import { onInquiry, onPhase1a, onPhase1b, onPhase2a, onRefusal } from './ballots.ts';
 import { onDecision, onPhase2b } from './learner.ts';
 import { initialState, type Node, type PaxosCommit } from './server.ts';

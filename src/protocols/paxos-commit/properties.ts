@@ -1,23 +1,20 @@
 import {
-  appendedRecords,
   coverageChecks,
-  decisionsAgree,
   defineProperties,
   type FactSources,
-  finalDecisions,
   formatList,
   fullyConnected,
-  type Logged,
   type Monitor,
   type MonitorSetup,
   monitorsOf,
   type NodeId,
-  operationOf,
   stableFacts,
-  type TransactionId,
   terminationLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { finalDecisions } from '../families/commit/decisions.ts';
+import { appendedRecords, decisionsAgree, type Logged } from '../families/commit/log.ts';
+import { operationOf, type TransactionId } from '../families/commit/transactions.ts';
 import { assignRoles, type Configuration } from './configuration.ts';
 import { findManagerState, type LogRecord, type Value } from './log.ts';
 import { cite } from './paper.ts';

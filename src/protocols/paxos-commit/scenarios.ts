@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies, type StoryWords } from '../../kit/index.ts';
+import { defineStories, fixedLatencies, type StoryWords } from '../../kit/internal.ts';
 import { paxosCommitParameters, rules } from './paper.ts';
 import { coverage, properties } from './properties.ts';
 

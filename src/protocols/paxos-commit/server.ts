@@ -1,22 +1,26 @@
 import {
-  type Decision,
   type EventOf,
-  type IndexedLog,
   inNodeOrder,
   type Micros,
   type NodeContext,
   type NodeId,
   type OneOf,
-  openIndexedLog,
-  requestOf,
   type ServerState,
   type StartInput,
-  type TransactionId,
-  type Write,
   withEntry,
   withoutEntry,
+} from '../../kit/internal.ts';
+import {
+  type IndexedLog,
+  openIndexedLog,
   writeIndexedRecord,
-} from '../../kit/index.ts';
+} from '../families/commit/log-index.ts';
+import {
+  type Decision,
+  requestOf,
+  type TransactionId,
+  type Write,
+} from '../families/commit/transactions.ts';
 import { assignRoles, type Configuration } from './configuration.ts';
 import {
   type Accepted,

@@ -1,4 +1,5 @@
-import { formatList, type Micros, operationOf, withoutEntry } from '../../kit/index.ts';
+import { formatList, type Micros, withoutEntry } from '../../kit/internal.ts';
+import { operationOf } from '../families/commit/transactions.ts';
 import { dispatch, isLeading, startBallot } from './ballots.ts';
 import { leaderAfter } from './configuration.ts';
 import { algorithm } from './learner.ts';

@@ -3,15 +3,17 @@ import {
   formatFailureReason,
   formatList,
   type NodeId,
-  operationOf,
   type RequestDelivered,
+} from '../../kit/internal.ts';
+import { writeIndexedRecord } from '../families/commit/log-index.ts';
+import {
+  operationOf,
   type TransactionId,
   transactionIdOf,
   type Write,
-  writeIndexedRecord,
   writesByShard,
   writesOf,
-} from '../../kit/index.ts';
+} from '../families/commit/transactions.ts';
 import { dispatch, onPhase2a } from './ballots.ts';
 import { firstLeaderOf, firstQuorumOf } from './configuration.ts';
 import { algorithm, applyDecision, learnersOf } from './learner.ts';

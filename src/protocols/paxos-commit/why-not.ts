@@ -3,12 +3,11 @@ import {
   describeObstacles,
   explainWait,
   type NodeState,
-  operationOf,
   type QuorumMeter,
-  requestOf,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { operationOf, requestOf } from '../families/commit/transactions.ts';
 import { leaderAfter } from './configuration.ts';
 import { paxosCommitNode } from './paxos-commit.ts';
 import type { Ballot, PendingTransaction, Server } from './server.ts';

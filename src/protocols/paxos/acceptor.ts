@@ -1,4 +1,4 @@
-import type { EventOf, NodeId } from '../../kit/index.ts';
+import type { EventOf, NodeId } from '../../kit/internal.ts';
 import { countAcceptance } from './learner.ts';
 import { type Answer, isSameProposal, type Node, type Paxos, type Proposal } from './state.ts';
 

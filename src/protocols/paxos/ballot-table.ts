@@ -1,4 +1,4 @@
-import { formatList, majorityOf, type NodeId, type PictureProps } from '../../kit/index.ts';
+import { formatList, majorityOf, type NodeId, type PictureProps } from '../../kit/internal.ts';
 import { paxosNode } from './paxos.ts';
 
 /** An acceptor's response to a ballot. */

@@ -4,7 +4,7 @@ import {
   formatCount,
   type GridDiagram,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type BallotRow, ballotTable, describeBallots } from './ballot-table.ts';
 import type { Message } from './state.ts';
 

@@ -10,7 +10,7 @@ import {
   parseString,
   requireOrder,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   describeMessage,
   describeNode,

@@ -1,4 +1,4 @@
-import { type EventOf, formatList, found, including, type NodeId } from '../../kit/index.ts';
+import { type EventOf, formatList, found, including, type NodeId } from '../../kit/internal.ts';
 import {
   clearBallot,
   isSameProposal,

@@ -18,7 +18,7 @@ import {
   violation,
   volatileFacts,
   withMemory,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { acceptorsOf } from './learner.ts';
 import { cite } from './paper.ts';
 import { paxosNode } from './paxos.ts';

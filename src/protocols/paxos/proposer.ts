@@ -1,4 +1,4 @@
-import { type EventOf, isSameRequest, type NodeId } from '../../kit/index.ts';
+import { type EventOf, isSameRequest, type NodeId } from '../../kit/internal.ts';
 import { acceptProposal, isBelowPromise, recordPromise } from './acceptor.ts';
 import { acceptorsOf } from './learner.ts';
 import { clearBallot, type Node, type Paxos, type Proposal, type State } from './state.ts';

@@ -7,7 +7,7 @@ import {
   type Outcome,
   randomInRange,
   split,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Assignment, digestOf, firstCheckpoint, primaryOf, signed } from './certificates.ts';
 import {
   countCommit,

@@ -1,4 +1,4 @@
-import { type EventOf, including, withEntry } from '../../kit/index.ts';
+import { type EventOf, including, withEntry } from '../../kit/internal.ts';
 import { digestOf, isStable, signed } from './certificates.ts';
 import {
   checkpointVote,

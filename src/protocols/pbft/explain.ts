@@ -9,7 +9,7 @@ import {
   narrator,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Assignment, primaryOf, quorumSize, type Request } from './certificates.ts';
 import { votesFor } from './normal-case.ts';
 import { cite, rules } from './paper.ts';

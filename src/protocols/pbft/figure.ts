@@ -4,7 +4,7 @@ import {
   type GridDiagram,
   nodeHeading,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { numberGrid } from './number-grid.ts';
 import { pbftNode } from './pbft.ts';
 import type { Message } from './replica.ts';

@@ -6,7 +6,7 @@ import {
   keyValueOperations,
   nonByzantineFaults,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { behaviours } from './byzantine.ts';
 import { maxFaults, quorumSize } from './certificates.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';

@@ -15,7 +15,7 @@ import {
   execute as perform,
   type Store,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   type Assignment,
   type Checkpoint,

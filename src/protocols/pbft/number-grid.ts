@@ -1,4 +1,4 @@
-import { formatList, type NodeId, type PictureProps } from '../../kit/index.ts';
+import { formatList, type NodeId, type PictureProps } from '../../kit/internal.ts';
 import { type Assignment, primaryOf } from './certificates.ts';
 import { requestText, votesFor } from './normal-case.ts';
 import { pbftNode } from './pbft.ts';

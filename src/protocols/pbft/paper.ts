@@ -6,7 +6,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing({
   paper: 'Miguel Castro and Barbara Liskov, Practical Byzantine Fault Tolerance, OSDI 1999',

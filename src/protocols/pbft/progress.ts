@@ -1,4 +1,4 @@
-import type { Micros, MonitorSetup, NodeId, Obligation } from '../../kit/index.ts';
+import type { Micros, MonitorSetup, NodeId, Obligation } from '../../kit/internal.ts';
 import { digestOf, maxFaults } from './certificates.ts';
 import { pbftNode } from './pbft.ts';
 import type { PbftNode } from './replica.ts';

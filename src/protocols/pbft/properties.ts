@@ -17,7 +17,7 @@ import {
   unforgeable,
   violation,
   volatileFacts,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Assignment, digestOf, type NewView, quorumSize } from './certificates.ts';
 import { cite } from './paper.ts';
 import { pbftNode } from './pbft.ts';

@@ -5,7 +5,7 @@ import {
   type ServerState,
   type StartInput,
   type Store,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   type Assignment,
   type Checkpoint,

@@ -1,4 +1,4 @@
-import { answerFromSession, applyToStore, isStaleRequest, type Store } from '../../kit/index.ts';
+import { answerFromSession, applyToStore, isStaleRequest, type Store } from '../../kit/internal.ts';
 import { digestOfStore, type StableCheckpoint } from './certificates.ts';
 import { answerReads, collectGarbage, requestState, resetRequestTimer } from './normal-case.ts';
 import { lowWaterMark, type Node } from './replica.ts';

@@ -1,4 +1,4 @@
-import { type EventOf, formatList, withEntry } from '../../kit/index.ts';
+import { type EventOf, formatList, withEntry } from '../../kit/internal.ts';
 import {
   digestOf,
   isValidNewView,

@@ -6,7 +6,7 @@ import {
   type NodeState,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { primaryOf } from './certificates.ts';
 import { requestText, votesFor } from './normal-case.ts';
 import { pbftNode } from './pbft.ts';

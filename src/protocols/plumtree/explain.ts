@@ -13,7 +13,7 @@ import {
   nodeDescription,
   type Topology,
   type TopologyInput,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { plumtreeNode } from './node.ts';
 import { columnsFor } from './overlay.ts';
 import { cite, rules } from './paper.ts';

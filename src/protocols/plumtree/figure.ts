@@ -5,7 +5,7 @@ import type {
   GraphVertex,
   GridDiagram,
   NodeId,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { BroadcastLog } from './measures.ts';
 import { plumtreeNode } from './node.ts';
 import { type BroadcastId, findDelivery } from './peer.ts';

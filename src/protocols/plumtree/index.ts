@@ -1,4 +1,9 @@
-import { defineProtocol, holdsUnder, nonByzantineFaults, type Protocol } from '../../kit/index.ts';
+import {
+  defineProtocol,
+  holdsUnder,
+  nonByzantineFaults,
+  type Protocol,
+} from '../../kit/internal.ts';
 import { presentation } from './explain.ts';
 import { BroadcastLog } from './measures.ts';
 import { plumtreeNode } from './node.ts';

@@ -1,4 +1,9 @@
-import { type EventRecord, type Measure, type MetricsCollector, measure } from '../../kit/index.ts';
+import {
+  type EventRecord,
+  type Measure,
+  type MetricsCollector,
+  measure,
+} from '../../kit/internal.ts';
 import { plumtreeNode } from './node.ts';
 import { type BroadcastId, type Delivery, isSameId, type Message } from './peer.ts';
 

@@ -6,7 +6,7 @@ import {
   type NodeId,
   SharedList,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { neighboursOf } from './overlay.ts';
 import {
   type BroadcastId,

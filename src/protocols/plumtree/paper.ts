@@ -6,7 +6,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 /** Cites a part of the Plumtree paper. */
 export const cite = citing('Leitão, Pereira and Rodrigues, Epidemic Broadcast Trees, 2007');

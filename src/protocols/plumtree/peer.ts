@@ -5,7 +5,7 @@ import type {
   ServerState,
   SharedList,
   WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, rules } from './paper.ts';
 
 /** Identifies a broadcast. Its number exceeds all that its origin had delivered. */

@@ -14,7 +14,7 @@ import {
   taskLiveness,
   type Violation,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { deliveryIn } from './measures.ts';
 import { plumtreeNode } from './node.ts';
 import { cite } from './paper.ts';

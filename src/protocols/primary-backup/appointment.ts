@@ -1,4 +1,4 @@
-import { done, type EventOf, failed } from '../../kit/index.ts';
+import { done, type EventOf, failed } from '../../kit/internal.ts';
 import { becomePrimary, enterEpoch, nextOwnEpoch, stepDown } from './failover.ts';
 import { inSyncSection } from './paper.ts';
 import { advanceCommitIndex, noteCommit } from './primary.ts';

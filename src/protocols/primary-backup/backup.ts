@@ -8,7 +8,7 @@ import {
   resultText,
   sampleValue,
   split,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { applyEntries, type Entry, entriesText, epochMarker, Log, type Store } from './log.ts';
 import { replicationSection } from './paper.ts';
 import {

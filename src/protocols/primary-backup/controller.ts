@@ -1,4 +1,4 @@
-import { type EventOf, formatList, type NodeId, withEntry } from '../../kit/index.ts';
+import { type EventOf, formatList, type NodeId, withEntry } from '../../kit/internal.ts';
 import { inSyncSection } from './paper.ts';
 import type { Metadata, Node, PrimaryBackup } from './state.ts';
 

@@ -7,7 +7,7 @@ import {
   type Protocol,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { awaitedBackups, isBelowMinimum } from './in-sync.ts';
 import type { Server } from './state.ts';
 

@@ -17,7 +17,7 @@ import {
   type Protocol,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   describeController,
   describeIsrPart,

@@ -1,4 +1,4 @@
-import type { EventOf, NodeId } from '../../kit/index.ts';
+import type { EventOf, NodeId } from '../../kit/internal.ts';
 import { resetFailureTimeout } from './backup.ts';
 import { epochMarker } from './log.ts';
 import { electionSection, replicationSection } from './paper.ts';

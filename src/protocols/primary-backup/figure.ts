@@ -4,7 +4,7 @@ import {
   type GridDiagram,
   logGrid,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { isBelowMinimum } from './in-sync.ts';
 import { primaryBackupNode } from './primary-backup.ts';
 import type { Message, Metadata, Server } from './state.ts';

@@ -1,4 +1,4 @@
-import { formatList, isSameValue, type NodeId } from '../../kit/index.ts';
+import { formatList, isSameValue, type NodeId } from '../../kit/internal.ts';
 import { inSyncSection } from './paper.ts';
 import type { Node, State } from './state.ts';
 

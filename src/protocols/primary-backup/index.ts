@@ -12,7 +12,7 @@ import {
   rejectValue,
   starTopology,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { type Entry, epochMarker, Log } from './log.ts';
 import {

@@ -11,7 +11,7 @@ import {
   type ReadOrWrite,
   type RequestId,
   sampleValue,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { highWatermark, isBelowMinimum, recordProgress, reviewIsr } from './in-sync.ts';
 import { applyEntries, type Command, type Entry, entriesText } from './log.ts';
 import { inSyncSection, replicationSection } from './paper.ts';

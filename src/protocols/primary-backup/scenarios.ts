@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies, type StoryWords } from '../../kit/index.ts';
+import { defineStories, fixedLatencies, type StoryWords } from '../../kit/internal.ts';
 import { failoverStories } from './failover-stories.ts';
 import { incidentStories } from './incident-stories.ts';
 import { primaryBackupParameters, rules } from './paper.ts';

@@ -11,7 +11,7 @@ import {
   type RequestId,
   type ServerState,
   type StartInput,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type Entry, type EpochStart, Log, type Session, type Store } from './log.ts';
 import type { Parameters, RuleId } from './paper.ts';
 

@@ -1,4 +1,4 @@
-import { consensusClaims, type Evaluation } from '../../kit/index.ts';
+import { consensusClaims, type Evaluation } from '../../kit/internal.ts';
 import { experiments } from './experiments.ts';
 import matrix from './matrix.json' with { type: 'json' };
 

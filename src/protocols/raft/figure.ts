@@ -6,13 +6,13 @@ import {
   formatDuration,
   type GridDiagram,
   logGrid,
-  type RaftMessage as Message,
   nodeHeading,
-  raftNode,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { labelMessage } from './explain.ts';
 import { type Leases, leasesOf, membersIn } from './members-and-leases.ts';
+import type { Message } from './messages.ts';
+import { raftNode } from './raft.ts';
 
 const memberBox = (isNew: boolean, isOld: boolean, isJoint: boolean): FigureBox | null => {
   if (isOld)

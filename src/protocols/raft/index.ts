@@ -1,9 +1,6 @@
 import {
-  citeRaft as cite,
   type DiskParser,
-  type RaftDurable as Durable,
   defineProtocol,
-  type RaftEntry as Entry,
   type Guarantee,
   holdsUnder,
   inKeyOrder,
@@ -14,24 +11,31 @@ import {
   parseNullable,
   parseObject,
   parseString,
-  raftNode,
-  raftOperations,
-  raftParameters,
   readCommand,
   rejectValue,
   requireOrder,
-  raftRules as rules,
   SharedList,
   seconds,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { copiesAmong, describeMessage, describeNode, describePart, narrate } from './explain.ts';
+import type { Entry } from './log.ts';
+import { cite, raftParameters, rules } from './paper.ts';
 import { coverage } from './properties/coverage.ts';
 import { liveness, stability } from './properties/liveness.ts';
 import { safety } from './properties/safety.ts';
+import { raftNode, raftOperations } from './raft.ts';
 import { library } from './scenarios.ts';
 import { search } from './search.ts';
+import type { Durable } from './state.ts';
 import { whyNot } from './why-not.ts';
+
+// Multi-Raft builds on these.
+export { createRaftServer, type RaftInput, stepRaftServer } from './embedded.ts';
+export type { Entry as RaftEntry } from './log.ts';
+export type { Message as RaftMessage } from './messages.ts';
+export { matchIndexOf } from './server.ts';
+export type { Durable as RaftDurable, Server as RaftServer } from './state.ts';
 
 const readEntry: DiskParser<Entry> = (json, place) => ({
   ...parseObject({ term: parseInteger(1) })(json, place),

@@ -1,10 +1,7 @@
-import {
-  hasRaftQuorum as hasQuorum,
-  raftLeaseEnd as leaseEnd,
-  type Micros,
-  type PictureProps,
-  raftNode,
-} from '../../kit/index.ts';
+import type { Micros, PictureProps } from '../../kit/internal.ts';
+import { hasQuorum } from './configuration.ts';
+import { raftNode } from './raft.ts';
+import { leaseEnd } from './reads.ts';
 
 /** The real time remaining on a leader's lease, or until a follower may vote. */
 export interface Span {

@@ -2,11 +2,10 @@ import {
   defineStories,
   fixedLatencies,
   milliseconds,
-  raftParameters,
-  raftRules as rules,
   type StoryWords,
   seconds,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { raftParameters, rules } from './paper.ts';
 import { coverage } from './properties/coverage.ts';
 import { liveness, stability } from './properties/liveness.ts';
 import { safety } from './properties/safety.ts';

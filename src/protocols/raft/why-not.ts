@@ -1,24 +1,23 @@
 import {
-  candidacyOf,
   defineWhyNot,
   describeMissing,
   describeObstacles,
   explainWait,
   formatCount,
-  formatRaftEntry as formatEntry,
   formatList,
   inNodeOrder,
-  isRaftVoter as isVoter,
-  matchIndexOf,
   type NodeId,
-  raftNode,
-  type RaftServer as Server,
   type Surroundings,
   spellNumber,
-  voteRefusal,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { isVoter } from './configuration.ts';
+import { candidacyOf, voteRefusal } from './elections.ts';
 import { quorumsOf } from './explain.ts';
+import { formatEntry } from './log.ts';
+import { raftNode } from './raft.ts';
+import { matchIndexOf } from './server.ts';
+import type { Server } from './state.ts';
 
 /** Describes the first incomplete majority: the servers that it lacks, and why. */
 const describeMissingQuorum = (

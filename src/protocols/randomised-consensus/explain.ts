@@ -2,8 +2,6 @@ import {
   colouredByValue,
   defineWhyNot,
   describeObstacles,
-  describeQuorumSide,
-  durableLinks,
   explainWait,
   formatList,
   inNodeOrder,
@@ -14,7 +12,9 @@ import {
   nodeDescription,
   type Protocol,
   type QuorumMeter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
+import { describeQuorumSide } from '../families/agreement/reporting.ts';
 import { randomisedNode } from './node.ts';
 import { cite, rules } from './paper.ts';
 import { phaseOf, phasesOf, quorumOf, quorumSize, roundOf } from './rounds.ts';

@@ -4,7 +4,7 @@ import {
   type GridDiagram,
   type NodeId,
   nodeHeading,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { randomisedNode } from './node.ts';
 import { phaseOf, quorumOf, roundOf } from './rounds.ts';
 import { ABSTAIN, type Server } from './state.ts';

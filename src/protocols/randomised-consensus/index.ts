@@ -1,11 +1,11 @@
 import {
-  byzantineLimit,
   defineProtocol,
-  forgingBehaviours,
   holdsUnder,
   nonByzantineFaults,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { forgingBehaviours } from '../families/agreement/byzantine.ts';
+import { byzantineLimit } from '../families/agreement/votes.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { randomisedNode } from './node.ts';
 import { cite, parameters, rules } from './paper.ts';

@@ -1,7 +1,6 @@
 import {
   defineNode,
   draw,
-  durableLinks,
   type EventOf,
   formatList,
   found,
@@ -12,7 +11,8 @@ import {
   SharedMap,
   streamKey,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
 import { conclude, countOf, phaseOf, phasesOf, quorumOf, roundOf } from './rounds.ts';
 import type { Conclusion, Payload, Randomised } from './state.ts';
 import { castVote, receive } from './voting.ts';

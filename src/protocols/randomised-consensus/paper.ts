@@ -3,10 +3,10 @@ import {
   citing,
   defineParameters,
   defineRules,
-  durableLinks,
   durationParameter,
   integerParameter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
 
 export const cite = citing(
   'Michael Ben-Or, Another Advantage of Free Choice: Completely Asynchronous Agreement Protocols, 1983',

@@ -1,8 +1,5 @@
 import {
   agreeByKey,
-  collectMeasures,
-  correctQuorumObligation,
-  countMessages,
   coverageChecks,
   defineProperties,
   fullyConnected,
@@ -16,7 +13,9 @@ import {
   stableFacts,
   terminationLiveness,
   withMemory,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { correctQuorumObligation } from '../families/agreement/byzantine.ts';
+import { collectMeasures, countMessages } from '../families/agreement/reporting.ts';
 import { randomisedNode } from './node.ts';
 import { cite } from './paper.ts';
 import { phaseOf, quorumSize, roundOf } from './rounds.ts';

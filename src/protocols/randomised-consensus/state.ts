@@ -1,16 +1,13 @@
 import type {
-  BrachaInstance,
-  BrachaType,
-  LinkMessage,
-  LinkState,
   NodeId,
-  Numbered,
   ParameterValues,
   RequestId,
   ServerState,
   SharedList,
   WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { BrachaInstance, BrachaType } from '../bracha-broadcast/index.ts';
+import type { LinkMessage, LinkState, Numbered } from '../families/agreement/durable-links.ts';
 import type { parameters, rules } from './paper.ts';
 
 /** The value of a proposal that supports neither bit. */

@@ -1,12 +1,6 @@
-import {
-  brachaThresholds,
-  durableLinks,
-  type NodeContext,
-  type NodeId,
-  newBrachaInstance,
-  stepBracha,
-  withEntry,
-} from '../../kit/index.ts';
+import { type NodeContext, type NodeId, withEntry } from '../../kit/internal.ts';
+import { brachaThresholds, newBrachaInstance, stepBracha } from '../bracha-broadcast/index.ts';
+import { durableLinks } from '../families/agreement/durable-links.ts';
 import { isJustified, phaseOf, roundOf } from './rounds.ts';
 import type { Payload, Randomised, Vote } from './state.ts';
 

@@ -13,7 +13,7 @@ import {
   nodeDescription,
   operationIdOf,
   type WireMessage,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { cite, rules } from './paper.ts';
 import { type Executed, type Relay, sendToAllNode } from './send-to-all.ts';
 

@@ -5,7 +5,7 @@ import {
   type Protocol,
   readsAndWrites,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   describeMessage,
   describeNode,

@@ -20,7 +20,7 @@ import {
   type WriteOperation,
   withChanges,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 
 /** A client's write. */

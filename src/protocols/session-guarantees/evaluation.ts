@@ -5,7 +5,7 @@ import {
   probabilityFigure,
   readCostMeasures,
   serverLevels,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import matrix from './matrix.json' with { type: 'json' };
 
 const source = {

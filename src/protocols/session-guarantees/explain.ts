@@ -2,18 +2,16 @@ import {
   colouredByValue,
   defineWhyNot,
   describeObstacles,
-  describeVersionedStore,
   explainWait,
   formatCount,
   formatList,
-  formatVector,
-  formatWrite,
-  laggingEntries,
   messageDescriber,
   narrator,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { describeVersionedStore, formatWrite } from '../families/causal/store.ts';
+import { formatVector, laggingEntries } from '../families/causal/vectors.ts';
 import { cite, rules } from './paper.ts';
 import { replicaNode } from './replica.ts';
 import { failedCheck } from './sessions.ts';

@@ -1,13 +1,11 @@
 import {
-  dependencyFigure,
   type FigureBox,
   type Figures,
-  formatVector,
   type GridDiagram,
   sequenceDiagram,
-  sessionTokens,
-  type Vector,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { dependencyFigure, sessionTokens } from '../families/causal/presentation.ts';
+import { formatVector, type Vector } from '../families/causal/vectors.ts';
 import { replicaNode } from './replica.ts';
 import type { Message, Session } from './state.ts';
 

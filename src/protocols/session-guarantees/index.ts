@@ -1,9 +1,5 @@
-import {
-  causalGuarantees,
-  defineProtocol,
-  type Protocol,
-  sessionClientSettings,
-} from '../../kit/index.ts';
+import { defineProtocol, type Protocol } from '../../kit/internal.ts';
+import { causalGuarantees, sessionClientSettings } from '../families/causal/monitors.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { cite, parameters, rules } from './paper.ts';
 import { guaranteed, monitors, propagationMicros } from './properties.ts';

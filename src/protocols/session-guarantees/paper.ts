@@ -4,7 +4,7 @@ import {
   defineParameters,
   defineRules,
   durationParameter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing(
   'Douglas Terry et al., Session Guarantees for Weakly Consistent Replicated Data, 1994',

@@ -1,24 +1,21 @@
 import {
-  ClientHistory,
-  type ClientSession,
   coverageChecks,
   defineProperties,
   type EventRecord,
-  formatWrite,
   fullQuorum,
   fullyConnected,
-  isNewerVersion,
-  LogIndex,
   type Monitor,
   type NodeId,
   operationIdOf,
   type Property,
-  propagationLiveness,
-  strongConvergence,
   type Terms,
   terminationLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { ClientHistory, type ClientSession } from '../families/causal/client-history.ts';
+import { LogIndex } from '../families/causal/log-index.ts';
+import { propagationLiveness, strongConvergence } from '../families/causal/monitors.ts';
+import { formatWrite, isNewerVersion } from '../families/causal/store.ts';
 import { cite } from './paper.ts';
 import { replicaNode } from './replica.ts';
 import type { Write } from './state.ts';

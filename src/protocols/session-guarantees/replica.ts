@@ -1,12 +1,6 @@
-import {
-  defineNode,
-  emptyVersionedStore,
-  formatTruncatedList,
-  formatWrite,
-  indexOfServer,
-  type Vector,
-  zeroVector,
-} from '../../kit/index.ts';
+import { defineNode, formatTruncatedList } from '../../kit/internal.ts';
+import { emptyVersionedStore, formatWrite } from '../families/causal/store.ts';
+import { indexOfServer, type Vector, zeroVector } from '../families/causal/vectors.ts';
 import { apply, onRequest, serveWaiting } from './sessions.ts';
 import type { Server, Types, Write } from './state.ts';
 

@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies, type StoryWords, seconds } from '../../kit/index.ts';
+import { defineStories, fixedLatencies, type StoryWords, seconds } from '../../kit/internal.ts';
 import { parameters, rules } from './paper.ts';
 import { monitors } from './properties.ts';
 

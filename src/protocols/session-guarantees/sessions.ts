@@ -1,22 +1,22 @@
 import {
-  admitRequest,
-  applyVersionedWrite,
-  dominates,
   done,
   failed,
-  formatVector,
-  formatWrite,
   found,
-  indexOfServer,
-  mergeVectors,
   operationIdOf,
   operationText,
   type RequestDelivered,
   type RequestMessage,
   withEntry,
   withoutEntry,
+} from '../../kit/internal.ts';
+import { admitRequest, applyVersionedWrite, formatWrite } from '../families/causal/store.ts';
+import {
+  dominates,
+  formatVector,
+  indexOfServer,
+  mergeVectors,
   zeroVector,
-} from '../../kit/index.ts';
+} from '../families/causal/vectors.ts';
 import type { Node, Server, Session, Write } from './state.ts';
 
 /** Table 1 of the paper: the session vector that a replica must dominate before each operation. */

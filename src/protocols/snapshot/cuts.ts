@@ -4,7 +4,7 @@ import {
   type FigureInput,
   type MessageInFlight,
   type NodeId,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Message, SnapshotId } from './state.ts';
 
 /** A transfer or marker, with the events at which the application sent and received it. */

@@ -9,7 +9,7 @@ import {
   type Protocol,
   type QuorumMeter,
   type ServerState,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { snapshotNode } from './snapshot.ts';
 import type { Message, Types } from './state.ts';
 

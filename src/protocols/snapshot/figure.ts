@@ -9,7 +9,7 @@ import {
   nodeHeading,
   recentEvents,
   type SequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { crossingOf, type Journey, type RecordedCut, readCuts, readJourneys } from './cuts.ts';
 import { snapshotNode } from './snapshot.ts';
 import { recordedMoney, sum } from './state.ts';

@@ -6,7 +6,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, whyNot } from './explain.ts';
 import { cite, parameters, rules } from './paper.ts';
 import { coverage, guaranteed } from './properties.ts';

@@ -6,7 +6,7 @@ import {
   durationParameter,
   type ParameterValues,
   resendAfter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing({
   paper:

@@ -12,7 +12,7 @@ import {
   terminationLiveness,
   violation,
   volatileFacts,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { cite } from './paper.ts';
 import { snapshotNode } from './snapshot.ts';
 import { OPENING_BALANCE, type SnapshotId } from './state.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { figureInput } from '../../kit/figures/input.ts';
-import { ms } from '../../kit/index.ts';
+import { ms } from '../../kit/internal.ts';
 import { libraryRun, storyRun } from '../testing/scenario-runs.ts';
 import { cuts } from './figure.ts';
 import { snapshot } from './index.ts';

@@ -14,7 +14,7 @@ import {
   type RequestId,
   sendInOrder,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   OPENING_BALANCE,
   type Payload,

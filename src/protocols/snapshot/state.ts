@@ -5,7 +5,7 @@ import type {
   RequestId,
   Sequenced,
   WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 
 /** The money with which each branch starts. */

@@ -1,4 +1,4 @@
-import { type NodeId, withEntry, withoutEntry } from '../../kit/index.ts';
+import { type NodeId, withEntry, withoutEntry } from '../../kit/internal.ts';
 import {
   entryOf,
   formatUpdate,

@@ -13,7 +13,7 @@ import {
   narrator,
   nodeDescription,
   type WireMessage,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   entryOf,
   formatUpdate,

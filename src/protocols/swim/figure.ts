@@ -6,8 +6,8 @@ import {
   type Figures,
   type NodeId,
   nodeHeading,
-  Timeline,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { Timeline } from '../families/epidemic/timeline.ts';
 import { listChanges } from './measures.ts';
 import { entryOf, type Member, STATUSES, type Update } from './member.ts';
 import { swimNode } from './node.ts';

@@ -4,7 +4,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { presentation } from './explain.ts';
 import { measuring } from './measures.ts';
 import { swimNode } from './node.ts';

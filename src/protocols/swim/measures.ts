@@ -1,5 +1,4 @@
 import {
-  CrashLog,
   type EventRecord,
   type MetricsCollector,
   type Micros,
@@ -7,7 +6,8 @@ import {
   type NodeId,
   none,
   type Scenario,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { CrashLog } from '../families/epidemic/crash-log.ts';
 import { entryOf, type Update } from './member.ts';
 import { swimNode } from './node.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeContext, NodeId, ServerState, WithDefaults } from '../../kit/index.ts';
+import type { NodeContext, NodeId, ServerState, WithDefaults } from '../../kit/internal.ts';
 import type { Parameters, rules } from './paper.ts';
 
 /** The statuses of a member, in increasing precedence. */

@@ -7,7 +7,7 @@ import {
   inNodeOrder,
   type NodeId,
   shuffled,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { applyUpdate, receiveUpdates, sendWithUpdates, spread } from './dissemination.ts';
 import { entryOf, listedPeers, type Node, type Probe, type Types } from './member.ts';
 

@@ -7,7 +7,7 @@ import {
   integerParameter,
   type ParameterValues,
   requireOrder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 /** Cites a section of the SWIM paper. */
 export const cite = citing(

@@ -1,5 +1,4 @@
 import {
-  CrashLog,
   coverageChecks,
   defineProperties,
   formatDuration,
@@ -10,7 +9,8 @@ import {
   type Property,
   stableLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { CrashLog } from '../families/epidemic/crash-log.ts';
 import { isAboutLiveMember, listChanges } from './measures.ts';
 import { entryOf, formatUpdate, listedPeers, STATUSES, type Status } from './member.ts';
 import { swimNode } from './node.ts';

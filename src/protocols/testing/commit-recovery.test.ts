@@ -1,8 +1,9 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { judgeRun } from '../../check/judge-run.ts';
-import { finalDecisions, operationOf } from '../../kit/index.ts';
 import type { MonitorSetup } from '../../sim/protocol.ts';
 import { SharedList } from '../../sim/shared-list.ts';
+import { finalDecisions } from '../families/commit/decisions.ts';
+import { operationOf } from '../families/commit/transactions.ts';
 import { paxosCommit } from '../paxos-commit/index.ts';
 import { paxosCommitNode } from '../paxos-commit/paxos-commit.ts';
 import { threePhaseCommit } from '../three-phase-commit/index.ts';

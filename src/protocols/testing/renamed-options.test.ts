@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { isAboutDurability } from '../../check/run-lost-writes.ts';
 import { monitorsOf, onlyKinds } from '../../kit/monitors/fact-monitors.ts';
-import { vocabularyOf } from '../../kit/story/vocabulary.ts';
+import { vocabularyOf } from '../../story/vocabulary.ts';
 
 const property = { id: 'test/property', title: 'Property', claim: 'It holds.' };
 const factsOf = (record) => record.facts;

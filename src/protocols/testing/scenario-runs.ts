@@ -1,7 +1,5 @@
 import { judgeRun } from '../../check/judge-run.ts';
 import { isVacuouslyTrue } from '../../check/property-verdict.ts';
-import { parseStory } from '../../kit/story/parse-story.ts';
-import { vocabularyOf } from '../../kit/story/vocabulary.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
 import type { Intervention } from '../../sim/intervention.ts';
 import { operationText } from '../../sim/operation.ts';
@@ -10,6 +8,8 @@ import type { NodeDescription, Protocol } from '../../sim/protocol.ts';
 import { Run } from '../../sim/run.ts';
 import type { Expectation, Scenario } from '../../sim/scenario.ts';
 import { type Micros, seconds } from '../../sim/time.ts';
+import { parseStory } from '../../story/parse-story.ts';
+import { vocabularyOf } from '../../story/vocabulary.ts';
 
 /** Long scenarios are tested only up to this time. */
 export const LONGEST_TESTED: Micros = seconds(6);

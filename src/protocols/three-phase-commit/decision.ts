@@ -1,13 +1,11 @@
+import { type EventOf, type NodeId, withoutEntry } from '../../kit/internal.ts';
+import { writeIndexedRecord } from '../families/commit/log-index.ts';
 import {
   coordinatorOf,
   type Decision,
-  type EventOf,
-  type NodeId,
   operationOf,
   requestOf,
-  withoutEntry,
-  writeIndexedRecord,
-} from '../../kit/index.ts';
+} from '../families/commit/transactions.ts';
 import {
   assumesCrashesOnly,
   type Node,

@@ -1,21 +1,23 @@
 import {
-  cellsOfLog,
   formatList,
   formatPreview,
-  formatTransactionOutcome,
   inKeyOrder,
   majorityOf,
   messageDescriber,
   type NodeState,
   narrator,
   nodeDescription,
-  operationOf,
   type Protocol,
+} from '../../kit/internal.ts';
+import { cellsOfLog } from '../families/commit/log.ts';
+import {
+  formatTransactionOutcome,
+  operationOf,
   requestOf,
   shardLabel,
   type TransactionId,
   writesText,
-} from '../../kit/index.ts';
+} from '../families/commit/transactions.ts';
 import { cite, rules } from './paper.ts';
 import type { Message, PendingTransaction, Site } from './state.ts';
 import { threePhaseNode } from './three-phase-commit.ts';

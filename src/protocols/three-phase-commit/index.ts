@@ -2,13 +2,13 @@ import {
   defineProtocol,
   type Guarantee,
   holdsUnder,
-  MAX_PARTICIPANTS,
-  measureCommits,
   nonByzantineFaults,
   type Protocol,
   starTopology,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { measureCommits } from '../families/commit/measures.ts';
+import { MAX_PARTICIPANTS } from '../families/commit/transactions.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { checkParameters, cite, rules, threePhaseParameters } from './paper.ts';
 import { coverage, properties } from './properties.ts';

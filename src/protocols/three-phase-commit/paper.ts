@@ -5,9 +5,9 @@ import {
   defineRules,
   durationParameter,
   type ParameterValues,
-  refusingServerParameter,
   requireOrder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { refusingServerParameter } from '../families/commit/transactions.ts';
 
 /** The book of Bernstein, Hadzilacos and Goodman (BHG); then enhanced three-phase commit (E3PC). */
 export const cite = citing(

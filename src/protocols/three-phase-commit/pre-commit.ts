@@ -1,11 +1,6 @@
-import {
-  type EventOf,
-  formatWithVerb,
-  operationOf,
-  type TransactionId,
-  withEntry,
-  writeIndexedRecord,
-} from '../../kit/index.ts';
+import { type EventOf, formatWithVerb, withEntry } from '../../kit/internal.ts';
+import { writeIndexedRecord } from '../families/commit/log-index.ts';
+import { operationOf, type TransactionId } from '../families/commit/transactions.ts';
 import { decide } from './decision.ts';
 import {
   assumesCrashesOnly,

@@ -1,10 +1,5 @@
-import {
-  formatList,
-  type NodeId,
-  operationOf,
-  type PictureProps,
-  type TransactionId,
-} from '../../kit/index.ts';
+import { formatList, type NodeId, type PictureProps } from '../../kit/internal.ts';
+import { operationOf, type TransactionId } from '../families/commit/transactions.ts';
 import type { SiteState } from './state.ts';
 import { threePhaseNode } from './three-phase-commit.ts';
 

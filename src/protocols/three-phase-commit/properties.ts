@@ -1,22 +1,19 @@
 import {
-  appendedRecords,
   coverageChecks,
-  decisionsAgree,
   defineProperties,
   type FactSources,
-  finalDecisions,
   formatList,
   fullQuorum,
-  type Logged,
   type Monitor,
   monitorsOf,
   type NodeId,
-  operationOf,
   stableFacts,
-  type TransactionId,
   terminationLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { finalDecisions } from '../families/commit/decisions.ts';
+import { appendedRecords, decisionsAgree, type Logged } from '../families/commit/log.ts';
+import { operationOf, type TransactionId } from '../families/commit/transactions.ts';
 import type { LogRecord } from './log.ts';
 import { cite } from './paper.ts';
 import type { Site, SiteState } from './state.ts';

@@ -1,15 +1,13 @@
 import {
-  coordinatorOf,
   type EventOf,
   formatList,
   inNodeOrder,
   type NodeId,
-  openIndexedLog,
-  operationOf,
-  requestOf,
   type StartInput,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { openIndexedLog } from '../families/commit/log-index.ts';
+import { coordinatorOf, operationOf, requestOf } from '../families/commit/transactions.ts';
 import { closeTransaction, decide } from './decision.ts';
 import type { LogRecord } from './log.ts';
 import {

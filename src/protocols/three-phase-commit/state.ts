@@ -1,14 +1,13 @@
 import {
-  type IndexedLog,
   type Micros,
   majorityOf,
   type NodeContext,
   type NodeId,
   type ServerState,
-  type TransactionId,
-  type Write,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { IndexedLog } from '../families/commit/log-index.ts';
+import type { TransactionId, Write } from '../families/commit/transactions.ts';
 import type { LogRecord } from './log.ts';
 import type { Parameters, RuleId } from './paper.ts';
 

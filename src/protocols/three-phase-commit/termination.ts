@@ -1,12 +1,6 @@
-import {
-  type EventOf,
-  formatList,
-  type NodeId,
-  operationOf,
-  type TransactionId,
-  withEntry,
-  writeIndexedRecord,
-} from '../../kit/index.ts';
+import { type EventOf, formatList, type NodeId, withEntry } from '../../kit/internal.ts';
+import { writeIndexedRecord } from '../families/commit/log-index.ts';
+import { operationOf, type TransactionId } from '../families/commit/transactions.ts';
 import { decide, recipientsInView } from './decision.ts';
 import { findDecision } from './log.ts';
 import { adoptView, decisionOf, startAttempt } from './pre-commit.ts';

@@ -1,4 +1,4 @@
-import { defineNode, type Micros } from '../../kit/index.ts';
+import { defineNode, type Micros } from '../../kit/internal.ts';
 import { onDecision } from './decision.ts';
 import { onAcknowledgement, onPreDecision } from './pre-commit.ts';
 import { initialState, onInquiry, onRecovered } from './recovery.ts';

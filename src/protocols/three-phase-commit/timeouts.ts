@@ -1,4 +1,5 @@
-import { formatList, operationOf } from '../../kit/index.ts';
+import { formatList } from '../../kit/internal.ts';
+import { operationOf } from '../families/commit/transactions.ts';
 import { applyDecision, decide } from './decision.ts';
 import { decisionOf } from './pre-commit.ts';
 import { inquire } from './recovery.ts';

@@ -3,14 +3,16 @@ import {
   formatFailureReason,
   formatList,
   type NodeId,
+  withEntry,
+} from '../../kit/internal.ts';
+import { writeIndexedRecord } from '../families/commit/log-index.ts';
+import {
   operationOf,
   transactionIdOf,
   type Write,
-  withEntry,
-  writeIndexedRecord,
   writesByShard,
   writesOf,
-} from '../../kit/index.ts';
+} from '../families/commit/transactions.ts';
 import { applyDecision, decide } from './decision.ts';
 import { findDecision } from './log.ts';
 import { startAttempt } from './pre-commit.ts';

@@ -4,10 +4,10 @@ import {
   explainWait,
   formatList,
   type NodeState,
-  operationOf,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { operationOf } from '../families/commit/transactions.ts';
 import { type PendingTransaction, quorumSizes, type Site } from './state.ts';
 import { threePhaseNode } from './three-phase-commit.ts';
 

@@ -6,7 +6,7 @@ import {
   operationIdOf,
   withEntry,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { releaseLocks } from './locks.ts';
 import { applyWrites } from './replica.ts';
 import {

@@ -1,4 +1,10 @@
-import { formatList, inNodeOrder, type NodeId, operationIdOf, withEntry } from '../../kit/index.ts';
+import {
+  formatList,
+  inNodeOrder,
+  type NodeId,
+  operationIdOf,
+  withEntry,
+} from '../../kit/internal.ts';
 import { abort, commit } from './commit.ts';
 import { releaseLocks, requestLock } from './locks.ts';
 import { accessesOf, valuesWritten } from './program.ts';

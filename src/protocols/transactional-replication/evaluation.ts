@@ -7,7 +7,7 @@ import {
   strongConsistency,
   writeCostMeasures,
   writesAcrossServers,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import matrix from './matrix.json' with { type: 'json' };
 import { databaseNode } from './node.ts';
 import { cite } from './paper.ts';

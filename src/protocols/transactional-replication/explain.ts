@@ -9,7 +9,7 @@ import {
   nodeDescription,
   type Protocol,
   type Surroundings,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { blockersOf } from './locks.ts';
 import { databaseNode } from './node.ts';
 import { cite, rules } from './paper.ts';

@@ -4,7 +4,7 @@ import {
   type GridDiagram,
   nodeHeading,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { blockersOf } from './locks.ts';
 import { databaseNode } from './node.ts';
 import type { Lock, Message } from './state.ts';

@@ -4,7 +4,7 @@ import {
   nonByzantineFaults,
   type Protocol,
   seconds,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { databaseNode } from './node.ts';
 import { cite, parameters, rules } from './paper.ts';

@@ -9,7 +9,7 @@ import {
   operationIdOf,
   stableFacts,
   terminationLiveness,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { databaseNode } from './node.ts';
 import { cite, type Parameters } from './paper.ts';
 import { SerializationGraph } from './serialization-graph.ts';

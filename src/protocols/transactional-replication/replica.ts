@@ -1,4 +1,5 @@
-import { withEntry, withoutEntry, writesText } from '../../kit/index.ts';
+import { withEntry, withoutEntry } from '../../kit/internal.ts';
+import { writesText } from '../families/commit/transactions.ts';
 import { releaseLocks, requestLock } from './locks.ts';
 import {
   type Copy,

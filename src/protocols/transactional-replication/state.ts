@@ -7,7 +7,7 @@ import type {
   RequestId,
   ServerState,
   WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 
 export const operations = ['put', 'get', 'add', 'getAll', 'transaction'] as const;

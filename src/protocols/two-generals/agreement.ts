@@ -7,7 +7,7 @@ import {
   type WatchRun,
   withMemory,
   withRelevance,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type General, twoGeneralsNode } from './two-generals.ts';
 
 const { read } = twoGeneralsNode;

@@ -1,4 +1,4 @@
-import { type Contrast, milliseconds, type Scenario } from '../../kit/index.ts';
+import { type Contrast, milliseconds, type Scenario } from '../../kit/internal.ts';
 import type { Parameters } from './paper.ts';
 
 const LATENCY_MICROS = milliseconds(20);

@@ -4,7 +4,7 @@ import {
   narrator,
   nodeDescription,
   type Protocol,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { cite, rules } from './paper.ts';
 import {
   isFirst,

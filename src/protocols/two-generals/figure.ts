@@ -5,7 +5,7 @@ import {
   type Figures,
   type GridDiagram,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { indistinguishable } from './battles.ts';
 import { decisiveMessage, outcomes } from './outcomes.ts';
 import { twoGeneralsParameters } from './paper.ts';

@@ -4,7 +4,7 @@ import {
   holdsUnder,
   type Protocol,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { cite, rules, twoGeneralsParameters } from './paper.ts';
 import { coverage, properties } from './properties.ts';

@@ -5,7 +5,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing({
   paper: 'Jim Gray, Notes on Data Base Operating Systems, 1978',

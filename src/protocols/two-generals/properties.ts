@@ -10,7 +10,7 @@ import {
   responseLiveness,
   stableFacts,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { watchLoneAttacks } from './agreement.ts';
 import { cite } from './paper.ts';
 import { type General, lastMessageFor, twoGeneralsNode } from './two-generals.ts';

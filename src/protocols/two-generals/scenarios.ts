@@ -1,4 +1,4 @@
-import { defineStories, type StoryWords } from '../../kit/index.ts';
+import { defineStories, type StoryWords } from '../../kit/internal.ts';
 import { rules, twoGeneralsParameters } from './paper.ts';
 import { coverage, properties } from './properties.ts';
 

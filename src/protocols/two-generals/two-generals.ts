@@ -8,7 +8,7 @@ import {
   type NodeContext,
   type RequestId,
   type ServerState,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { countReceived } from './outcomes.ts';
 import type { Parameters, RuleId } from './paper.ts';
 

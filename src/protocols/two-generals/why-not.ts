@@ -5,7 +5,7 @@ import {
   type NodeState,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { messagesNeeded, messagesReceived, twoGeneralsNode } from './two-generals.ts';
 
 /** Explains why a general is not yet sure of the attack. */

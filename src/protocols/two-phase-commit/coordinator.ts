@@ -7,16 +7,18 @@ import {
   type Micros,
   type NodeId,
   type Outcome,
+  withEntry,
+} from '../../kit/internal.ts';
+import { writeIndexedRecord } from '../families/commit/log-index.ts';
+import {
   operationOf,
   requestOf,
   type TransactionId,
   transactionIdOf,
   type Write,
-  withEntry,
-  writeIndexedRecord,
   writesByShard,
   writesOf,
-} from '../../kit/index.ts';
+} from '../families/commit/transactions.ts';
 import {
   type Coordinated,
   closeTransaction,

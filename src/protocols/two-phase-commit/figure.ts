@@ -2,10 +2,10 @@ import {
   type FigureBox,
   type Figures,
   type GridDiagram,
-  operationOf,
   sequenceDiagram,
-  shardGrid,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { shardGrid } from '../families/commit/shard-grid.ts';
+import { operationOf } from '../families/commit/transactions.ts';
 import type { Message } from './state.ts';
 import { twoPhaseNode } from './two-phase-commit.ts';
 

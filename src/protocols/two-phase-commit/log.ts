@@ -1,13 +1,7 @@
-import {
-  type CommitLog,
-  type Decision,
-  findLastRecord,
-  type IndexedLog,
-  type NodeId,
-  type OneOf,
-  type TransactionId,
-  type Write,
-} from '../../kit/index.ts';
+import type { NodeId, OneOf } from '../../kit/internal.ts';
+import type { CommitLog } from '../families/commit/log.ts';
+import { findLastRecord, type IndexedLog } from '../families/commit/log-index.ts';
+import type { Decision, TransactionId, Write } from '../families/commit/transactions.ts';
 
 interface Part {
   participants: readonly NodeId[];

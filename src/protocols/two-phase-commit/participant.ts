@@ -1,18 +1,20 @@
 import {
-  coordinatorOf,
-  type Decision,
   type EventOf,
   formatFailureReason,
   formatList,
   type Micros,
   type NodeId,
+  withEntry,
+} from '../../kit/internal.ts';
+import { writeIndexedRecord } from '../families/commit/log-index.ts';
+import {
+  coordinatorOf,
+  type Decision,
   operationOf,
   requestOf,
   type TransactionId,
   type Write,
-  withEntry,
-  writeIndexedRecord,
-} from '../../kit/index.ts';
+} from '../families/commit/transactions.ts';
 import { findDecision } from './log.ts';
 import {
   activeRole,

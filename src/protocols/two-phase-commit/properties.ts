@@ -1,9 +1,5 @@
 import {
-  appendedRecords,
-  coordinatorOf,
   coverChanges,
-  type Decision,
-  decisionLabels,
   defineProperties,
   type EventRecord,
   type FactSources,
@@ -17,16 +13,22 @@ import {
   type OperationId,
   onlyKinds,
   operationIdOf,
-  operationOf,
   type ReplyMessage,
   serverChanges,
   stableFacts,
-  type TransactionId,
   terminationLiveness,
   violation,
   withMemory,
   withRelevance,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { appendedRecords } from '../families/commit/log.ts';
+import {
+  coordinatorOf,
+  type Decision,
+  decisionLabels,
+  operationOf,
+  type TransactionId,
+} from '../families/commit/transactions.ts';
 import { findDecision, type Log } from './log.ts';
 import { cite } from './paper.ts';
 import { activeRole, type Message, type TwoPhaseNode } from './state.ts';

@@ -1,14 +1,13 @@
 import {
-  coordinatorOf,
   done,
   failed,
   formatList,
   inNodeOrder,
   type NodeId,
-  openIndexedLog,
-  operationOf,
   type StartInput,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import { openIndexedLog } from '../families/commit/log-index.ts';
+import { coordinatorOf, operationOf } from '../families/commit/transactions.ts';
 import { awaitAll, cacheOutcome, resendCommit } from './coordinator.ts';
 import type { LogRecord } from './log.ts';
 import type { Parameters } from './paper.ts';

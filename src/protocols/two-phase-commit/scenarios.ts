@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies, type StoryWords } from '../../kit/index.ts';
+import { defineStories, fixedLatencies, type StoryWords } from '../../kit/internal.ts';
 import { rules, twoPhaseParameters } from './paper.ts';
 import { coverage, liveness, safety } from './properties.ts';
 

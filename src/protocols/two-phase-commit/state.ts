@@ -1,17 +1,15 @@
 import {
-  type IndexedLog,
   type Micros,
   type NodeContext,
   type NodeId,
   type NoteOptions,
   type OneOf,
   type Outcome,
-  operationOf,
   type ServerState,
-  type TransactionId,
-  type Write,
   withoutEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
+import type { IndexedLog } from '../families/commit/log-index.ts';
+import { operationOf, type TransactionId, type Write } from '../families/commit/transactions.ts';
 import type { LogRecord } from './log.ts';
 import type { Parameters, RuleId } from './paper.ts';
 

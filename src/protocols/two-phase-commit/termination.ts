@@ -1,16 +1,18 @@
 import {
-  coordinatorOf,
-  decisionLabels,
   type EventOf,
-  forceLog,
   formatList,
   formatWithVerb,
   type NodeId,
+  withEntry,
+} from '../../kit/internal.ts';
+import { forceLog } from '../families/commit/log.ts';
+import { writeIndexedRecord } from '../families/commit/log-index.ts';
+import {
+  coordinatorOf,
+  decisionLabels,
   operationOf,
   type TransactionId,
-  withEntry,
-  writeIndexedRecord,
-} from '../../kit/index.ts';
+} from '../families/commit/transactions.ts';
 import { findDecision } from './log.ts';
 import { applyDecision, keysOf, markSeen } from './participant.ts';
 import {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { recordText } from '../../kit/commit-log.ts';
 import { DrivenNode, type DrivenNodeOptions } from '../../kit/testing/driven-node.ts';
-import { coordinatorOf, type TransactionId } from '../../kit/transactions.ts';
 import type { NodeId, RequestId } from '../../sim/identifiers.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/record.ts';
 import type { Run } from '../../sim/run.ts';
 import type { Micros } from '../../sim/time.ts';
+import { recordText } from '../families/commit/log.ts';
+import { coordinatorOf, type TransactionId } from '../families/commit/transactions.ts';
 import { storyRun } from '../testing/scenario-runs.ts';
 import { describeNode } from './explain.ts';
 import { twoPhaseCommit } from './index.ts';

@@ -1,4 +1,4 @@
-import { defineNode, type Micros } from '../../kit/index.ts';
+import { defineNode, type Micros } from '../../kit/internal.ts';
 import {
   inPhase,
   onAcknowledgement,

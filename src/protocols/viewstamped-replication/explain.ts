@@ -16,7 +16,7 @@ import {
   type QuorumMeter,
   type Surroundings,
   type Wait,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { latestConfiguration } from './group.ts';
 import { cite, rules } from './paper.ts';
 import {

@@ -7,7 +7,7 @@ import {
   logGrid,
   nodeHeading,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { isRecovering, latestConfiguration } from './group.ts';
 import { type Message, primaryOf } from './state.ts';
 import { vrNode } from './viewstamped-replication.ts';

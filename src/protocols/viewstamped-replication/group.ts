@@ -1,4 +1,4 @@
-import { fullyConnected, majorityOf, type QuorumRequirement } from '../../kit/index.ts';
+import { fullyConnected, majorityOf, type QuorumRequirement } from '../../kit/internal.ts';
 import type { Configuration, Replica } from './state.ts';
 
 /** Returns whether the replica is still without its log after a start. */

@@ -8,7 +8,7 @@ import {
   type NodeId,
   type RequestMessage,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { MIN_MEMBERS } from './paper.ts';
 import { endEpoch } from './reconfiguration.ts';
 import { executeUpTo, followPrimary, sendToGroup, setLog } from './replica.ts';

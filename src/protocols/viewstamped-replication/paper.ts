@@ -8,7 +8,7 @@ import {
   type ParameterValues,
   type Protocol,
   requireOrder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing(
   'Barbara Liskov and James Cowling, Viewstamped Replication Revisited, MIT-CSAIL-TR-2012-021, 2012',

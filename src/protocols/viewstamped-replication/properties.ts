@@ -16,7 +16,7 @@ import {
   stableFacts,
   violation,
   withMemory,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { isRecovering, requiredQuorums } from './group.ts';
 import { cite } from './paper.ts';
 import {

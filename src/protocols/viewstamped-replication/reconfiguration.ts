@@ -1,4 +1,4 @@
-import { formatList, including, type NodeId } from '../../kit/index.ts';
+import { formatList, including, type NodeId } from '../../kit/internal.ts';
 import { becomeNormal, executeUpTo, setLog, setStatus } from './replica.ts';
 import {
   type Message,

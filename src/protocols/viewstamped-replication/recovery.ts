@@ -1,4 +1,4 @@
-import { formatCount, withEntry } from '../../kit/index.ts';
+import { formatCount, withEntry } from '../../kit/internal.ts';
 import { leaveGroup } from './reconfiguration.ts';
 import { becomeNormal, executeUpTo, sendToGroup, setLog, setStatus } from './replica.ts';
 import { isPrimary, type Node, type On, recoveryQuorumSize, viewIdOf } from './state.ts';

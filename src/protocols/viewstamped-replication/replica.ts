@@ -4,7 +4,7 @@ import {
   isSameRequest,
   type Store,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   type Entry,
   type Message,

@@ -1,4 +1,4 @@
-import { defineStories, fixedLatencies, type StoryWords, seconds } from '../../kit/index.ts';
+import { defineStories, fixedLatencies, type StoryWords, seconds } from '../../kit/internal.ts';
 import { rules, vrParameters } from './paper.ts';
 import { coverage, durability, liveness, safety } from './properties.ts';
 

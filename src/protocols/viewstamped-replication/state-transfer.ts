@@ -1,4 +1,4 @@
-import { formatCount } from '../../kit/index.ts';
+import { formatCount } from '../../kit/internal.ts';
 import { becomeNormal, resetViewTimer, setLog, setStatus } from './replica.ts';
 import { type Node, type On, primaryOf, viewIdOf } from './state.ts';
 

@@ -12,7 +12,7 @@ import {
   SharedList,
   type StartInput,
   type Store,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { RuleId, VrParameters } from './paper.ts';
 
 /** A logged request: a key-value operation or a reconfiguration. `view` only colours it on the page. */

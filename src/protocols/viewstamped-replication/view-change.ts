@@ -1,4 +1,4 @@
-import { including, withEntry } from '../../kit/index.ts';
+import { including, withEntry } from '../../kit/internal.ts';
 import { becomeNormal, resetViewTimer, sendToGroup, setStatus } from './replica.ts';
 import { type Node, type On, primaryOf, quorumSize, type Replica, viewIdOf } from './state.ts';
 

@@ -4,7 +4,7 @@ import {
   type NamedExperiment,
   serverLevels,
   writeCostMeasures,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import matrix from './matrix.json' with { type: 'json' };
 
 const costs: NamedExperiment = {

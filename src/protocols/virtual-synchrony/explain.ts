@@ -12,7 +12,7 @@ import {
   nodeDescription,
   type Protocol,
   type QuorumMeter,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { isInOrder } from './inbox.ts';
 import { missingAcks } from './multicast.ts';
 import { groupNode } from './node.ts';

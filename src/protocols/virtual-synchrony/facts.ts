@@ -1,4 +1,4 @@
-import { effectsByKind, monitorsOf, type NodeId, none, stableFacts } from '../../kit/index.ts';
+import { effectsByKind, monitorsOf, type NodeId, none, stableFacts } from '../../kit/internal.ts';
 import { groupNode } from './node.ts';
 import type { Server } from './state.ts';
 

@@ -5,7 +5,7 @@ import {
   type GridDiagram,
   nodeHeading,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { groupNode } from './node.ts';
 import { formatUpdate, type HistoryEntry, type Message, type Server } from './state.ts';
 

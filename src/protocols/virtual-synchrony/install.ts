@@ -1,4 +1,4 @@
-import { formatList, hashOf } from '../../kit/index.ts';
+import { formatList, hashOf } from '../../kit/internal.ts';
 import { finalDeliveries } from './inbox.ts';
 import { deliver, recordHistory, submitPending } from './multicast.ts';
 import { initialViewState, type Node, rankOf, type View } from './state.ts';

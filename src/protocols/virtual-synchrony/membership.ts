@@ -1,4 +1,4 @@
-import { including, type NodeId } from '../../kit/index.ts';
+import { including, type NodeId } from '../../kit/internal.ts';
 import { deliverReady, retransmit } from './multicast.ts';
 import { hasQuorum, type Node, type Received, rankOf, roleOf, statusOf } from './state.ts';
 import { coordinate } from './view-change.ts';

@@ -1,4 +1,4 @@
-import { done, type NodeId } from '../../kit/index.ts';
+import { done, type NodeId } from '../../kit/internal.ts';
 import { applyMulticast, takeDeliverable, withMulticast } from './inbox.ts';
 import {
   formatUpdate,

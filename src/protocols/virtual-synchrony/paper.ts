@@ -7,7 +7,7 @@ import {
   durationParameter,
   integerParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing(
   'Kenneth Birman, André Schiper and Pat Stephenson, Lightweight Causal and Atomic Group Multicast, 1991',

@@ -8,7 +8,7 @@ import {
   type Property,
   settlingLiveness,
   violation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { always, type MessageFact, type ViewFact } from './facts.ts';
 import { groupNode } from './node.ts';
 import { cite, type Parameters } from './paper.ts';

@@ -1,4 +1,4 @@
-import { done, failed, found, type Outcome, operationIdOf, withEntry } from '../../kit/index.ts';
+import { done, failed, found, type Outcome, operationIdOf, withEntry } from '../../kit/internal.ts';
 import { sendJoin } from './membership.ts';
 import { submitPending } from './multicast.ts';
 import { hasQuorum, type Node, type Received, rankOf, type Server } from './state.ts';

@@ -6,7 +6,7 @@ import {
   type RequestId,
   type ServerState,
   type WithDefaults,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 
 /** One count per member, in the view's order. */

@@ -1,4 +1,4 @@
-import { formatList, including, type NodeId } from '../../kit/index.ts';
+import { formatList, including, type NodeId } from '../../kit/internal.ts';
 import { applyMulticast, finalDeliveries } from './inbox.ts';
 import { install } from './install.ts';
 import {

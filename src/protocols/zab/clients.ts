@@ -1,4 +1,4 @@
-import { isReadOperation, isSameRequest, type ReadOrWrite } from '../../kit/index.ts';
+import { isReadOperation, isSameRequest, type ReadOrWrite } from '../../kit/internal.ts';
 import { serveClients } from './delivery.ts';
 import { compareZxids, formatZxid, lastZxid, type Zxid } from './history.ts';
 import { proposeWrite } from './leader.ts';

@@ -3,7 +3,7 @@ import {
   executeRead,
   isReadOperation,
   isStaleRequest,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { applyTransaction, formatZxid, lastZxid } from './history.ts';
 import type { Node } from './state.ts';
 

@@ -1,4 +1,4 @@
-import { byNodeNumber, type NodeId } from '../../kit/index.ts';
+import { byNodeNumber, type NodeId } from '../../kit/internal.ts';
 import { compareZxids, formatZxid, lastZxid } from './history.ts';
 import {
   electionDefaults,

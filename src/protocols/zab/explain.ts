@@ -17,7 +17,7 @@ import {
   type QuorumMeter,
   type Topology,
   type TopologyInput,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   applyTransaction,
   formatChange,

@@ -6,7 +6,7 @@ import {
   logGrid,
   nodeHeading,
   sequenceDiagram,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { phaseName } from './explain.ts';
 import { formatZxid } from './history.ts';
 import type { Message } from './state.ts';

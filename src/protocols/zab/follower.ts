@@ -1,4 +1,4 @@
-import { formatCount } from '../../kit/index.ts';
+import { formatCount } from '../../kit/internal.ts';
 import { deliverUpTo } from './delivery.ts';
 import { commonPrefixLength, formatZxid, lastZxid } from './history.ts';
 import { type Node, type On, prefixOf, type Server } from './state.ts';

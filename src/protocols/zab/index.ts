@@ -7,7 +7,7 @@ import {
   requireOrder,
   seconds,
   violatedUnder,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { zabOperations } from './clients.ts';
 import {
   describeMessage,

@@ -7,7 +7,7 @@ import {
   type RequestId,
   type WriteOperation,
   withEntry,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { deliverUpTo } from './delivery.ts';
 import { abandonEpoch, compareVotes } from './election.ts';
 import {

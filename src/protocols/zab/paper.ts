@@ -5,7 +5,7 @@ import {
   defineRules,
   durationParameter,
   type ParameterValues,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 
 export const cite = citing(
   'Flavio Junqueira, Benjamin Reed and Marco Serafini, Zab: High-performance broadcast for primary-backup systems, 2011',

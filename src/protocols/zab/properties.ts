@@ -18,7 +18,7 @@ import {
   volatileFacts,
   withChanges,
   withMemory,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import {
   formatChange,
   formatTransaction,

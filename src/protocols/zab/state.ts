@@ -11,7 +11,7 @@ import {
   type StartInput,
   type Store,
   type WriteOperation,
-} from '../../kit/index.ts';
+} from '../../kit/internal.ts';
 import { type History, lastZxid, type Transaction, type Zxid } from './history.ts';
 import type { RuleId, ZabParameters } from './paper.ts';
 

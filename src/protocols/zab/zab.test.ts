@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { judgeRun } from '../../check/judge-run.ts';
-import { SharedList } from '../../kit/index.ts';
+import { SharedList } from '../../kit/internal.ts';
 import { DrivenNode } from '../../kit/testing/driven-node.ts';
 import { describedIn, storyRun, verdictOf } from '../testing/scenario-runs.ts';
 import type { Transaction } from './history.ts';

@@ -1,13 +1,13 @@
 import { escapeControls } from '../../check/escape-controls.ts';
 import { CRITERIA } from '../../check/judge.ts';
-import { findName, unknownName } from '../../kit/story/names.ts';
-import type { StoryProblem } from '../../kit/story/story.ts';
 import { ScenarioError } from '../../sim/errors.ts';
 import { parseMessagePattern } from '../../sim/message-pattern.ts';
 import { behaviourNames, type Protocol } from '../../sim/protocol.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { checkIntervention, checkScenario } from '../../sim/world/check-scenario.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
+import { findName, unknownName } from '../../story/names.ts';
+import type { StoryProblem } from '../../story/story.ts';
 import { withProtection } from '../protection.ts';
 import type { ScenarioPath } from '../report.ts';
 

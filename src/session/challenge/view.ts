@@ -1,6 +1,6 @@
-import { printMove } from '../../kit/story/print-challenge.ts';
 import { isServerId } from '../../sim/identifiers.ts';
 import type { Intervention } from '../../sim/intervention.ts';
+import { printMove } from '../../story/print-challenge.ts';
 import { createSession, type Session } from '../store.ts';
 import type { Attempt } from './attempt.ts';
 

@@ -11,13 +11,19 @@ const reach = inFile('src/kit/connectivity.ts', 'src/kit/liveness');
 const acknowledged = inFile('src/kit/durability-monitor.ts', 'src/kit/durability-monitor');
 const keyValue = inFile('src/kit/key-value.ts', 'src/kit/key-value');
 const writes = inFile('src/kit/writes.ts', 'src/kit/writes', 'src/kit/key-value');
-const log = inFile('src/kit/log.ts', 'src/kit/log');
+const log = inFile('src/protocols/raft/compacted-log.ts', 'src/protocols/raft/compacted-log');
 const quorum = inFile('src/kit/quorum.ts', 'src/kit/liveness');
 const parameters = inFile('src/kit/parameters.ts', 'src/kit/parameters');
-const merkle = inFile('src/kit/merkle.ts', 'src/kit/merkle');
+const merkle = inFile(
+  'src/protocols/families/epidemic/merkle.ts',
+  'src/protocols/families/epidemic/merkle',
+);
 const words = inFile('src/kit/words.ts', 'src/kit/words');
-const stories = inFile('src/kit/story/parse-story.ts', 'src/kit/story/parse-story');
-const commits = inFile('src/kit/commit-measures.ts', 'src/protocols/two-phase-commit/properties');
+const stories = inFile('src/story/parse-story.ts', 'src/story/parse-story');
+const commits = inFile(
+  'src/protocols/families/commit/measures.ts',
+  'src/protocols/two-phase-commit/properties',
+);
 
 export const kitFaults: readonly Fault[] = [
   durability('a message leaves before its disk write', "return 'first';", "return 'later';"),

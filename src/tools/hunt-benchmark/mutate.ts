@@ -1,6 +1,5 @@
 import {
   cpSync,
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -20,17 +19,10 @@ const protocolIdOf = ({ id }: Mutant): string => id.slice(0, id.indexOf('/'));
 
 /** Returns the file that a mutant changes and its new text. Throws unless it applies exactly once. */
 export const mutateSource = (mutant: Mutant): { readonly file: string; readonly text: string } => {
-  // Handlers that several protocols share are in a folder of the same name in the kit.
-  const folders = ['protocols', 'kit']
-    .map((layer) => join(layer, protocolIdOf(mutant)))
-    .filter((folder) => existsSync(join(SOURCES, folder)));
+  const folder = join('protocols', protocolIdOf(mutant));
   const declaration = new RegExp(`\\bconst ${mutant.constant}\\b`, 'g');
-  const matches = folders
-    .flatMap((folder) =>
-      readdirSync(join(SOURCES, folder), { recursive: true, encoding: 'utf8' }).map((file) =>
-        join(folder, file),
-      ),
-    )
+  const matches = readdirSync(join(SOURCES, folder), { recursive: true, encoding: 'utf8' })
+    .map((file) => join(folder, file))
     .filter((file) => /(?<!\.test)\.ts$/.test(file))
     .flatMap((file) => {
       const text = readFileSync(join(SOURCES, file), 'utf8');
@@ -57,10 +49,11 @@ export const loadMutant = async (mutant: Mutant): Promise<Protocol> => {
   try {
     const folder = join(copy, 'protocols', id);
     cpSync(join(SOURCES, 'protocols', id), folder, { recursive: true });
-    for (const layer of ['kit', 'sim'])
-      if (file.startsWith(layer))
-        cpSync(join(SOURCES, layer), join(copy, layer), { recursive: true });
-      else symlinkSync(join(SOURCES, layer), join(copy, layer), 'junction');
+    const others = readdirSync(join(SOURCES, 'protocols'), { withFileTypes: true })
+      .filter((entry) => entry.isDirectory() && entry.name !== id)
+      .map(({ name }) => join('protocols', name));
+    for (const shared of ['kit', 'sim', ...others])
+      symlinkSync(join(SOURCES, shared), join(copy, shared), 'junction');
     writeFileSync(join(copy, file), text);
     const exports: Record<string, Protocol> = await import(
       pathToFileURL(join(folder, 'index.ts')).href

@@ -21,13 +21,11 @@ const protocolsOf = (top: string, ...path: string[]) => join(top, 'src', 'protoc
 beforeEach(() => {
   place = mkdtempSync(join(tmpdir(), 'new-protocol-'));
   mkdirSync(protocolsOf(place), { recursive: true });
-  for (const name of ['sim', 'kit', 'check', 'scenario'])
+  for (const name of ['sim', 'story', 'kit', 'check', 'scenario', 'tools'])
     symlinkSync(join(root, 'src', name), join(place, 'src', name));
   for (const name of ['node_modules', 'tsconfig.json', 'package.json'])
     symlinkSync(join(root, name), join(place, name));
-  cpSync(protocolsOf(root, 'failure-detector'), protocolsOf(place, 'failure-detector'), {
-    recursive: true,
-  });
+  mkdirSync(protocolsOf(place, 'raft'));
   cpSync(protocolsOf(root, 'index.ts'), protocolsOf(place, 'index.ts'));
 });
 
@@ -98,7 +96,7 @@ describe('a name', () => {
     ['My-Protocol', /Use lower-case letters and digits, with hyphens/],
     ['a--b', /Use lower-case letters and digits, with hyphens/],
     ['../raft', /Use lower-case letters and digits, with hyphens/],
-    ['failure-detector', /already contains failure-detector/],
+    ['raft', /already contains raft/],
     ['index', /already contains index/],
     ['class', /uses the word class for something else.*class-protocol/],
     ['state', /uses the word state for something else/],
@@ -108,7 +106,7 @@ describe('a name', () => {
     expect(status).toBe(2);
     expect(said).toMatch(reason);
     expect(tools).toEqual([]);
-    expect(readdirSync(protocolsOf(place))).toEqual(['failure-detector', 'index.ts']);
+    expect(readdirSync(protocolsOf(place))).toEqual(['index.ts', 'raft']);
   });
 
   it('is required', async () => {

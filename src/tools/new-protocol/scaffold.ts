@@ -1,8 +1,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** The template for new protocols. */
+/** The ID of the template for new protocols. */
 const template = 'failure-detector';
+
+const templateOf = (root: string): string => join(root, 'src', 'tools', 'protocol-template');
 
 const folderOf = (root: string, name: string): string => join(root, 'src', 'protocols', name);
 
@@ -21,6 +23,7 @@ const asTitle = (name: string): string =>
 /** Substitutes the new protocol's name in a template file's text or path. */
 export const renamed = (text: string, name: string): string =>
   text
+    .replaceAll('../../protocols/', '../')
     .replaceAll(template, name)
     .replaceAll(inCamelCase(template), inCamelCase(name))
     .replaceAll(inPascalCase(template), inPascalCase(name))
@@ -33,9 +36,9 @@ const reserved =
 
 /** Lists the template's files, relative to its folder. */
 const filesOf = (root: string): readonly string[] =>
-  readdirSync(folderOf(root, template), { recursive: true, withFileTypes: true })
+  readdirSync(templateOf(root), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name !== 'pins.json')
-    .map((entry) => join(entry.parentPath, entry.name).slice(folderOf(root, template).length + 1))
+    .map((entry) => join(entry.parentPath, entry.name).slice(templateOf(root).length + 1))
     .toSorted();
 
 /** Returns the identifiers and file names that the template uses. */
@@ -43,7 +46,7 @@ const namesIn = (root: string): ReadonlySet<string> =>
   new Set(
     filesOf(root).flatMap((file) => {
       if (!file.endsWith('.ts')) return [];
-      const text = readFileSync(join(folderOf(root, template), file), 'utf8');
+      const text = readFileSync(join(templateOf(root), file), 'utf8');
       const declared = text.matchAll(/\b(?:const|type|interface) (\w+)/g);
       const imported = text.matchAll(/\bimport (?:type )?\{([^}]*)\}/g);
       return [
@@ -78,7 +81,7 @@ const endOfList = '\n];\n';
 /** Copies the template under a new name and registers it in the list of protocols. */
 export const scaffold = (root: string, name: string): void => {
   for (const file of filesOf(root)) {
-    const text = readFileSync(join(folderOf(root, template), file), 'utf8');
+    const text = readFileSync(join(templateOf(root), file), 'utf8');
     const path = join(folderOf(root, name), renamed(file, name));
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, renamed(text, name));

@@ -7,7 +7,7 @@ import {
   generateExercise,
 } from '../../../course/exercises/library.ts';
 import { proofAddress } from '../../../course/exercises/proof.ts';
-import { unknownName } from '../../../kit/story/names.ts';
+import { unknownName } from '../../../story/names.ts';
 
 /** An exercise, with a link to the proof of each field. */
 export interface LoadedExercise {

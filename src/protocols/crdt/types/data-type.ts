@@ -1,4 +1,4 @@
-import { byNodeNumber, type Micros, type NodeId, type Operation } from '../../../kit/index.ts';
+import { byNodeNumber, type Micros, type NodeId, type Operation } from '../../../kit/internal.ts';
 import type { Parameters, RuleId } from '../paper.ts';
 import type { Tag, Vector } from '../vectors.ts';
 

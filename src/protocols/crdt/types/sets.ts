@@ -1,4 +1,4 @@
-import { withEntry } from '../../../kit/index.ts';
+import { withEntry } from '../../../kit/internal.ts';
 import { contains, formatTag, type Tag } from '../vectors.ts';
 import type { DataType, Edit } from './data-type.ts';
 

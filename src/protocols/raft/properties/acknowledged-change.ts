@@ -1,19 +1,19 @@
 import {
-  citeRaft as cite,
   defineProperties,
   type EventRecord,
   effectsByKind,
-  formatRaftMembers as formatMembers,
   isSameRequest,
   type Monitor,
   type RequestId,
   type RequestMessage,
-  raftNode,
   type Violation,
   violation,
   withMemory,
   withRelevance,
-} from '../../../kit/index.ts';
+} from '../../../kit/internal.ts';
+import { formatMembers } from '../configuration.ts';
+import { cite } from '../paper.ts';
+import { raftNode } from '../raft.ts';
 
 const statements = defineProperties('raft', cite, {
   'acknowledged-change-committed': {

@@ -1,9 +1,7 @@
-import {
-  type RaftConfiguration as Configuration,
-  type NodeId,
-  type RaftServer as Server,
-  termAt,
-} from '../../../kit/index.ts';
+import type { NodeId } from '../../../kit/internal.ts';
+import { termAt } from '../compacted-log.ts';
+import type { Configuration } from '../configuration.ts';
+import type { Server } from '../state.ts';
 
 /**
  * Tracks the configurations that can still elect a leader or commit. A configuration drops out when

@@ -1,19 +1,16 @@
 import {
-  type RaftEntry as Entry,
   type FactSources,
-  formatRaftEntry as formatEntry,
-  type RaftLog as Log,
   mapFacts,
   type NodeId,
   none,
-  raftNode,
-  type RaftServer as Server,
   type ServerChange,
   stableFacts,
-  startOf,
-  termAt,
   volatileFacts,
-} from '../../../kit/index.ts';
+} from '../../../kit/internal.ts';
+import { startOf, termAt } from '../compacted-log.ts';
+import { type Entry, formatEntry, type Log } from '../log.ts';
+import { raftNode } from '../raft.ts';
+import type { Server } from '../state.ts';
 
 /** A change in one server's state, with the entries that it applied. */
 export interface Change extends ServerChange<Server> {

@@ -1,11 +1,11 @@
 import {
   coverChanges,
   coverNote,
-  formatRaftMembers as formatMembers,
   type Monitor,
   monitorsOf,
   type NodeId,
-} from '../../../kit/index.ts';
+} from '../../../kit/internal.ts';
+import { formatMembers } from '../configuration.ts';
 import {
   becomesLeader,
   type Change,

@@ -2,15 +2,15 @@ import {
   Cluster,
   formatDuration,
   formatList,
-  hasRaftQuorum as hasQuorum,
   leaderLiveness,
   type Micros,
   type Monitor,
   majorityQuorum,
   type NodeId,
-  raftNode,
   violation,
-} from '../../../kit/index.ts';
+} from '../../../kit/internal.ts';
+import { hasQuorum } from '../configuration.ts';
+import { raftNode } from '../raft.ts';
 import { ActiveConfigurations } from './active-configurations.ts';
 import { volatileChanges } from './changes.ts';
 import { votersCaughtUp } from './membership.ts';

@@ -1,14 +1,7 @@
-import {
-  formatRaftMembers as formatMembers,
-  isRaftVoter as isVoter,
-  matchIndexOf,
-  monitorsOf,
-  raftQuorumsIntersect as quorumsIntersect,
-  type RaftServer as Server,
-  stateless,
-  violation,
-  withMemory,
-} from '../../../kit/index.ts';
+import { monitorsOf, stateless, violation, withMemory } from '../../../kit/internal.ts';
+import { formatMembers, isVoter, quorumsIntersect } from '../configuration.ts';
+import { matchIndexOf } from '../server.ts';
+import type { Server } from '../state.ts';
 import { ActiveConfigurations } from './active-configurations.ts';
 import { type Change, changes, roleChanges } from './changes.ts';
 import { statements } from './statements.ts';

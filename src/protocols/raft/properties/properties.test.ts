@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { configurationOf } from '../../../kit/raft/configuration.ts';
-import type { Server as Known, Role } from '../../../kit/raft/state.ts';
 import type { EventRecord, NodeState } from '../../../sim/record.ts';
 import { inFlight, plainEvent } from '../../../sim/testing/records.ts';
 import { runOf, verdictOf } from '../../testing/scenario-runs.ts';
+import { configurationOf } from '../configuration.ts';
 import { raft } from '../index.ts';
 import { library } from '../scenarios.ts';
+import type { Server as Known, Role } from '../state.ts';
 import { play, serverOf } from '../testing/scenario.ts';
 import { logOf, putEntry, Server } from '../testing/server.ts';
 

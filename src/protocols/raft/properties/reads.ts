@@ -5,13 +5,13 @@ import {
   type Monitor,
   monitorsOf,
   operationIdOf,
-  raftNode,
   relevanceOf,
-  type RaftServer as Server,
   violation,
   withMemory,
   withRelevance,
-} from '../../../kit/index.ts';
+} from '../../../kit/internal.ts';
+import { raftNode } from '../raft.ts';
+import type { Server } from '../state.ts';
 import { becomesLeader, type Change, changes, volatileRoleChanges } from './changes.ts';
 import { statements } from './statements.ts';
 

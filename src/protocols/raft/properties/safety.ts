@@ -1,8 +1,6 @@
 import {
   agreeByKey,
-  commonLength,
   durabilityMonitor,
-  formatRaftEntry as formatEntry,
   haveBoth,
   isSameValue,
   type LoggedWrite,
@@ -10,13 +8,13 @@ import {
   mapFacts,
   monitorsOf,
   none,
-  startOf,
   stateless,
-  termAt,
   type Violation,
   violation,
   withMemory,
-} from '../../../kit/index.ts';
+} from '../../../kit/internal.ts';
+import { commonLength, startOf, termAt } from '../compacted-log.ts';
+import { formatEntry } from '../log.ts';
 import { acknowledgedChangeCommitted } from './acknowledged-change.ts';
 import {
   type AppliedEntry,

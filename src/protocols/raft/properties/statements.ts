@@ -1,4 +1,5 @@
-import { citeRaft as cite, defineProperties } from '../../../kit/index.ts';
+import { defineProperties } from '../../../kit/internal.ts';
+import { cite } from '../paper.ts';
 
 /** The title, source and claim of each property, starting with the five in Figure 3. */
 export const statements = defineProperties('raft', cite, {

@@ -28,8 +28,12 @@ import { isSelected } from './selected.ts';
  */
 const template = {
   id: 'failure-detector',
-  load: async () => (await import('../../failure-detector/index.ts')).failureDetector,
+  load: async () => (await import('../../../tools/protocol-template/index.ts')).failureDetector,
 };
+
+/** Returns the path of a protocol's folder, relative to this one. */
+export const folderPathOf = ({ id }: Pick<Protocol, 'id'>): string =>
+  id === template.id ? '../../../tools/protocol-template' : `../../${id}`;
 
 /** The protocols under test, including the template. */
 export const folders: readonly Protocol[] = await Promise.all(

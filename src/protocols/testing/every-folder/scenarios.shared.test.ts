@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../sim/scenario.ts';
 import { type Micros, seconds } from '../../../sim/time.ts';
 import { LONGEST_TESTED, shown, traceOf } from '../scenario-runs.ts';
+import { folderPathOf } from './folders.ts';
 import type { SharedTests } from './shared-runs.ts';
 
 /**
@@ -25,7 +26,7 @@ export const tests: SharedTests = (protocol, runs) => {
     it('matches its trace', async () => {
       const run = runs.of(scenario);
       run.seekTo(tracedUntil(scenario));
-      const file = new URL(`../../${protocol.id}/traces/${id}.txt`, import.meta.url);
+      const file = new URL(`${folderPathOf(protocol)}/traces/${id}.txt`, import.meta.url);
       await expect(traceOf(run)).toMatchFileSnapshot(fileURLToPath(file));
     });
 

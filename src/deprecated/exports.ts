@@ -1,0 +1,511 @@
+// The released exports of `quorate` outside its documented core. They keep working; never remove one.
+// Editors strike out a re-export only if the tag is on its own name.
+
+export {
+  /** @deprecated */ resetChannel,
+} from '../kit/channel.ts';
+export {
+  /** @deprecated */ asynchronousClaims,
+  /** @deprecated */ barrettTable,
+  /** @deprecated */ consensusClaims,
+  /** @deprecated */ strongConsistency,
+} from '../kit/claims.ts';
+export {
+  /** @deprecated */ Connectivity,
+} from '../kit/connectivity.ts';
+export {
+  /** @deprecated */ type DiskParser,
+  /** @deprecated */ parseArray,
+  /** @deprecated */ parseInteger,
+  /** @deprecated */ parseNullable,
+  /** @deprecated */ parseObject,
+  /** @deprecated */ parseRecord,
+  /** @deprecated */ parseString,
+  /** @deprecated */ rejectValue,
+} from '../kit/disk.ts';
+export {
+  /** @deprecated */ durabilityMonitor,
+  /** @deprecated */ type LoggedWrite,
+} from '../kit/durability-monitor.ts';
+export {
+  /** @deprecated */ isUnpartitioned,
+  /** @deprecated */ type StableView,
+  /** @deprecated */ stableLiveness,
+  /** @deprecated */ taskLiveness,
+} from '../kit/epidemic/stable-liveness.ts';
+export {
+  /** @deprecated */ exactFigures,
+  /** @deprecated */ probabilityFigure,
+  /** @deprecated */ readCostMeasures,
+  /** @deprecated */ samplingTolerance,
+  /** @deprecated */ serverLevels,
+  /** @deprecated */ writeCostMeasures,
+  /** @deprecated */ writesAcrossServers,
+} from '../kit/experiments.ts';
+export {
+  /** @deprecated */ colouredByValue,
+  /** @deprecated */ describeValues,
+  /** @deprecated */ lastCells,
+  /** @deprecated */ lazyNodeDescription,
+  /** @deprecated */ type MessageStyle,
+} from '../kit/explain.ts';
+export {
+  /** @deprecated */ nodeAndLinkFaults,
+} from '../kit/faults.ts';
+export {
+  /** @deprecated */ nodeHeading,
+  /** @deprecated */ recentEvents,
+} from '../kit/figures/input.ts';
+export {
+  /** @deprecated */ latestKey,
+  /** @deprecated */ versionGraph,
+} from '../kit/figures/version-graph.ts';
+export {
+  /** @deprecated */ type Answer,
+  /** @deprecated */ answerFromSession,
+  /** @deprecated */ applyToStore,
+  /** @deprecated */ type Command,
+  /** @deprecated */ emptyStore,
+  /** @deprecated */ execute,
+  /** @deprecated */ isSameRequest,
+  /** @deprecated */ isStaleRequest,
+  /** @deprecated */ type KeyValueOperation,
+  /** @deprecated */ readCommand,
+  /** @deprecated */ type Store,
+} from '../kit/key-value.ts';
+export {
+  /** @deprecated */ fullQuorum,
+  /** @deprecated */ fullyConnected,
+  /** @deprecated */ localService,
+  /** @deprecated */ type Obligation,
+  /** @deprecated */ type QuorumRequirement,
+  /** @deprecated */ type Terms,
+} from '../kit/liveness.ts';
+export {
+  /** @deprecated */ inKeyOrder,
+  /** @deprecated */ withEntry,
+  /** @deprecated */ withoutEntry,
+} from '../kit/maps.ts';
+export {
+  /** @deprecated */ measure,
+} from '../kit/measures.ts';
+export {
+  /** @deprecated */ coverChanges,
+  /** @deprecated */ coverCompletion,
+  /** @deprecated */ coverNote,
+} from '../kit/monitors/coverage.ts';
+export {
+  /** @deprecated */ onlyKinds,
+  /** @deprecated */ type Property,
+  /** @deprecated */ relevanceOf,
+  /** @deprecated */ withRelevance,
+} from '../kit/monitors/fact-monitors.ts';
+export {
+  /** @deprecated */ honestOnly,
+  /** @deprecated */ mapFacts,
+  /** @deprecated */ type ServerChange,
+  /** @deprecated */ serverChanges,
+  /** @deprecated */ withMemory,
+} from '../kit/monitors/fact-reading.ts';
+export type {
+  /** @deprecated */ DefinedNode,
+  /** @deprecated */ EventOf,
+  /** @deprecated */ NodeTypes,
+  /** @deprecated */ NoteOptions,
+  /** @deprecated */ StartInput,
+} from '../kit/node/types.ts';
+export type {
+  /** @deprecated */ OneOf,
+} from '../kit/one-of.ts';
+export type {
+  /** @deprecated */ Invariant,
+  /** @deprecated */ NodeSnapshot,
+} from '../kit/protocol/invariant.ts';
+export {
+  /** @deprecated */ byNodeNumber,
+  /** @deprecated */ including,
+  /** @deprecated */ inNodeOrder,
+} from '../kit/quorum.ts';
+export {
+  /** @deprecated */ settlingLiveness,
+} from '../kit/settling/settling-liveness.ts';
+export {
+  /** @deprecated */ describeMissing,
+  /** @deprecated */ describeObstacles,
+  /** @deprecated */ explainWait,
+  /** @deprecated */ spellNumber,
+} from '../kit/why-not.ts';
+export {
+  /** @deprecated */ commandText,
+  /** @deprecated */ formatCount,
+  /** @deprecated */ formatDuration,
+  /** @deprecated */ formatList,
+  /** @deprecated */ formatPreview,
+  /** @deprecated */ formatTruncatedList,
+  /** @deprecated */ formatWithVerb,
+  /** @deprecated */ haveBoth,
+  /** @deprecated */ outcomeText,
+  /** @deprecated */ resultText,
+} from '../kit/words.ts';
+export {
+  /** @deprecated */ type Execution,
+  /** @deprecated */ executeRead,
+  /** @deprecated */ executeWrite,
+  /** @deprecated */ isReadOperation,
+  /** @deprecated */ keyValueOperations,
+  /** @deprecated */ type ReadOperation,
+  /** @deprecated */ type ReadOrWrite,
+  /** @deprecated */ readsAndWrites,
+  /** @deprecated */ sampleValue,
+  /** @deprecated */ type WriteOperation,
+  /** @deprecated */ withChanges,
+} from '../kit/writes.ts';
+export {
+  /** @deprecated */ type BrachaInstance,
+  /** @deprecated */ type BrachaThresholds,
+  /** @deprecated */ type BrachaType,
+  /** @deprecated */ brachaThresholds,
+  /** @deprecated */ newBrachaInstance,
+  /** @deprecated */ stepBracha,
+} from '../protocols/bracha-broadcast/bracha.ts';
+export {
+  /** @deprecated */ correctQuorumObligation,
+  /** @deprecated */ corruptedBy,
+  /** @deprecated */ forgingBehaviours,
+} from '../protocols/families/agreement/byzantine.ts';
+export {
+  /** @deprecated */ durableLinks,
+  /** @deprecated */ type LinkMessage,
+  /** @deprecated */ type LinkState,
+  /** @deprecated */ type Numbered,
+} from '../protocols/families/agreement/durable-links.ts';
+export {
+  /** @deprecated */ type FastQuorums,
+  /** @deprecated */ fastQuorumParameter,
+  /** @deprecated */ fastQuorums,
+} from '../protocols/families/agreement/fast-quorums.ts';
+export {
+  /** @deprecated */ collectMeasures,
+  /** @deprecated */ countMessages,
+  /** @deprecated */ describeQuorumSide,
+  /** @deprecated */ timeOfLastNote,
+} from '../protocols/families/agreement/reporting.ts';
+export {
+  /** @deprecated */ byzantineLimit,
+  /** @deprecated */ type Votes,
+  /** @deprecated */ votersFor,
+} from '../protocols/families/agreement/votes.ts';
+export {
+  /** @deprecated */ ClientHistory,
+  /** @deprecated */ type ClientSession,
+} from '../protocols/families/causal/client-history.ts';
+export {
+  /** @deprecated */ centreOf,
+  /** @deprecated */ coversVersion,
+  /** @deprecated */ formatCentre,
+  /** @deprecated */ formatVersion,
+  /** @deprecated */ globalReplicas,
+  /** @deprecated */ layoutOf,
+  /** @deprecated */ ringReplicas,
+  /** @deprecated */ streamOf,
+  /** @deprecated */ versionOf,
+} from '../protocols/families/causal/data-centres.ts';
+export {
+  /** @deprecated */ type CheckMessage,
+  /** @deprecated */ type CheckState,
+  /** @deprecated */ type DependencyChecks,
+  /** @deprecated */ dependencyChecks,
+  /** @deprecated */ nextReadyWrite,
+  /** @deprecated */ noChecks,
+} from '../protocols/families/causal/dependency-checks.ts';
+export {
+  /** @deprecated */ LogIndex,
+} from '../protocols/families/causal/log-index.ts';
+export {
+  /** @deprecated */ causalGuarantees,
+  /** @deprecated */ causalVisibility,
+  /** @deprecated */ propagationLiveness,
+  /** @deprecated */ retransmissionTerms,
+  /** @deprecated */ sessionClientSettings,
+  /** @deprecated */ strongConvergence,
+} from '../protocols/families/causal/monitors.ts';
+export {
+  /** @deprecated */ dependencyFigure,
+  /** @deprecated */ describeCentrePart,
+  /** @deprecated */ explainBacklog,
+  /** @deprecated */ recentKeys,
+  /** @deprecated */ sessionTokens,
+} from '../protocols/families/causal/presentation.ts';
+export {
+  /** @deprecated */ closeQueue,
+  /** @deprecated */ dequeue,
+  /** @deprecated */ emptyQueues,
+  /** @deprecated */ enqueue,
+  /** @deprecated */ onQueueAck,
+  /** @deprecated */ onQueueTimeout,
+  /** @deprecated */ type QueueAck,
+  /** @deprecated */ type Queued,
+  /** @deprecated */ type QueueState,
+  /** @deprecated */ queuedStoreDurability,
+  /** @deprecated */ queueResendParameter,
+  /** @deprecated */ startQueues,
+} from '../protocols/families/causal/queues.ts';
+export {
+  /** @deprecated */ type ReplicaRead,
+  /** @deprecated */ replicaReads,
+} from '../protocols/families/causal/replica-reads.ts';
+export {
+  /** @deprecated */ admitRequest,
+  /** @deprecated */ applyVersionedWrite,
+  /** @deprecated */ describeVersionedStore,
+  /** @deprecated */ emptyVersionedStore,
+  /** @deprecated */ formatWrite,
+  /** @deprecated */ isNewerVersion,
+  /** @deprecated */ type VersionedStore,
+  /** @deprecated */ type VersionedWrite,
+  /** @deprecated */ type WriteVersion,
+} from '../protocols/families/causal/store.ts';
+export {
+  /** @deprecated */ dominates,
+  /** @deprecated */ formatVector,
+  /** @deprecated */ indexOfServer,
+  /** @deprecated */ laggingEntries,
+  /** @deprecated */ mergeVectors,
+  /** @deprecated */ serverAtIndex,
+  /** @deprecated */ type Vector,
+  /** @deprecated */ zeroVector,
+} from '../protocols/families/causal/vectors.ts';
+export {
+  /** @deprecated */ finalDecisions,
+} from '../protocols/families/commit/decisions.ts';
+export {
+  /** @deprecated */ appendedRecords,
+  /** @deprecated */ type CommitLog,
+  /** @deprecated */ cellsOfLog,
+  /** @deprecated */ decisionsAgree,
+  /** @deprecated */ forceLog,
+  /** @deprecated */ type Logged,
+  /** @deprecated */ writeLogRecord,
+} from '../protocols/families/commit/log.ts';
+export {
+  /** @deprecated */ findLastRecord,
+  /** @deprecated */ type IndexedLog,
+  /** @deprecated */ openIndexedLog,
+  /** @deprecated */ writeIndexedRecord,
+} from '../protocols/families/commit/log-index.ts';
+export {
+  /** @deprecated */ measureCommits,
+} from '../protocols/families/commit/measures.ts';
+export {
+  /** @deprecated */ shardGrid,
+} from '../protocols/families/commit/shard-grid.ts';
+export {
+  /** @deprecated */ coordinatorOf,
+  /** @deprecated */ type Decision,
+  /** @deprecated */ decisionLabels,
+  /** @deprecated */ formatTransactionOutcome,
+  /** @deprecated */ MAX_PARTICIPANTS,
+  /** @deprecated */ operationOf,
+  /** @deprecated */ refusingServerParameter,
+  /** @deprecated */ requestOf,
+  /** @deprecated */ shardLabel,
+  /** @deprecated */ type TransactionId,
+  /** @deprecated */ transactionIdOf,
+  /** @deprecated */ type Write,
+  /** @deprecated */ writesByShard,
+  /** @deprecated */ writesOf,
+  /** @deprecated */ writesText,
+} from '../protocols/families/commit/transactions.ts';
+export {
+  /** @deprecated */ CrashLog,
+} from '../protocols/families/epidemic/crash-log.ts';
+export {
+  /** @deprecated */ childrenOf,
+  /** @deprecated */ depthOf,
+  /** @deprecated */ differingNodes,
+  /** @deprecated */ type Hashed,
+  /** @deprecated */ nodeHash,
+  /** @deprecated */ pathOf,
+  /** @deprecated */ type TreeNode,
+} from '../protocols/families/epidemic/merkle.ts';
+export {
+  /** @deprecated */ Timeline,
+} from '../protocols/families/epidemic/timeline.ts';
+export {
+  /** @deprecated */ CompactedLog,
+  /** @deprecated */ commonLength,
+  /** @deprecated */ type Log,
+  /** @deprecated */ lastTermOf,
+  /** @deprecated */ startOf,
+  /** @deprecated */ termAt,
+} from '../protocols/raft/compacted-log.ts';
+export {
+  /** @deprecated */ type Configuration as RaftConfiguration,
+  /** @deprecated */ formatMembers as formatRaftMembers,
+  /** @deprecated */ hasQuorum as hasRaftQuorum,
+  /** @deprecated */ isVoter as isRaftVoter,
+  /** @deprecated */ quorumsIntersect as raftQuorumsIntersect,
+} from '../protocols/raft/configuration.ts';
+export {
+  /** @deprecated */ candidacyOf,
+  /** @deprecated */ voteRefusal,
+} from '../protocols/raft/elections.ts';
+export {
+  /** @deprecated */ createRaftServer,
+  /** @deprecated */ type RaftInput,
+  /** @deprecated */ stepRaftServer,
+} from '../protocols/raft/embedded.ts';
+export {
+  /** @deprecated */ type Entry as RaftEntry,
+  /** @deprecated */ formatEntry as formatRaftEntry,
+  /** @deprecated */ isUpToDate,
+  /** @deprecated */ type Log as RaftLog,
+} from '../protocols/raft/log.ts';
+export type {
+  /** @deprecated */ Message as RaftMessage,
+} from '../protocols/raft/messages.ts';
+export {
+  /** @deprecated */ cite as citeRaft,
+  /** @deprecated */ raftParameters,
+  /** @deprecated */ rules as raftRules,
+} from '../protocols/raft/paper.ts';
+export {
+  /** @deprecated */ raftNode,
+  /** @deprecated */ raftOperations,
+} from '../protocols/raft/raft.ts';
+export {
+  /** @deprecated */ leaseEnd as raftLeaseEnd,
+} from '../protocols/raft/reads.ts';
+export {
+  /** @deprecated */ isPreCandidate,
+  /** @deprecated */ matchIndexOf,
+} from '../protocols/raft/server.ts';
+export type {
+  /** @deprecated */ Durable as RaftDurable,
+  /** @deprecated */ Server as RaftServer,
+} from '../protocols/raft/state.ts';
+export {
+  /** @deprecated */ Cluster,
+} from '../sim/cluster.ts';
+export type {
+  /** @deprecated */ AnyEffect,
+  /** @deprecated */ WireMessage,
+} from '../sim/effect.ts';
+export {
+  /** @deprecated */ effectsByKind,
+} from '../sim/effects-by-kind.ts';
+export type {
+  /** @deprecated */ Evaluation,
+} from '../sim/evaluation.ts';
+export type {
+  /** @deprecated */ Level,
+  /** @deprecated */ NamedExperiment,
+  /** @deprecated */ PublishedFigure,
+} from '../sim/experiment.ts';
+export {
+  /** @deprecated */ formatFailureReason,
+} from '../sim/failure-reason.ts';
+export type {
+  /** @deprecated */ Cut,
+  /** @deprecated */ Figure,
+  /** @deprecated */ FigureBox,
+  /** @deprecated */ GraphDiagram,
+  /** @deprecated */ GraphVertex,
+  /** @deprecated */ GridDiagram,
+  /** @deprecated */ SequenceDiagram,
+} from '../sim/figure.ts';
+export {
+  /** @deprecated */ hashOf,
+} from '../sim/fingerprint.ts';
+export type {
+  /** @deprecated */ Glossary,
+} from '../sim/glossary.ts';
+export type {
+  /** @deprecated */ OperationId,
+} from '../sim/identifiers.ts';
+export {
+  /** @deprecated */ none,
+} from '../sim/none.ts';
+export {
+  /** @deprecated */ isRead,
+  /** @deprecated */ keysOf,
+  /** @deprecated */ type OperationResult,
+  /** @deprecated */ type Outcome,
+  /** @deprecated */ operationText,
+  /** @deprecated */ TOMBSTONE,
+} from '../sim/operation.ts';
+export type {
+  /** @deprecated */ ByzantineBehaviour,
+  /** @deprecated */ Contrast,
+  /** @deprecated */ FigureInput,
+  /** @deprecated */ Guarantee,
+  /** @deprecated */ LogCell,
+  /** @deprecated */ Measure,
+  /** @deprecated */ MembershipStatus,
+  /** @deprecated */ MetricsCollector,
+  /** @deprecated */ Monitor,
+  /** @deprecated */ MonitorSetup,
+  /** @deprecated */ MonitorWatch,
+  /** @deprecated */ NodeDescription,
+  /** @deprecated */ PictureProps,
+  /** @deprecated */ QuorumMeter,
+  /** @deprecated */ SearchHints,
+  /** @deprecated */ Surroundings,
+  /** @deprecated */ Violation,
+  /** @deprecated */ Wait,
+  /** @deprecated */ WatchRun,
+} from '../sim/protocol.ts';
+export type {
+  /** @deprecated */ NodeInput,
+  /** @deprecated */ ParameterValue,
+} from '../sim/protocol-setup.ts';
+export {
+  /** @deprecated */ draw,
+  /** @deprecated */ randomBelow,
+  /** @deprecated */ randomInRange,
+  /** @deprecated */ shuffled,
+  /** @deprecated */ split,
+  /** @deprecated */ streamKey,
+  /** @deprecated */ withProbability,
+} from '../sim/random.ts';
+export {
+  /** @deprecated */ changesNothing,
+  /** @deprecated */ type EventRecord,
+  /** @deprecated */ type MessageInFlight,
+  /** @deprecated */ messageIdOf,
+  /** @deprecated */ type NodeState,
+} from '../sim/record.ts';
+export {
+  /** @deprecated */ isSameValue,
+} from '../sim/same-value.ts';
+export type {
+  /** @deprecated */ Scenario,
+} from '../sim/scenario.ts';
+export {
+  /** @deprecated */ type Signature,
+  /** @deprecated */ signatureOf,
+  /** @deprecated */ unforgeable,
+} from '../sim/signature.ts';
+export type {
+  /** @deprecated */ StoryWords,
+} from '../sim/story-words.ts';
+export {
+  /** @deprecated */ type MicrosRange,
+  /** @deprecated */ milliseconds,
+} from '../sim/time.ts';
+export {
+  /** @deprecated */ chainTopology,
+  /** @deprecated */ starTopology,
+  /** @deprecated */ type Topology,
+  /** @deprecated */ type TopologyInput,
+} from '../sim/topology.ts';
+export type {
+  /** @deprecated */ BehaviourSet,
+  /** @deprecated */ EventBase,
+  /** @deprecated */ ReplyMessage,
+  /** @deprecated */ RequestDelivered,
+  /** @deprecated */ RequestMessage,
+} from '../sim/wire.ts';
+export {
+  /** @deprecated */ fixedLatencies,
+} from '../story/vocabulary.ts';

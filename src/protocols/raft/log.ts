@@ -1,0 +1,77 @@
+import { type Command, commandText, type Store } from '../../kit/internal.ts';
+import { type Log as KitLog, lastTermOf, startOf, termAt } from './compacted-log.ts';
+import { formatMembers, type Members } from './configuration.ts';
+
+/** A log entry: the term in which a leader received it, and its command (null for a no-op). */
+export interface Entry {
+  readonly term: number;
+  readonly command: Command | null;
+  /** Present in configuration entries (§6). */
+  readonly members?: Members;
+}
+
+/** The state after applying all entries up to `lastIncludedIndex` (§7). */
+export interface Snapshot {
+  readonly lastIncludedIndex: number;
+  readonly lastIncludedTerm: number | null;
+  /** Null if the snapshot-configuration rule is disabled. */
+  readonly members: Members | null;
+  readonly store: Store;
+}
+
+/** A server's log. */
+export type Log = KitLog<Entry>;
+
+/**
+ * Whether a log that ends at (lastLogIndex, lastLogTerm) is at least as up to date as `log`: the
+ * later last term wins, and with equal terms the longer log (§5.4.1).
+ */
+export const isUpToDate = (lastLogIndex: number, lastLogTerm: number, log: Log): boolean => {
+  const ownTerm = lastTermOf(log);
+  return lastLogTerm === ownTerm ? lastLogIndex >= log.length : lastLogTerm > ownTerm;
+};
+
+/** Returns the first index of the term that the entry at `index` belongs to. */
+export const firstIndexOfTermAt = (log: Log, index: number): number => {
+  const term = termAt(log, index);
+  let first = index;
+  while (first > 1 && termAt(log, first - 1) === term) first--;
+  return first;
+};
+
+/**
+ * Merges entries after `prevLogIndex`, truncating only from the first conflict (Figure 2,
+ * AppendEntries 3–4). Returns the same log if nothing changes.
+ */
+export const withEntriesAfter = (
+  log: Log,
+  prevLogIndex: number,
+  entries: readonly Entry[],
+): Log => {
+  // Compacted entries are committed, so they cannot conflict.
+  let known = Math.min(entries.length, Math.max(0, startOf(log) - prevLogIndex));
+  while (known < entries.length) {
+    const term = termAt(log, prevLogIndex + known + 1);
+    if (term === null || term !== entries[known]?.term) break;
+    known++;
+  }
+  if (known === entries.length) return log;
+  return log.truncate(prevLogIndex + known).append(...entries.slice(known));
+};
+
+/** Formats an entry: `x=7`, `get x`, `no-op`, `members n1 n2 n3`. */
+export const formatEntry = ({ command, members }: Entry): string => {
+  if (members !== undefined) return formatMembers(members);
+  return command === null ? 'no-op' : commandText(command.operation);
+};
+
+/** Formats an index range: `index 2`, `indices 2 to 4`. */
+export const formatIndices = (from: number, to: number): string =>
+  from === to ? `index ${to}` : `indices ${from} to ${to}`;
+
+/** Formats a range of entries and the content of the last: `index 2 (x=7)`. */
+export const formatEntries = (log: Log, from: number, to: number): string => {
+  const last = log.at(to - 1);
+  const text = last === undefined ? '' : formatEntry(last);
+  return `${formatIndices(from, to)} (${from === to ? '' : 'the last is '}${text})`;
+};

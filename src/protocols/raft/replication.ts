@@ -1,0 +1,153 @@
+import { formatList, type NodeId } from '../../kit/internal.ts';
+import { recordResponse } from './check-quorum.ts';
+import { advanceCommitIndex, answerClients, isStored } from './commit.ts';
+import { termAt } from './compacted-log.ts';
+import { isVoter } from './configuration.ts';
+import type { Message } from './messages.ts';
+import { matchIndexOf, nextIndexOf, observeTerm } from './server.ts';
+import { byFollower, type Node, type On } from './state.ts';
+
+/** Initialises the leader's state, appends the optional no-op (§8) and sends the first AppendEntries. */
+export const becomeLeader = (node: Node): void => {
+  const { id, state } = node;
+  const { others: followers } = state.configuration;
+  const others = state.votesGranted.filter((voter) => voter !== id);
+  const how =
+    others.length === 0 ? 'with its own vote alone' : `with votes from ${formatList(others)}`;
+  const options = { rule: 'raft/majority', section: '§5.2', important: true } as const;
+  node.note(`wins term ${state.currentTerm} ${how}`, options);
+  const { length } = state.log;
+  state.leaderId = id;
+  if (node.parameters.noOpOnElection) {
+    state.log = state.log.append({ term: state.currentTerm, command: null });
+  }
+  state.nextIndex = byFollower(followers, () => length + 1);
+  state.matchIndex = byFollower(followers, () => 0);
+  if (node.role === 'candidate') node.cancelTimer('voteRetry');
+  const { checkQuorum, electionTimeoutMaximum } = node.parameters;
+  if (checkQuorum) node.setTimer('quorumCheck', electionTimeoutMaximum);
+  node.become('leader');
+  replicate(node, state.log.length);
+};
+
+/** Replicates the log after an append at `index`, committing at once if the leader alone is a quorum. */
+export const replicate = (node: Node, index: number): void => {
+  const answers = advanceCommitIndex(node, index);
+  broadcastEntries(node, whenToSend(node));
+  answerClients(node, answers);
+};
+
+/** Builds the AppendEntries for a follower whose next entry is at `nextIndex`. */
+const appendEntriesFrom = (
+  { id, parameters, readonlyState: state }: Node,
+  nextIndex: number,
+): Extract<Message, { type: 'appendEntries' | 'installSnapshot' }> => {
+  const { currentTerm: term, log, round, snapshot } = state;
+  if (snapshot !== null && nextIndex <= snapshot.lastIncludedIndex) {
+    return { type: 'installSnapshot', term, leaderId: id, snapshot };
+  }
+  const message = {
+    type: 'appendEntries',
+    term,
+    leaderId: id,
+    prevLogIndex: nextIndex - 1,
+    prevLogTerm: termAt(log, nextIndex - 1) ?? 0,
+    entries: log.slice(nextIndex - 1, nextIndex - 1 + parameters.batchSize),
+    leaderCommit: state.commitIndex,
+  } as const;
+  return parameters.reads === 'log' ? message : { ...message, round };
+};
+
+/** Sends each follower the entries from its nextIndex on. Followers at the same index share a message. */
+export const broadcastEntries = (node: Node, when?: 'at once'): void => {
+  if (node.parameters.reads !== 'log') {
+    // A heartbeat round is identified by its send time.
+    node.state.round = Math.max(node.now, node.state.round + 1);
+  }
+  const state = node.readonlyState;
+  let message: ReturnType<typeof appendEntriesFrom> | null = null;
+  let from = 0;
+  for (const other of state.configuration.others) {
+    const nextIndex = nextIndexOf(state, other);
+    if (message === null || from !== nextIndex) message = appendEntriesFrom(node, nextIndex);
+    from = nextIndex;
+    node.send(other, message, when);
+  }
+};
+
+/** Sends a heartbeat, which also retransmits unacknowledged entries. */
+export const heartbeat = (node: Node): void => {
+  node.setTimer('heartbeatDue', node.parameters.heartbeatInterval);
+  broadcastEntries(node, maySendAtOnce(node) ? 'at once' : undefined);
+};
+
+/**
+ * Returns whether AppendEntries may overtake the leader's own disk write (D §10.2.1). It must not
+ * announce a commit that depends on that write.
+ */
+const maySendAtOnce = (node: Node): boolean => {
+  const { commitIndex, currentTerm, log } = node.readonlyState;
+  return termAt(log, commitIndex) !== currentTerm || isStored(node, commitIndex, 'by others');
+};
+
+/** Returns the send mode for new entries. */
+const whenToSend = (node: Node): 'at once' | undefined =>
+  node.parameters.writeInParallel && maySendAtOnce(node) ? 'at once' : undefined;
+
+/** Advances a follower's progress on success, or backtracks after a failed consistency check (§5.3). */
+export const onAppendEntriesResponse = (
+  node: Node,
+  { from, message }: On<'appendEntriesResponse'>,
+): void => {
+  const state = node.readonlyState;
+  if (message.term !== state.currentTerm) return observeTerm(node, message.term);
+  // A wiped voter may have forgotten a newer leader, so it cannot count towards a quorum.
+  const isWipedVoter = message.isNew === true && isVoter(state.configuration, from);
+  if (!isWipedVoter) recordResponse(node, from, message.round);
+  const nextIndex = nextIndexOf(state, from);
+  if (message.success) {
+    const { matchIndex } = message;
+    if (isWipedVoter) return setNextIndex(node, from, matchIndex + 1);
+    if (matchIndex > matchIndexOf(state, from) || matchIndex >= nextIndex)
+      updateProgress(node, from, matchIndex);
+    return;
+  }
+  // Ignore a rejection of anything but the latest probe.
+  const { conflict, prevLogIndex } = message;
+  if (prevLogIndex === 0 || prevLogIndex !== nextIndex - 1) return;
+  // "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry".
+  const end = Math.max(1, conflict?.index ?? prevLogIndex);
+  setNextIndex(node, from, end);
+  // A log shorter than matchIndex means that the follower lost acknowledged entries.
+  const hasLost = conflict?.term == null && matchIndexOf(state, from) >= end;
+  if (hasLost) node.state.matchIndex = state.matchIndex.with(from, end - 1);
+  sendEntries(node, from);
+};
+
+export const setNextIndex = (node: Node, follower: NodeId, nextIndex: number): void => {
+  const before = nextIndexOf(node.state, follower);
+  node.state.nextIndex = node.state.nextIndex.with(follower, nextIndex);
+  if (nextIndex >= before) return;
+  const text = `lowers nextIndex for ${follower} from ${before} to ${nextIndex} and retries`;
+  node.note(text, { section: '§5.3' });
+};
+
+/**
+ * "If successful: update nextIndex and matchIndex for follower". After a full batch, any remaining
+ * entries are sent immediately.
+ */
+export const updateProgress = (node: Node, follower: NodeId, matchIndex: number): void => {
+  const { state } = node;
+  if (!state.configuration.others.includes(follower)) return;
+  const firstSent = nextIndexOf(state, follower);
+  if (matchIndex > matchIndexOf(state, follower)) {
+    state.matchIndex = state.matchIndex.with(follower, matchIndex);
+  }
+  answerClients(node, advanceCommitIndex(node, matchIndex));
+  setNextIndex(node, follower, matchIndex + 1);
+  const wasFullBatch = matchIndex - firstSent + 1 >= node.parameters.batchSize;
+  if (wasFullBatch && matchIndex < state.log.length) sendEntries(node, follower);
+};
+
+const sendEntries = (node: Node, to: NodeId): void =>
+  node.send(to, appendEntriesFrom(node, nextIndexOf(node.state, to)), whenToSend(node));

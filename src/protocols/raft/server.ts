@@ -1,0 +1,180 @@
+import {
+  type Answer,
+  applyToStore,
+  type Micros,
+  type NodeId,
+  SharedList,
+  SharedMap,
+} from '../../kit/internal.ts';
+import { CompactedLog, startOf, termAt } from './compacted-log.ts';
+import type { Configuration } from './configuration.ts';
+import {
+  byFollower,
+  followerDefaults,
+  latestConfiguration,
+  type Node,
+  type Server,
+  type State,
+} from './state.ts';
+
+/** Starts a new randomised election timeout (§5.2). */
+export const resetElectionTimer = (node: Node): void => {
+  const { electionTimeoutMinimum } = node.parameters;
+  node.setTimer('electionTimeout', [electionTimeoutMinimum, longestElectionTimeout(node)]);
+};
+
+const longestElectionTimeout = (node: Node): Micros => {
+  const { electionTimeoutMaximum, electionTimeoutMinimum } = node.parameters;
+  return node.ruleEnabled('raft/randomised-timeouts')
+    ? electionTimeoutMaximum
+    : electionTimeoutMinimum;
+};
+
+/**
+ * "If RPC request or response contains term T > currentTerm: set currentTerm = T" (§5.1): the vote of
+ * the old term and its leader are forgotten.
+ */
+export const adoptTerm = ({ state }: Node, term: number): void => {
+  if (term <= state.currentTerm) return;
+  state.currentTerm = term;
+  state.votedFor = null;
+  state.leaderId = null;
+  state.votesGranted = [];
+};
+
+/** "…, convert to follower" (§5.1), unless the rule is off. */
+export const stepsDownFor = (node: Node, term: number): boolean =>
+  node.role !== 'follower' &&
+  node.ruleEnabled('raft/step-down-on-higher-term') &&
+  term > node.state.currentTerm;
+
+/** Adopts the term of a valid leader's message and records the contact. */
+export const recogniseLeader = (
+  node: Node,
+  { leaderId, term }: { readonly leaderId: NodeId; readonly term: number },
+): void => {
+  const { state } = node;
+  adoptTerm(node, term);
+  state.leaderId = leaderId;
+  if (state.heardAt !== null) state.heardAt = node.now;
+  if (isPreCandidate(node.state)) state.votesGranted = [];
+};
+
+/** Switches configuration. A leader keeps its progress for the remaining followers. */
+export const setConfiguration = ({ state }: Node, configuration: Configuration): void => {
+  const { log, matchIndex, nextIndex } = state;
+  state.configuration = configuration;
+  if (matchIndex.size === 0) return;
+  const { others } = configuration;
+  state.nextIndex = byFollower(others, (each) => nextIndex.get(each) ?? Math.max(1, log.length));
+  state.matchIndex = byFollower(others, (each) => matchIndex.get(each) ?? 0);
+};
+
+/** Returns a follower's matchIndex. */
+export const matchIndexOf = ({ matchIndex }: Pick<State, 'matchIndex'>, id: NodeId): number =>
+  matchIndex.get(id) ?? 0;
+
+/** Returns a follower's nextIndex. */
+export const nextIndexOf = ({ nextIndex }: Pick<State, 'nextIndex'>, id: NodeId): number =>
+  nextIndex.get(id) ?? 1;
+
+/** §6: "a server always uses the latest configuration in its log, regardless of whether the entry is committed". */
+export const rereadConfiguration = (node: Node): void => {
+  const { commitIndex, log, self } = node.state;
+  const end = node.ruleEnabled('raft/use-configuration-when-stored') ? log.length : commitIndex;
+  setConfiguration(node, latestConfiguration(self, node.state, end));
+};
+
+/** Returns whether a follower is collecting pre-votes (D §9.6). */
+export const isPreCandidate = ({ role, votesGranted }: Server): boolean =>
+  role === 'follower' && votesGranted.length > 0;
+
+/** Schedules a retransmission of RequestVote (§5.1), unless the election would time out first. */
+export const setVoteRetry = (node: Node): void => {
+  const { voteRetryInterval } = node.parameters;
+  if (voteRetryInterval < longestElectionTimeout(node))
+    node.setTimer('voteRetry', voteRetryInterval);
+};
+
+/**
+ * Converts to follower. Waiting clients are redirected rather than failed, because their entries may
+ * still commit and a retry with the same request ID is safe.
+ */
+export const becomeFollower = (node: Node): void => {
+  const { state, role } = node;
+  const leader = state.leaderId === null ? [] : [state.leaderId];
+  for (const request of state.pendingRequests) node.redirect(request, leader);
+  for (const { from, request } of state.reads) if (from === null) node.redirect(request, []);
+  for (const asked of [state.change, state.transfer])
+    if (asked !== null) node.redirect(asked.request, leader);
+  Object.assign(state, followerDefaults);
+  if (role === 'candidate') node.cancelTimer('voteRetry');
+  else
+    for (const timer of ['heartbeatDue', 'quorumCheck', 'transferDue'] as const)
+      node.cancelTimer(timer);
+  node.become('follower');
+};
+
+/** Steps down in response to a message. `term` is the server's term before that message. */
+export const stepDown = (node: Node, term: number): void => {
+  const { state, role } = node;
+  becomeFollower(node);
+  const { currentTerm, leaderId } = state;
+  if (currentTerm === term) {
+    node.note(`accepts ${leaderId} as leader of term ${currentTerm}`, { section: '§5.2' });
+    return;
+  }
+  const options = { rule: 'raft/step-down-on-higher-term', section: '§5.1' } as const;
+  if (role === 'candidate') {
+    node.note(`sees term ${currentTerm} and abandons its election`, options);
+  } else {
+    const text = `sees term ${currentTerm} and steps down as leader of term ${term}`;
+    node.note(text, { ...options, important: true });
+  }
+};
+
+/** Adopts a higher term from an otherwise irrelevant message, stepping down if necessary. */
+export const observeTerm = (node: Node, term: number): void => {
+  const before = node.state.currentTerm;
+  const stepsDown = stepsDownFor(node, term);
+  adoptTerm(node, term);
+  if (stepsDown) stepDown(node, before);
+};
+
+/** "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (§5.3). */
+export const applyUpTo = (node: Node, commitIndex: number): readonly Answer[] => {
+  const { state } = node;
+  const answers: Answer[] = [];
+  const detectDuplicates = node.ruleEnabled('raft/duplicate-detection');
+  for (let index = state.lastApplied + 1; index <= commitIndex; index++) {
+    const command = state.log.at(index - 1)?.command;
+    if (!command) continue;
+    const { answer, store } = applyToStore(state.store, command, detectDuplicates);
+    state.store = store;
+    if (answer !== null) answers.push(answer);
+  }
+  state.commitIndex = commitIndex;
+  state.lastApplied = commitIndex;
+  if (!node.ruleEnabled('raft/use-configuration-when-stored')) rereadConfiguration(node);
+  const { snapshotAfter, snapshots } = node.parameters;
+  if (snapshots && commitIndex - startOf(state.log) >= snapshotAfter) takeSnapshot(node);
+  return answers;
+};
+
+/** Replaces the applied entries with a snapshot (§7). */
+const takeSnapshot = (node: Node): void => {
+  const { state } = node;
+  const { lastApplied: end, log, store } = state;
+  const lastIncludedTerm = node.ruleEnabled('raft/snapshot-last-term') ? termAt(log, end) : null;
+  const { members } = latestConfiguration(node.state.self, state, end);
+  state.snapshot = {
+    lastIncludedIndex: end,
+    lastIncludedTerm,
+    members: node.ruleEnabled('raft/snapshot-configuration') ? members : null,
+    store: node.ruleEnabled('raft/snapshot-sessions')
+      ? store
+      : { ...store, sessions: SharedMap.from() },
+  };
+  state.log = new CompactedLog(end, lastIncludedTerm, SharedList.from(log.slice(end)));
+  node.note(`compacts its log into a snapshot up to index ${end}`, { section: '§7' });
+};

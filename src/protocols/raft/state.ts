@@ -1,0 +1,199 @@
+import {
+  type EventOf as Delivered,
+  emptyStore,
+  inNodeOrder,
+  type KeyValueOperation,
+  type Micros,
+  type NodeContext,
+  type NodeId,
+  type RequestId,
+  type ServerState,
+  SharedList,
+  SharedMap,
+  type StartInput,
+  type Store,
+} from '../../kit/internal.ts';
+import { startOf } from './compacted-log.ts';
+import { type Configuration, configurationOf, type Members } from './configuration.ts';
+import type { Entry, Log, Snapshot } from './log.ts';
+import type { Message } from './messages.ts';
+import type { Parameters, RuleId } from './paper.ts';
+
+/** A log index for each follower: nextIndex[] or matchIndex[]. */
+export type ByFollower = SharedMap<NodeId, number>;
+
+export const byFollower = (
+  followers: readonly NodeId[],
+  numberOf: (follower: NodeId) => number,
+): ByFollower => SharedMap.from(followers.map((each) => [each, numberOf(each)]));
+
+const noFollowers: ByFollower = SharedMap.from();
+
+export interface State {
+  // Persistent state on all servers.
+  currentTerm: number;
+  votedFor: NodeId | null;
+  log: Log;
+  /** The compacted prefix of the log, if any. */
+  snapshot: Snapshot | null;
+  /** Whether the disk was wiped, so the server must rejoin before it votes (`newNames`). */
+  hasForgotten: boolean;
+
+  // Volatile state on all servers.
+  commitIndex: number;
+  lastApplied: number;
+  store: Store;
+  /** The current term's leader, if known. */
+  leaderId: NodeId | null;
+  /**
+   * Local time of the last message from the leader. Null if leader stickiness is not in use, and
+   * infinite while a restarted server withholds its vote.
+   */
+  heardAt: Micros | null;
+  /** The latest known configuration, whether committed or not. */
+  configuration: Configuration;
+
+  /** The votes or pre-votes received, including the server's own. */
+  votesGranted: readonly NodeId[];
+
+  // Volatile state on leaders, for each replication target. Empty on other servers.
+  nextIndex: ByFollower;
+  matchIndex: ByFollower;
+  /** Client requests awaiting a reply. */
+  pendingRequests: readonly RequestId[];
+  /** The followers that have replied since the last CheckQuorum. */
+  heard: readonly NodeId[];
+  /** The send time of the latest heartbeat round. Strictly increasing. */
+  round: number;
+  /** The latest round that each follower has acknowledged. */
+  ackedRounds: ReadonlyMap<NodeId, number>;
+  change: Change | null;
+  /** The leadership transfer in progress. */
+  transfer: {
+    readonly to: NodeId;
+    readonly request: RequestId;
+    readonly isTimeoutNowSent: boolean;
+  } | null;
+  /** Transfers that timed out after TimeoutNow was sent, and so may still take effect in this term. */
+  transfersInDoubt: readonly RequestId[];
+  /** False after TimeoutNow is sent, because followers may then vote before the lease expires. */
+  mayLease: boolean;
+  /** Pending reads that bypass the log. */
+  reads: readonly Read[];
+}
+
+/** A read waiting for leadership to be confirmed and its read index to be applied. */
+export interface Read {
+  readonly request: RequestId;
+  /** Null on a leader that answers for a follower. */
+  readonly operation: KeyValueOperation | null;
+  /** The requesting follower; null for a client. */
+  readonly from: NodeId | null;
+  /** The heartbeat round that a majority must acknowledge. */
+  readonly round: number;
+  /** The read index, or null until it is known. */
+  readonly index: number | null;
+}
+
+/** A membership change in progress. */
+export interface Change {
+  readonly request: RequestId;
+  readonly voters: readonly NodeId[];
+  /** New servers, which are sent the log before they get a vote (D §4.2.1). */
+  readonly joining: readonly NodeId[];
+  /** The current catch-up round, its start time and its target index. */
+  readonly round: { readonly number: number; readonly since: Micros; readonly end: number };
+  /** Whether the new configuration has been appended. */
+  readonly isLogged: boolean;
+}
+
+/** Initial values of the candidate and leader state. */
+export const followerDefaults = {
+  votesGranted: [],
+  nextIndex: noFollowers,
+  matchIndex: noFollowers,
+  pendingRequests: [],
+  heard: [],
+  round: 0,
+  ackedRounds: new Map(),
+  change: null,
+  transfer: null,
+  transfersInDoubt: [],
+  mayLease: true,
+  reads: [],
+} satisfies Partial<State>;
+
+export type Role = 'follower' | 'candidate' | 'leader';
+
+/** The types of a Raft node. */
+export interface Raft {
+  readonly state: State;
+  readonly message: Message;
+  readonly timer:
+    | 'electionTimeout'
+    | 'heartbeatDue'
+    | 'voteRetry'
+    | 'quorumCheck'
+    | 'transferDue'
+    | 'silenceEnds';
+  readonly parameters: Parameters;
+  readonly rule: RuleId;
+  readonly role: Role;
+  readonly durable: keyof Durable;
+}
+/** The persistent state of Figure 2, as stored on disk. */
+export type Durable = Readonly<
+  Pick<State, 'currentTerm' | 'votedFor' | 'log' | 'snapshot' | 'hasForgotten'>
+>;
+/** A read-only view of a server, for monitors and presentation. */
+export type Server = ServerState<Raft>;
+export type Node = NodeContext<Raft>;
+/** The event that delivers a message of this type. */
+export type On<Type extends Message['type'] | 'request'> = Delivered<Raft, Type>;
+
+type Self = Omit<StartInput<Raft>, 'durable'>;
+
+/** Returns the initial configuration, which is empty on servers that join later. */
+const founders = ({ id, parameters, peers }: Self): Members => {
+  const all = inNodeOrder([id, ...peers]);
+  const voters = parameters.founders === 0 ? all : all.slice(0, parameters.founders);
+  return { voters: voters.includes(id) ? voters : [] };
+};
+
+/** Returns the last configuration up to index `end`, falling back to the snapshot's, then the initial one. */
+export const latestConfiguration = (
+  self: Self,
+  { log, snapshot }: Pick<State, 'log' | 'snapshot'>,
+  end = log.length,
+): Configuration => {
+  for (let index = end; index > startOf(log); index--) {
+    const members = log.at(index - 1)?.members;
+    if (members !== undefined) return configurationOf(self, members, index);
+  }
+  return snapshot?.members
+    ? configurationOf(self, snapshot.members, snapshot.lastIncludedIndex)
+    : configurationOf(self, founders(self), 0);
+};
+
+/** Builds a server's state from its disk. */
+export const initialState = (input: StartInput<Raft>): State => {
+  const { checkQuorum, newNames, preVote, reads } = input.parameters;
+  const disk: Durable = input.durable ?? {
+    currentTerm: 0,
+    votedFor: null,
+    log: SharedList.of<Entry>(),
+    snapshot: null,
+    hasForgotten: newNames && input.incarnation > 0,
+  };
+  const executed = disk.snapshot?.lastIncludedIndex ?? 0;
+  return {
+    ...disk,
+    commitIndex: executed,
+    lastApplied: executed,
+    store: disk.snapshot?.store ?? emptyStore,
+    leaderId: null,
+    heardAt: preVote || checkQuorum || reads === 'lease' ? Number.NEGATIVE_INFINITY : null,
+    configuration: latestConfiguration(input, disk),
+    ...followerDefaults,
+  };
+};

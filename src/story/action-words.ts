@@ -1,0 +1,473 @@
+import type { MessageId, NodeId } from '../sim/identifiers.ts';
+import type { Intervention, InterventionKind, LinkSettings } from '../sim/intervention.ts';
+import { isSameValue } from '../sim/same-value.ts';
+import { hyphenateSelector, isSelector } from '../sim/selector.ts';
+import { printDiskSettings, readDiskSettings } from './disk-settings.ts';
+import { printLinkSettings, readLinkSettings } from './link-settings.ts';
+import {
+  isLinkNext,
+  type LinkEnds,
+  peekNode,
+  printGroups,
+  printLink,
+  printMessagePattern,
+  readGroups,
+  readLinks,
+  readMessages,
+  readNodes,
+  readSomeNode,
+  readSomeNodes,
+  takeAll,
+} from './node-names.ts';
+import { numberText } from './number-text.ts';
+import { isOperationKindNext, printOperation, readOperation } from './operation-words.ts';
+import { printTime, readTime } from './time-text.ts';
+import { findChoice, printWord, type Reader, StorySyntaxError, tokenize } from './tokens.ts';
+import type { Vocabulary } from './vocabulary.ts';
+
+type Action<Kind extends InterventionKind> = Extract<Intervention, { readonly kind: Kind }>;
+
+/**
+ * The parts of a printed action: `delay` + `n1>n2#3` + `by 5 ms`. Actions that differ only in their
+ * target are merged: `crash n1 n2`.
+ */
+interface Phrase {
+  readonly verb: string;
+  readonly to: string | null;
+  readonly how: string;
+}
+
+/** The state of the story that an action's meaning depends on. */
+export interface ActionContext {
+  readonly vocabulary: Vocabulary;
+  /** Returns the servers that exist at the time of the action. */
+  readonly servers: () => readonly NodeId[];
+  /** Returns whether earlier actions may have left a link cut. */
+  readonly hasCutLinks: () => boolean;
+}
+
+const readTargets = (reader: Reader, { servers }: ActionContext): readonly NodeId[] =>
+  takeAll(reader) ? servers() : readSomeNodes(reader);
+
+/** How one kind of action is written and read. */
+interface ActionSyntax<Kind extends InterventionKind> {
+  readonly print: (action: Action<Kind>) => Phrase;
+  /** A reader for each verb. One phrase may expand to several actions. */
+  readonly verbs: Readonly<
+    Record<string, (reader: Reader, context: ActionContext) => readonly Intervention[]>
+  >;
+}
+
+/** Creates the syntax of an action whose only argument is a node. */
+const toNode = <Kind extends InterventionKind>(
+  verb: string,
+  action: (node: NodeId) => Action<Kind>,
+): ActionSyntax<Kind> => ({
+  // Only used for actions that have a node.
+  print: (done) => ({
+    verb,
+    to: hyphenateSelector((done as { readonly node: NodeId }).node),
+    how: '',
+  }),
+  verbs: { [verb]: (reader, context) => readTargets(reader, context).map(action) },
+});
+
+/** Creates the syntax of an action whose only argument is a message. */
+const toMessage = <Kind extends InterventionKind>(
+  verb: string,
+  action: (message: MessageId) => Action<Kind>,
+): ActionSyntax<Kind> => ({
+  // Only used for actions that have a message.
+  print: (done) => ({ verb, to: (done as { readonly message: MessageId }).message, how: '' }),
+  verbs: { [verb]: (reader) => readMessages(reader).map(action) },
+});
+
+/** Lists both directions of the links between one node and the others. */
+const spokes = (hub: NodeId, others: readonly NodeId[]): readonly LinkEnds[] =>
+  others.flatMap((other) => [
+    { from: hub, to: other },
+    { from: other, to: hub },
+  ]);
+
+const bothEnds = ({ from, to }: LinkEnds): { readonly from: NodeId; readonly to: NodeId } => {
+  if (from === null || to === null) {
+    throw new StorySyntaxError('Both ends of the link must be named, as in “n1>n2”.');
+  }
+  return { from, to };
+};
+
+const setLink =
+  (settings: Partial<LinkSettings>) =>
+  ({ from, to }: LinkEnds): Action<'setLink'> => ({
+    kind: 'setLink',
+    ...(from === null ? {} : { from }),
+    ...(to === null ? {} : { to }),
+    settings,
+  });
+
+/** Lists both directions of the links from each of `nodes` to each of the `others`. */
+const linksBetween = (
+  kind: 'cut' | 'mend',
+  nodes: readonly NodeId[],
+  others: readonly NodeId[],
+): readonly Intervention[] => {
+  if (nodes.length * others.length > 5_000)
+    throw new StorySyntaxError('This action changes too many links. Use "partition" or "heal".');
+  return nodes.flatMap((node) => spokes(node, others)).map((link) => ({ kind, ...bothEnds(link) }));
+};
+
+const otherServers = (nodes: readonly NodeId[], { servers }: ActionContext): readonly NodeId[] =>
+  servers().filter((server) => !nodes.includes(server));
+
+const readIsolate = (reader: Reader, context: ActionContext): readonly Intervention[] => {
+  const nodes = readSomeNodes(reader);
+  if (reader.take('from') && !takeAll(reader))
+    return linksBetween('cut', nodes, readSomeNodes(reader));
+  // A partition resolves a selector only once, but it would also heal links that are already cut.
+  return nodes.some(isSelector) && !context.hasCutLinks()
+    ? [{ kind: 'partition', groups: [nodes] }]
+    : linksBetween('cut', nodes, otherServers(nodes, context));
+};
+
+const readHeal = (reader: Reader, context: ActionContext): readonly Intervention[] => {
+  if (takeAll(reader) || reader.take('partition', 'network')) return [{ kind: 'heal' }];
+  if (isLinkNext(reader) || /^(?:links?|between)$/.test(reader.keyword() ?? '')) {
+    return readLinks(reader).map((link) => ({ kind: 'mend', ...bothEnds(link) }));
+  }
+  if (peekNode(reader) === null) return [{ kind: 'heal' }];
+  const nodes = readSomeNodes(reader);
+  return linksBetween('mend', nodes, otherServers(nodes, context));
+};
+
+/** The syntax of every kind of action. */
+const words: { readonly [Kind in InterventionKind]: ActionSyntax<Kind> } = {
+  kill: toNode('crash', (node) => ({ kind: 'kill', node })),
+  restart: toNode('restart', (node) => ({ kind: 'restart', node })),
+  pause: toNode('pause', (node) => ({ kind: 'pause', node })),
+  resume: toNode('resume', (node) => ({ kind: 'resume', node })),
+  wipeDisk: toNode('wipe', (node) => ({ kind: 'wipeDisk', node })),
+  loseUnsynced: toNode('lose-unsynced', (node) => ({ kind: 'loseUnsynced', node })),
+  addNode: {
+    print: ({ node }) => ({ verb: 'add', to: node, how: '' }),
+    verbs: { add: (reader) => readNodes(reader).map((node) => ({ kind: 'addNode', node })) },
+  },
+  removeNode: toNode('remove', (node) => ({ kind: 'removeNode', node })),
+  cut: {
+    print: (link) => ({ verb: 'cut', to: printLink(link), how: '' }),
+    verbs: {
+      cut: (reader, context) =>
+        reader.take('off') || reader.keyword(1) === 'from'
+          ? readIsolate(reader, context)
+          : readLinks(reader).map((link) => ({ kind: 'cut', ...bothEnds(link) })),
+      isolate: readIsolate,
+    },
+  },
+  mend: { print: (link) => ({ verb: 'heal', to: printLink(link), how: '' }), verbs: {} },
+  partition: {
+    print: ({ groups }) => ({ verb: 'partition', to: null, how: printGroups(groups) }),
+    verbs: { partition: (reader) => [{ kind: 'partition', groups: readGroups(reader) }] },
+  },
+  heal: {
+    print: () => ({ verb: 'heal', to: null, how: '' }),
+    verbs: { heal: readHeal },
+  },
+  setLink: {
+    print: ({ from = null, to = null, settings }) => ({
+      verb: 'link',
+      to: printLink({ from, to }),
+      how: printLinkSettings(settings).join(' '),
+    }),
+    verbs: {
+      link: (reader) => {
+        const links = readLinks(reader);
+        return links.map(setLink(readLinkSettings(reader)));
+      },
+      distance: (reader) => {
+        const hub = readSomeNode(reader);
+        reader.expect('to', 'distance n1 to n2 n3 6 ms');
+        const others = readSomeNodes(reader);
+        const latency = readTime(reader);
+        return spokes(hub, others).map(setLink({ latencyMicros: [latency, latency] }));
+      },
+    },
+  },
+  setClock: {
+    print: ({ node, rate }) => ({
+      verb: 'clock',
+      to: hyphenateSelector(node),
+      how: `rate ${numberText(rate)}`,
+    }),
+    verbs: {
+      clock: (reader) => {
+        const nodes = readSomeNodes(reader);
+        reader.expect('rate', 'clock n1 rate 1.5');
+        const rate = reader.number('a rate from 0.1 to 10', 0.1, 10);
+        return nodes.map((node) => ({ kind: 'setClock', node, rate }));
+      },
+    },
+  },
+  jumpClock: {
+    print: ({ node, byMicros }) => ({
+      verb: 'jump',
+      to: hyphenateSelector(node),
+      how: `${byMicros < 0 ? 'back ' : ''}by ${printTime(Math.abs(byMicros))}`,
+    }),
+    verbs: {
+      jump: (reader) => {
+        const nodes = readSomeNodes(reader);
+        reader.take('forward');
+        const isBack = reader.take('back');
+        reader.expect('by', 'jump n1 back by 200 ms');
+        const span = readTime(reader);
+        // Subtraction avoids negative zero.
+        const byMicros = isBack ? 0 - span : span;
+        return nodes.map((node) => ({ kind: 'jumpClock', node, byMicros }));
+      },
+    },
+  },
+  setDisk: {
+    print: ({ node, settings }) => ({
+      verb: 'disk',
+      to: hyphenateSelector(node),
+      how: printDiskSettings(settings),
+    }),
+    verbs: {
+      disk: (reader) => {
+        const nodes = readSomeNodes(reader);
+        const settings = readDiskSettings(reader);
+        return nodes.map((node) => ({ kind: 'setDisk', node, settings }));
+      },
+    },
+  },
+  hold: {
+    print: () => ({ verb: 'hold', to: null, how: '' }),
+    verbs: { hold: () => [{ kind: 'hold' }] },
+  },
+  release: {
+    print: () => ({ verb: 'release', to: null, how: '' }),
+    verbs: { release: () => [{ kind: 'release' }] },
+  },
+  drop: toMessage('drop', (message) => ({ kind: 'drop', message })),
+  duplicate: toMessage('duplicate', (message) => ({ kind: 'duplicate', message })),
+  deliverNow: toMessage('deliver', (message) => ({ kind: 'deliverNow', message })),
+  delay: {
+    print: ({ message, byMicros }) => ({
+      verb: 'delay',
+      to: message,
+      how: `by ${printTime(byMicros)}`,
+    }),
+    verbs: {
+      delay: (reader) => {
+        const messages = readMessages(reader);
+        if (!reader.take('for')) reader.expect('by', 'delay n1>n2#3 by 200 ms');
+        const byMicros = readTime(reader);
+        return messages.map((message) => ({ kind: 'delay', message, byMicros }));
+      },
+    },
+  },
+  fireTimer: {
+    print: ({ node, timer }) => ({
+      verb: `fire ${printWord(timer)} of`,
+      to: hyphenateSelector(node),
+      how: '',
+    }),
+    verbs: {
+      fire: (reader) => {
+        const timer = reader.text('a timer such as electionTimeout');
+        if (!reader.take('on', 'at')) reader.expect('of', 'fire electionTimeout of n1');
+        return readSomeNodes(reader).map((node) => ({ kind: 'fireTimer', node, timer }));
+      },
+    },
+  },
+  betray: {
+    print: ({ node, behaviour, towards = [] }) => {
+      if (behaviour === null) return { verb: 'honest', to: hyphenateSelector(node), how: '' };
+      const targets = towards.length === 0 ? '' : ` to ${towards.map(hyphenateSelector).join(' ')}`;
+      return {
+        verb: 'byzantine',
+        to: hyphenateSelector(node),
+        how: `as ${printWord(behaviour)}${targets}`,
+      };
+    },
+    verbs: {
+      byzantine: (reader, { vocabulary }) => {
+        const nodes = readSomeNodes(reader);
+        reader.take('as');
+        const behaviour = reader.name('a behaviour such as silent', vocabulary.behaviours);
+        const targets = reader.take('to') ? { towards: readSomeNodes(reader) } : {};
+        return nodes.map((node) => ({ kind: 'betray', node, behaviour, ...targets }));
+      },
+      honest: (reader) =>
+        readSomeNodes(reader).map((node) => ({ kind: 'betray', node, behaviour: null })),
+    },
+  },
+  operation: {
+    print: ({ client, operation, to }) => ({
+      verb: client,
+      to: null,
+      how: `${printOperation(operation)}${to === undefined ? '' : ` to ${hyphenateSelector(to)}`}`,
+    }),
+    // It begins with the client's name, see `readAction`.
+    verbs: {},
+  },
+};
+
+const verbs: ActionSyntax<InterventionKind>['verbs'] = Object.assign(
+  {},
+  ...Object.values(words).map((each) => each.verbs),
+);
+
+/** The standard verbs of all actions other than client operations. */
+export const actionVerbs: readonly string[] = Object.keys(verbs);
+
+const synonyms: Readonly<Record<string, string>> = {
+  kill: 'crash',
+  fail: 'crash',
+  killed: 'crash',
+  restarted: 'restart',
+  paused: 'pause',
+  isolated: 'isolate',
+  die: 'crash',
+  recover: 'restart',
+  freeze: 'pause',
+  suspend: 'pause',
+  unpause: 'resume',
+  unfreeze: 'resume',
+  part: 'partition',
+  split: 'partition',
+  disconnect: 'isolate',
+  mend: 'heal',
+  reconnect: 'heal',
+  lose: 'drop',
+  betray: 'byzantine',
+  traitor: 'byzantine',
+};
+
+const readRequest = (reader: Reader, client: NodeId, vocabulary: Vocabulary): Intervention => {
+  const typed = reader.word();
+  const operation = readOperation(reader, vocabulary);
+  // After the operation's own name, a final full stop has always been part of the key or value.
+  if (
+    typed !== operation.kind &&
+    reader.peek() === null &&
+    reader.peek(-1)?.kind === 'word' &&
+    printOperation(operation).endsWith('.')
+  ) {
+    throw new StorySyntaxError(
+      'The final "." could be part of the key or value. Remove it, or use quotes.',
+    );
+  }
+  const to = reader.take('to', 'from', 'at', 'on', 'via') ? { to: readSomeNode(reader) } : {};
+  return { kind: 'operation', client, operation, ...to };
+};
+
+const readArguments = (
+  verb: string,
+  reader: Reader,
+  context: ActionContext,
+): readonly Intervention[] => {
+  const own = context.vocabulary.deeds[verb];
+  if (own === undefined) return verbs[verb]?.(reader, context) ?? [];
+  const { kind, ...how } = own;
+  // `node` comes second, as in other interventions, because fingerprints depend on the order of keys.
+  return readTargets(reader, context).map((node) => ({ kind, node, ...how }) as Intervention);
+};
+
+/** Reads one action, which may stand for several interventions: `crash n1 n2`, `n1 crashes`, `c1 get x`. */
+export const readAction = (reader: Reader, context: ActionContext): readonly Intervention[] => {
+  const known = [...actionVerbs, ...Object.keys(context.vocabulary.deeds)];
+  const isVerbNext = (): boolean => findChoice(reader.word() ?? '', known, synonyms) !== undefined;
+  if (!isVerbNext()) reader.take('make');
+  if (
+    !isVerbNext() &&
+    /^(?:revive|reboot|stop)$/.test(reader.keyword() ?? '') &&
+    !isOperationKindNext(reader, context.vocabulary)
+  ) {
+    throw new StorySyntaxError(
+      `Unknown action "${reader.word()}". Use "crash" and "restart" (memory is lost) or "pause" and "resume".`,
+    );
+  }
+  if (isVerbNext() || peekNode(reader) === null) {
+    if (!isVerbNext() && isOperationKindNext(reader, context.vocabulary))
+      return [readRequest(reader, 'c1', context.vocabulary)];
+    return readArguments(reader.choice('action', known, synonyms), reader, context);
+  }
+  const subjects = readSomeNodes(reader);
+  const [first = ''] = subjects;
+  if (isOperationKindNext(reader, context.vocabulary) || (/^c\d+$/.test(first) && !isVerbNext())) {
+    const request = readRequest(reader, first, context.vocabulary);
+    return subjects.map((client) => ({ ...request, client }));
+  }
+  reader.take('is', 'are', 'becomes', 'become');
+  const verb = reader.choice('action', known, synonyms);
+  if (peekNode(reader) !== null) reader.end('this action');
+  reader.insert(tokenize(subjects.map(hyphenateSelector).join(' ')));
+  return readArguments(verb, reader, context);
+};
+
+const phraseOf = (action: Intervention, vocabulary: Vocabulary): Phrase => {
+  if ('node' in action) {
+    const { node, ...rest } = action;
+    const own = Object.entries(vocabulary.deeds).find(([, each]) => isSameValue(each, rest));
+    if (own !== undefined) return { verb: own[0], to: hyphenateSelector(node), how: '' };
+  }
+  // The compiler cannot correlate a printer with its value.
+  const phrase = (words[action.kind].print as (action: Intervention) => Phrase)(action);
+  const pattern = 'message' in action ? printMessagePattern(action.message) : null;
+  return pattern === null ? phrase : { ...phrase, verb: `${phrase.verb} ${pattern}`, to: null };
+};
+
+/** Merges consecutive opposite links into `n1<>n2`. */
+const pairedLinks = (links: readonly string[]): readonly string[] => {
+  const paired: string[] = [];
+  for (let place = 0; place < links.length; place++) {
+    const [from, to] = links[place]?.split('>') ?? [];
+    const isBoth = links[place + 1] === `${to}>${from}`;
+    paired.push(isBoth ? `${from}<>${to}` : (links[place] ?? ''));
+    if (isBoth) place++;
+  }
+  return paired;
+};
+
+/** Splits `n1<>n2 n1<>n3` into the hub and the other nodes. Returns null for other links. */
+const hubOf = (links: readonly string[]): readonly [hub: string, others: string] | null => {
+  const ends = links.map((link) => link.split('<>'));
+  const hub = ends[0]?.[0] ?? '';
+  if (hub === '*' || !ends.every(([from, to]) => from === hub && to !== undefined && to !== '*')) {
+    return null;
+  }
+  return [hub, ends.map(([, to]) => to).join(' ')];
+};
+
+const formatPhrase = ({ verb, how }: Phrase, to: readonly string[]): string => {
+  const links = verb === 'cut' || verb === 'heal' || verb === 'link' ? pairedLinks(to) : to;
+  const hub = hubOf(links);
+  if (hub !== null && verb === 'cut') return `isolate ${hub[0]} from ${hub[1]}`;
+  const latency = /^latency ([\d.]+ m?s)$/.exec(how)?.[1];
+  if (hub !== null && verb === 'link' && latency !== undefined) {
+    return `distance ${hub[0]} to ${hub[1]} ${latency}`;
+  }
+  return [verb, ...links, how].filter((part) => part !== '').join(' ');
+};
+
+/** Formats the interventions of one instant in order, merging similar ones: `crash n1 n2`, `heal`. */
+export const printActions = (
+  actions: readonly Intervention[],
+  vocabulary: Vocabulary,
+): readonly string[] => {
+  const groups: { readonly phrase: Phrase; readonly to: string[] }[] = [];
+  for (const action of actions) {
+    const phrase = phraseOf(action, vocabulary);
+    const last = groups.at(-1);
+    if (
+      last !== undefined &&
+      phrase.to !== null &&
+      last.phrase.to !== null &&
+      last.phrase.verb === phrase.verb &&
+      last.phrase.how === phrase.how
+    ) {
+      last.to.push(phrase.to);
+    } else groups.push({ phrase, to: phrase.to === null ? [] : [phrase.to] });
+  }
+  return groups.map(({ phrase, to }) => formatPhrase(phrase, to));
+};

@@ -1,0 +1,68 @@
+import type { LinkSettings } from '../sim/intervention.ts';
+import { numberText } from './number-text.ts';
+import { printRange, readRange } from './time-text.ts';
+import type { Reader } from './tokens.ts';
+
+const spreads = ['even', 'exponential', 'logNormal', 'pareto'] as const;
+
+/** The syntax of every link setting. */
+const words: {
+  readonly [Name in keyof LinkSettings]-?: {
+    readonly word: string;
+    readonly print: (value: NonNullable<LinkSettings[Name]>) => string;
+    readonly read: (reader: Reader) => Partial<LinkSettings>;
+  };
+} = {
+  latencyMicros: {
+    word: 'latency',
+    print: printRange,
+    read: (reader) => ({ latencyMicros: readRange(reader) }),
+  },
+  loss: { word: 'loss', print: numberText, read: (reader) => ({ loss: reader.probability() }) },
+  duplication: {
+    word: 'duplication',
+    print: numberText,
+    read: (reader) => ({ duplication: reader.probability() }),
+  },
+  reordering: {
+    word: 'reordering',
+    print: numberText,
+    read: (reader) => ({ reordering: reader.probability() }),
+  },
+  spread: {
+    word: 'spread',
+    print: String,
+    read: (reader) => ({
+      spread: reader.choice('distribution', spreads, { uniform: 'even' }),
+    }),
+  },
+};
+const all = Object.values(words);
+
+/** Formats link settings: `latency 6 ms`, `loss 0.1`. */
+export const printLinkSettings = (settings: Partial<LinkSettings>): readonly string[] =>
+  Object.entries(words).flatMap(([name, { word, print }]) => {
+    const value = settings[name as keyof LinkSettings]; // `words` has the settings' names as its keys.
+    // The compiler cannot correlate a printer with its value.
+    return value === undefined ? [] : [`${word} ${(print as (value: unknown) => string)(value)}`];
+  });
+
+/** Reads one link setting, or returns null if none comes next. */
+export const readLinkSetting = (reader: Reader): Partial<LinkSettings> | null => {
+  const found = all.find(
+    ({ word }) => reader.take(word) || (word === 'latency' && reader.take('delay')),
+  );
+  if (found === undefined) return null;
+  reader.take('=');
+  return found.read(reader);
+};
+
+/** Reads consecutive link settings. */
+export const readLinkSettings = (reader: Reader): Partial<LinkSettings> => {
+  let settings: Partial<LinkSettings> = {};
+  for (;;) {
+    const setting = readLinkSetting(reader);
+    if (setting === null) return settings;
+    settings = { ...settings, ...setting };
+  }
+};

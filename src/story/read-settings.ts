@@ -1,0 +1,189 @@
+import type { ParameterSpecification } from '../sim/protocol.ts';
+import type { ParameterValue } from '../sim/protocol-setup.ts';
+import type { StorySettings } from '../sim/story-words.ts';
+import { clientSettingWords, MAX_CLIENTS, readClient, withClients } from './client-settings.ts';
+import { readCosts } from './cost-settings.ts';
+import { readDiskSettings } from './disk-settings.ts';
+import { readLinkSetting } from './link-settings.ts';
+import { findName, unknownName } from './names.ts';
+import { isNodeNext, readNodes } from './node-names.ts';
+import { isRegionNext, readRegions } from './region-settings.ts';
+import {
+  type EmptyPart,
+  emptyParts,
+  isEmptyPart,
+  nodeCountWords,
+  settingWords,
+} from './settings.ts';
+import { isTimeNext, readRange, readTime } from './time-text.ts';
+import { Reader, StorySyntaxError, type Token } from './tokens.ts';
+import type { Vocabulary } from './vocabulary.ts';
+
+const readParameterValue = (
+  reader: Reader,
+  specification: ParameterSpecification | undefined,
+): ParameterValue => {
+  if (specification?.kind === 'choice') {
+    return reader.name(
+      `a value for ${specification.name}`,
+      specification.choices.map(({ value }) => value),
+    );
+  }
+  if (specification?.kind === 'switch') {
+    if (
+      reader.peek() === null ||
+      reader.keyword() === 'and' ||
+      reader.take('true', 'yes', 'enabled')
+    )
+      return true;
+    if (reader.take('false', 'no', 'disabled')) return false;
+  }
+  if (isTimeNext(reader)) return readTime(reader);
+  if (reader.take('on')) return true;
+  if (reader.take('off')) return false;
+  return reader.isNumberNext() &&
+    (specification?.kind === 'count' || /\d/.test(reader.word() ?? ''))
+    ? reader.number('a number', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
+    : reader.text('the value of the parameter');
+};
+
+const readDisk = (reader: Reader): unknown => {
+  const token = reader.next('the disk contents as JSON');
+  if (token.kind === 'json') return token.value;
+  if (token.kind === 'text') return token.text;
+  try {
+    return JSON.parse(token.text);
+  } catch {
+    throw new StorySyntaxError(
+      `Disk contents must be JSON such as {"term": 1}, not ${token.text}.`,
+    );
+  }
+};
+
+const readNamedNodes = (
+  reader: Reader,
+  before: StorySettings,
+  vocabulary: Vocabulary,
+): StorySettings => {
+  const nodes = readNodes(reader);
+  if (reader.take('at')) {
+    const readFraction = (): number => reader.number('a position from 0 to 1', 0, 1);
+    const [x, y] = [readFraction(), readFraction()];
+    return { positions: Object.fromEntries(nodes.map((node) => [node, [x, y]] as const)) };
+  }
+  if (nodes.some((node) => !node.startsWith('c'))) return reader.fail('“at 0.5 0.5”');
+  if (reader.peek() === null) reader.fail('a workload or "prefers n1"');
+  return { clients: withClients(before.clients ?? [], nodes, readClient(reader, vocabulary)) };
+};
+
+const readBuiltInSetting = (reader: Reader, before: StorySettings): StorySettings | null => {
+  if (reader.take('seed')) {
+    return { seed: reader.whole('a whole number from 0 to 4,294,967,295', 0, 4_294_967_295) };
+  }
+  if (reader.take(...nodeCountWords))
+    return { nodes: reader.whole('a whole number from 1 to 1,000', 1, 1_000) };
+  if (reader.take('clients', 'client')) {
+    const count = reader.whole(`a whole number from 0 to ${MAX_CLIENTS}`, 0, MAX_CLIENTS);
+    const clients = before.clients ?? [];
+    if (count < clients.length)
+      throw new StorySyntaxError(
+        `An earlier setting uses c${clients.length}, so at least ${clients.length} clients are needed.`,
+      );
+    return { clients: Array.from({ length: count }, (_, index) => clients[index] ?? {}) };
+  }
+  if (reader.take('disk-of')) {
+    const nodes = readNodes(reader);
+    const settings = readDiskSettings(reader);
+    return { diskSettings: Object.fromEntries(nodes.map((node) => [node, settings])) };
+  }
+  if (reader.take('revision')) return { revision: reader.whole('a revision number', 1, 999_999) };
+  if (reader.take('jitter')) return { jitterMicros: readRange(reader) };
+  if (reader.take('costs')) return { costs: { ...before.costs, ...readCosts(reader) } };
+  if (reader.take('regions', 'region')) return { regions: readRegions(reader, before.regions) };
+  if (reader.take('disks')) return { diskMicros: readRange(reader) };
+  if (reader.take('disk')) {
+    const nodes = readNodes(reader);
+    const contents = readDisk(reader);
+    return { disks: Object.fromEntries(nodes.map((node) => [node, contents])) };
+  }
+  for (const [name, { word, read }] of Object.entries(clientSettingWords)) {
+    if (reader.take(word)) return { clientSettings: { [name]: read(reader) } };
+  }
+  if (/^(?:loss|latency|delay|duplication|reordering)$/.test(reader.keyword(1) ?? ''))
+    reader.take('message', 'packet', 'network');
+  const network = readLinkSetting(reader);
+  return network === null ? null : { network };
+};
+
+/** One item of a `with` line. */
+export type SettingItem =
+  | { readonly kind: 'settings'; readonly settings: StorySettings }
+  | { readonly kind: 'empty'; readonly part: EmptyPart };
+
+/** Reads one item of a `with` line. `before` holds the settings read so far. */
+export const readSetting = (
+  reader: Reader,
+  vocabulary: Vocabulary,
+  before: StorySettings,
+): SettingItem => {
+  const first = reader.peek();
+  if (first === null) return reader.fail('a setting such as “seed 7”');
+  const parameterNames = vocabulary.parameters.map(({ name }) => name);
+  const typed = reader.word() ?? '';
+  const isAlone = reader.peek(1) === null || reader.keyword(1) === 'and';
+  const preset = isAlone ? findName(typed, Object.keys(vocabulary.settings)) : undefined;
+  if (preset !== undefined) {
+    reader.skip(1);
+    return { kind: 'settings', settings: vocabulary.settings[preset] ?? {} };
+  }
+  if (reader.take('empty')) {
+    const part = reader.word() ?? '';
+    if (!isEmptyPart(part)) return reader.fail(`one of ${Object.keys(emptyParts).join(', ')}`);
+    reader.next(part);
+    return { kind: 'empty', part };
+  }
+  if (isNodeNext(reader))
+    return { kind: 'settings', settings: readNamedNodes(reader, before, vocabulary) };
+  const isParameter = !settingWords.has(typed) && findName(typed, parameterNames) !== undefined;
+  const known = isParameter ? null : readBuiltInSetting(reader, before);
+  if (known !== null) return { kind: 'settings', settings: known };
+  if (
+    !isParameter &&
+    before.regions !== undefined &&
+    isRegionNext(reader) &&
+    parameterNames.length > 0
+  ) {
+    return { kind: 'settings', settings: { regions: readRegions(reader, before.regions) } };
+  }
+  const name = reader.name('a setting such as "seed 7"', parameterNames);
+  const specification = vocabulary.parameters.find((each) => each.name === name);
+  // Only the vocabulary of a loaded protocol, which lists its rules, is known to be complete.
+  if (
+    specification === undefined &&
+    first.kind === 'word' &&
+    (isAlone || vocabulary.rules !== undefined)
+  ) {
+    const names = [...parameterNames, ...Object.keys(vocabulary.settings), ...settingWords];
+    throw new StorySyntaxError(unknownName('setting', name, names));
+  }
+  return {
+    kind: 'settings',
+    settings: { parameters: { [name]: readParameterValue(reader, specification) } },
+  };
+};
+
+/** Rewrites `nodes=3`, `3 nodes` and `10% loss` as a name followed by its value. */
+export const normalizeSettings = (item: readonly Token[]): readonly Token[] => {
+  const isWorkload = isNodeNext(new Reader(item));
+  const tokens = item.filter(
+    ({ kind, text }) => isWorkload || kind === 'text' || (text !== '=' && text !== ':'),
+  );
+  for (let start = 0; start < tokens.length && !isWorkload; start++) {
+    if (start > 0 && tokens[start - 1]?.text.toLowerCase() !== 'and') continue;
+    const reader = new Reader(tokens.slice(start, start + 3));
+    if (!reader.isNumberNext() && !/^\d/.test(reader.word() ?? '')) continue;
+    const hasUnit = reader.isNumberNext() && (isTimeNext(reader) || reader.keyword(1) === '%');
+    tokens.splice(start, 0, ...tokens.splice(start + (hasUnit ? 2 : 1), 1));
+  }
+  return tokens;
+};

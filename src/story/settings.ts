@@ -1,0 +1,98 @@
+import type { StorySettings } from '../sim/story-words.ts';
+import type { Vocabulary } from './vocabulary.ts';
+
+/** The settings that are records, which merge by key. */
+const RECORDS = [
+  'clientSettings',
+  'parameters',
+  'network',
+  'diskSettings',
+  'disks',
+  'positions',
+] as const;
+type RecordName = (typeof RECORDS)[number];
+
+/** Returns whether a setting merges by key. */
+export const isRecord = (name: string): name is RecordName => RECORDS.some((each) => each === name);
+
+/** Merges settings. Later values win, and records merge by key. */
+export const mergeSettings = (earlier: StorySettings, later: StorySettings): StorySettings => {
+  const records = RECORDS.flatMap((name) =>
+    earlier[name] === undefined || later[name] === undefined
+      ? []
+      : [[name, { ...earlier[name], ...later[name] }] as const],
+  );
+  return { ...earlier, ...later, ...Object.fromEntries(records) };
+};
+
+/** The default settings of a story. */
+export const startingSettings: StorySettings = { seed: 1, nodes: 5, clients: [] };
+
+/** The parts of a scenario that can be present but empty. */
+export const emptyParts = {
+  clientSettings: {},
+  parameters: {},
+  network: {},
+  diskSettings: {},
+  disks: {},
+  positions: {},
+  rulesOff: [],
+  captions: [],
+  expectations: [],
+} as const;
+export type EmptyPart = keyof typeof emptyParts;
+
+/** Returns whether a part of a scenario can be present but empty. */
+export const isEmptyPart = (name: string): name is EmptyPart => Object.hasOwn(emptyParts, name);
+
+/** The keywords that start a built-in setting. */
+export const settingWords: ReadonlySet<string> = new Set([
+  'answers',
+  'attempts',
+  'backoff',
+  'clients',
+  'costs',
+  'disk',
+  'disk-of',
+  'disks',
+  'duplication',
+  'empty',
+  'first',
+  'jitter',
+  'latency',
+  'loss',
+  'next',
+  'nodes',
+  'readsAsk',
+  'regions',
+  'reordering',
+  'revision',
+  'seed',
+  'spread',
+  'timeout',
+  'tokens',
+]);
+
+/** The keywords that set the number of servers. */
+export const nodeCountWords = [
+  'nodes',
+  'node',
+  'servers',
+  'server',
+  'replicas',
+  'generals',
+  'miners',
+  'n',
+];
+
+/** Lists the words that can start a setting with a value. */
+export const settingNames = ({ parameters }: Vocabulary): readonly string[] => [
+  ...parameters.map(({ name }) => name),
+  ...settingWords,
+  ...nodeCountWords,
+  'region',
+];
+
+/** Adds an empty record to the settings. */
+export const withEmptyPart = (settings: StorySettings, part: EmptyPart): StorySettings =>
+  isRecord(part) ? mergeSettings(settings, { [part]: {} }) : settings;

@@ -1,0 +1,236 @@
+import {
+  type AwaitedAction,
+  type Pointer,
+  type PredictedAnswer,
+  type Prediction,
+  type PredictionOption,
+  panelNames,
+} from '../sim/scenario.ts';
+import {
+  isMessageNext,
+  isNodeNext,
+  printGroups,
+  readGroups,
+  readLinks,
+  readMessage,
+  readNode,
+} from './node-names.ts';
+import { printTime, readTime } from './time-text.ts';
+import { printWord, type Reader } from './tokens.ts';
+
+/*
+ * The syntax of questions, highlights and awaited actions. The tables are exhaustive, so a new
+ * kind needs an entry to compile.
+ */
+
+/** A printer and a reader for each member of a union. */
+type Words<Union extends { readonly kind: string }> = {
+  readonly [Kind in Union['kind']]: {
+    readonly print: (value: Extract<Union, { readonly kind: Kind }>) => string;
+    readonly read: (reader: Reader) => Extract<Union, { readonly kind: Kind }>;
+  };
+};
+
+const printKind = <Union extends { readonly kind: string }>(
+  words: Words<Union>,
+  value: Union,
+): string => {
+  // The compiler cannot correlate a printer with its value.
+  const print: unknown = words[value.kind as Union['kind']].print;
+  return (print as (value: Union) => string)(value);
+};
+
+const readKind = <Union extends { readonly kind: string }>(
+  words: Words<Union>,
+  reader: Reader,
+  what: string,
+  synonyms: Readonly<Record<string, Union['kind']>>,
+): Union => words[reader.choice<Union['kind']>(what, Object.keys(words), synonyms)].read(reader);
+
+const readIndex = (reader: Reader): number =>
+  reader.whole('a whole number from 0 to 1,000,000', 0, 1_000_000);
+
+const readMoment = (reader: Reader): number => {
+  reader.expect('at', 'at 1.2 s');
+  return readTime(reader);
+};
+
+const answerWords: Words<PredictedAnswer> = {
+  option: {
+    print: ({ option }) => `option ${option}`,
+    read: (reader) => ({
+      kind: 'option',
+      option: reader.whole('a whole number from 1 to 5', 1, 5),
+    }),
+  },
+  leader: {
+    print: ({ epoch }) => `leader ${epoch}`,
+    read: (reader) => ({ kind: 'leader', epoch: readIndex(reader) }),
+  },
+  committed: {
+    print: ({ index, atMicros }) => `committed ${index} at ${printTime(atMicros)}`,
+    read: (reader) => ({
+      kind: 'committed',
+      index: readIndex(reader),
+      atMicros: readMoment(reader),
+    }),
+  },
+  outcome: {
+    print: ({ client, operation }) => `outcome ${client} ${operation}`,
+    read: (reader) => ({
+      kind: 'outcome',
+      client: readNode(reader),
+      operation: reader.whole('a whole number from 1 to 1,000,000', 1, 1_000_000),
+    }),
+  },
+  value: {
+    print: ({ node, atMicros }) => `value ${node} at ${printTime(atMicros)}`,
+    read: (reader) => ({ kind: 'value', node: readNode(reader), atMicros: readMoment(reader) }),
+  },
+  role: {
+    print: ({ node, atMicros }) => `role ${node} at ${printTime(atMicros)}`,
+    read: (reader) => ({ kind: 'role', node: readNode(reader), atMicros: readMoment(reader) }),
+  },
+  epoch: {
+    print: ({ node, atMicros }) => `epoch ${node} at ${printTime(atMicros)}`,
+    read: (reader) => ({ kind: 'epoch', node: readNode(reader), atMicros: readMoment(reader) }),
+  },
+  field: {
+    print: ({ node, field, atMicros }) =>
+      `field ${node} ${printWord(field)} at ${printTime(atMicros)}`,
+    read: (reader) => ({
+      kind: 'field',
+      node: readNode(reader),
+      field: reader.text('a field’s name in the inspector'),
+      atMicros: readMoment(reader),
+    }),
+  },
+  agree: {
+    print: ({ atMicros }) => `agree at ${printTime(atMicros)}`,
+    read: (reader) => ({ kind: 'agree', atMicros: readMoment(reader) }),
+  },
+  holds: {
+    print: ({ monitor }) => `holds ${printWord(monitor)}`,
+    read: (reader) => ({
+      kind: 'holds',
+      monitor: reader.text('a property such as raft/election-safety'),
+    }),
+  },
+};
+
+/** The keywords that start the answer to a question. */
+export const answerKinds: readonly string[] = Object.keys(answerWords);
+
+const readNodeOrLeader = (reader: Reader): string =>
+  reader.take('leader', 'primary') ? 'leader' : readNode(reader);
+
+const awaitedWords: Words<AwaitedAction> = {
+  apart: {
+    print: ({ groups }) => `partition ${printGroups(groups)}`,
+    read: (reader) => ({ kind: 'apart', groups: readGroups(reader) }),
+  },
+  healed: { print: () => 'healed', read: () => ({ kind: 'healed' }) },
+  down: {
+    print: ({ node }) => `down ${node}`,
+    read: (reader) => ({ kind: 'down', node: readNodeOrLeader(reader) }),
+  },
+  up: {
+    print: ({ node }) => `up ${node}`,
+    read: (reader) => ({ kind: 'up', node: readNode(reader) }),
+  },
+  paused: {
+    print: ({ node }) => `paused ${node}`,
+    read: (reader) => ({ kind: 'paused', node: readNodeOrLeader(reader) }),
+  },
+  written: {
+    print: ({ key }) => `written ${printWord(key)}`,
+    read: (reader) => ({ kind: 'written', key: reader.text('a key such as x') }),
+  },
+};
+
+const pointerText = (pointer: Pointer): string => {
+  switch (pointer.kind) {
+    case 'node':
+      return pointer.node;
+    case 'link':
+      return `${pointer.from}<>${pointer.to}`;
+    case 'message':
+      return pointer.message;
+    case 'cell':
+      return `${pointer.node} entry ${pointer.index}`;
+    case 'panel':
+      return `panel ${pointer.panel}`;
+  }
+};
+
+/** Formats the items of a `highlight` line. */
+export const printPointers = (pointers: readonly Pointer[]): readonly string[] =>
+  pointers.length === 0 ? ['nothing'] : pointers.map(pointerText);
+
+/** Reads one item of a `highlight` line; null for `nothing`. */
+export const readPointer = (reader: Reader): Pointer | null => {
+  if (reader.take('nothing')) return null;
+  if (reader.take('panel')) return { kind: 'panel', panel: reader.choice('panel', panelNames) };
+  if (isNodeNext(reader)) {
+    const node = readNode(reader);
+    return reader.take('entry')
+      ? { kind: 'cell', node, index: readIndex(reader) }
+      : { kind: 'node', node };
+  }
+  if (isMessageNext(reader)) return { kind: 'message', message: readMessage(reader) };
+  if (!/^\w+<>\w+$/.test(reader.word() ?? '')) {
+    return reader.fail('a node n1, a link n1<>n2, a message n1>n2#14, n1 entry 3, or panel logs');
+  }
+  const [link] = readLinks(reader);
+  return { kind: 'link', from: link?.from ?? '', to: link?.to ?? '' };
+};
+
+/** Formats the condition of an `awaits` line. */
+export const printAwaited = (action: AwaitedAction): string => printKind(awaitedWords, action);
+
+/** Reads the condition of an `awaits` line. */
+export const readAwaited = (reader: Reader): AwaitedAction =>
+  readKind(awaitedWords, reader, 'condition', {
+    partition: 'apart',
+    partitioned: 'apart',
+    heal: 'healed',
+    crash: 'down',
+    crashed: 'down',
+    restart: 'up',
+    recover: 'up',
+    pause: 'paused',
+    write: 'written',
+  });
+
+/** Formats a question, followed by one line per option. */
+export const printPrediction = ({ question, options, answer }: Prediction): readonly string[] => [
+  `question ${JSON.stringify(question)} ${printKind(answerWords, answer)}`,
+  ...options.map(({ text, reply, value }) => {
+    const is = value === undefined ? '' : ` is ${printWord(value)}`;
+    return `- ${JSON.stringify(text)}${is} -> ${JSON.stringify(reply)}`;
+  }),
+];
+
+/** Reads a `question` line. Its options follow on separate lines. */
+export const readQuestion = (reader: Reader): Prediction => ({
+  question: reader.text('a question in quotes'),
+  answer: readKind(answerWords, reader, 'kind of answer', {
+    answer: 'option',
+    correct: 'option',
+    term: 'epoch',
+    view: 'epoch',
+  }),
+  options: [],
+});
+
+/** Reads an option, without its bullet. */
+export const readOption = (reader: Reader): PredictionOption => {
+  const text = reader.text('an option in quotes');
+  const value = reader.take('is') ? reader.text('a query that computes the answer') : null;
+  reader.expect('->', '- "n1" -> "Correct."');
+  return {
+    text,
+    reply: reader.text('the reply in quotes'),
+    ...(value === null ? {} : { value }),
+  };
+};

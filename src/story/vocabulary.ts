@@ -1,0 +1,61 @@
+import { COMMON_PROPERTIES } from '../sim/criteria.ts';
+import { type CustomKind, isCustomKind } from '../sim/custom-operation.ts';
+import type { ParameterSpecification, Protocol } from '../sim/protocol.ts';
+import type { StorySettings, StoryWords } from '../sim/story-words.ts';
+import type { ProtocolName } from './names.ts';
+
+/** The protocol-specific names that a story may use. */
+export interface Vocabulary extends Required<Omit<StoryWords, 'actions'>> {
+  /** The default protocol; null if each story must name its own. */
+  readonly protocol: string | null;
+  /** Parameters that are durations are written as times. */
+  readonly parameters: readonly ParameterSpecification[];
+  /** The operations that the protocol declares itself. */
+  readonly customOperations?: readonly CustomKind[];
+  /** Names that may be typed in any case, and without their protocol prefix. */
+  readonly protocols?: readonly ProtocolName[];
+  readonly rules?: readonly string[];
+  readonly properties?: readonly string[];
+  readonly behaviours?: readonly string[];
+  /** The number of servers in a story that gives none; 5 by default. */
+  readonly defaultNodes?: number;
+}
+
+/** The words that all stories share. */
+export const plainVocabulary: Vocabulary = {
+  protocol: null,
+  settings: {},
+  safe: [],
+  deeds: {},
+  parameters: [],
+};
+
+/** Fixes messages at 10 ms and disk writes at 1 ms, for stories that depend on exact timing. */
+export const fixedLatencies = {
+  network: { latencyMicros: [10_000, 10_000] },
+  diskMicros: [1_000, 1_000],
+} as const satisfies StorySettings;
+
+/** Returns the vocabulary of a protocol's stories. */
+export const vocabularyOf = ({
+  id,
+  monitors,
+  operations = [],
+  parameters,
+  rules = [],
+  storyWords,
+}: Pick<Protocol, 'id' | 'monitors' | 'parameters' | 'storyWords'> &
+  Partial<Pick<Protocol, 'operations' | 'rules'>>): Vocabulary => ({
+  ...plainVocabulary,
+  safe: monitors.filter(({ kind }) => kind === 'always').map((monitor) => monitor.id),
+  ...storyWords,
+  deeds: { ...storyWords?.deeds, ...storyWords?.actions },
+  protocol: id,
+  customOperations: operations.filter(isCustomKind),
+  parameters,
+  rules: rules.map((rule) => rule.id),
+  properties: [...monitors.map((monitor) => monitor.id), ...COMMON_PROPERTIES],
+});
+
+/** @deprecated Use the names on the left. */
+export { fixedLatencies as even };
