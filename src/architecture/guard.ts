@@ -121,6 +121,8 @@ function judgeImport(from: Place, layer: Layer, fact: ImportFact): string | unde
   if (to.isTestCode && !from.isTestCode) {
     return `${says} That is test code: move what both need into a file that is not.`;
   }
+  // A protocol written against a release keeps its imports.
+  if (from.protocol !== undefined && RELEASED_PATHS.includes(target)) return undefined;
   if (to.layer !== from.layer) {
     const allowed = [
       ...layer.mayImport,

@@ -52,8 +52,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'The kit is what protocols are written with and knows none of them: take what differs as an argument.',
   },
   protocols: {
-    // Protocols written against a release import `kit/index.ts` or older paths.
-    mayImport: ['sim', 'kit', 'deprecated'],
+    mayImport: ['sim', 'kit'],
     testsMayImport: ['story', 'check', 'scenario'],
     packages: ['xstate'],
     deterministic: true,

@@ -318,6 +318,3 @@ export const defineStories = (
     storyWords: protocol.storyWords,
   };
 };
-
-/** @deprecated Use the names on the left. */
-export { defineStories as libraryOf };

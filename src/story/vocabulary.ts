@@ -56,6 +56,3 @@ export const vocabularyOf = ({
   rules: rules.map((rule) => rule.id),
   properties: [...monitors.map((monitor) => monitor.id), ...COMMON_PROPERTIES],
 });
-
-/** @deprecated Use the names on the left. */
-export { fixedLatencies as even };

@@ -18,7 +18,7 @@ import { root, run } from '../tooling/process.mjs';
 /** The template of release ba318a5, stored as text so that refactoring tools leave it alone. Never edit it. */
 const frozen = join(root, 'src/tools/new-protocol/testing/released-template');
 const checkout = mkdtempSync(join(tmpdir(), 'released-template-'));
-const folder = join(checkout, 'src/tools/protocol-template');
+const folder = join(checkout, 'src/protocols/failure-detector');
 
 beforeAll(() => {
   mkdirSync(folder, { recursive: true });
@@ -26,7 +26,7 @@ beforeAll(() => {
   for (const path of [
     'node_modules',
     'package.json',
-    'src/protocols/testing',
+    ...['families', 'raft', 'testing'].map((name) => join('src/protocols', name)),
     ...layers.map((name) => join('src', name)),
   ]) {
     symlinkSync(join(root, path), join(checkout, path));

@@ -1,0 +1,5 @@
+// A released import path.
+
+export {
+  /** @deprecated */ defineStories as libraryOf,
+} from '../../story/parse-story.ts';
