@@ -263,9 +263,10 @@ const handle = (
   event: MachineEvent,
 ): readonly AnyEffect[] => {
   const driver = driverOf(world, node);
-  node.state = driver.step(node.state, event, world.onRecord !== null);
-  let { effects } = driver;
   const behave = node.behaviour === null ? undefined : world.protocol.behaviours?.[node.behaviour];
+  // A behaviour can depend on the notes or on an effect's index, so recording must not change either.
+  node.state = driver.step(node.state, event, world.onRecord !== null || behave !== undefined);
+  let { effects } = driver;
   if (behave !== undefined) {
     const about = {
       id: node.id,
