@@ -53,9 +53,9 @@ export const stories = `
   - "Trust the same correct server" -> "When that server’s turn comes, no server sends NACK and the round decides."
   - "Never suspect any correct server" -> "That is more than is needed. One undisturbed round is enough."
   - "Nothing" -> "If every coordinator is suspected in turn, the rounds go on forever."
-  250 ms  "Eventually strong (◇S) detectors end up suspecting every crashed server and all trusting a correct one, here n2. This needs timing assumptions, so FLP does not apply."
+  250 ms  "Eventually strong (◇S) detectors end up permanently suspecting every crashed server and all trusting a correct one, here n2. This needs timing assumptions, so FLP does not apply."
   highlight n2
-  afterwards "Pause each coordinator in turn. How long can you prevent a decision?"
+  afterwards "This model’s detectors monitor only the coordinator that they wait for. Pause each coordinator in turn. How long can you prevent a decision?"
   expect safe, chandra-toueg/trusted-again, chandra-toueg/decided
 
   # fool-the-detector: Fool the failure detector (ends 1 s)

@@ -33,8 +33,8 @@ export const stories = `
   38 ms   "A fast quorum is four of five acceptors, so a chosen value has a majority among any three votes. Neither x nor y has four votes: this is a collision."
   highlight n1
   question "What does n1 need before it can propose a value for round 2?" option 1
-  - "Three of the votes now in flight" -> "They say all that promises would, so n1 can skip phase 1."
-  - "All five votes" -> "Recovery must work with two acceptors down."
+  - "Three votes, counting its own" -> "They say all that promises would, so n1 can skip phase 1."
+  - "All five votes, counting its own" -> "Recovery must work with two acceptors down."
   - "New proposals from the clients" -> "One of the old values may have been chosen, so n1 must go by the votes."
   46 ms   "In coordinated recovery, n1 uses the first three votes as promises: x, x, y. Only x could have a fast quorum, so n1 proposes x in classic round 2."
   highlight n1

@@ -17,7 +17,7 @@ export const generalizedPaxos: Protocol = defineProtocol({
   id: 'generalized-paxos',
   title: 'Generalized Paxos',
   summary:
-    'Acceptors agree on a partial order of commands, so commands that commute stay on the fast path in any arrival order.',
+    'Acceptors agree on a partial order of commands, so commands that commute do not collide with each other in any arrival order.',
   family: 'Consensus',
   paper: cite('the generalized Paxos algorithm'),
   node: generalizedPaxosNode,

@@ -36,7 +36,8 @@ export const stories = `
   - "Only what n1 has learned" -> "Another server may have received votes that n1 missed."
   - "Nothing, it starts afresh" -> "x=1 and y=8 have been executed and acknowledged."
   145 ms  "Two of n1’s three promises put x=3 first, so that order might have had a fast quorum. n1 keeps it and sends the history to all acceptors."
-  165 ms  "Every server executes x=3 and then x=4, after six message delays instead of two. Recovery is needed only when conflicting commands race."
+  165 ms  "Every server executes x=3 and then x=4, after six message delays instead of two. A collision needs a race between conflicting commands."
+  200 ms  "To bound its histories, this model adds a checkpoint after every 12 commands. A checkpoint conflicts with everything, so even commuting writes can collide just before one."
   afterwards "Make both clients read x at the same time. Do the reads collide?"
   expect safe, linearizable, generalized-paxos/learned-fast, generalized-paxos/collision
 

@@ -48,7 +48,7 @@ export const glossary: Glossary = {
     {
       term: 'Wait-die',
       definition:
-        'Deadlock prevention by timestamps: a transaction may wait for a younger one, but aborts rather than wait for an older one.',
+        'Deadlock prevention by timestamps: a transaction may wait for a younger one, but aborts rather than wait for an older one. Restarting it with its original timestamp prevents starvation, which this model omits.',
       example: { story: 'wait-die', atMillis: 118 },
     },
   ],

@@ -76,7 +76,7 @@ export const library = defineStories(
   - "x=4, from the latest view" -> "Operations beyond n1’s commit-number may have been replaced, so it fetches them again."
   676 ms  "n1 hears from view 1 and starts a state transfer. It asks for everything after its commit-number, and keeps its log until the answer arrives."
   highlight n1
-  700 ms  "NEWSTATE has replaced x=2 and x=3 with x=4. Neither write was acknowledged, so discarding them is safe."
+  700 ms  "NEWSTATE has replaced x=2 and x=3 with x=4. Neither write was committed by a quorum, so discarding them is safe."
   highlight n1 entry 2
   expect safe, linearizable, viewstamped-replication/state-transferred
 

@@ -122,7 +122,7 @@ question "What happens to x=1 when the partition heals?" option 2
 - "n1 retransmits it to the group" -> "Not quite. View 1 has ended, and the group ignores its messages."
 - "It is discarded" -> "Correct. An excluded server rejoins as a new member and takes the group’s state."
 650 ms heal
-1000 ms "n1 has rejoined, and the acknowledged write is lost. Uniform delivery prevents this by waiting for acknowledgements, as Paxos always does."
+1000 ms "n1 has rejoined, and the acknowledged write is lost. Uniform delivery would wait until all members have it in memory; Paxos waits for a majority, on disk."
 afterwards "Switch on “Uniform delivery” and replay the story: c1 gets no acknowledgement."
 expect safe, not virtual-synchrony/uniformity, not virtual-synchrony/durability, not no-lost-writes, virtual-synchrony/excluded
 
