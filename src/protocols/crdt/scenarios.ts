@@ -42,7 +42,7 @@ export const stories = `
   expect safe, crdt/concurrent
 
   # operations: Sending operations instead of states (ends 400 ms)
-  Operation-based CRDTs send small messages, but need causal delivery.
+  Operation-based CRDTs send small messages, but in general need causal delivery.
   with textbook, propagation operations, syncInterval 1 s
   without crdt/causal-delivery would violate crdt/strong-convergence
   0 ms    link n1>n3 latency 200 ms, c1 insert cart=milk to n1

@@ -6,7 +6,7 @@ export const glossary: Glossary = {
     {
       term: 'Completeness',
       synonyms: ['strong completeness'],
-      definition: 'Every crashed node is eventually suspected by every correct node.',
+      definition: 'Every crashed node is eventually permanently suspected by every correct node.',
       example: { story: 'first-visit', atMillis: 1450 },
     },
     {
@@ -45,12 +45,12 @@ export const glossary: Glossary = {
     {
       term: 'Eventually perfect failure detector',
       definition:
-        'A detector, written ◇P, that suspects every crashed node and eventually stops suspecting correct ones.',
+        'A detector, written ◇P, that eventually suspects every crashed node permanently, and from some time on suspects no correct node.',
       example: { story: 'eventually-perfect', atMillis: 2635 },
     },
     {
       term: 'Jitter',
-      definition: 'Variation in message delay.',
+      definition: 'Variation in message delay. The story setting “jitter” is a different thing: it makes timers fire late.',
       example: { story: 'rising-jitter', atMillis: 3520 },
     },
   ],

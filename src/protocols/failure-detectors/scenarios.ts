@@ -17,7 +17,7 @@ export const stories = `
   600 ms   crash n4
   640 ms   "Phi accrual’s timeouts have shrunk. Now n4 has crashed, and the bars show each detector approaching its deadline."
   715 ms   "The suspicion level φ has passed 8: a live n4 would stay silent this long with an estimated probability below 10⁻⁸. Phi accrual suspects n4 first."
-  1.45 s   "All four detectors now suspect n4. This is completeness: every crashed node is eventually suspected."
+  1.45 s   "All four detectors now suspect n4. This is completeness: every crashed node is eventually suspected, and stays suspected."
   1.5 s    cut n1<>n2  "The link between n1 and n2 fails for 300 ms. Both nodes keep running, and both can reach n3."
            question "Which of n1’s detectors can still get signs of life from n2?" option 3
            - "None of them" -> "Not quite. One detector does not depend on the direct link."

@@ -50,7 +50,7 @@ export const stories = `
   question "What could very unlucky coins have caused?" option 2
   - "Two different decisions" -> "After a decision, every server sees a proposal for that bit and adopts it instead of tossing."
   - "Only more rounds" -> "Quorum intersection provides safety. The coins affect when the servers agree, and on which bit."
-  100 ms  "FLP says that every deterministic algorithm has a run that never decides. Ben-Or’s has such runs too, but it decides with probability 1."
+  100 ms  "FLP: in an asynchronous system, every deterministic consensus algorithm that tolerates one crash has a run that never decides. Ben-Or’s coin gives such runs probability 0."
   afterwards "Change the seed and count the rounds."
   expect safe, randomised-consensus/tossed, randomised-consensus/decided
 
@@ -69,7 +69,7 @@ export const stories = `
   highlight n3
   33 ms   "One proposal is too few to decide. n2 and n3 see it and adopt 1, while n1 misses it and picks 0. The estimates are 0, 1, 1 again."
   73 ms   "Every round ends in the same bivalent state: other message orders could still lead to either decision."
-  405 ms  "Round 20 looks like round 1, and the adversary could go on forever. FLP proves that every deterministic, crash-tolerant consensus algorithm has such a run."
+  405 ms  "The adversary could go on forever. FLP proves that in an asynchronous system, every deterministic consensus algorithm that tolerates one crash has such a run."
   expect safe
 
   # adversary-with-coin: How a coin escapes FLP (ends 410 ms)
