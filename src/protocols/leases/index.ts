@@ -36,7 +36,14 @@ export const leases: Protocol = defineProtocol({
       'linearizable',
       'no-lost-writes',
     ].map((id) => holdsUnder(id, nonByzantineFaults)),
-    { ...holdsUnder('leases/mutual-exclusion', nodeAndLinkFaults), driftBound: 'driftPercent' },
+    {
+      ...holdsUnder(
+        'leases/mutual-exclusion',
+        nodeAndLinkFaults.filter((fault) => fault !== 'pauses'),
+      ),
+      driftBound: 'driftPercent',
+    },
+    violatedUnder('leases/mutual-exclusion', ['pauses']),
     violatedUnder('leases/mutual-exclusion', ['clock-drift']),
   ],
   search,

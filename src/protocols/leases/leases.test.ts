@@ -80,3 +80,31 @@ it.each([
   });
   expect(verdictOn('leases/no-lost-update')).toMatchObject({ holds: true, promised: true });
 });
+
+it.each([
+  ['during', 570],
+  ['after', 700],
+])('violates mutual exclusion if a paused holder resumes %s the next lease', (_, millis) => {
+  const run = storyRun(
+    leases,
+    `# (ends 1 s)
+    with two-workers
+    100 ms c1 add x 1
+    170 ms pause n3, c2 add x 10
+    ${millis} ms resume n3`,
+  );
+  expect(
+    judgeRun(run, { properties: ['leases/no-lost-update', 'leases/mutual-exclusion'] }),
+  ).toMatchObject([
+    { holds: true, promised: true },
+    { holds: false, promised: false, assumption: expect.stringContaining('no process pauses') },
+  ]);
+});
+
+it('keeps mutual exclusion if a pause ends before the lease does', () => {
+  const run = storyRun(
+    leases,
+    '# (ends 1 s)\nwith two-workers\n100 ms c1 add x 1\n170 ms pause n3, c2 add x 10\n300 ms resume n3',
+  );
+  expect(run.broken).toEqual([]);
+});

@@ -3,7 +3,6 @@ import {
   defineProperties,
   type FactSources,
   fullQuorum,
-  type Micros,
   type Monitor,
   type MonitorSetup,
   monitorsOf,
@@ -41,8 +40,7 @@ const statements = defineProperties('leases', cite, {
   'mutual-exclusion': {
     title: 'Mutual exclusion',
     section: 'timing assumptions',
-    claim:
-      'No two running workers hold the lease at once. A paused worker does not count, since it cannot notice expiry.',
+    claim: 'No two workers believe at the same time that they hold the lease.',
   },
   liveness: {
     title: 'Liveness',
@@ -130,29 +128,23 @@ const mutualExclusion: Monitor = {
     // A timer that fires at the wrong time has the same effect as a clock beyond the drift bound.
     let timerFault = (conditions?.jitterMicros?.[1] ?? 0) > 0 ? 'where timers fire late' : null;
     const holders = new Set<NodeId>();
-    // A worker handles its overdue timers in the instant in which it resumes.
-    const pausedUntil = new Map<NodeId, Micros>();
     return (record) => {
-      const { atMicros, node } = record;
+      const { node } = record;
       if (node === null) return null;
       if (record.kind === 'intervention') {
         const { kind } = record.entry.intervention;
         if (kind === 'fireTimer' && node === LOCK_SERVICE && record.skipped === undefined)
           timerFault ??= 'after the lock service’s timer fired early';
         if (kind === 'kill') holders.delete(node);
-        if (kind === 'pause' && record.skipped === undefined)
-          pausedUntil.set(node, Number.POSITIVE_INFINITY);
-        if (kind === 'resume' || kind === 'kill') pausedUntil.set(node, atMicros);
       } else if (record.before !== record.after) {
         if (leaseNode.read(record.after)?.hasLease) holders.add(node);
         else holders.delete(node);
       }
       if (holders.size < 2) return null;
-      const running = [...holders].filter((id) => (pausedUntil.get(id) ?? -1) < atMicros);
-      if (running.length < 2) return null;
+      const ids = [...holders];
       const found = violation(
-        running,
-        `${running[0]} and ${running[1]} both hold the lease according to their own clocks.`,
+        ids,
+        `${ids[0]} and ${ids[1]} both believe that they hold the lease.`,
       );
       return timerFault === null
         ? found

@@ -42,7 +42,7 @@ question "If n3 stays paused, when does n4 get the lock?" option 2
 - "Immediately, because n3 is not running" -> "Not quite. n1 cannot tell a paused worker from a busy one, so it must honour the lease."
 - "When n3’s 400 ms are over" -> "Correct. n1 needs only its own clock to end a lease."
 - "Never, because only n3 can release it" -> "Not quite. That is true of a plain lock, but a lease expires without its holder’s help."
-535 ms "The lease has expired, and n4 holds the lock with token 2. The paused n3 has noticed nothing and still believes it is the holder."
+535 ms "The lease has expired, and n4 holds the lock with token 2. The paused n3 still believes it is the holder, so mutual exclusion is violated."
 highlight n3, n4
 650 ms "n4 has written x=10 and released the lock. n3 is about to resume where it stopped, just before its write."
 question "Would checking the lease just before writing have made n3 safe?" option 1
@@ -60,7 +60,7 @@ highlight n2
 900 ms "n3 has started again with token 3, read x=10 and written x=11. Expiry kept the lock available, and fencing prevented a lost update."
 highlight n2
 afterwards "Switch off the rule “Check fencing tokens” and replay the story."
-expect safe, linearizable, leases/expired, leases/fenced
+expect safe, not leases/mutual-exclusion, linearizable, leases/expired, leases/fenced
 
 # paused-holder: The paused lock holder (ends 1 s)
 Martin Kleppmann’s example in “How to do distributed locking” (2016) of a bug that HBase once had. Simplified: the file is one counter, each service is one server, and the pause lasts only half a second.
@@ -73,7 +73,7 @@ highlight n3
 question "n4 also wants the lock. When does it get it?" option 1
 - "When n3’s lease expires" -> "Correct. The lock service cannot tell a paused holder from a crashed one."
 - "Only when n3 releases it" -> "Not quite. A lease expires by itself, so that a crashed holder cannot block the others forever."
-535 ms "The pause outlasts the lease, so the lock service correctly grants the lock to n4. Both workers now believe they hold it."
+535 ms "The pause outlasts the lease, so the lock service correctly grants the lock to n4. Both workers now believe they hold it, which violates mutual exclusion."
 highlight n3, n4
 650 ms "n4 has added 10, and its client has been told that the update succeeded. n3 is about to resume."
 question "What is the final value of the counter?" value n2 at 715 ms
