@@ -216,6 +216,7 @@ export type {
   NoteOptions,
   ServerState,
   StartInput,
+  StateHandlers,
   WithDefaults,
 } from './node/types.ts';
 export { defineNode } from './node.ts';

@@ -1,7 +1,9 @@
 import {
   defineNode,
+  done,
   type EventOf,
   formatList,
+  found,
   including,
   inNodeOrder,
   majorityOf,
@@ -10,7 +12,7 @@ import {
   operationIdOf,
   type RequestId,
   type ServerState,
-  type StartInput,
+  type StateHandlers,
   withEntry,
   withoutEntry,
 } from '../../kit/internal.ts';
@@ -110,14 +112,6 @@ export const copyOf = ({ copies }: Pick<State, 'copies'>, key: string): Copy =>
 export const quorumSize = ({ self }: Pick<Server, 'self'>): number =>
   self.rules['abd/majority'] === false ? 1 : majorityOf(self.peers.length + 1);
 
-const initialState = ({ durable }: StartInput<Abd>): State => ({
-  copies: new Map(),
-  written: new Map(),
-  ...durable,
-  operations: new Map(),
-  ended: null,
-});
-
 /** Stores a version if it is newer than the replica's own. */
 const storeIfNewer = (node: Node, key: string, copy: Copy): void => {
   const own = copyOf(node.state, key);
@@ -159,11 +153,7 @@ const complete = (node: Node, operation: Operation): void => {
   const { copy, request, write } = operation;
   node.state.ended = operation;
   node.state.operations = withoutEntry(node.state.operations, operationIdOf(request));
-  const result =
-    write === undefined
-      ? ({ kind: 'value', value: copy.value } as const)
-      : ({ kind: 'done' } as const);
-  node.reply(request, { kind: 'ok', result });
+  node.reply(request, write === undefined ? found(copy.value) : done);
   if (node.state.operations.size > 0) return;
   node.cancelTimer('resendDue');
   node.become('replica');
@@ -274,69 +264,74 @@ const onRequest = (node: Node, { message }: EventOf<Abd, 'request'>): void => {
   }
 };
 
-const onQuery = (node: Node, { from, message }: EventOf<Abd, 'query'>): void => {
-  const { key, operation } = message;
-  node.send(from, { type: 'queryReply', operation, copy: copyOf(node.state, key) });
+/** Every server answers both phases, even while it coordinates operations of its own. */
+const replica: StateHandlers<Abd> = {
+  query(node, { from, message: { key, operation } }) {
+    node.send(from, { type: 'queryReply', operation, copy: copyOf(node.state, key) });
+  },
+  record(node, { from, message: { copy, key, operation } }) {
+    storeIfNewer(node, key, copy);
+    // An outdated version is acknowledged too, because the replica holds a newer one.
+    node.send(from, { type: 'recordAck', operation, stamp: copy.stamp });
+  },
 };
-
-const onQueryReply = (node: Node, { from, message }: EventOf<Abd, 'queryReply'>): void => {
-  const operation = node.state.operations.get(message.operation);
-  if (operation?.phase !== 'query' || operation.answered.includes(from)) return;
-  const { answered, copy, isUnanimous } = operation;
-  advance(node, {
-    ...operation,
-    answered: including(answered, from),
-    copy: isLater(message.copy.stamp, copy.stamp) ? message.copy : copy,
-    isUnanimous: isUnanimous && isSame(message.copy.stamp, copy.stamp),
-  });
-};
-
-const onRecord = (node: Node, { from, message }: EventOf<Abd, 'record'>): void => {
-  const { copy, key, operation } = message;
-  storeIfNewer(node, key, copy);
-  // An outdated version is acknowledged too, because the replica holds a newer one.
-  node.send(from, { type: 'recordAck', operation, stamp: copy.stamp });
-};
-
-const onRecordAck = (node: Node, { from, message }: EventOf<Abd, 'recordAck'>): void => {
-  const operation = node.state.operations.get(message.operation);
-  if (operation?.phase !== 'record' || !isSame(operation.copy.stamp, message.stamp)) return;
-  if (operation.answered.includes(from)) return;
-  advance(node, { ...operation, answered: including(operation.answered, from) });
-};
-
-/** Retransmits to replicas that have not replied. The paper assumes reliable links. */
-const retransmit = (node: Node): void => {
-  for (const operation of node.state.operations.values()) sendPhase(node, operation);
-  const waited = [...node.state.operations.values()].flatMap((each) => pendingReplicas(node, each));
-  node.note(`has no majority yet and retransmits to ${formatList([...new Set(waited)])}`, {
-    id: 'asked-again',
-    section: 'majorities',
-  });
-  node.setTimer('resendDue', node.parameters.resend);
-};
-
-const always = { query: onQuery, record: onRecord } as const;
 
 /** An ABD replica, which also acts as coordinator while it has requests in progress. */
 export const abdNode = defineNode<Abd>({
-  updates: 'immutable',
   id: 'abd',
-  initialState,
+  // Model checking runs these handlers very often, so they replace maps instead of changing them.
+  updates: 'immutable',
+  initialState: () => ({
+    copies: new Map(),
+    written: new Map(),
+    operations: new Map(),
+    ended: null,
+  }),
   serves: ['put', 'get', 'delete'],
   durable: { copies: 'abd/store-first', written: 'along' },
-  initial: 'replica',
   states: {
     replica: {
-      ...always,
+      ...replica,
       request: [onRequest, { replica: 'is the only replica', coordinator: 'receives request' }],
     },
     coordinator: {
-      ...always,
+      ...replica,
       request: [onRequest, { coordinator: 'receives request', replica: 'majority replies' }],
-      queryReply: [onQueryReply, { replica: 'majority replies' }],
-      recordAck: [onRecordAck, { replica: 'majority replies' }],
-      resendDue: retransmit,
+      queryReply: [
+        (node, { from, message }) => {
+          const operation = node.state.operations.get(message.operation);
+          if (operation?.phase !== 'query' || operation.answered.includes(from)) return;
+          const { answered, copy, isUnanimous } = operation;
+          advance(node, {
+            ...operation,
+            answered: including(answered, from),
+            copy: isLater(message.copy.stamp, copy.stamp) ? message.copy : copy,
+            isUnanimous: isUnanimous && isSame(message.copy.stamp, copy.stamp),
+          });
+        },
+        { replica: 'majority replies' },
+      ],
+      recordAck: [
+        (node, { from, message }) => {
+          const operation = node.state.operations.get(message.operation);
+          if (operation?.phase !== 'record' || !isSame(operation.copy.stamp, message.stamp)) return;
+          if (operation.answered.includes(from)) return;
+          advance(node, { ...operation, answered: including(operation.answered, from) });
+        },
+        { replica: 'majority replies' },
+      ],
+      // The paper assumes reliable links, so it does not retransmit.
+      resendDue(node) {
+        for (const operation of node.state.operations.values()) sendPhase(node, operation);
+        const waited = [...node.state.operations.values()].flatMap((each) =>
+          pendingReplicas(node, each),
+        );
+        node.note(`has no majority yet and retransmits to ${formatList([...new Set(waited)])}`, {
+          id: 'asked-again',
+          section: 'majorities',
+        });
+        node.setTimer('resendDue', node.parameters.resend);
+      },
     },
   },
 });

@@ -1,7 +1,6 @@
 import {
   commandText,
   defineNode,
-  type EventOf,
   type Execution,
   executeRead,
   executeWrite,
@@ -112,46 +111,44 @@ const resultOf = (node: Node, request: RequestId): OperationResult | undefined =
   return undefined;
 };
 
-/** Serves a request locally, and broadcasts a write without waiting for the other replicas. */
-const onRequest = (node: Node, event: EventOf<SendToAll, 'request'>): void => {
-  const { request } = event.message;
-  const operation = event.message.operation as ReadOrWrite; // `serves` admits no other kinds
-  const known = resultOf(node, request);
-  if (known !== undefined) {
-    node.note(`recognises a retry from ${request.client} and returns the stored result`, {
-      rule: 'send-to-all/execute-once',
-    });
-    node.reply(request, { kind: 'ok', result: known });
-  } else if (isReadOperation(operation)) {
-    node.reply(request, { kind: 'ok', result: executeRead(node.state.values, operation) });
-  } else {
-    const own = sampleValue(operation, event);
-    const result = execute(node, { operation, request }, node.id, own);
-    const isRelayed = node.parameters.samples === 'once' && operation.kind === 'sample';
-    const sample = isRelayed ? own : null;
-    node.sendAll(node.peers, { type: 'relay', request, operation, drawn: sample });
-    node.reply(request, { kind: 'ok', result });
-  }
-};
-
-/** Executes a relayed write on arrival, unless it is a duplicate. */
-const onRelay = (node: Node, event: EventOf<SendToAll, 'relay'>): void => {
-  const { from, message } = event;
-  if (resultOf(node, message.request) === undefined)
-    execute(node, message, from, message.drawn ?? sampleValue(message.operation, event));
-  else
-    node.note('ignores a duplicate write', {
-      rule: 'send-to-all/execute-once',
-    });
-};
-
-/** The state chart of a replica, which has a single role. */
+/** A replica, which serves every request locally and does not wait for the others. */
 export const sendToAllNode = defineNode<SendToAll>({
-  updates: 'immutable',
   id: 'send-to-all',
+  // The log grows with every write, so checking each step for changes would be slow.
+  updates: 'immutable',
   initialState,
   serves: readsAndWrites,
   durable: { executed: 'send-to-all/store-before-answering' },
-  initial: 'replica',
-  states: { replica: { request: onRequest, relay: onRelay } },
+  states: {
+    replica: {
+      request(node, event) {
+        const { request } = event.message;
+        const operation = event.message.operation as ReadOrWrite; // `serves` admits no other kinds
+        const known = resultOf(node, request);
+        if (known !== undefined) {
+          node.note(`recognises a retry from ${request.client} and returns the stored result`, {
+            rule: 'send-to-all/execute-once',
+          });
+          return node.reply(request, { kind: 'ok', result: known });
+        }
+        if (isReadOperation(operation)) {
+          const result = executeRead(node.state.values, operation);
+          return node.reply(request, { kind: 'ok', result });
+        }
+        const sample = sampleValue(operation, event);
+        const result = execute(node, { operation, request }, node.id, sample);
+        const isRelayed = node.parameters.samples === 'once' && operation.kind === 'sample';
+        node.broadcast({ type: 'relay', request, operation, drawn: isRelayed ? sample : null });
+        node.reply(request, { kind: 'ok', result });
+      },
+      relay(node, event) {
+        const { from, message } = event;
+        if (resultOf(node, message.request) !== undefined) {
+          return node.note('ignores a duplicate write', { rule: 'send-to-all/execute-once' });
+        }
+        // Writes are executed in order of arrival, which can differ between replicas.
+        execute(node, message, from, message.drawn ?? sampleValue(message.operation, event));
+      },
+    },
+  },
 });

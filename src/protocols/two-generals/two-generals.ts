@@ -1,13 +1,17 @@
 import {
   defineNode,
+  done,
   type EventOf,
   formatCount,
+  found,
   inNodeOrder,
+  isSameRequest,
   type Micros,
   milliseconds,
   type NodeContext,
   type RequestId,
   type ServerState,
+  type StateHandlers,
 } from '../../kit/internal.ts';
 import { countReceived } from './outcomes.ts';
 import type { Parameters, RuleId } from './paper.ts';
@@ -33,7 +37,7 @@ export interface State {
   /** The decision at the last dawn. */
   decision: 'attack' | 'stay' | null;
   /** Pending client requests. The first belongs to the current battle. */
-  asked: readonly RequestId[];
+  asked: RequestId[];
 }
 
 /** The protocol's type parameters for `defineNode`. */
@@ -90,7 +94,7 @@ const sendMessengers = (node: Node, place: number): void => {
   const { begunAt } = node.state;
   if (begunAt === null || place > node.parameters.chain) return;
   for (let sent = 0; sent < node.parameters.messengers; sent++)
-    node.sendAll(node.peers, { type: 'messenger', begunAt, place });
+    node.broadcast({ type: 'messenger', begunAt, place });
 };
 
 const giveOrder = (node: Node): void => {
@@ -99,24 +103,19 @@ const giveOrder = (node: Node): void => {
   sendMessengers(node, 1);
 };
 
-/** A write orders an attack; a read returns the last decision. */
+/** A write orders an attack; a read returns the last decision. Every state handles requests. */
 const onRequest = (node: Node, { message }: EventOf<TwoGenerals, 'request'>): void => {
   const { operation, request } = message;
-  const { asked, decision } = node.state;
-  if (operation.kind === 'get') {
-    node.reply(request, { kind: 'ok', result: { kind: 'value', value: decision } });
-    return;
+  const { state } = node;
+  if (operation.kind === 'get') node.reply(request, found(state.decision));
+  else if (!isFirst(node)) node.redirect(request, node.peers);
+  else if (!state.asked.some((known) => isSameRequest(known, request))) {
+    state.asked.push(request);
+    if (node.role === 'camp') giveOrder(node);
   }
-  if (!isFirst(node)) {
-    node.redirect(request, node.peers);
-    return;
-  }
-  const { client, sequence } = request;
-  if (asked.some((known) => known.client === client && known.sequence === sequence)) return;
-  node.state.asked = [...asked, request];
-  if (node.role === 'camp') giveOrder(node);
 };
 
+/** Acknowledges a message, unless it is a duplicate or arrives after dawn. */
 const onMessenger = (node: Node, { message }: EventOf<TwoGenerals, 'messenger'>): void => {
   const { begunAt, place } = message;
   const known = node.state.begunAt ?? -1;
@@ -133,48 +132,26 @@ const onMessenger = (node: Node, { message }: EventOf<TwoGenerals, 'messenger'>)
   if (node.ruleEnabled('two-generals/answer')) sendMessengers(node, place + 1);
 };
 
-/** Decides at dawn, using only the messages received. */
-const decide = (node: Node): void => {
-  const has = messagesReceived(node.state);
-  const wants = messagesNeeded(node);
-  const acceptsUncertainty = node.ruleEnabled('two-generals/dare');
-  const attacks = has >= wants && acceptsUncertainty;
-  node.state.decision = attacks ? 'attack' : 'stay';
-  node.setTimer('battleOver', BATTLE_MICROS);
-  node.become(attacks ? 'attacking' : 'staying');
-  const heard = formatCount(has, 'message');
-  node.note(
-    attacks
-      ? `attacks: received ${heard} and needs ${wants}`
-      : has < wants
-        ? `does not attack: received ${heard} and needs ${wants}`
-        : `does not attack: received ${heard}, but the plan is not common knowledge`,
-    { id: attacks ? 'attacked' : 'stayed', rule: 'two-generals/dare', important: true },
-  );
-};
-
-const endBattle = (node: Node): void => {
-  const [first, ...rest] = node.state.asked;
-  node.become('camp');
-  if (first === undefined) return;
-  node.reply(first, { kind: 'ok', result: { kind: 'done' } });
-  node.state.asked = rest;
-  if (rest.length > 0) giveOrder(node);
-};
-
-const afterwards = {
+/** The handlers after dawn, which are the same for either decision. */
+const afterDawn: StateHandlers<TwoGenerals> = {
   request: onRequest,
   messenger: [onMessenger, { preparing: 'receives next order' }],
-  battleOver: [endBattle, { camp: 'battle ends', preparing: 'orders next attack' }],
-} as const;
+  battleOver: [
+    (node) => {
+      const request = node.state.asked.shift();
+      node.become('camp');
+      if (request !== undefined) node.reply(request, done);
+      if (node.state.asked.length > 0) giveOrder(node);
+    },
+    { camp: 'battle ends', preparing: 'orders next attack' },
+  ],
+};
 
+/** A general, who decides at dawn using only the messages that he has received. */
 export const twoGeneralsNode = defineNode<TwoGenerals>({
-  updates: 'immutable',
   id: 'two-generals',
   initialState: () => ({ begunAt: null, heard: 0, decision: null, asked: [] }),
   serves: ['put', 'get'],
-  durable: {},
-  initial: 'camp',
   states: {
     camp: {
       request: [onRequest, { preparing: 'orders an attack' }],
@@ -183,9 +160,29 @@ export const twoGeneralsNode = defineNode<TwoGenerals>({
     preparing: {
       request: onRequest,
       messenger: [onMessenger, { preparing: 'receives newer order' }],
-      dawn: [decide, { attacking: 'enough messages', staying: 'too few messages' }],
+      dawn: [
+        (node) => {
+          const has = messagesReceived(node.state);
+          const wants = messagesNeeded(node);
+          const acceptsUncertainty = node.ruleEnabled('two-generals/dare');
+          const attacks = has >= wants && acceptsUncertainty;
+          node.state.decision = attacks ? 'attack' : 'stay';
+          node.setTimer('battleOver', BATTLE_MICROS);
+          node.become(attacks ? 'attacking' : 'staying');
+          const heard = formatCount(has, 'message');
+          node.note(
+            attacks
+              ? `attacks: received ${heard} and needs ${wants}`
+              : has < wants
+                ? `does not attack: received ${heard} and needs ${wants}`
+                : `does not attack: received ${heard}, but the plan is not common knowledge`,
+            { id: attacks ? 'attacked' : 'stayed', rule: 'two-generals/dare', important: true },
+          );
+        },
+        { attacking: 'enough messages', staying: 'too few messages' },
+      ],
     },
-    attacking: afterwards,
-    staying: afterwards,
+    attacking: afterDawn,
+    staying: afterDawn,
   },
 });
