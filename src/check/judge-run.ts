@@ -1,4 +1,5 @@
 import { CRITERIA, type Criterion } from '../sim/criteria.ts';
+import { withBothNames } from '../sim/released-members.ts';
 import type { Run } from '../sim/run.ts';
 import { serverIds } from '../sim/world/nodes.ts';
 import { toCheckResult } from './check-result.ts';
@@ -63,9 +64,11 @@ const replayReplicas = ({ protocol, records, scenario }: JudgeableRun): ReplicaH
 
 /** Judges a run up to its current moment: the protocol's monitors, the history criteria, then convergence. */
 export const judgeRun = (
-  run: JudgeableRun,
+  given: JudgeableRun,
   { budgetSteps, durability, properties, replicas }: JudgeRunOptions = {},
 ): readonly PropertyVerdict[] => {
+  const protocol = withBothNames(given.protocol);
+  const run = protocol === given.protocol ? given : { ...given, protocol };
   const isRequested = (id: string): boolean => properties?.includes(id) ?? true;
   const criteria = CRITERIA.filter((id) => id !== 'no-lost-writes' && isRequested(id));
   const results: CheckResults = {

@@ -45,7 +45,7 @@ export interface MonitoredRun
   > {
   readonly protocol: Pick<
     Protocol,
-    'bearsTraitors' | 'guarantees' | 'monitors' | 'parameters' | 'title'
+    'tolerates' | 'guarantees' | 'monitors' | 'parameters' | 'title'
   >;
   readonly scenario: Pick<
     Scenario,

@@ -3,10 +3,11 @@ import type { NodeState } from '../sim/record.ts';
 
 /** Returns a server's replicated data without tombstones, which replicas discard at different times. */
 export const replicaContents = (
-  { describeNode, replicaOf }: Pick<Protocol, 'describeNode' | 'replicaOf'>,
+  { describeNode, replicaContent }: Pick<Protocol, 'describeNode' | 'replicaContent'>,
   state: NodeState,
 ): unknown => {
-  const replica = replicaOf === undefined ? describeNode(state).replica : replicaOf(state);
+  const replica =
+    replicaContent === undefined ? describeNode(state).replica : replicaContent(state);
   return Array.isArray(replica)
     ? replica.filter((entry: unknown) => !Array.isArray(entry) || entry[1] !== null)
     : replica;

@@ -51,7 +51,7 @@ export const EVENTS_BETWEEN_MARKS = 1_024;
 
 /** Tracks the replicas' states and the network partitions over a run. */
 export class ReplicaHistory {
-  readonly #protocol: Pick<Protocol, 'describeNode' | 'replicaOf' | 'replicaRestsOn'>;
+  readonly #protocol: Pick<Protocol, 'describeNode' | 'replicaContent' | 'replicaFields'>;
   readonly #partitions: Partitions;
   /** Each server's current state; null if it is not running. */
   #shown = new Map<NodeId, string | null>();
@@ -69,7 +69,7 @@ export class ReplicaHistory {
   #version = 0;
 
   constructor(
-    protocol: Pick<Protocol, 'describeNode' | 'replicaOf' | 'replicaRestsOn'>,
+    protocol: Pick<Protocol, 'describeNode' | 'replicaContent' | 'replicaFields'>,
     servers: readonly NodeId[],
   ) {
     this.#protocol = protocol;
@@ -215,11 +215,11 @@ export class ReplicaHistory {
    * costs more than the step.
    */
   #isReplicaKept({ after, before, kind }: EventRecord): boolean {
-    const { replicaRestsOn } = this.#protocol;
-    if (replicaRestsOn === undefined || kind === 'start' || !before || !after) return false;
+    const { replicaFields } = this.#protocol;
+    if (replicaFields === undefined || kind === 'start' || !before || !after) return false;
     const was = before.context as Readonly<Record<string, unknown>>; // a flat record
     const is = after.context as typeof was;
-    return replicaRestsOn.every((field) => was[field] === is[field]);
+    return replicaFields.every((field) => was[field] === is[field]);
   }
 
   #show(record: EventRecord, node: NodeId, state: string | null): void {

@@ -48,7 +48,7 @@ const comparedIn = ({ protocol, world }: JudgedRun): ReadonlySet<NodeId> => {
       ({ behaviour, kind, status }) =>
         kind === 'server' && behaviour === null && status !== 'removed',
     );
-  const members = protocol.copiesAmong?.(honest.filter(({ status }) => status === 'up'));
+  const members = protocol.replicaMembers?.(honest.filter(({ status }) => status === 'up'));
   return new Set(
     honest.flatMap(({ id }) => (members === undefined || members.includes(id) ? [id] : [])),
   );

@@ -3,6 +3,7 @@ import type { OperationRecord } from '../sim/operation.ts';
 import { OperationsLog } from '../sim/operations-log.ts';
 import type { Protocol } from '../sim/protocol.ts';
 import type { EventRecord, InterventionRecord } from '../sim/record.ts';
+import { withBothNames } from '../sim/released-members.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { serverIds } from '../sim/world/nodes.ts';
 import type { World } from '../sim/world/world.ts';
@@ -26,7 +27,8 @@ export class RunObserver {
   readonly #tracksReplicas: boolean;
   readonly #durability: DurabilityWatch | null;
 
-  constructor(protocol: Protocol, scenario: Scenario, options: ObserverOptions = {}) {
+  constructor(given: Protocol, scenario: Scenario, options: ObserverOptions = {}) {
+    const protocol = withBothNames(given);
     this.#protocol = protocol;
     this.#options = options;
     const monitors = protocol.monitors.filter(

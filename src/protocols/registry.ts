@@ -1,24 +1,25 @@
-import type { Protocol } from '../sim/protocol.ts';
+import type { DefinedProtocol, Protocol } from '../sim/protocol.ts';
+import { withReleasedMembers } from '../sim/released-members.ts';
 
 /** A protocol that is loaded on demand. */
-export interface ProtocolEntry {
+export interface ProtocolEntry<Loaded extends Protocol = Protocol> {
   readonly id: string;
   readonly title: string;
-  readonly load: () => Promise<Protocol>;
+  readonly load: () => Promise<Loaded>;
 }
 
 /** The protocols known to one thread. */
 export interface Registry {
   /** The built-in protocols in library order, followed by the registered ones. */
-  readonly protocols: readonly ProtocolEntry[];
+  readonly protocols: readonly ProtocolEntry<DefinedProtocol>[];
   /** Loads the protocol with this ID, or returns null if there is none. */
-  readonly loadProtocol: (id: string) => Promise<Protocol | null>;
+  readonly loadProtocol: (id: string) => Promise<DefinedProtocol | null>;
   /**
    * Adds the protocols that a user's module exports, and returns them. Every thread calls it before it
    * starts work. Registering an ID again replaces the earlier version, as when a file is reloaded.
    * @throws Error naming `source` if the module exports no protocol or uses a built-in ID; nothing is added
    */
-  readonly registerModule: (exports: object, source: string) => readonly Protocol[];
+  readonly registerModule: (exports: object, source: string) => readonly DefinedProtocol[];
 }
 
 const isProtocol = (value: unknown): value is Protocol =>
@@ -57,12 +58,17 @@ export const CUSTOM_PROTOCOL_HINT =
 
 /** Creates a registry that starts with these protocols. */
 export const createRegistry = (builtIn: readonly ProtocolEntry[]): Registry => {
-  const protocols = [...builtIn];
+  const protocols = builtIn.map((entry) => ({
+    ...entry,
+    load: async () => withReleasedMembers(await entry.load()),
+  }));
   return {
     protocols,
     loadProtocol: async (id) => (await protocols.find((entry) => entry.id === id)?.load()) ?? null,
     registerModule: (exports, source) => {
-      const added = [...new Set(Object.values(exports).filter(isProtocol))];
+      const added = [...new Set(Object.values(exports).filter(isProtocol))].map(
+        withReleasedMembers,
+      );
       if (added.length === 0)
         throw new Error(
           `${source} exports no protocol. Add: export default defineProtocol({ … }).`,

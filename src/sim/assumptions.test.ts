@@ -124,7 +124,7 @@ it('reports no assumption for a guarantee that needs other parameters', () => {
 });
 
 it('names the Byzantine server that exceeded the fault threshold', () => {
-  const bearing = { ...safe, title: 'PBFT', bearsTraitors: () => 1 };
+  const bearing = { ...safe, title: 'PBFT', tolerates: () => 1 };
   const betray = (node: string, atMicros: number): ScriptEntry => ({
     atMicros,
     intervention: { kind: 'betray', node, behaviour: 'silent' },
@@ -143,9 +143,9 @@ it('is appended to a sentence', () => {
 });
 
 describe('a protocol’s list of assumptions', () => {
-  const assumed = (guarantees: readonly Guarantee[], bearsTraitors?: (servers: number) => number) =>
+  const assumed = (guarantees: readonly Guarantee[], tolerates?: (servers: number) => number) =>
     assumptionsOf(
-      { guarantees, monitors: [], ...(bearsTraitors === undefined ? {} : { bearsTraitors }) },
+      { guarantees, monitors: [], ...(tolerates === undefined ? {} : { tolerates }) },
       { parameters: { mode: 'fast' }, servers: 4 },
     );
   const links = ['loss', 'duplication', 'reordering', 'cuts'] as const;

@@ -150,7 +150,7 @@ const withEffect = (deeds: readonly ScriptEntry[]): readonly ScriptEntry[] => {
 const ANY = 'any';
 
 /** The assumptions behind a protocol's guarantees. */
-type GuaranteeSource = Pick<Protocol, 'bearsTraitors' | 'guarantees' | 'title'>;
+type GuaranteeSource = Pick<Protocol, 'tolerates' | 'guarantees' | 'title'>;
 
 /** Whether a guarantee applies to these parameters, which must include the defaults. */
 const isAbout =
@@ -166,11 +166,7 @@ const allFaults: readonly Fault[] = [...new Set(assumptions.flatMap(([without]) 
  * parameters.
  */
 export const assumptionsOf = (
-  {
-    bearsTraitors,
-    guarantees,
-    monitors,
-  }: Pick<Protocol, 'bearsTraitors' | 'guarantees' | 'monitors'>,
+  { tolerates, guarantees, monitors }: Pick<Protocol, 'tolerates' | 'guarantees' | 'monitors'>,
   {
     parameters,
     servers,
@@ -187,7 +183,7 @@ export const assumptionsOf = (
   );
   return [
     ...assumedWithout(lacking),
-    byzantineAssumption(bearsTraitors?.(servers, parameters) ?? 0, servers),
+    byzantineAssumption(tolerates?.(servers, parameters) ?? 0, servers),
   ];
 };
 
@@ -214,7 +210,7 @@ interface RunSoFar {
  * these parameters.
  */
 export const brokenAssumption = (
-  { bearsTraitors, guarantees, title }: GuaranteeSource,
+  { tolerates, guarantees, title }: GuaranteeSource,
   { deeds, parameters, scenario }: RunSoFar,
   verdict: string,
   atMicros: Micros,
@@ -264,7 +260,7 @@ export const brokenAssumption = (
   if ([{ ...defaultLinkSettings, ...scenario.network }, ...betweenRegions].some(isTooSlow)) {
     return `where links are too slow: ${assumesSynchrony}`;
   }
-  const tolerated = bearsTraitors?.(scenario.nodes, parameters) ?? 0;
+  const tolerated = tolerates?.(scenario.nodes, parameters) ?? 0;
   const byzantine = new Set<NodeId>();
   for (const action of withEffect(deeds)) {
     if (action.atMicros > atMicros || (!isOfClients && isAtClient(action))) continue;

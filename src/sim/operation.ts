@@ -57,7 +57,7 @@ export type BuiltInOperation =
 
 export type OperationKind = Operation['kind'];
 
-/** An administrative action. `Protocol.administers` lists the supported kinds. */
+/** An administrative action. `Protocol.adminActions` lists the supported kinds. */
 export type AdministratorAction =
   /** Replaces the membership with exactly these servers. */
   | { readonly kind: 'changeMembers'; readonly members: readonly NodeId[] }

@@ -9,8 +9,8 @@ export class OperationsLog {
   readonly #records: OperationRecord[] = [];
   readonly #placeOf = new Map<string, number>();
 
-  constructor({ readsTell }: Pick<Protocol, 'readsTell'> = {}) {
-    this.#tellBeliefs = readsTell === 'beliefs';
+  constructor({ readsReturn }: Pick<Protocol, 'readsReturn'> = {}) {
+    this.#tellBeliefs = readsReturn === 'beliefs';
   }
 
   get records(): readonly OperationRecord[] {

@@ -474,7 +474,7 @@ export interface PartitionAvailability {
 }
 
 /** A protocol in the flat form that the engine and page read. Authors build it with `defineProtocol`. */
-export interface Protocol {
+export interface Protocol extends ReleasedMembers {
   readonly id: string;
   /** Incremented when a correction changes how existing scenarios run. Links record it. Defaults to 1. */
   readonly revision?: number;
@@ -487,16 +487,16 @@ export interface Protocol {
   readonly machine: AnyStateMachine;
   readonly operations: readonly OperationKind[];
   /** A reason for each unsupported operation that users might expect. */
-  readonly cannotServe?: Partial<Readonly<Record<OperationKind, string>>>;
+  readonly unsupported?: Partial<Readonly<Record<OperationKind, string>>>;
   /**
    * Whether reads return written values (the default) or a server's opinion, which is not checked for
    * consistency.
    */
-  readonly readsTell?: 'values' | 'beliefs';
+  readonly readsReturn?: 'values' | 'beliefs';
   /** The default write, if a number would be meaningless: `plan=attack`. */
-  readonly usualWrite?: { readonly key: string; readonly value: string };
+  readonly defaultWrite?: { readonly key: string; readonly value: string };
   /** The supported actions, if `operations` includes `administer`. */
-  readonly administers?: readonly AdministratorAction['kind'][];
+  readonly adminActions?: readonly AdministratorAction['kind'][];
   /** Overrides the default client settings. A scenario's own settings take precedence. */
   readonly clientSettings?: (
     servers: number,
@@ -528,7 +528,7 @@ export interface Protocol {
    */
   readonly modes?: Readonly<Record<string, string>>;
   /** Returns the number of Byzantine servers that the guarantees tolerate. */
-  readonly bearsTraitors?: (
+  readonly tolerates?: (
     servers: number,
     parameters: Readonly<Record<string, ParameterValue>>,
   ) => number;
@@ -545,15 +545,15 @@ export interface Protocol {
   readonly ringTimer: string | null;
   readonly describeNode: (state: NodeState) => NodeDescription;
   /** The state fields that determine `replica`. Defaults to all. */
-  readonly replicaRestsOn?: readonly string[];
+  readonly replicaFields?: readonly string[];
   /** Computes `replica` without the rest of the description. */
-  readonly replicaOf?: (state: NodeState) => NodeDescription['replica'];
+  readonly replicaContent?: (state: NodeState) => NodeDescription['replica'];
   /** Resolves the selector `leader`. Defaults to the leading server with the highest epoch. */
-  readonly leaderAmong?: (
+  readonly leader?: (
     servers: readonly { readonly id: NodeId; readonly state: NodeState }[],
   ) => NodeId | null;
   /** Returns the servers whose replicas must converge. Defaults to all. */
-  readonly copiesAmong?: (
+  readonly replicaMembers?: (
     servers: readonly { readonly id: NodeId; readonly state: NodeState }[],
   ) => readonly NodeId[];
   /** Returns the replicas of a key in a sharded store. Convergence then compares their `stores` key by key. */
@@ -582,7 +582,7 @@ export interface Protocol {
   /** Explains what a running server is waiting for, most urgent first. */
   readonly whyNot?: (state: NodeState, around: Surroundings) => readonly Wait[];
   /** Returns the peers to which the stage draws links. It does not restrict sending. */
-  readonly neighboursOf?: (
+  readonly neighbours?: (
     id: NodeId,
     peers: readonly NodeId[],
     parameters: Readonly<Record<string, ParameterValue>>,
@@ -617,7 +617,31 @@ export interface Protocol {
   readonly loadView?: () => Promise<ProtocolView>;
 }
 
-/** A protocol as `defineProtocol` returns it, with its story words filled in. */
+/** The earlier names of members of `Protocol`. Only `released-members.ts` reads them. */
+export interface ReleasedMembers {
+  /** @deprecated Use `unsupported`. */
+  readonly cannotServe?: NonNullable<Protocol['unsupported']>;
+  /** @deprecated Use `readsReturn`. */
+  readonly readsTell?: NonNullable<Protocol['readsReturn']>;
+  /** @deprecated Use `defaultWrite`. */
+  readonly usualWrite?: NonNullable<Protocol['defaultWrite']>;
+  /** @deprecated Use `adminActions`. */
+  readonly administers?: NonNullable<Protocol['adminActions']>;
+  /** @deprecated Use `neighbours`. */
+  readonly neighboursOf?: NonNullable<Protocol['neighbours']>;
+  /** @deprecated Use `leader`. */
+  readonly leaderAmong?: NonNullable<Protocol['leader']>;
+  /** @deprecated Use `replicaFields`. */
+  readonly replicaRestsOn?: NonNullable<Protocol['replicaFields']>;
+  /** @deprecated Use `replicaContent`. */
+  readonly replicaOf?: NonNullable<Protocol['replicaContent']>;
+  /** @deprecated Use `replicaMembers`. */
+  readonly copiesAmong?: NonNullable<Protocol['replicaMembers']>;
+  /** @deprecated Use `tolerates`. */
+  readonly bearsTraitors?: NonNullable<Protocol['tolerates']>;
+}
+
+/** A protocol as `defineProtocol` and `loadProtocol` return it, with its story words filled in. */
 export interface DefinedProtocol extends Protocol {
   readonly storyWords: StoryWords & Required<Pick<StoryWords, 'deeds'>>;
 }

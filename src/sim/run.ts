@@ -8,6 +8,7 @@ import { OperationsLog } from './operations-log.ts';
 import type { Protocol } from './protocol.ts';
 import { type EventRecord, type InterventionRecord, isKeyEvent } from './record.ts';
 import type { Records } from './records.ts';
+import { withBothNames } from './released-members.ts';
 import { isSameValue } from './same-value.ts';
 import type { Scenario } from './scenario.ts';
 import type { Micros } from './time.ts';
@@ -108,7 +109,7 @@ export class Run {
 
   /** Starts a scenario. Throws a ScenarioError when it cannot be run. */
   static start(protocol: Protocol, scenario: Scenario, options: RunOptions = {}): Run {
-    return new Run(protocol, scenario, options);
+    return new Run(withBothNames(protocol), scenario, options);
   }
 
   /** The scenario, including all interventions so far. */

@@ -145,7 +145,7 @@ export const loseUnsynced: Play = ({ draws, scheduler, servers, world }) => {
 export const betray: Play = (context, preferred) => {
   const { draws, protocol, scheduler, servers, world } = context;
   const parameters = parametersOf(protocol, world.scenario);
-  const tolerated = protocol.bearsTraitors?.(servers.length, parameters) ?? 0;
+  const tolerated = protocol.tolerates?.(servers.length, parameters) ?? 0;
   const faulty = servers.filter((id) => world.node(id).behaviour !== null);
   const [node] = faulty.length < tolerated ? [preferred] : draws.shuffled(faulty);
   if (node === undefined) return;

@@ -33,7 +33,7 @@ import type { Move, Play } from './move.ts';
 import { competingChanges, splitBrain, staleTakeover } from './takeovers.ts';
 
 const mayAdminister = ({ clients, faults, protocol }: RunContext): boolean =>
-  faults.includes('membership') && clients.length > 0 && (protocol.administers ?? []).length > 0;
+  faults.includes('membership') && clients.length > 0 && (protocol.adminActions ?? []).length > 0;
 
 const under = (kind: FaultKind, ...plays: readonly Play[]): readonly Move[] =>
   plays.map((play) => ({ isAllowed: ({ faults }) => faults.includes(kind), play }));

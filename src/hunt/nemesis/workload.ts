@@ -140,7 +140,7 @@ export class Workload {
 
   #action(server: NodeId): AdministratorAction {
     const { draws, protocol, servers } = this.#run;
-    const kind = draws.oneOf(protocol.administers ?? []);
+    const kind = draws.oneOf(protocol.adminActions ?? []);
     switch (kind) {
       case 'transferLeadership':
         return { kind, to: draws.oneOf(servers) };

@@ -36,8 +36,12 @@ export interface FactSources<Known, Fact> {
   /** Lets a final conclusion count before earlier ones that still wait, as with separate transactions. */
   readonly hasIndependentConclusions?: boolean;
   /** Facts revealed by a message that has left its node. */
+  readonly sends?: (message: MessageInFlight) => readonly Fact[];
+  /** Facts revealed by an operation that a client has issued. */
+  readonly requests?: (operation: Operation, client: NodeId) => readonly Fact[];
+  /** @deprecated Use `sends`. */
   readonly told?: (message: MessageInFlight) => readonly Fact[];
-  /** cached below for the same sources */
+  /** @deprecated Use `requests`. */
   readonly asked?: (operation: Operation, client: NodeId) => readonly Fact[];
 }
 
@@ -76,14 +80,27 @@ interface EventFacts<Fact> {
   readonly server: NodeId | null;
   readonly decided: readonly Fact[];
   readonly concluded: readonly Fact[];
-  readonly told: readonly Fact[];
+  readonly revealed: readonly Fact[];
 }
 type EventFactsReader<Fact> = (record: EventRecord) => EventFacts<Fact>;
 
-const NO_FACTS: EventFacts<never> = { server: null, decided: none, concluded: none, told: none };
+const NO_FACTS: EventFacts<never> = {
+  server: null,
+  decided: none,
+  concluded: none,
+  revealed: none,
+};
 
 const readEventFacts = <Known, Fact>(
-  { asked, concludes, decides, read, told }: FactSources<Known, Fact>,
+  {
+    asked,
+    told,
+    concludes,
+    decides,
+    read,
+    requests = asked,
+    sends = told,
+  }: FactSources<Known, Fact>,
   record: EventRecord,
 ): EventFacts<Fact> => {
   const { before, effects, kind, node, sent } = record;
@@ -91,21 +108,24 @@ const readEventFacts = <Known, Fact>(
   const after = read(record.after);
   if (after === null) {
     const { invocations } = effectsByKind(effects);
-    if (asked === undefined || invocations.length === 0) return NO_FACTS;
-    return { ...NO_FACTS, told: invocations.flatMap(({ operation }) => asked(operation, node)) };
+    if (requests === undefined || invocations.length === 0) return NO_FACTS;
+    return {
+      ...NO_FACTS,
+      revealed: invocations.flatMap(({ operation }) => requests(operation, node)),
+    };
   }
   let facts: readonly Fact[] = none;
-  if (told !== undefined) for (const message of sent) facts = concatenate(facts, told(message));
+  if (sends !== undefined) for (const message of sent) facts = concatenate(facts, sends(message));
   if (before === record.after && kind !== 'start') {
     if (effects.length === 0 && facts.length === 0 && kind !== 'diskDone') return NO_FACTS;
-    return { server: node, decided: none, concluded: none, told: facts };
+    return { server: node, decided: none, concluded: none, revealed: facts };
   }
   const known = read(before);
   return {
     server: node,
     decided: decides?.(node, known, after, record) ?? none,
     concluded: concludes?.(node, known, after, record) ?? none,
-    told: facts,
+    revealed: facts,
   };
 };
 
@@ -127,8 +147,8 @@ export const cachedReader = <Known, Fact>(
 export const allFacts =
   <Fact>(factsOfEvent: EventFactsReader<Fact>): FactReader<Fact> =>
   (record) => {
-    const { concluded, decided, told } = factsOfEvent(record);
-    return concatenate(concatenate(decided, concluded), told);
+    const { concluded, decided, revealed } = factsOfEvent(record);
+    return concatenate(concatenate(decided, concluded), revealed);
   };
 
 /** Reads facts immediately, even if a crash could still undo them. */

@@ -158,12 +158,12 @@ export const stableFacts = <Known, Fact>(sources: FactSources<Known, Fact>): Fac
       return new Map(waiting.filter(([, facts]) => facts.length > 0));
     };
     const read = (record: EventRecord): readonly Fact[] => {
-      const { concluded, decided, server, told } = factsOfEvent(record);
+      const { concluded, decided, server, revealed } = factsOfEvent(record);
       const { kind } = record;
       if (server === null) {
         if (kind === 'intervention' && record.entry.intervention.kind === 'kill')
           unstable.delete(record.entry.intervention.node);
-        return told;
+        return revealed;
       }
       let held = unstable.get(server);
       if (held === undefined) {
@@ -179,7 +179,7 @@ export const stableFacts = <Known, Fact>(sources: FactSources<Known, Fact>): Fac
         return concatenate(decided, concluded);
       }
       const stable = kind === 'diskDone' ? held.endWrite() : held.take(decided, concluded, record);
-      return concatenate(stable, told);
+      return concatenate(stable, revealed);
     };
     return withMemory(memory, memoizeLast(read));
   });

@@ -50,9 +50,9 @@ const formatLabel = (fields: object): string => {
   return formatFields(Symbol.iterator in store ? fields : store);
 };
 
-/** Describes a server by listing its variables. Servers are compared by `replicaOf`, if there is one. */
+/** Describes a server by listing its variables. Servers are compared by `replicaContent`, if there is one. */
 export const describeAnyNode =
-  (replicaOf: Protocol['replicaOf']) =>
+  (replicaContent: Protocol['replicaContent']) =>
   (state: NodeState): NodeDescription => {
     const { self: _, role, ...fields } = state.context as AnyState;
     return nodeDescription({
@@ -60,7 +60,7 @@ export const describeAnyNode =
       belief: `is in state "${role}"`,
       leads: role === 'leader' || role === 'primary',
       value: shorten(formatLabel(fields)),
-      replica: replicaOf?.(state),
+      replica: replicaContent?.(state),
       fields: Object.fromEntries(
         Object.entries(fields).map(([name, value]) => [name, formatValue(value)]),
       ),

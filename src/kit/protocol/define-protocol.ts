@@ -1,9 +1,9 @@
 import { isCustomKind } from '../../sim/custom-operation.ts';
 import { invariant } from '../../sim/errors.ts';
 import type { OperationKind } from '../../sim/operation.ts';
-import type { DefinedProtocol, Monitor, Protocol } from '../../sim/protocol.ts';
+import type { DefinedProtocol, Protocol } from '../../sim/protocol.ts';
 import type { NodeState } from '../../sim/record.ts';
-import type { StoryWords } from '../../sim/story-words.ts';
+import { withBothNames, withReleasedMembers } from '../../sim/released-members.ts';
 import { operationKinds } from '../../story/operation-words.ts';
 import { defineStories } from '../../story/parse-story.ts';
 import { narrator } from '../explain.ts';
@@ -31,7 +31,7 @@ import { invariantMonitor } from './invariant.ts';
 
 type Definition = ProtocolDefinition<NodeTypes>;
 
-/** Moves the members of the optional groups to the top level, under the engine's names. */
+/** Moves the members of the optional groups to the top level. */
 const flattenGroups = (definition: Definition): Partial<Protocol> =>
   Object.fromEntries(
     Object.entries<Record<string, string>>(GROUPS).flatMap(([group, names]) =>
@@ -57,16 +57,6 @@ const defaultOperations = (definition: Definition): readonly OperationKind[] => 
 
 const replicaFrom = (fields: readonly string[]) => (state: NodeState) =>
   fields.map((field) => inCanonicalOrder((state.context as AnyState)[field]));
-
-/** Sets `tellsOfLoss` too, for programs that read the deprecated name. */
-const withReleasedNames = (monitor: Monitor): Monitor =>
-  monitor.detectsLostWrites ? { ...monitor, tellsOfLoss: true } : monitor;
-
-/** Lists a protocol's verbs under `deeds` too, for programs that read the deprecated name. */
-const withAllVerbs = (words: StoryWords): DefinedProtocol['storyWords'] => ({
-  ...words,
-  deeds: { ...words.deeds, ...words.actions },
-});
 
 /**
  * Defines a protocol. It needs an `id`, an `initialState` and `states`; everything else has a default.
@@ -101,7 +91,7 @@ export function defineProtocol(typed: object): DefinedProtocol {
   const {
     operations = defaultOperations(definition),
     nodeCounts = { choices: [3, 5, 7], minimum: 2, maximum: 51 },
-    replicaRestsOn,
+    replicaFields,
   } = grouped;
   const unknown = operations.find((kind) => !isCustomKind(kind) && !operationKinds.includes(kind));
   invariant(
@@ -114,7 +104,7 @@ export function defineProtocol(typed: object): DefinedProtocol {
   const invariants = (definition.invariants ?? []).map((each) =>
     invariantMonitor(each, { id, paper }, node.read),
   );
-  const monitors = [...invariants, ...(definition.monitors ?? []).map(withReleasedNames)];
+  const monitors = [...invariants, ...(definition.monitors ?? [])];
   const repeated = monitors.find(
     (monitor, index) => monitors.findIndex((each) => each.id === monitor.id) < index,
   );
@@ -127,23 +117,23 @@ export function defineProtocol(typed: object): DefinedProtocol {
       ? defineStories(stories, { id, monitors, operations, parameters, rules, storyWords })
       : stories;
 
-  return {
+  return withReleasedMembers({
     summary: `${title} is a custom protocol.`,
     family: 'Custom protocols',
     epochWord: 'epoch',
     ringTimer: null,
     describeNode: describeAnyNode(
-      grouped.replicaOf ?? (replicaRestsOn && replicaFrom(replicaRestsOn)),
+      grouped.replicaContent ?? (replicaFields && replicaFrom(replicaFields)),
     ),
     describeMessage: describeAnyMessage,
     describePart: describeAnyPart,
     narrate: narrator(rules, (section) => ({ ...paper, section }), {
       onRestart: () => ({ text: 'restarts with only its durable state' }),
     }),
-    ...definition,
+    ...withBothNames(definition),
     ...grouped,
     ...library,
-    storyWords: withAllVerbs(library.storyWords ?? storyWords),
+    storyWords: library.storyWords ?? storyWords,
     title,
     paper,
     rules,
@@ -160,5 +150,5 @@ export function defineProtocol(typed: object): DefinedProtocol {
       library.scenarios.length > 0
         ? library.scenarios
         : [defaultPlayground({ id, monitors, nodeCounts, operations })],
-  };
+  });
 }

@@ -2,33 +2,37 @@ import type { Protocol } from '../../sim/protocol.ts';
 import type { DefinedNode, NodeBehaviour, NodeTypes, ServerState } from '../node/types.ts';
 import type { Invariant } from './invariant.ts';
 
-/** The members of each optional group, with the member of the engine's `Protocol` that each one sets. */
+/**
+ * The members of each optional group, with the member of the flat `Protocol` that each one sets. That
+ * has the same name, or a compound where the name needs its group. `nodeCounts` and `epochWord` are
+ * exceptions: they are required members, so renaming them would break protocols written as flat objects.
+ */
 export const GROUPS = {
   clients: {
     operations: 'operations',
-    unsupported: 'cannotServe',
-    readsReturn: 'readsTell',
-    defaultWrite: 'usualWrite',
-    adminActions: 'administers',
+    unsupported: 'unsupported',
+    readsReturn: 'readsReturn',
+    defaultWrite: 'defaultWrite',
+    adminActions: 'adminActions',
     settings: 'clientSettings',
   },
   cluster: {
     sizes: 'nodeCounts',
     membership: 'membership',
-    neighbours: 'neighboursOf',
-    leader: 'leaderAmong',
+    neighbours: 'neighbours',
+    leader: 'leader',
     needsLeader: 'needsLeader',
     regionsParameter: 'regionsParameter',
     readDisk: 'readDisk',
   },
   replicas: {
-    fields: 'replicaRestsOn',
-    content: 'replicaOf',
-    members: 'copiesAmong',
+    fields: 'replicaFields',
+    content: 'replicaContent',
+    members: 'replicaMembers',
     ofKey: 'replicasOfKey',
     convergesWithin: 'convergesWithin',
   },
-  byzantine: { behaviours: 'behaviours', modes: 'modes', tolerates: 'bearsTraitors' },
+  byzantine: { behaviours: 'behaviours', modes: 'modes', tolerates: 'tolerates' },
   presentation: {
     describeNode: 'describeNode',
     describeMessage: 'describeMessage',

@@ -25,7 +25,7 @@ export const ByzantineControls = ({ run, node }: ByzantineControlsProps) => {
   if (names.length === 0) return null;
   const servers = world.nodeIds.filter((each) => world.node(each).kind === 'server');
   const traitors = servers.filter((each) => world.node(each).behaviour !== null);
-  const tolerated = protocol.bearsTraitors?.(servers.length, parametersOf(protocol, scenario));
+  const tolerated = protocol.tolerates?.(servers.length, parametersOf(protocol, scenario));
   const what = behaviour === null ? undefined : protocol.behaviours?.[behaviour];
   const others = servers.filter((each) => each !== id);
   const aimAt = (towards: readonly NodeId[]) =>

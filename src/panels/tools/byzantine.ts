@@ -40,7 +40,7 @@ export const defaultServer = (run: Run, selection: Selection | null): NodeId => 
 export const toleranceText = ({ protocol, scenario, world }: Run): string => {
   const { servers } = membersOf(world);
   const faulty = servers.filter((id) => world.node(id).behaviour !== null).length;
-  const tolerated = protocol.bearsTraitors?.(servers.length, parametersOf(protocol, scenario));
+  const tolerated = protocol.tolerates?.(servers.length, parametersOf(protocol, scenario));
   const count = `Byzantine servers: ${faulty} of ${servers.length}.`;
   return tolerated === undefined
     ? count

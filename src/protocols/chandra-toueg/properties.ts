@@ -77,7 +77,7 @@ const always = monitorsOf(
   'always',
   stableFacts<Server, Fact>({
     read: chandraTouegNode.read,
-    asked: (operation, node) => [{ kind: 'submitted', node, operation }],
+    requests: (operation, node) => [{ kind: 'submitted', node, operation }],
     decides: (node, before, { delivered }) =>
       before === null || before.delivered === delivered
         ? none
@@ -87,7 +87,7 @@ const always = monitorsOf(
             index: before.delivered.length + offset + 1,
             command,
           })),
-    told: ({ from: node, message: wire }) => {
+    sends: ({ from: node, message: wire }) => {
       const message = wire as Message; // other types are ignored
       if (message.type === 'proposal') return [{ kind: 'proposal', node, ...message }];
       if (message.type === 'ack') return [{ kind: 'ack', node, ...message }];

@@ -48,7 +48,7 @@ const always = monitorsOf(
   'always',
   stableFacts<Server, Fact>({
     read: fastPaxosNode.read,
-    asked: (operation, node) =>
+    requests: (operation, node) =>
       operation.kind === 'propose' ? [{ kind: 'proposed', node, value: operation.value }] : none,
     decides: (node, before, after, { effects }) => {
       if (after.vote === null || after.vote === before?.vote) return none;

@@ -62,7 +62,7 @@ const always = monitorsOf(
   'always',
   stableFacts<Server, Fact>({
     read: generalizedPaxosNode.read,
-    asked: (operation, node) => [{ kind: 'proposed', node, text: commandText(operation) }],
+    requests: (operation, node) => [{ kind: 'proposed', node, text: commandText(operation) }],
     // A checkpoint can discard a history in the step that learns it, so states alone would miss commands.
     concludes: (node, before, after, { effects }) =>
       before?.store === after.store

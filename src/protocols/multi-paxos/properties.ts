@@ -199,7 +199,7 @@ const sources: FactSources<Server, Fact> = {
     }
     return facts;
   },
-  told: ({ from: node, message }) => {
+  sends: ({ from: node, message }) => {
     const sent = message as Message; // clients' messages have other types
     return sent.type === 'decision'
       ? sent.decided.map((pvalue) => ({ kind: 'decided', node, pvalue }))

@@ -60,7 +60,7 @@ const sources: FactSources<Server, Logged<LogRecord>> = {
   read: paxosCommitNode.read,
   decides: logged,
   // An RM that is also an acceptor can send its vote while an acceptor write is pending.
-  told: ({ from: node, message }) => {
+  sends: ({ from: node, message }) => {
     const sent = message as Message; // replies to clients match none of these types
     if (sent.type !== 'phase2a' || sent.ballot > 0 || sent.values[node] !== 'Prepared') return [];
     const { rms, transaction } = sent;

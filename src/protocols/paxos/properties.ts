@@ -114,7 +114,7 @@ const sources: FactSources<PaxosNode, Fact> = {
   // Only the learner's own acceptance can still be lost in a crash.
   isFinal: (fact, { accepted }) =>
     fact.kind === 'learned' && (fact.ownBallot ?? 0) <= (accepted?.number ?? 0),
-  told: ({ from: node, to, message }) => {
+  sends: ({ from: node, to, message }) => {
     const sent = message as Message | ReplyMessage; // servers send nothing else
     switch (sent.type) {
       case 'accept':
@@ -135,7 +135,7 @@ const sources: FactSources<PaxosNode, Fact> = {
         return [];
     }
   },
-  asked: (operation, node) =>
+  requests: (operation, node) =>
     operation.kind === 'propose' ? [{ kind: 'asked', node, value: operation.value }] : [],
 };
 const always = monitorsOf('always', stableFacts(sources));

@@ -130,7 +130,7 @@ const sources: FactSources<PbftNode, Fact> = {
             ...each,
             countsOwnCommit: isPreparedIn(log, each),
           })),
-  asked: (operation, node) => [{ kind: 'asked', node, operation }],
+  requests: (operation, node) => [{ kind: 'asked', node, operation }],
 };
 const always = monitorsOf('always', honestOnly(stableFacts(sources)));
 const seen = monitorsOf('sometimes', honestOnly(volatileFacts(sources)));

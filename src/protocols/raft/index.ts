@@ -18,7 +18,7 @@ import {
   seconds,
   violatedUnder,
 } from '../../kit/internal.ts';
-import { copiesAmong, describeMessage, describeNode, describePart, narrate } from './explain.ts';
+import { describeMessage, describeNode, describePart, narrate, replicaMembers } from './explain.ts';
 import type { Entry } from './log.ts';
 import { cite, raftParameters, rules } from './paper.ts';
 import { coverage } from './properties/coverage.ts';
@@ -115,7 +115,7 @@ export const raft: Protocol = defineProtocol({
     // Followers learn of a commit with the next heartbeat.
     convergesWithin: (_, { heartbeatInterval }) =>
       Math.max(seconds(1), 5 * Number(heartbeatInterval)),
-    members: copiesAmong,
+    members: replicaMembers,
   },
   presentation: {
     epochName: 'term',

@@ -156,7 +156,7 @@ export const sayAll = (run: Run): void => {
   for (const { id, state } of servers) {
     protocol.describeNode(state);
     const peers = servers.map((other) => other.id).filter((other) => other !== id);
-    protocol.neighboursOf?.(id, peers, parameters);
+    protocol.neighbours?.(id, peers, parameters);
   }
   const live = servers.filter(({ status }) => status === 'up').map(({ state }) => state);
   protocol.describePart(live.length, servers.length, live);

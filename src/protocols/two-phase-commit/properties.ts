@@ -135,7 +135,7 @@ const sources: FactSources<TwoPhaseNode, Fact> = {
   },
   // A participant only learns of a commit, and an abort needs no record, so neither waits for the disk.
   isFinal: () => true,
-  told: ({ from: node, message }) => {
+  sends: ({ from: node, message }) => {
     const sent = message as Message | ReplyMessage; // servers send nothing else
     if (sent.type === 'reply') {
       const { request, outcome } = sent;

@@ -94,7 +94,7 @@ const factsOfStep = (node: NodeId, before: Replica | null, after: Replica): read
 const facts = stableFacts<Replica, Fact>({
   read: vrNode.read,
   concludes: factsOfStep,
-  told: ({ from, message: wire }) => {
+  sends: ({ from, message: wire }) => {
     const message = wire as Message; // replies to clients match neither type below
     if (message.type !== 'prepareOk' && message.type !== 'startViewChange') return none;
     const opNumber = message.type === 'prepareOk' ? message.opNumber : 0;

@@ -119,7 +119,7 @@ const ofLengths = monitorsOf(
       before === null
         ? [{ node, kind: 'restored', epoch: currentEpoch, length: history.length }]
         : none,
-    told: ({ from, message: wire }) => {
+    sends: ({ from, message: wire }) => {
       const message = wire as Message; // replies to clients have another type
       return message.type === 'ack'
         ? [{ node: from, kind: 'acknowledged', epoch: message.epoch, length: message.length }]

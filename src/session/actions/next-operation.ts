@@ -97,7 +97,7 @@ export const nextWrite = (run: OperationRun): Operation | null => {
     writeKinds.find((each) => run.protocol.operations.includes(each)) ??
     run.protocol.operations.find(isCustomKind);
   if (kind === undefined) return null;
-  const usual = run.protocol.usualWrite;
+  const usual = run.protocol.defaultWrite;
   // The key of a custom operation, such as a graph's vertex, may not suit the protocol's usual write.
   const followsCustom = !isCustomKind(kind) && isCustomKind(byHand(run).at(-1)?.kind ?? '');
   const [key = usual?.key ?? USUAL_KEY] = usual && followsCustom ? [] : lastKeys(run);
@@ -116,6 +116,6 @@ export const nextWrite = (run: OperationRun): Operation | null => {
 /** Returns the default read, or null if reads are unsupported. */
 export const nextRead = (run: OperationRun): Operation | null => {
   if (!run.protocol.operations.includes('get')) return null;
-  const [key = run.protocol.usualWrite?.key ?? USUAL_KEY] = lastKeys(run);
+  const [key = run.protocol.defaultWrite?.key ?? USUAL_KEY] = lastKeys(run);
   return { kind: 'get', key };
 };

@@ -5,7 +5,7 @@ import { existingLinks } from './topology.ts';
 const servers = ['n1', 'n2', 'n3', 'n4'];
 
 /** A ring or a full mesh. */
-const chain: Pick<Protocol, 'neighboursOf' | 'parameters'> = {
+const chain: Pick<Protocol, 'neighbours' | 'parameters'> = {
   parameters: [
     {
       kind: 'choice',
@@ -16,7 +16,7 @@ const chain: Pick<Protocol, 'neighboursOf' | 'parameters'> = {
       choices: [],
     },
   ],
-  neighboursOf: (id, peers, { shape }) =>
+  neighbours: (id, peers, { shape }) =>
     shape === 'all' ? peers : [servers[(servers.indexOf(id) + 1) % servers.length] ?? ''],
 };
 

@@ -8,33 +8,33 @@ export type ServerLink = readonly [NodeId, NodeId];
 /** Lists the topology's server links, or null for a full mesh. */
 export const existingLinks = (
   {
-    protocol: { neighboursOf, parameters },
+    protocol: { neighbours, parameters },
     scenario,
   }: {
-    readonly protocol: Pick<Protocol, 'neighboursOf' | 'parameters'>;
+    readonly protocol: Pick<Protocol, 'neighbours' | 'parameters'>;
     readonly scenario: Pick<Scenario, 'parameters'>;
   },
   servers: readonly NodeId[],
 ): readonly ServerLink[] | null => {
-  if (neighboursOf === undefined) return null;
+  if (neighbours === undefined) return null;
   const values = Object.fromEntries(
     parameters.map((each) => [each.name, scenario.parameters?.[each.name] ?? each.default]),
   );
   const placeOf = new Map(servers.map((id, place) => [id, place]));
-  const neighbours = servers.map(
+  const adjacency = servers.map(
     (id) =>
       [
         id,
-        neighboursOf(
+        neighbours(
           id,
           servers.filter((other) => other !== id),
           values,
         ),
       ] as const,
   );
-  if (neighbours.every(([, others]) => others.length === servers.length - 1)) return null;
+  if (adjacency.every(([, others]) => others.length === servers.length - 1)) return null;
   const links = new Map<string, ServerLink>();
-  for (const [id, others] of neighbours) {
+  for (const [id, others] of adjacency) {
     for (const other of others) {
       const isFirst = (placeOf.get(id) ?? 0) < (placeOf.get(other) ?? 0);
       const link: ServerLink = isFirst ? [id, other] : [other, id];

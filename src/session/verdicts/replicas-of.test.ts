@@ -311,11 +311,11 @@ describe('convergence', () => {
   it('reports differences when histories keep only a hash, and forgets deleted keys', () => {
     const run = runUntil(3_500_000);
     const { state } = run.world.node('n1');
-    const replicaOf = (): unknown => [
+    const replicaContent = (): unknown => [
       ['x', '1'],
       ['y', null, 3],
     ];
-    expect(replicaContents({ ...raft, replicaOf }, state)).toEqual([['x', '1']]);
+    expect(replicaContents({ ...raft, replicaContent }, state)).toEqual([['x', '1']]);
     const mark = hashOf(replicaContents(raft, state));
     const samples = [
       {

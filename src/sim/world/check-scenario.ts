@@ -233,7 +233,7 @@ const checkClients = (protocol: Protocol, scenario: Scenario): Finding => {
 
 const checkOperations = (protocol: Protocol, kinds: readonly string[]): Finding => {
   const served: readonly string[] = protocol.operations;
-  const reasons: Readonly<Record<string, string | undefined>> = protocol.cannotServe ?? {};
+  const reasons: Readonly<Record<string, string | undefined>> = protocol.unsupported ?? {};
   const unknown = kinds.length === 0 ? 'nothing' : kinds.find((kind) => !served.includes(kind));
   return unknown === undefined
     ? null
@@ -258,7 +258,7 @@ const checkNoAdministrator = (kinds: readonly string[]): Finding =>
 const checkAction = (protocol: Protocol, scenario: Scenario, operation: Operation): Finding => {
   if (operation.kind !== 'administer') return null;
   const { action } = operation;
-  const served = protocol.administers ?? [];
+  const served = protocol.adminActions ?? [];
   if (!served.includes(action.kind)) {
     return {
       problem: 'unknown-operation',
@@ -414,9 +414,9 @@ const findingAboutPart = (
   }
 };
 
-const membershipRemedy = ({ administers = [], parameters }: Protocol): string => {
+const membershipRemedy = ({ adminActions = [], parameters }: Protocol): string => {
   const initial = parameters.find(({ name }) => name === 'founders' || name === 'members');
-  return initial === undefined || !administers.includes('changeMembers')
+  return initial === undefined || !adminActions.includes('changeMembers')
     ? 'Choose the number of nodes when the run starts.'
     : `Start with spare servers ("with nodes 4, ${initial.name} 3"), then use "c1 administer members n1 n2 n3 n4".`;
 };

@@ -49,7 +49,7 @@ const counting: Protocol = {
   ...relay,
   machine,
   operations: ['get', 'administer'],
-  administers: ['transferLeadership'],
+  adminActions: ['transferLeadership'],
 };
 
 const get = (atMicros: number): ScriptEntry => ({
@@ -138,7 +138,7 @@ describe('an administrator', () => {
   it('cannot use an unsupported command or an unknown node', () => {
     expect(() => played(counting, { script: administer('n9') })).toThrow(/no node n9/);
     expect(() =>
-      played({ ...counting, administers: ['split'] }, { script: administer('n2') }),
+      played({ ...counting, adminActions: ['split'] }, { script: administer('n2') }),
     ).toThrow(/administrative command transferLeadership.*Supported commands: split/);
   });
 });

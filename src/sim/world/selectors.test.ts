@@ -91,7 +91,7 @@ describe('a selector', () => {
   });
 
   it('leader can be resolved by the protocol', () => {
-    const own = { ...ledBy('n2'), leaderAmong: () => 'n5' };
+    const own = { ...ledBy('n2'), leader: () => 'n5' };
     expect(done(own, kill('leader')).node).toBe('n5');
   });
 

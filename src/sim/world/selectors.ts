@@ -22,8 +22,8 @@ const runningServers = (world: WorldState): readonly NodeRuntime[] =>
 const leadersIn = (world: WorldState): readonly NodeRuntime[] => {
   const { protocol } = world;
   const running = runningServers(world);
-  if (protocol.leaderAmong !== undefined) {
-    const named = protocol.leaderAmong(running);
+  if (protocol.leader !== undefined) {
+    const named = protocol.leader(running);
     return running.filter(({ id }) => id === named);
   }
   return running

@@ -9,6 +9,7 @@ import { MAX_LIVE_SERVERS } from '../machine/live.ts';
 import type { Protocol } from '../protocol.ts';
 import { EventQueue } from '../queue.ts';
 import { type EventRecord, type MessageInFlight, messageIdOf } from '../record.ts';
+import { withBothNames } from '../released-members.ts';
 import { defaultLinkSettings, type Scenario } from '../scenario.ts';
 import type { Micros } from '../time.ts';
 import type { NodeView, WorldView } from '../world-view.ts';
@@ -55,7 +56,8 @@ export class World implements WorldView {
   /** The number of initial start events, which is the run's earliest position. */
   readonly firstEventCount: number;
 
-  constructor(protocol: Protocol, scenario: Scenario, options: WorldOptions = {}) {
+  constructor(given: Protocol, scenario: Scenario, options: WorldOptions = {}) {
+    const protocol = withBothNames(given);
     checkScenario(protocol, scenario);
     const fingerprint = new Fingerprint();
     fingerprint.text(protocol.id);

@@ -113,13 +113,13 @@ const unevenClocks = (nodes: number, bits: () => number): readonly ScriptEntry[]
  * fault.
  */
 const randomTraitors = (
-  { bearsTraitors, ...protocol }: Protocol,
+  { tolerates, ...protocol }: Protocol,
   { nodes, parameters, seed }: { nodes: number; parameters: Parameters; seed: number },
 ): readonly ScriptEntry[] => {
   const key = streamKey(seed, 'traitors');
   const servers = Array.from({ length: nodes }, (_, place) => `n${place + 1}`);
   return shuffled(draw(key, 0), servers)
-    .slice(0, bearsTraitors?.(nodes, parameters) ?? 0)
+    .slice(0, tolerates?.(nodes, parameters) ?? 0)
     .map((node, place) => ({
       atMicros: randomInRange(draw(key, 2 * place + 1), [0, milliseconds(199)]),
       intervention: {
@@ -132,14 +132,14 @@ const randomTraitors = (
 
 /** Returns random administrator requests, if the protocol supports them. */
 const randomAdministration = (
-  { administers = [] }: Protocol,
+  { adminActions = [] }: Protocol,
   { nodes, seed }: { readonly nodes: number; readonly seed: number },
 ): readonly ScriptEntry[] => {
   const key = streamKey(seed, 'administration');
   const servers = Array.from({ length: nodes }, (_, place) => `n${place + 1}`);
   const one = (place: number): NodeId => pick(draw(key, place), servers);
   const actions = [0, 1, 2, 3, 4].flatMap((place): AdministratorAction[] => {
-    const kind = administers.length === 0 ? null : pick(draw(key, 10 + place), administers);
+    const kind = adminActions.length === 0 ? null : pick(draw(key, 10 + place), adminActions);
     if (kind === 'transferLeadership') return [{ kind, to: one(place) }];
     if (kind === 'split') return [{ kind, atKey: pick(draw(key, place), ['x', 'y']) }];
     if (kind !== 'changeMembers') return [];

@@ -21,7 +21,7 @@ const withoutSome = (protocol: Protocol, dead: number) => {
   const workload = {
     everyMicros: [milliseconds(100), milliseconds(200)] as const,
     // Neighbouring keys would all fall into one range of a store that splits ranges.
-    keys: [...(protocol.administers?.includes('split') ? 'agmsy' : 'abcde')],
+    keys: [...(protocol.adminActions?.includes('split') ? 'agmsy' : 'abcde')],
     operations: protocol.operations.filter(
       (kind) => !['sample', 'administer', 'insertAt', 'deleteAt'].includes(kind),
     ),
