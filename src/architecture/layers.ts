@@ -217,6 +217,7 @@ export const RELEASED_PATHS: readonly string[] = [
   'kit/commit-log.ts',
   'kit/commit-measures.ts',
   'kit/facts.ts',
+  'kit/liveness.ts',
   'kit/log.ts',
   'kit/merkle.ts',
   'kit/reach.ts',

@@ -19,7 +19,8 @@ import { lostWritesOf } from './run-lost-writes.ts';
 import type { Verdict } from './verdict.ts';
 
 /** A `Run`, or the equivalent that a `RunObserver` collects. */
-type JudgeableRun = Pick<Run, keyof MonitoredRun | 'world'> & Partial<Pick<Run, 'records'>>;
+type JudgeableRun = Pick<Run, Exclude<keyof MonitoredRun, 'examination'> | 'world'> &
+  Partial<Pick<Run, 'examination' | 'records'>>;
 
 export interface JudgeRunOptions {
   /** The IDs of the properties to judge; all by default. The others cost nothing. */

@@ -1,5 +1,6 @@
 import { brokenAssumption, withAssumption } from '../sim/assumptions.ts';
 import { COMMON_PROPERTIES, type CommonProperty } from '../sim/criteria.ts';
+import type { Evidence, Examination } from '../sim/evidence.ts';
 import type { Monitor, Protocol } from '../sim/protocol.ts';
 import type { Run } from '../sim/run.ts';
 import type { Scenario } from '../sim/scenario.ts';
@@ -23,6 +24,8 @@ export interface PropertyVerdict {
   readonly assumption: string | null;
   /** Describes the violation, what was seen, or why nothing was checked. */
   readonly sentence: string | null;
+  /** The cases examined without a violation. Every verdict that holds has some. */
+  readonly evidence: Evidence | null;
   readonly atMicros: Micros | null;
   readonly atEvent: number | null;
   /** The number of acknowledged writes lost. Only `no-lost-writes` has it. */
@@ -43,6 +46,8 @@ export interface MonitoredRun
     | 'interventions'
     | 'uncheckedReason'
   > {
+  /** Optional, so that released callers can pass their own record of a run. */
+  readonly examination?: Run['examination'];
   readonly protocol: Pick<
     Protocol,
     'tolerates' | 'guarantees' | 'monitors' | 'parameters' | 'title'
@@ -60,13 +65,14 @@ export interface CheckResults extends Partial<Readonly<Record<CommonProperty, Ch
 
 type Outcome = Pick<
   PropertyVerdict,
-  'status' | 'holds' | 'sentence' | 'atMicros' | 'atEvent' | 'isVacuous'
+  'status' | 'holds' | 'sentence' | 'evidence' | 'atMicros' | 'atEvent' | 'isVacuous'
 >;
 
 const HOLDS: Outcome = {
   status: 'holds',
   holds: true,
   sentence: null,
+  evidence: null,
   atMicros: null,
   atEvent: null,
 };
@@ -77,6 +83,22 @@ const notApplicable = (reason: string): Outcome => ({
   holds: null,
   sentence: `It does not apply: ${reason}.`,
 });
+
+/** Judges a monitor that found no violation. It holds only with evidence and with nothing pending. */
+const examinedOutcome = ({ count, pending, plural, text }: Examination): Outcome => {
+  const evidence = count === 0 ? null : { count, text };
+  if (pending !== null)
+    return {
+      ...HOLDS,
+      status: 'undecided',
+      holds: null,
+      sentence: `Pending: ${pending}.`,
+      evidence,
+    };
+  return evidence === null
+    ? { ...HOLDS, status: 'not-applicable', holds: null, sentence: `No ${plural} to check.` }
+    : { ...HOLDS, evidence };
+};
 
 const monitorOutcome = (run: MonitoredRun, { id, kind }: Monitor): Outcome => {
   const isInvariant = kind === 'always';
@@ -89,25 +111,25 @@ const monitorOutcome = (run: MonitoredRun, { id, kind }: Monitor): Outcome => {
       status: isInvariant ? 'violated' : 'seen',
       holds: !isInvariant,
       sentence: violation.sentence,
+      evidence: null,
       atMicros,
       atEvent,
     };
   }
   if (!isInvariant) return { ...HOLDS, status: 'not-seen', holds: false };
   const reason = run.uncheckedReason(id);
-  return reason === null ? HOLDS : notApplicable(reason);
+  if (reason !== null) return notApplicable(reason);
+  const examination = run.examination?.(id) ?? null;
+  return examination === null ? HOLDS : examinedOutcome(examination);
 };
 
 const checkOutcome = (result: CheckResult): Outcome => {
   switch (result.kind) {
     case 'holds':
-      return {
-        ...HOLDS,
-        sentence: result.evidence === undefined ? null : `${result.evidence.text}.`,
-      };
+      return { ...HOLDS, evidence: result.evidence ?? null };
     case 'violated': {
       const { atEvent, atMicros, sentence } = result;
-      return { status: 'violated', holds: false, sentence, atMicros, atEvent };
+      return { status: 'violated', holds: false, sentence, evidence: null, atMicros, atEvent };
     }
     case 'undecided':
       return {

@@ -78,6 +78,7 @@ export class RunObserver {
       broken: found.filter(({ monitor }) => monitor.kind === 'always'),
       seen: found.filter(({ monitor }) => monitor.kind === 'sometimes'),
       uncheckedReason: (id: string) => this.#monitoring.uncheckedReason(id, eventCount),
+      examination: (id: string) => this.#monitoring.examination(id, eventCount),
     };
     return judgeRun(run, {
       ...this.#options,

@@ -11,9 +11,6 @@ export {
   /** @deprecated */ strongConsistency,
 } from '../kit/claims.ts';
 export {
-  /** @deprecated */ Connectivity,
-} from '../kit/connectivity.ts';
-export {
   /** @deprecated */ type DiskParser,
   /** @deprecated */ parseArray,
   /** @deprecated */ parseInteger,
@@ -27,12 +24,6 @@ export {
   /** @deprecated */ durabilityMonitor,
   /** @deprecated */ type LoggedWrite,
 } from '../kit/durability-monitor.ts';
-export {
-  /** @deprecated */ isUnpartitioned,
-  /** @deprecated */ type StableView,
-  /** @deprecated */ stableLiveness,
-  /** @deprecated */ taskLiveness,
-} from '../kit/epidemic/stable-liveness.ts';
 export {
   /** @deprecated */ exactFigures,
   /** @deprecated */ probabilityFigure,
@@ -74,13 +65,27 @@ export {
   /** @deprecated */ type Store,
 } from '../kit/key-value.ts';
 export {
+  /** @deprecated */ Connectivity,
+} from '../kit/liveness/connectivity.ts';
+export {
+  /** @deprecated */ settlingLiveness,
+} from '../kit/liveness/settling.ts';
+export {
+  /** @deprecated */ isUnpartitioned,
+  /** @deprecated */ type StableView,
+  /** @deprecated */ stableLiveness,
+  /** @deprecated */ taskLiveness,
+} from '../kit/liveness/stable.ts';
+export type {
+  /** @deprecated */ Obligation,
+} from '../kit/liveness/tasks.ts';
+export {
   /** @deprecated */ fullQuorum,
   /** @deprecated */ fullyConnected,
   /** @deprecated */ localService,
-  /** @deprecated */ type Obligation,
   /** @deprecated */ type QuorumRequirement,
   /** @deprecated */ type Terms,
-} from '../kit/liveness.ts';
+} from '../kit/liveness/terms.ts';
 export {
   /** @deprecated */ inKeyOrder,
   /** @deprecated */ withEntry,
@@ -126,9 +131,6 @@ export {
   /** @deprecated */ including,
   /** @deprecated */ inNodeOrder,
 } from '../kit/quorum.ts';
-export {
-  /** @deprecated */ settlingLiveness,
-} from '../kit/settling/settling-liveness.ts';
 export {
   /** @deprecated */ describeMissing,
   /** @deprecated */ describeObstacles,

@@ -1,5 +1,6 @@
 import type { AnyEffect } from '../sim/effect.ts';
 import { effectsByKind } from '../sim/effects-by-kind.ts';
+import { Tally } from '../sim/evidence.ts';
 import { type NodeId, operationIdOf, type RequestId } from '../sim/identifiers.ts';
 import type { Monitor, Violation } from '../sim/protocol.ts';
 import type { EventRecord } from '../sim/record.ts';
@@ -90,6 +91,7 @@ export const durabilityMonitor = <Change extends StateChange>(
   watch: withRelevance(writeRelevance(keeping), (setup) => {
     const { changes, executed, has, lastEpoch, log } = keeping;
     const changesIn = changes(setup);
+    const tally = new Tally({ noun: 'acknowledged write', result: 'none discarded' });
     /** By request and server: a retry can give one request different entries on two primaries. */
     const writes = new Map<string, Map<NodeId | null, LoggedWrite>>();
     /** Writes that were acknowledged before any server stored them durably. */
@@ -170,7 +172,10 @@ export const durabilityMonitor = <Change extends StateChange>(
                 id,
                 new Map(writes.get(id)).set(change.node, written).set(LATEST, written),
               );
-            else if (toldEarly.delete(id)) count(written);
+            else if (toldEarly.delete(id)) {
+              count(written);
+              tally.count(record);
+            }
           }
           found ??= changeLog(change);
         }
@@ -184,6 +189,7 @@ export const durabilityMonitor = <Change extends StateChange>(
             toldEarly.add(id);
             continue;
           }
+          tally.count(record);
           count(written, answeredBy === null ? undefined : servers.get(answeredBy));
           found ??= find(isGone, answeredBy ?? id, 'no longer stores it');
         }
@@ -191,7 +197,7 @@ export const durabilityMonitor = <Change extends StateChange>(
       },
       changesIn,
     );
-    return Object.assign(watch, { hears: hearsWrites(keeping) });
+    return Object.assign(watch, { hears: hearsWrites(keeping), tally });
   }),
 });
 

@@ -23,12 +23,13 @@ export { messageDescriber, narrator, nodeDescription } from './explain.ts';
 export { holdsUnder, nonByzantineFaults, violatedUnder } from './faults.ts';
 export { logGrid } from './figures/log-grid.ts';
 export { sequenceDiagram } from './figures/sequence.ts';
+export { leaderLiveness } from './liveness/leader.ts';
 export {
-  leaderLiveness,
-  majorityQuorum,
   responseLiveness,
   terminationLiveness,
-} from './liveness.ts';
+} from './liveness/tasks.ts';
+export { majorityQuorum } from './liveness/terms.ts';
+export { countingCases } from './monitors/counting.ts';
 export { coverageChecks } from './monitors/coverage.ts';
 export { agreeByKey, monitorsOf, stateless, violation } from './monitors/fact-monitors.ts';
 export { type FactSources, volatileFacts } from './monitors/fact-reading.ts';

@@ -111,7 +111,6 @@ export {
   sendInOrder,
 } from './channel.ts';
 export { asynchronousClaims, barrettTable, consensusClaims, strongConsistency } from './claims.ts';
-export { Connectivity } from './connectivity.ts';
 export {
   type DiskParser,
   parseArray,
@@ -123,12 +122,6 @@ export {
   rejectValue,
 } from './disk.ts';
 export { durabilityMonitor, type LoggedWrite } from './durability-monitor.ts';
-export {
-  isUnpartitioned,
-  type StableView,
-  stableLiveness,
-  taskLiveness,
-} from './epidemic/stable-liveness.ts';
 export {
   exactFigures,
   probabilityFigure,
@@ -167,20 +160,32 @@ export {
   readCommand,
   type Store,
 } from './key-value.ts';
+export { Connectivity } from './liveness/connectivity.ts';
+export { leaderLiveness } from './liveness/leader.ts';
+export { livenessMonitor, Obligations, type OpenObligation } from './liveness/obligations.ts';
+export { settlingLiveness } from './liveness/settling.ts';
+export {
+  isUnpartitioned,
+  type StableView,
+  stableLiveness,
+  taskLiveness,
+} from './liveness/stable.ts';
+export {
+  type Obligation,
+  responseLiveness,
+  terminationLiveness,
+} from './liveness/tasks.ts';
 export {
   fullQuorum,
   fullyConnected,
-  leaderLiveness,
   localService,
   majorityQuorum,
-  type Obligation,
   type QuorumRequirement,
-  responseLiveness,
   type Terms,
-  terminationLiveness,
-} from './liveness.ts';
+} from './liveness/terms.ts';
 export { inKeyOrder, withEntry, withoutEntry } from './maps.ts';
 export { measure } from './measures.ts';
+export { countingCases } from './monitors/counting.ts';
 export { coverageChecks, coverChanges, coverCompletion, coverNote } from './monitors/coverage.ts';
 export {
   agreeByKey,
@@ -234,7 +239,6 @@ export {
 export { defineProtocol } from './protocol/define-protocol.ts';
 export { type Invariant, invariant, type NodeSnapshot } from './protocol/invariant.ts';
 export { byNodeNumber, including, inNodeOrder, majorityOf } from './quorum.ts';
-export { settlingLiveness } from './settling/settling-liveness.ts';
 export { citing, defineProperties, defineRules } from './statements.ts';
 export {
   defineWhyNot,

@@ -1,2 +1,2 @@
 /** @deprecated Import from `connectivity.ts`. */
-export { Reach } from './connectivity.ts';
+export { Connectivity as Reach } from './liveness/connectivity.ts';

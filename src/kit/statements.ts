@@ -1,4 +1,5 @@
 import { invariant } from '../sim/errors.ts';
+import type { Cases } from '../sim/evidence.ts';
 import type { Citation, Rule } from '../sim/protocol.ts';
 
 /** Turns a section of a source into a citation. */
@@ -36,6 +37,8 @@ export interface Statement {
   readonly section: string;
   /** One or two sentences that say what it requires. */
   readonly claim: string;
+  /** For a property: the cases that its evidence counts. */
+  readonly cases?: Cases;
 }
 
 /** A statement with its ID and full citation. */

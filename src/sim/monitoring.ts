@@ -1,4 +1,6 @@
 import { brokenAssumption, withAssumption } from './assumptions.ts';
+import { type Examination, isFirstStart, Tally } from './evidence.ts';
+import { isServerId } from './identifiers.ts';
 import type { ScriptEntry } from './intervention.ts';
 import { none } from './none.ts';
 import {
@@ -60,6 +62,13 @@ const unmetRequirement = (
   return `it is checked only with ${settings.join(' and ')}`;
 };
 
+const changesServer = (record: EventRecord): boolean =>
+  record.before !== record.after &&
+  record.after !== null &&
+  record.node !== null &&
+  isServerId(record.node) &&
+  !isFirstStart(record);
+
 const allEvents: EventReader = (record) => [record];
 
 /** Feeds one run to a protocol's monitors. Each monitor stops at its first finding. */
@@ -70,6 +79,9 @@ export class Monitoring {
   readonly #interventions: ScriptEntry[] = [];
   readonly #sofar;
   readonly #uncheckedReasons = new Map<string, MonitorWatch['uncheckedReason']>();
+  readonly #tallies = new Map<string, Tally>();
+  /** The evidence of monitors that do not count their own cases; null if all do. */
+  #stateChanges: Tally | null = null;
 
   constructor(protocol: Protocol, scenario: Scenario) {
     const setup = monitorSetupOf(protocol, scenario);
@@ -100,6 +112,7 @@ export class Monitoring {
         continue;
       }
       this.#uncheckedReasons.set(monitor.id, watch.uncheckedReason);
+      if (monitor.kind === 'always') this.#tallies.set(monitor.id, this.#tallyOf(watch));
       const group = groupOf(monitor.watch.reads?.(setup) ?? allEvents);
       group.watching = [...group.watching, { monitor, watch }];
     }
@@ -115,7 +128,19 @@ export class Monitoring {
     return this.#uncheckedReasons.get(id)?.(eventCount) ?? null;
   }
 
+  /** Returns what a monitor examined in the first `eventCount` events, or null if it is inactive. */
+  examination(id: string, eventCount: number): Examination | null {
+    return this.#tallies.get(id)?.after(eventCount) ?? null;
+  }
+
+  #tallyOf({ tally }: MonitorWatch): Tally {
+    if (tally !== undefined) return tally;
+    this.#stateChanges ??= new Tally({ noun: 'state change' });
+    return this.#stateChanges;
+  }
+
   observe(record: EventRecord): void {
+    if (this.#stateChanges !== null && changesServer(record)) this.#stateChanges.count(record);
     if (record.kind === 'intervention') {
       if (record.skipped !== undefined) return;
       this.#interventions.push(record.entry);

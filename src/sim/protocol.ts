@@ -1,6 +1,7 @@
 import type { AnyStateMachine } from 'xstate';
 import type { AnyEffect, WireMessage } from './effect.ts';
 import type { Evaluation } from './evaluation.ts';
+import type { Cases, Tally } from './evidence.ts';
 import type { Contrast, Cut, Figure } from './figure.ts';
 import type { Glossary } from './glossary.ts';
 import type { NodeId, OperationId, RuleId } from './identifiers.ts';
@@ -91,6 +92,8 @@ export interface MonitorWatch extends WithMemory {
   (record: EventRecord, read?: readonly unknown[]): Violation | null;
   /** For the model checker: the part of an event that the monitor depends on. Defaults to all of it. */
   readonly hears?: (record: EventRecord) => unknown;
+  /** The cases examined. Without it, every change of a server's state counts as one. */
+  readonly tally?: Tally;
   /** Returns why nothing was checked in the first `eventCount` events, or null if something was. */
   readonly uncheckedReason?: (eventCount: number) => string | null;
 }
@@ -151,6 +154,8 @@ export interface Monitor {
   readonly tellsOfLoss?: true;
   /** Set if a violation means that committed logs have forked, so that replicas will never catch up with each other. */
   readonly detectsFork?: true;
+  /** Names the cases in the evidence of a monitor built with `monitorsOf`. */
+  readonly cases?: Cases;
   /** Parameter values without which the property does not apply. */
   readonly requires?: Readonly<Record<string, ParameterValue>>;
   /** Marks a property that depends on time, usually a deadline. It does not apply to untimed model checking. */

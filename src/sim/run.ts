@@ -1,6 +1,7 @@
 import { InvariantError, ProtocolError, ScenarioError } from './errors.ts';
 import type { EventColumns } from './event-columns.ts';
 import { EVENTS_BETWEEN_MEASURES, EventHistory } from './event-history.ts';
+import type { Examination } from './evidence.ts';
 import type { Intervention, ScriptEntry } from './intervention.ts';
 import { type Finding, Monitoring } from './monitoring.ts';
 import type { OperationRecord } from './operation.ts';
@@ -171,6 +172,11 @@ export class Run {
   uncheckedReason(id: string): string | null {
     if (this.#options.monitors === false) return 'monitors are switched off';
     return this.#monitoring.uncheckedReason(id, this.eventCount);
+  }
+
+  /** Returns what a monitor has examined up to the moment shown, or null if it is inactive. */
+  examination(id: string): Examination | null {
+    return this.#monitoring.examination(id, this.eventCount);
   }
 
   get #found(): readonly Finding[] {

@@ -20,7 +20,8 @@ const verdictWord = ({ kind, holds }: Verdict): string => {
 };
 
 const verdictLine = (verdict: Verdict, id = verdict.id): string => {
-  const { expected, holds, sentence, atMicros } = verdict;
+  const { evidence, expected, holds, atMicros } = verdict;
+  const sentence = verdict.sentence ?? (evidence && `${evidence.text}.`);
   const unexpected = expected !== null && expected !== holds ? ', not as expected' : '';
   const at = atMicros === null ? '' : ` at ${momentText(atMicros)}`;
   const why = sentence === null ? '' : `${at}: ${sentence}`;

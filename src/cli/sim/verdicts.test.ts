@@ -83,7 +83,7 @@ it('PBFT owes no progress on a request that only one backup knows', async () => 
     50 ms c1 put a=1 to n3
     2 s heal`,
   );
-  expect(verdict('pbft/somebody-can-be-served').holds).toBe(true);
+  expect(verdict('pbft/somebody-can-be-served').status).toBe('undecided');
 });
 
 describe('a Nakamoto reorganisation', () => {

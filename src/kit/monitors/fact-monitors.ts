@@ -1,3 +1,4 @@
+import { isFirstStart, Tally } from '../../sim/evidence.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
 import { none } from '../../sim/none.ts';
 import type {
@@ -22,7 +23,10 @@ export interface FactWatch<Fact> {
   (setup: MonitorSetup): FactJudge<Fact>;
   /** Classifies a fact for the model checker. By default every fact is remembered. */
   readonly heeds?: FactRelevance<Fact>;
+  /** Whether a fact counts as evidence. */
+  readonly isCase?: CaseTest<Fact>;
 }
+type CaseTest<Fact> = (fact: Fact, record: EventRecord) => boolean;
 interface FactJudge<Fact> extends WithMemory {
   (fact: Fact, record: EventRecord): Violation | string | null;
 }
@@ -56,6 +60,8 @@ export const monitorsOf =
     property: Property & {
       /** Classifies a fact for the model checker. By default every fact is remembered. */
       readonly relevance?: FactRelevance<Fact>;
+      /** Whether a fact puts the property to the test. By default every relevant fact does. */
+      readonly isCase?: CaseTest<Fact>;
       /** Projects a fact onto the plain data that the monitor depends on. */
       readonly projection?: (fact: Fact) => unknown;
       /** @deprecated Use `relevance`. */
@@ -65,19 +71,26 @@ export const monitorsOf =
     },
     watch: FactWatch<Fact>,
   ): Monitor => {
-    const { goesBy, heeds, projection = goesBy, relevance = heeds, ...about } = property;
+    const { goesBy, heeds, isCase, projection = goesBy, relevance = heeds, ...about } = property;
+    const isEvidence: CaseTest<Fact> =
+      isCase ??
+      watch.isCase ??
+      ((fact, record) => !isFirstStart(record) && relevance?.(fact, record) !== 'nothing');
     const watchRun: WatchRun = (setup) => {
       const factsOf = readerFor(setup);
       const see = watch(setup);
+      const tally = new Tally(about.cases ?? { noun: 'relevant event' });
       const watchFacts: MonitorWatch = (record, read) => {
         const facts = (read ?? factsOf(record)) as readonly Fact[]; // `reads` determines the type
-        for (let place = 0; place < facts.length; place++) {
-          const found = see(facts[place] as Fact, record);
+        for (let index = 0; index < facts.length; index++) {
+          const fact = facts[index] as Fact;
+          const found = see(fact, record);
           if (found !== null) return typeof found === 'string' ? aboutNodeOf(record, found) : found;
+          if (kind === 'always' && isEvidence(fact, record)) tally.count(record);
         }
         return null;
       };
-      const remembers = withMemory(see.memory, watchFacts, factsOf);
+      const remembers = withMemory(see.memory, Object.assign(watchFacts, { tally }), factsOf);
       return remembers.memory === undefined ? watchFacts : Object.assign(remembers, { hears });
     };
     const factRelevance = relevance ?? watch.heeds;
@@ -148,8 +161,8 @@ const aboutNodeOf = ({ node }: EventRecord, sentence: string): Violation =>
 export const agreeByKey = <Fact extends { readonly node: NodeId }>(
   nameOf: (fact: Fact) => string | number | null,
   differ: (first: Fact, fact: Fact) => string | null,
-): FactWatch<Fact> =>
-  withFactRelevance(
+): FactWatch<Fact> => {
+  const watch = withFactRelevance<Fact>(
     (fact) => (nameOf(fact) === null ? 'nothing' : 'remembered'),
     () => {
       const firsts = new Map<string | number, Fact>();
@@ -169,6 +182,8 @@ export const agreeByKey = <Fact extends { readonly node: NodeId }>(
       );
     },
   );
+  return Object.assign(watch, { isCase: (fact: Fact) => nameOf(fact) !== null });
+};
 
 /** Builds a violation, removing repeated nodes. */
 export const violation = (nodes: readonly NodeId[], sentence: string): Violation => ({

@@ -1,3 +1,4 @@
+import { Tally } from '../../sim/evidence.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
 import type {
   Citation,
@@ -75,16 +76,18 @@ export const invariantMonitor = <State>(
   };
   const watch = (setup: MonitorSetup): MonitorWatch => {
     const nodes = new Map<NodeId, NodeSnapshot<State>>();
+    const tally = new Tally({ noun: 'cluster state' });
     const observe = (record: EventRecord): Violation | null => {
       const changed = changeIn(record);
       if (changed === null) return null;
       nodes.set(changed.id, changed);
       if (nodes.size < setup.nodes.length) return null;
+      tally.count(record);
       const sentence = check(declared, [...nodes.values()], changed.id);
       return sentence === null ? null : { nodes: [changed.id], sentence };
     };
     // These let the model checker merge runs that reach the same server states.
-    return Object.assign(observe, { memory: () => nodes, hears: changeIn });
+    return Object.assign(observe, { memory: () => nodes, hears: changeIn, tally });
   };
   const heeds = () => (record: EventRecord) =>
     changeIn(record) === null ? 'nothing' : 'remembered';

@@ -40,7 +40,7 @@ export interface Verdict {
   /** Missing for a coverage check, and for a property that does not apply or is still being checked. */
   readonly isGuaranteed?: boolean;
   /**
-   * Describes the violation or coverage hit, why the check does not apply, or its progress. Null if
+   * Describes the violation, the evidence or the coverage hit, why the check does not apply, or its progress. Null if
    * there is nothing to report.
    */
   readonly sentence: string | null;
@@ -124,7 +124,10 @@ export const verdictsOf = (run: JudgedRun, known: AsyncResults): readonly Verdic
       status: STATUSES[status],
       ...(verdict.kind !== 'sometimes' &&
         status !== 'not-applicable' && { isGuaranteed: promised }),
-      sentence: sentence === null ? null : sentenceCase(sentence),
+      sentence:
+        sentence === null
+          ? verdict.evidence && `${verdict.evidence.text}.`
+          : sentenceCase(sentence),
       assumption,
       at: atMicros === null ? null : { event: atEvent ?? lastEventAt(atMicros), micros: atMicros },
     };

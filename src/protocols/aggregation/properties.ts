@@ -126,8 +126,8 @@ const accuracy = stableLiveness(
       record.kind === 'deliver' &&
       (record.message.copy > 0 ||
         aggregationNode.read(record.before)?.input !== aggregationNode.read(record.after)?.input),
-    check({ cluster, running }) {
-      if (cluster.isFaulty) return null;
+    obstacle: ({ cluster }) => (cluster.isFaulty ? 'a fault has not been repaired' : null),
+    check({ running }) {
       const truth = trueValue(running);
       for (const state of running) {
         const result = state.result ?? estimateOf(state);

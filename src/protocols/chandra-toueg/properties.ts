@@ -160,10 +160,7 @@ const integrity = always(statements.integrity, () => {
   };
 });
 
-/**
- * Allows for timeouts that have grown. No progress is owed while a server without a quorum can still
- * answer pings, since the detector rightly trusts it and the paper assumes reliable links.
- */
+/** Allows for timeouts that have grown. */
 const detectorObligation = ({ nodes }: MonitorSetup): Obligation => {
   const cluster = new Cluster(nodes);
   const detectedByMicros = new Map<NodeId, Micros>();
@@ -187,16 +184,15 @@ const detectorObligation = ({ nodes }: MonitorSetup): Obligation => {
       );
     },
     owedSince: (_, connected) => {
-      const running = nodes.filter((id) => cluster.statusOf(id) === 'up');
-      const isClean = running.every((from) =>
-        connected.every(
-          (to) => from === to || cluster.reaches(from, to) === connected.includes(from),
-        ),
-      );
       const failed = nodes.filter((id) => !connected.includes(id));
-      return isClean
-        ? Math.max(changedAtMicros, ...failed.map((id) => detectedByMicros.get(id) ?? 0))
-        : null;
+      // A server without a quorum that still answers pings is never detected, so waiting cannot help.
+      if (
+        failed.some((id) =>
+          connected.some((to) => cluster.statusOf(id) === 'up' && cluster.reaches(id, to)),
+        )
+      )
+        return changedAtMicros;
+      return Math.max(changedAtMicros, ...failed.map((id) => detectedByMicros.get(id) ?? 0));
     },
   };
 };
@@ -207,6 +203,8 @@ const termination = terminationLiveness(statements.termination, {
   waitsFor: ({ pending }) =>
     pending.slice(0, 1).map(({ request }) => `a decision on ${operationIdOf(request)}`),
   needs: ({ nodes }) => [majorityQuorum(nodes)],
+  // A coordinator without a quorum may still answer pings, and the detector rightly trusts it.
+  partitions: 'complete',
   obligation: (setup) => durableLinks.allowForBacklog(detectorObligation(setup)),
   within: ({ parameters: { probeInterval, suspectAfter } }) =>
     15 * Number(probeInterval) + 10 * Number(suspectAfter),

@@ -143,6 +143,7 @@ const completeness = stableLiveness(properties.completeness, {
         cluster.statusOf(after.member) === 'down' &&
         (after.generation > before.generation || after.incarnation > before.incarnation),
     ),
+  isCase: ({ cluster }) => cluster.servers.some((id) => cluster.statusOf(id) === 'down'),
   check({ cluster, running, stableMicros }) {
     for (const state of running.filter(({ role }) => role === 'member')) {
       const missed = listedPeers(state).find((id) => cluster.statusOf(id) === 'down');
@@ -159,8 +160,8 @@ const completeness = stableLiveness(properties.completeness, {
 const recovery = stableLiveness(properties.recovery, {
   ...timing,
   within: ({ nodes, parameters }) => 4 * nodes.length * Number(parameters['period']),
-  check({ cluster, running }) {
-    if (!isUnpartitioned(cluster)) return null;
+  obstacle: ({ cluster }) => (isUnpartitioned(cluster) ? null : 'the network is partitioned'),
+  check({ running }) {
     for (const state of running)
       for (const {
         self: { id },

@@ -6,8 +6,8 @@ const context = inFile('src/kit/node/step-context.ts', 'src/kit/node.test', 'src
 const monitors = inFile('src/kit/monitors/fact-monitors.ts', 'src/kit/facts');
 const facts = inFile('src/kit/monitors/stable-facts.ts', 'src/kit/facts');
 const channel = inFile('src/kit/channel.ts', 'src/kit/channel');
-const liveness = inFile('src/kit/liveness.ts', 'src/kit/liveness');
-const reach = inFile('src/kit/connectivity.ts', 'src/kit/liveness');
+const liveness = inFile('src/kit/liveness/tasks.ts', 'src/kit/liveness');
+const reach = inFile('src/kit/liveness/connectivity.ts', 'src/kit/liveness');
 const acknowledged = inFile('src/kit/durability-monitor.ts', 'src/kit/durability-monitor');
 const keyValue = inFile('src/kit/key-value.ts', 'src/kit/key-value');
 const writes = inFile('src/kit/writes.ts', 'src/kit/writes', 'src/kit/key-value');
@@ -87,8 +87,8 @@ export const kitFaults: readonly Fault[] = [
   channel('lost messages are not retransmitted', '    transmit(node, to, outgoing, 0, 1);\n', ''),
   liveness(
     'a server that has been answered for is still late',
-    '        tasks.end(({ name }) => name === finished);\n',
-    '',
+    "if (outcome === 'ok') tasks.cancel(record, key);",
+    "if (outcome === 'ok') continue;",
   ),
   reach(
     'liveness is required outside the timing assumptions',

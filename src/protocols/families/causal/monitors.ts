@@ -1,15 +1,18 @@
 import {
   Connectivity,
+  type EventRecord,
   formatDuration,
   type Guarantee,
   holdsUnder,
+  livenessMonitor,
   type Micros,
   type Monitor,
   type MonitorSetup,
-  type MonitorWatch,
   type NodeId,
   type NodeState,
   nonByzantineFaults,
+  Obligations,
+  type OpenObligation,
   type Property,
   type Terms,
   type Violation,
@@ -110,13 +113,9 @@ interface Propagation<Entry> extends Pick<Terms, 'patience' | 'within'> {
 export const propagationLiveness = <Entry extends { readonly id: string }>(
   property: Property,
   { format, isOlder, maxRemoved, needsAll, patience, read, recipients, within }: Propagation<Entry>,
-): Monitor => ({
-  ...property,
-  kind: 'always',
-  isAboutTime: true,
-  boundMicros: within,
-  watch: (setup) => {
-    const boundMicros = within(setup);
+): Monitor =>
+  livenessMonitor(property, within, (setup) => {
+    const withinMicros = within(setup);
     const connectivity = new Connectivity(setup, patience(setup));
     const logs = new LogIndex(read);
     const appended: { readonly node: NodeId; readonly entry: Entry; readonly atMicros: Micros }[] =
@@ -124,7 +123,11 @@ export const propagationLiveness = <Entry extends { readonly id: string }>(
     const lastArrivalMicros = new Map<string, Micros>();
     let group: readonly NodeId[] = [];
     let sinceMicros = 0;
-    let firstConnectedEvent = Infinity;
+    // An entry's deadline depends on the entries before it, so `findOverdue` keeps the deadlines.
+    const deliveries = new Obligations<OpenObligation>(
+      { noun: 'update', result: 'each delivered to every connected replica' },
+      () => Infinity,
+    );
     // Entries before `checked` have reached the current group, and those before `complete` every server.
     let checked = 0;
     let complete = 0;
@@ -134,7 +137,22 @@ export const propagationLiveness = <Entry extends { readonly id: string }>(
       const size = needsAll ? setup.nodes.length - excused : running.length;
       return running.every((id) => connectivity.reachedBy(id).length === size) ? running : [];
     };
-    const findOverdue = (cutoffMicros: Micros): Violation | null => {
+    const findLacking = (entry: Entry): NodeId | undefined =>
+      (recipients?.(entry, setup) ?? group).find(
+        (id) => group.includes(id) && !logs.find(id, entry.id),
+      );
+    const track = (record: EventRecord, node: NodeId, entry: Entry): void => {
+      if (!group.includes(node) || !logs.find(node, entry.id)) return;
+      if (findLacking(entry) === undefined) deliveries.meet(record, entry.id);
+      else if (!deliveries.open.has(entry.id))
+        deliveries.add(record, entry.id, {
+          pending: `${format(entry)} has not reached every replica`,
+        });
+    };
+    const findOverdue = (nowMicros: Micros): Violation | null => {
+      const boundMicros = Math.ceil(withinMicros * connectivity.stretch);
+      const cutoffMicros = nowMicros - boundMicros;
+      if (cutoffMicros <= sinceMicros) return null;
       for (
         let next = appended[checked];
         next && Math.max(next.atMicros, sinceMicros) < cutoffMicros;
@@ -142,9 +160,7 @@ export const propagationLiveness = <Entry extends { readonly id: string }>(
       ) {
         const { entry, node } = next;
         if (!group.includes(node) || logs.find(node, entry.id) !== entry) continue;
-        const lacking = (recipients?.(entry, setup) ?? group).find(
-          (id) => group.includes(id) && !logs.find(id, entry.id),
-        );
+        const lacking = findLacking(entry);
         if (lacking !== undefined) {
           const older = isOlder && appended.findLast((each) => isOlder(each.entry, entry));
           sinceMicros = Math.max(sinceMicros, older?.atMicros ?? 0);
@@ -159,30 +175,30 @@ export const propagationLiveness = <Entry extends { readonly id: string }>(
       if (group.length === setup.nodes.length) complete = checked;
       return null;
     };
-    const watch: MonitorWatch = (record) => {
-      const { atMicros, index, node } = record;
-      const found =
-        atMicros - boundMicros > sinceMicros ? findOverdue(atMicros - boundMicros) : null;
+    return deliveries.attachTo((record) => {
+      const { atMicros, node } = record;
+      const found = findOverdue(atMicros);
       if (node !== null)
         for (const entry of logs.observe(record)) {
           appended.push({ node, entry, atMicros });
           lastArrivalMicros.set(entry.id, atMicros);
+          track(record, node, entry);
         }
-      if (connectivity.observe(record) && connectedGroup().join() !== group.join()) {
+      if (!connectivity.observe(record)) return found;
+      if (connectedGroup().join() !== group.join()) {
         group = connectedGroup();
         sinceMicros = atMicros;
         checked = complete;
-        if (group.length > 1) firstConnectedEvent = Math.min(firstConnectedEvent, index);
+        for (const id of deliveries.open.keys()) deliveries.cancel(record, id);
+        for (const each of appended.slice(complete)) track(record, each.node, each.entry);
       }
+      deliveries.setObstacle(
+        record,
+        group.length > 1 ? null : 'the replicas are down or not all connected by timely links',
+      );
       return found;
-    };
-    const uncheckedReason = (eventCount: number): string | null =>
-      firstConnectedEvent < eventCount
-        ? null
-        : 'the servers have not had the timely links and disks that the deadline assumes';
-    return Object.assign(watch, { uncheckedReason });
-  },
-});
+    });
+  });
 
 /** Creates a monitor that is violated if two replicas that applied the same writes to a key store different values. */
 export const strongConvergence = (

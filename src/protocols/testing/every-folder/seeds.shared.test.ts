@@ -79,6 +79,8 @@ export const tests: SharedTests = (protocol, runs) => {
         const result = holds ?? verdictOf(checkable(), verdict);
         if (result) continue;
         const found = run.broken.find(({ monitor }) => monitor.id === verdict);
+        // A stall in a partial partition is reported, but no guarantee covers it.
+        if (found?.assumption?.startsWith('during a partial partition')) continue;
         const sentence = found?.violation.sentence ?? (result === null ? 'undecided' : 'violated');
         failures.push(`seed ${seed}: ${verdict}: ${sentence} (${replayOf(protocol, seed)})`);
       }

@@ -1,10 +1,11 @@
-import { Cluster } from '../sim/cluster.ts';
-import type { NodeId } from '../sim/identifiers.ts';
-import type { DiskSettings, Intervention, LinkSettings } from '../sim/intervention.ts';
-import type { MonitorSetup } from '../sim/protocol.ts';
-import type { EventRecord } from '../sim/record.ts';
-import { defaultDiskMicros, defaultLinkSettings, latencyByRegion } from '../sim/scenario.ts';
-import type { Micros } from '../sim/time.ts';
+import { Cluster } from '../../sim/cluster.ts';
+import type { NodeId } from '../../sim/identifiers.ts';
+import type { DiskSettings, Intervention, LinkSettings } from '../../sim/intervention.ts';
+import type { MonitorSetup } from '../../sim/protocol.ts';
+import type { EventRecord } from '../../sim/record.ts';
+import { defaultDiskMicros, defaultLinkSettings, latencyByRegion } from '../../sim/scenario.ts';
+import type { Micros } from '../../sim/time.ts';
+import { stretchOf } from './drift.ts';
 
 /** Liveness deadlines do not apply if more than this fraction of messages is lost or delayed. */
 const MAX_LOST = 0.2;
@@ -36,6 +37,7 @@ export class Connectivity {
   readonly #disks = new Map<NodeId, DiskSettings>();
   readonly #traitors = new Set<NodeId>();
   readonly #clocksOff = new Set<NodeId>();
+  #stretch = 1;
   #isHeld = false;
   #meetsAssumptions = true;
 
@@ -63,6 +65,11 @@ export class Connectivity {
         this.#links.set(linkName(node, other), latencyMicros ? { ...all, latencyMicros } : all);
       }
     }
+  }
+
+  /** The factor by which the largest small clock drift so far stretches deadlines. */
+  get stretch(): number {
+    return this.#stretch;
   }
 
   /** Processes an event. Returns whether connectivity may have changed. */
@@ -94,9 +101,14 @@ export class Connectivity {
 
   /** Whether the running servers among these have a one-way link or a partial partition. */
   hasPartialPartition(nodes: readonly NodeId[]): boolean {
-    return !this.#toleratesCuts(
+    return !this.tolerates('complete', nodes);
+  }
+
+  /** Whether the cuts between the running servers among these are of a tolerated kind. */
+  tolerates(partitions: ToleratedPartitions, nodes: readonly NodeId[]): boolean {
+    return this.#toleratesCuts(
       nodes.filter((node) => this.#runs(node)),
-      'complete',
+      partitions,
     );
   }
 
@@ -140,10 +152,13 @@ export class Connectivity {
         if (action.behaviour === null) this.#traitors.delete(action.node);
         else this.#traitors.add(action.node);
         return true;
-      case 'setClock':
-        if (action.rate === 1) this.#clocksOff.delete(action.node);
-        else this.#clocksOff.add(action.node);
+      case 'setClock': {
+        const stretch = stretchOf(action.rate);
+        if (stretch === null) this.#clocksOff.add(action.node);
+        else this.#clocksOff.delete(action.node);
+        this.#stretch = Math.max(this.#stretch, stretch ?? 1);
         return true;
+      }
       case 'setDisk': {
         const disk = this.#disks.get(action.node);
         if (disk !== undefined) this.#disks.set(action.node, { ...disk, ...action.settings });
@@ -162,6 +177,3 @@ export class Connectivity {
     }
   }
 }
-
-/** @deprecated Use the names on the left. */
-export { Connectivity as Reach };

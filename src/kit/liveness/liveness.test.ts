@@ -1,18 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Intervention } from '../sim/intervention.ts';
-import type { Conditions, Monitor } from '../sim/protocol.ts';
-import type { EventRecord, NodeState } from '../sim/record.ts';
-import { plainEvent } from '../sim/testing/records.ts';
-import { milliseconds } from '../sim/time.ts';
-import {
-  fullQuorum,
-  fullyConnected,
-  leaderLiveness,
-  majorityQuorum,
-  responseLiveness,
-  type Terms,
-  terminationLiveness,
-} from './liveness.ts';
+import type { Intervention } from '../../sim/intervention.ts';
+import type { Conditions, Monitor } from '../../sim/protocol.ts';
+import type { EventRecord, NodeState } from '../../sim/record.ts';
+import { plainEvent } from '../../sim/testing/records.ts';
+import { milliseconds } from '../../sim/time.ts';
+import { leaderLiveness } from './leader.ts';
+import { responseLiveness, terminationLiveness } from './tasks.ts';
+import { fullQuorum, fullyConnected, majorityQuorum, type Terms } from './terms.ts';
 
 const nodes = ['n1', 'n2', 'n3'];
 const property = { id: 'a/b', title: 'A', claim: 'B.', citation: { paper: 'C', section: 'D' } };

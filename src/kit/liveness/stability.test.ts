@@ -42,6 +42,7 @@ it.each([
   ['200 ms crash n2', 500],
   ['200 ms cut n1>n2', 500],
   ['200 ms jump n1 back by 300 ms', 800],
+  ['0 ms clock n1 rate 0.8', 375],
   ['0 ms clock n1 rate 2', undefined],
   ['0 ms link n1>n2 latency 30 ms', undefined],
   ['0 ms link n1>n2 loss 1', undefined],

@@ -4,6 +4,7 @@ import type { DiskSettings, Intervention } from '../../sim/intervention.ts';
 import type { MonitorSetup } from '../../sim/protocol.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/record.ts';
 import type { Micros } from '../../sim/time.ts';
+import { stretchOf } from './drift.ts';
 
 const isBetweenServers = ({ from, to }: MessageInFlight): boolean =>
   isServerId(from) && isServerId(to);
@@ -16,9 +17,11 @@ export class Stability {
   readonly cluster: Cluster;
   /** The number of messages in flight between servers, without duplicates. */
   inFlight = 0;
+  /** The factor by which the largest small clock drift so far stretches deadlines. */
+  stretch = 1;
   readonly #patienceMicros: Micros;
   readonly #ignoresNetwork: boolean;
-  /** Lasting conditions under which no deadline applies, such as a drifting clock. */
+  /** Lasting conditions under which no deadline applies, such as a slow disk. */
   readonly #obstacles = new Set<string>();
   #sinceMicros = 0;
 
@@ -73,7 +76,11 @@ export class Stability {
     if (action.kind === 'jumpClock') this.disturb(this.#sinceMicros - action.byMicros);
     if (action.kind === 'hold' || action.kind === 'release')
       this.#setObstacle('hold', action.kind === 'hold');
-    if (action.kind === 'setClock') this.#setObstacle(`clock ${action.node}`, action.rate !== 1);
+    if (action.kind === 'setClock') {
+      const stretch = stretchOf(action.rate);
+      this.#setObstacle(`clock ${action.node}`, stretch === null);
+      this.stretch = Math.max(this.stretch, stretch ?? 1);
+    }
     if (action.kind === 'setDisk') this.#setDisk(action.node, action.settings);
   }
 

@@ -1,0 +1,59 @@
+import type { NodeId } from '../../sim/identifiers.ts';
+import type { Monitor } from '../../sim/protocol.ts';
+import { changesNothing, type NodeState } from '../../sim/record.ts';
+import type { Micros } from '../../sim/time.ts';
+import { type Property, violation } from '../monitors/fact-monitors.ts';
+import { formatDuration } from '../words.ts';
+import { Ability } from './ability.ts';
+import { livenessMonitor, Obligations, type OpenObligation } from './obligations.ts';
+import type { Terms } from './terms.ts';
+
+/** Liveness conditions for protocols with a leader or primary. */
+export interface Serving<Known> extends Terms {
+  /** Returns a server's state, or null for a client or for null: `DefinedNode.read`. */
+  readonly read: (state: NodeState | null) => Known | null;
+  /** Whether a server in this state serves clients. */
+  readonly serves: (server: Known) => boolean;
+}
+
+/**
+ * Creates a monitor that is violated if no leader serves within the bound, although some server could
+ * reach its quorums throughout.
+ */
+export const leaderLiveness = <Known>(property: Property, serving: Serving<Known>): Monitor =>
+  livenessMonitor(property, serving.within, (setup) => {
+    const ability = new Ability(setup, serving);
+    const leaders = new Set<NodeId>();
+    const outages = new Obligations<OpenObligation & { readonly sinceMicros: Micros }>(
+      { noun: 'period without a leader', plural: 'periods without a leader', result: 'each ended' },
+      ({ sinceMicros }) =>
+        Math.min(...ability.able.map((node) => ability.dueMicros(node, sinceMicros))),
+    );
+    return outages.attachTo((record) => {
+      const { atMicros, node } = record;
+      const missed = outages.missedAt(atMicros);
+      if (missed !== null) {
+        const late = ability.able.filter(
+          (id) => ability.dueMicros(id, missed.sinceMicros) < atMicros,
+        );
+        const sentence = `No server has been able to serve requests for ${formatDuration(ability.boundMicros)}, although ${ability.describe(late)}.`;
+        return ability.blame(violation(late, sentence), 'leader election', 'complete');
+      }
+      if (changesNothing(record)) return null;
+      const server = record.before === record.after ? null : serving.read(record.after);
+      const isServing = server !== null && serving.serves(server);
+      const isChanged = node !== null && server !== null && isServing !== leaders.has(node);
+      if (isChanged && isServing) leaders.add(node);
+      else if (isChanged) leaders.delete(node);
+      if (!ability.observe(record) && !isChanged) return null;
+      if ([...leaders].some((id) => ability.reachesQuorums(id))) outages.meet(record, 'outage');
+      else
+        outages.add(record, 'outage', {
+          sinceMicros: atMicros,
+          pending: 'no leader with a quorum is serving requests',
+        });
+      outages.setObstacle(record, outages.open.size > 0 ? ability.obstacle : null);
+      outages.reschedule();
+      return null;
+    });
+  });

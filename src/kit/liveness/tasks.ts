@@ -1,0 +1,160 @@
+import { effectsByKind } from '../../sim/effects-by-kind.ts';
+import type { Cases } from '../../sim/evidence.ts';
+import { type NodeId, operationIdOf } from '../../sim/identifiers.ts';
+import type { Monitor, MonitorSetup, Violation } from '../../sim/protocol.ts';
+import { changesNothing, type EventRecord, type NodeState } from '../../sim/record.ts';
+import type { Micros } from '../../sim/time.ts';
+import type { ReplyMessage, RequestMessage } from '../../sim/wire.ts';
+import { type Property, violation } from '../monitors/fact-monitors.ts';
+import { formatDuration } from '../words.ts';
+import { Ability } from './ability.ts';
+import { livenessMonitor, Obligations, type OpenObligation } from './obligations.ts';
+import type { Terms } from './terms.ts';
+
+/** A server's pending task, with its start time. */
+interface Task {
+  readonly server: NodeId;
+  readonly name: string;
+  readonly sinceMicros: Micros;
+}
+
+/** Decides when progress is owed, for protocols that need more than a connected quorum. */
+export interface Obligation {
+  readonly observe: (record: EventRecord) => void;
+  /** Returns the time from which a task's deadline counts, or null if no progress is owed. */
+  readonly owedSince: (task: Task, connected: readonly NodeId[]) => Micros | null;
+}
+
+interface OpenTask extends Task, OpenObligation {
+  sinceMicros: Micros;
+}
+
+const keyOf = (server: NodeId, name: string): string => `${server} ${name}`;
+
+/** The obligations of single servers. A deadline runs while its server reaches its quorums. */
+class Tasks extends Obligations<OpenTask> {
+  readonly #ability: Ability;
+
+  constructor(cases: Cases, ability: Ability) {
+    super(cases, ({ server, sinceMicros }) => ability.dueMicros(server, sinceMicros));
+    this.#ability = ability;
+  }
+
+  begin(record: EventRecord, server: NodeId, name: string, pending: string): void {
+    this.add(record, keyOf(server, name), { server, name, pending, sinceMicros: record.atMicros });
+  }
+
+  /** Checks the deadlines before an event is applied. */
+  violationAt(nowMicros: Micros, obligation?: Obligation): Violation | null {
+    const ability = this.#ability;
+    const missed = this.missedAt(
+      nowMicros,
+      obligation &&
+        ((task) => {
+          const owedMicros = obligation.owedSince(task, ability.able) ?? nowMicros;
+          task.sinceMicros = Math.max(task.sinceMicros, owedMicros);
+        }),
+    );
+    if (missed === null) return null;
+    const { pending, server } = missed;
+    const sentence = `${pending} for ${formatDuration(ability.boundMicros)}, though ${ability.describe([server], 'it')}.`;
+    return ability.blame(violation([server], sentence), 'the protocol');
+  }
+
+  /** Updates connectivity from an event. A crash or removal cancels the server's tasks. */
+  observe(record: EventRecord): void {
+    const action = record.kind === 'intervention' ? record.entry.intervention : null;
+    if (action?.kind === 'kill' || action?.kind === 'removeNode')
+      for (const [key, { server }] of this.open)
+        if (server === action.node) this.cancel(record, key);
+    if (!this.#ability.observe(record)) return;
+    this.setObstacle(record, this.#ability.obstacle);
+    this.reschedule();
+  }
+}
+
+/** Liveness conditions for protocols in which a server waits for others to finish a task. */
+export interface Ending<Known> extends Terms {
+  /** Returns a server's state, or null for a client or for null: `DefinedNode.read`. */
+  readonly read: (state: NodeState | null) => Known | null;
+  /** Names the tasks that a server is waiting for. */
+  readonly waitsFor: (server: Known) => readonly string[];
+  /** Returns the field that determines `waitsFor`, so that unchanged states can be skipped. */
+  readonly waiting?: (server: Known) => unknown;
+  /** By default progress is owed as soon as a server waits. */
+  readonly obligation?: (setup: MonitorSetup) => Obligation;
+}
+
+/**
+ * Creates a monitor that is violated if a server waits for one task beyond the bound while it can
+ * reach its quorums.
+ */
+export const terminationLiveness = <Known>(
+  property: Property,
+  { obligation: createObligation, read, waiting, waitsFor, ...terms }: Ending<Known>,
+): Monitor =>
+  livenessMonitor(property, terms.within, (setup) => {
+    const tasks = new Tasks({ noun: 'wait', result: 'each ended' }, new Ability(setup, terms));
+    const obligation = createObligation?.(setup);
+    return tasks.attachTo((record) => {
+      const { after, atMicros, before, node } = record;
+      const found = tasks.violationAt(atMicros, obligation);
+      if (found !== null) return found;
+      obligation?.observe(record);
+      if (changesNothing(record)) return null;
+      const known = read(before);
+      const server = before === after ? null : read(after);
+      const isSame = waiting && known && server && waiting(known) === waiting(server);
+      if (node !== null && server !== null && !isSame) {
+        const waits = new Set(waitsFor(server));
+        for (const [key, task] of tasks.open)
+          if (task.server === node && !waits.has(task.name)) tasks.meet(record, key);
+        for (const name of waits) tasks.begin(record, node, name, `${node} has waited for ${name}`);
+      }
+      tasks.observe(record);
+      return null;
+    });
+  });
+
+/**
+ * Creates a monitor that is violated if a server leaves a waiting client unanswered beyond the bound
+ * while it can reach its quorums. `appliesTo` limits the property to some operations.
+ */
+export const responseLiveness = (
+  property: Property,
+  terms: Terms,
+  appliesTo: (operation: RequestMessage['operation']) => boolean = () => true,
+): Monitor =>
+  livenessMonitor(property, terms.within, (setup) => {
+    const tasks = new Tasks(
+      { noun: 'request', result: 'each answered' },
+      new Ability(setup, terms),
+    );
+    /** Each client's latest completed request. A late duplicate of it needs no reply. */
+    const ended = new Map<NodeId, number>();
+    return tasks.attachTo((record) => {
+      const { atMicros, effects, kind, sent } = record;
+      const found = tasks.violationAt(atMicros);
+      if (found !== null) return found;
+      if (kind === 'deliver' && record.message.message.type === 'request') {
+        const { operation, request } = record.message.message as RequestMessage; // narrowed by `type`
+        const [server, name] = [record.message.to, operationIdOf(request)];
+        if (appliesTo(operation) && request.sequence > (ended.get(request.client) ?? 0))
+          tasks.begin(record, server, name, `${server} has not replied to ${name}`);
+      }
+      for (const { from, message } of sent)
+        if (message.type === 'reply')
+          tasks.meet(record, keyOf(from, operationIdOf((message as ReplyMessage).request))); // narrowed by `type`
+      for (const { outcome, request } of effectsByKind(effects).ends) {
+        ended.set(request.client, request.sequence);
+        const name = operationIdOf(request);
+        for (const [key, task] of tasks.open) {
+          if (task.name !== name) continue;
+          if (outcome === 'ok') tasks.cancel(record, key);
+          else tasks.abandon(record, key, `${task.pending}, and the client has stopped waiting`);
+        }
+      }
+      tasks.observe(record);
+      return null;
+    });
+  });
