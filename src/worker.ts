@@ -21,6 +21,10 @@ const load: typeof loadProtocol = async (id) => {
 
 const loadHunt = lazy(async () => (await import('./hunt/handler.ts')).createHuntHandlers(load));
 
+const loadAnalyser = lazy(async () =>
+  (await import('./course/lessons/flp/game.ts')).createAnalyser(),
+);
+
 // All requests await the same promise, which keeps them in order.
 const loadJudge = lazy(
   async () => new (await import('./session/verdicts/history-judge.ts')).RunJudge(),
@@ -31,8 +35,7 @@ const handlers: HuntApi & ExploreApi & CompareApi & JudgeApi & RecordedApi & Flp
   shrink: async (task, report) => (await loadHunt()).shrink(task, report),
   explore: async (request, report) =>
     (await import('./hunt/explore/request.ts')).runExploreRequest(request, load, report),
-  analyseSchedule: async (schedule) =>
-    (await import('./course/lessons/flp/game.ts')).analyseSchedule(schedule),
+  analyseSchedule: async (schedule) => (await loadAnalyser())(schedule),
   runJob: async (job) => (await import('./compare/run-job.ts')).runJob(job, load),
   judgeRecorded: async (text) =>
     (await import('./panels/recorded/judge-recorded.ts')).judgeRecorded(text),

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { runStory } from '../compile-story.ts';
-import { analyseSchedule } from './game.ts';
+import { createAnalyser } from './game.ts';
 import { adversaryMove, explainMark, MAX_ROUNDS } from './position.ts';
+
+const analyseSchedule = await createAnalyser();
 
 /*
  * A second implementation, from the rules in the lesson's text. It shares no code with the protocol or
@@ -39,23 +41,33 @@ const apply = (servers, { from, to, step }) => {
   return next;
 };
 
-const referenceMark = (start) => {
-  const decisions = new Set();
-  const queue = new Map([['', start]]);
-  for (const servers of queue.values()) {
-    const decided = servers.find(({ decision }) => decision);
-    if (decided && decisions.add(decided.decision).size === 2) return 'bivalent';
-    for (const move of decided ? [] : movesOf(servers)) {
-      const next = apply(servers, move);
-      const key = next.map(({ sent, heard, decision }) => [
+/** Returns the marking function. Its searches overlap, so each configuration's successors are computed once. */
+const createReference = () => {
+  const graph = new Map();
+  const vertexOf = (servers) => {
+    const key = JSON.stringify(
+      servers.map(({ sent, heard, decision }) => [
         sent,
         decision,
         Object.entries(heard).slice(sent.length),
-      ]);
-      queue.set(JSON.stringify(key), next);
+      ]),
+    );
+    if (!graph.has(key)) graph.set(key, { servers, successors: null });
+    return graph.get(key);
+  };
+  return (start) => {
+    const decisions = new Set();
+    const queue = new Set([vertexOf(start)]);
+    for (const vertex of queue) {
+      const { servers } = vertex;
+      const decided = servers.find(({ decision }) => decision);
+      if (decided && decisions.add(decided.decision).size === 2) return 'bivalent';
+      if (decided) continue;
+      vertex.successors ??= movesOf(servers).map((move) => vertexOf(apply(servers, move)));
+      for (const next of vertex.successors) queue.add(next);
     }
-  }
-  return `${[...decisions]}-valent`;
+    return `${[...decisions]}-valent`;
+  };
 };
 
 const decisionsIn = async (story) => {
@@ -64,11 +76,12 @@ const decisionsIn = async (story) => {
 };
 
 test('marks match an independent implementation, and witnesses decide on the engine', async () => {
+  const referenceMark = createReference();
   const seen = new Set();
   for (const seed of [1, 2, 3]) {
     let random = seed;
     let servers = START;
-    let position = await analyseSchedule([]);
+    let position = analyseSchedule([]);
     while (position.deliveries.length > 0) {
       const { deliveries, mark, schedule, witnesses } = position;
       const moves = movesOf(servers);
@@ -85,7 +98,7 @@ test('marks match an independent implementation, and witnesses decide on the eng
       random = (random * 48_271) % 2_147_483_647;
       const move = moves[random % moves.length];
       servers = apply(servers, move);
-      position = await analyseSchedule([...schedule, move.id]);
+      position = analyseSchedule([...schedule, move.id]);
       expect(position.mark).toBe(deliveries.find(({ id }) => id === move.id).mark);
     }
   }
@@ -93,17 +106,17 @@ test('marks match an independent implementation, and witnesses decide on the eng
 });
 
 test('the adversary’s first round repeats to the end of the game, with every message delivered', async () => {
-  let position = await analyseSchedule([]);
+  let position = analyseSchedule([]);
   while (position.rounds === 0)
-    position = await analyseSchedule([...position.schedule, adversaryMove(position).id]);
+    position = analyseSchedule([...position.schedule, adversaryMove(position).id]);
   const repeat = (rounds) =>
     analyseSchedule(
       [...Array(rounds).keys()].flatMap((round) =>
         position.schedule.map((id) => id.replace(/\d+$/, (step) => Number(step) + 2 * round)),
       ),
     );
-  expect(explainMark(await repeat(3))).toMatch(/^You win/);
-  const last = await repeat(MAX_ROUNDS);
+  expect(explainMark(repeat(3))).toMatch(/^You win/);
+  const last = repeat(MAX_ROUNDS);
   expect(last).toMatchObject({ mark: 'bivalent', delivered: 12 * MAX_ROUNDS, deliveries: [] });
   expect(await decisionsIn(last.story)).toEqual([]);
   const { world } = await runStory(last.story);
@@ -116,8 +129,8 @@ test.each([
   ['delivering the oldest message', () => true],
   ['starving a server', ({ from, to }) => from !== 'n3' && to !== 'n3'],
 ])('%s leads to a decision', async (_, allows) => {
-  let position = await analyseSchedule([]);
+  let position = analyseSchedule([]);
   while (position.deliveries.length > 0)
-    position = await analyseSchedule([...position.schedule, position.deliveries.find(allows).id]);
+    position = analyseSchedule([...position.schedule, position.deliveries.find(allows).id]);
   expect(await decisionsIn(position.story)).toEqual([position.decision]);
 });

@@ -123,11 +123,12 @@ const viewServer = (protocol: Protocol, local: LocalState | undefined): ServerVi
   };
 };
 
-/** Plays a schedule on Ben-Or's algorithm without its coin, and marks the result and every next move. */
-export const analyseSchedule = async (schedule: readonly string[]): Promise<Position> => {
-  const { protocol, scenario } = await compileStory(formatStory([]));
-  const model = new Model(protocol, scenario);
-  const markOf = createMarker(model);
+const analyse = (
+  protocol: Protocol,
+  model: Model,
+  markOf: ReturnType<typeof createMarker>,
+  schedule: readonly string[],
+): Position => {
   const { configuration, turns } = play(model, schedule);
   const { mark, decision, states, paths } = markOf(configuration);
   const locals = configuration.locals.map((local) => model.locals[local]);
@@ -164,4 +165,15 @@ export const analyseSchedule = async (schedule: readonly string[]): Promise<Posi
       story: formatStory(play(model, [...schedule, ...moves]).turns),
     })),
   };
+};
+
+/**
+ * Returns a function that plays a schedule on Ben-Or's algorithm without its coin, and marks the result and
+ * every next move. Its calls share one model, because successive searches repeat most of their steps.
+ */
+export const createAnalyser = async (): Promise<(schedule: readonly string[]) => Position> => {
+  const { protocol, scenario } = await compileStory(formatStory([]));
+  const model = new Model(protocol, scenario);
+  const markOf = createMarker(model);
+  return (schedule) => analyse(protocol, model, markOf, schedule);
 };
