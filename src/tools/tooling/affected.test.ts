@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { selectAffected, toInvocation } from './affected.mjs';
+import { describeSelection, selectAffected, toInvocation } from './affected.mjs';
 
 const sources = new Map(
   Object.entries({
@@ -19,6 +19,9 @@ const sources = new Map(
 );
 
 const select = (...changed: string[]) => selectAffected(changed, sources)!;
+
+const selectWith = (more: Record<string, string>, changed: string) =>
+  selectAffected([changed], new Map([...sources, ...Object.entries(more)]))!;
 
 it('selects a changed protocol, those that import it and the tests that name it', () => {
   expect(select('src/protocols/base/index.ts')).toEqual({
@@ -48,6 +51,36 @@ it('selects only the readers of documents when a document changes', () => {
   expect(toInvocation(select('src/docs/guide.md')).filters).toEqual(['src/cli/manual.test.ts']);
 });
 
-it('selects everything when the configuration changes', () => {
-  expect(select('vite.config.ts')).toBeNull();
+it.each([
+  ['a story in a module', 'lesson.ts', '`on base`', "import './lesson.ts';"],
+  ['stored data', 'course.json', '["base/first-visit"]', "import './course.json';"],
+  ['a packed link', 'links.json', '["#/s/1/AAAA"]', "import './links.json';"],
+  ['a document', 'guide.md', 'sim base', "readFileSync(join(folder, 'guide.md'));"],
+  ['the list of protocols', 'empty.ts', '', "import { protocols } from '../protocols/index.ts';"],
+  ['a copy of the source', 'empty.ts', '', "cpSync(new URL('../', import.meta.url));"],
+])('selects a test that reaches a protocol through %s', (_, name, text, test) => {
+  const more = {
+    [`src/course/${name}`]: text,
+    'src/course/course.test.ts': `import '../protocols/index.ts'; ${test}`,
+  };
+  const { files, shared } = selectWith(more, 'src/protocols/base/index.ts');
+  expect(files).toContain('src/course/course.test.ts');
+  expect(shared).toEqual([]);
 });
+
+it('selects every shared test when code that their runner imports changes', () => {
+  const more = { 'src/protocols/testing/every-folder/shard.ts': "import './runs.ts';" };
+  expect(selectWith(more, 'src/protocols/testing/every-folder/runs.ts').shared).toEqual([
+    'src/stage/view.shared.test.ts',
+  ]);
+});
+
+it.each(['vite.config.ts', 'public/icon.svg', 'src/cli/entry.ts', 'src/course/unknown.json'])(
+  'selects everything when it cannot tell what %s affects',
+  (path) => expect(select(path)).toBeNull(),
+);
+
+it.each(['vite.config.ts', 'e2e/stage.spec.ts'])(
+  'says that it leaves out browser tests when %s changes',
+  (path) => expect(describeSelection(select(path))).toContain('Browser tests are left out'),
+);

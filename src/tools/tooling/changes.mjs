@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isCode, selectAffected } from './affected.mjs';
+import { selectAffected } from './affected.mjs';
 import { root, ToolingError } from './process.mjs';
 
 const listFromGit = (/** @type {string[]} */ ...args) => {
@@ -28,7 +28,7 @@ export function selectChangedSince(commit) {
     '--',
   );
   const sources = [...listFromGit('ls-files', '-z'), ...added]
-    .filter((path) => path.startsWith('src/') && isCode(path) && existsSync(join(root, path)))
+    .filter((path) => path.startsWith('src/') && existsSync(join(root, path)))
     .map((path) => /** @type {const} */ ([path, readFileSync(join(root, path), 'utf8')]));
   return selectAffected([...edited, ...added], new Map(sources));
 }

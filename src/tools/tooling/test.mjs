@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { toInvocation } from './affected.mjs';
+import { describeSelection, toInvocation } from './affected.mjs';
 import { BROWSER_VARIABLE, findBrowser } from './browser.mjs';
 import { selectChangedSince } from './changes.mjs';
 import { packagesWithoutHash } from './dependencies.mjs';
@@ -159,10 +159,13 @@ function freePort() {
 
 await runMain(async () => {
   let picked;
+  let notice;
   try {
     const words = process.argv.slice(2);
     if (words[0] === 'changed') {
       const selection = selectChangedSince(words[1] ?? 'HEAD');
+      notice = describeSelection(selection);
+      console.log(notice);
       if (selection !== null) ({ filters, env } = toInvocation(selection));
       picked = pickStages(stages, ['types', 'lint', 'unit']);
     } else {
@@ -180,5 +183,6 @@ await runMain(async () => {
 
   const tally = await runStages(picked, { say: console.log, now: () => performance.now() });
   if (tally.failed > 0) process.exitCode = 1;
+  if (notice !== undefined) console.log(notice);
   console.log(closingLine(tally));
 });
