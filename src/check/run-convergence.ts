@@ -12,6 +12,8 @@ import {
   STATE_HASH_KEY,
 } from './consistency/convergence.ts';
 import { count, describeMicros } from './describe.ts';
+import type { ReplicaState } from './durability/lost-writes.ts';
+import { describeFieldDifference } from './field-difference.ts';
 import { replicaContents } from './replica-contents.ts';
 import type { ReplicaHistory } from './replica-history.ts';
 import { toStore } from './run-lost-writes.ts';
@@ -78,9 +80,25 @@ const storesIn = ({ protocol, world }: JudgedRun, servers: ReadonlySet<NodeId>) 
     [...servers].map((id) => {
       const replica = replicaContents(protocol, world.node(id).state);
       const mark = replica === undefined ? '' : hashOf(replica);
-      return [mark, { ...toStore(replica, mark), [STATE_HASH_KEY]: mark }] as const;
+      return [mark, { ...toStore(protocol, replica, mark), [STATE_HASH_KEY]: mark }] as const;
     }),
   );
+
+/** Describes how the compared fields of two servers differ now, or returns null. */
+const fieldDifference = (
+  { protocol, world }: JudgedRun,
+  first: ReplicaState,
+  second: ReplicaState,
+): string | null => {
+  const held = ({ replica }: ReplicaState, field: string) => ({
+    server: replica,
+    value: (world.node(replica).state.context as Readonly<Record<string, unknown>>)[field], // a flat record
+  });
+  const differences = protocol.comparedFields?.flatMap(
+    (field) => describeFieldDifference(field, held(first, field), held(second, field)) ?? [],
+  );
+  return differences?.[0] ?? null;
+};
 
 const TOO_FEW: Verdict = { kind: 'doesNotApply', reason: 'there are no two replicas to compare' };
 
@@ -158,6 +176,7 @@ export const convergenceOf = (
     }));
   const judge = (samples: typeof sampled): Verdict =>
     judgeConvergence({
+      describeDifference: (first, second) => fieldDifference(run, first, second),
       healedAtMicros,
       lastWriteAtMicros,
       withinMicros,

@@ -1,7 +1,7 @@
 import type { NodeId } from '../sim/identifiers.ts';
 import { isRead } from '../sim/operation.ts';
 import { operationsAfter } from '../sim/operations-log.ts';
-import type { Monitor } from '../sim/protocol.ts';
+import type { Monitor, Protocol } from '../sim/protocol.ts';
 import type { Finding, Run } from '../sim/run.ts';
 import type { Micros } from '../sim/time.ts';
 import { type CheckResult, toCheckResult } from './check-result.ts';
@@ -22,11 +22,18 @@ type ReadableRun = Pick<
 > &
   Partial<Pick<Run, 'records'>>;
 
-/** Converts a replica to a string store. An array is read as key-value pairs. */
-export const toStore = (replica: unknown, id: string): ReplicaState['store'] =>
+/**
+ * Converts a replica to a string store. An array is read as key-value pairs, or as one list of pairs
+ * for each compared field.
+ */
+export const toStore = (
+  { comparedFields }: Pick<Protocol, 'comparedFields'>,
+  replica: unknown,
+  id: string,
+): ReplicaState['store'] =>
   Array.isArray(replica)
     ? Object.fromEntries(
-        replica.flatMap((entry: unknown) =>
+        (comparedFields === undefined ? replica : replica.flat()).flatMap((entry: unknown) =>
           Array.isArray(entry) && entry[1] !== null ? [[String(entry[0]), String(entry[1])]] : [],
         ),
       )
@@ -42,7 +49,7 @@ const heldIn = ({ protocol, world }: ReadableRun): readonly ReplicaState[] =>
     const isEmpty = status === 'removed' || (status === 'down' && durable === null);
     if (kind !== 'server' || isEmpty) return [];
     const { replica, stores } = protocol.describeNode(state);
-    return [{ replica: id, store: stores ?? toStore(replica, id) }];
+    return [{ replica: id, store: stores ?? toStore(protocol, replica, id) }];
   });
 
 /** Returns whether a monitor's findings bear on `no-lost-writes`. */

@@ -12,6 +12,7 @@ import {
   SETTLE_LATENCIES,
   scriptEndMicros,
 } from './bounds.ts';
+import { type Coverage, NO_COVERAGE } from './coverage.ts';
 import { Draws } from './draws.ts';
 import { faultsGivenUp, toleratedDriftPercent, toleratedFaults } from './guarantees.ts';
 import { varyClusterSize, varyParameters, varyTiming } from './nemesis/configuration.ts';
@@ -35,6 +36,7 @@ export interface HuntPlan {
 export interface Attempt {
   readonly seed: number;
   readonly events: number;
+  readonly coverage: Coverage;
   /** The run, with every intervention in its script. */
   readonly scenario: Scenario;
   /** Set if the run reached the target. */
@@ -171,11 +173,20 @@ export const attempt = (plan: HuntPlan, seed: number): Attempt => {
     if (error instanceof ProtocolError)
       throw new Error(`In the run with seed ${seed}: ${error.message}`, { cause: error });
     if (!(error instanceof ScenarioError)) throw error;
-    return { seed, events: world.eventCount, scenario: world.scenario, found: null };
+    // An abandoned run is not judged.
+    const checked = Object.fromEntries(watch.properties.map((id) => [id, 0]));
+    const coverage = { ...NO_COVERAGE, checked };
+    return { seed, events: world.eventCount, coverage, scenario: world.scenario, found: null };
   }
   // A history is judged at the end of the run, so its replay must end at the same time.
   const scenario =
     watch.seen() === null ? { ...world.scenario, untilMicros: world.nowMicros } : world.scenario;
   const sighting = watch.seen() ?? watch.atEnd(world);
-  return { seed, events: world.eventCount, scenario, found: sighting && { scenario, sighting } };
+  return {
+    seed,
+    events: world.eventCount,
+    coverage: watch.coverage(world),
+    scenario,
+    found: sighting && { scenario, sighting },
+  };
 };

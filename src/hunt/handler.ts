@@ -1,6 +1,7 @@
 import { InvariantError } from '../sim/errors.ts';
 import type { Protocol } from '../sim/protocol.ts';
 import { allowedFaults, attempt, type HuntPlan } from './attempt.ts';
+import { addCoverage, NO_COVERAGE } from './coverage.ts';
 import type { Find, HuntApi, HuntRequest, ShrinkProgress, ShrunkFind } from './messages.ts';
 import { shrink } from './shrink.ts';
 import { targetNamed } from './target.ts';
@@ -30,12 +31,14 @@ const planOf = async (order: HuntRequest, loadProtocol: LoadProtocol): Promise<H
 const search = (plan: HuntPlan, first: number, count: number) => {
   const finds: Find[] = [];
   let events = 0;
+  let coverage = NO_COVERAGE;
   for (let number = first; number < first + count; number++) {
     const made = attempt(plan, seedOf(plan.scenario, number));
     events += made.events;
+    coverage = addCoverage(coverage, made.coverage);
     if (made.found !== null) finds.push({ number, ...made.found });
   }
-  return { events, finds };
+  return { events, coverage, finds };
 };
 
 const shrinkFind = (

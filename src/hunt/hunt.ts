@@ -1,4 +1,5 @@
 import { type Pool, runTasks, stopPool } from '../workers/pool.ts';
+import { addCoverage, type Coverage, NO_COVERAGE } from './coverage.ts';
 import type { Find, HuntApi, HuntRequest, ShrunkFind } from './messages.ts';
 import { costOf, isCheaper } from './shrink/cost.ts';
 
@@ -24,7 +25,11 @@ export type HuntProgress =
     };
 
 /** The result of a search. `runs` and `events` exclude shrinking. */
-export type HuntResult = { readonly runs: number; readonly events: number } & (
+export type HuntResult = {
+  readonly runs: number;
+  readonly events: number;
+  readonly coverage: Coverage;
+} & (
   | { readonly kind: 'found'; readonly found: ShrunkFind; readonly finds: number }
   | { readonly kind: 'nothing found' }
   | { readonly kind: 'cancelled' }
@@ -46,6 +51,7 @@ const MOST_FINDS = 3;
 const LEAST_RUNS_AFTER = 32;
 
 interface Searched {
+  readonly coverage: Coverage;
   readonly runs: number;
   readonly events: number;
   /** The earliest finds, in run order. */
@@ -65,6 +71,7 @@ const search = async (options: HuntOptions): Promise<Searched> => {
   let limit = seeds;
   let runs = 0;
   let events = 0;
+  let coverage = NO_COVERAGE;
   function* batches() {
     for (let first = 0; first < limit; first += RUNS_AT_A_TIME)
       yield { scenario, target, bounds, first, count: Math.min(RUNS_AT_A_TIME, limit - first) };
@@ -73,12 +80,13 @@ const search = async (options: HuntOptions): Promise<Searched> => {
     const result = await worker.call('search', batch);
     runs += batch.count;
     events += result.events;
+    coverage = addCoverage(coverage, result.coverage);
     finds.push(...result.finds);
     finds.sort((one, other) => one.number - other.number);
     limit = runLimit(finds, seeds);
     onProgress?.({ phase: 'searching', runs, events, seeds, finds: finds.length });
   });
-  return { runs, events, finds: finds.filter(({ number }) => number < limit) };
+  return { runs, events, coverage, finds: finds.filter(({ number }) => number < limit) };
 };
 
 const shrinkAll = async (
@@ -115,13 +123,13 @@ export const hunt = async (options: HuntOptions): Promise<HuntResult> => {
   try {
     const searched = await search(options);
     const shrunk = await shrinkAll(options, searched);
-    const { runs, events } = searched;
-    if (options.signal?.aborted) return { kind: 'cancelled', runs, events };
-    if (shrunk.length === 0) return { kind: 'nothing found', runs, events };
+    const { runs, events, coverage } = searched;
+    if (options.signal?.aborted) return { kind: 'cancelled', runs, events, coverage };
+    if (shrunk.length === 0) return { kind: 'nothing found', runs, events, coverage };
     const found = shrunk.reduce((best, each) =>
       isCheaper(costOf(each.scenario), costOf(best.scenario)) ? each : best,
     );
-    return { kind: 'found', found, finds: shrunk.length, runs, events };
+    return { kind: 'found', found, finds: shrunk.length, runs, events, coverage };
   } finally {
     stopPool(options);
   }

@@ -1,5 +1,6 @@
 import type { Scenario } from '../sim/scenario.ts';
 import type { HuntBounds } from './bounds.ts';
+import type { Coverage } from './coverage.ts';
 import type { TargetHit } from './target.ts';
 
 /** A serializable description of a search. */
@@ -35,7 +36,11 @@ export type HuntApi = {
   /** Makes `count` runs, numbered from `first`. */
   readonly search: (
     batch: HuntRequest & { readonly first: number; readonly count: number },
-  ) => Promise<{ readonly events: number; readonly finds: readonly Find[] }>;
+  ) => Promise<{
+    readonly events: number;
+    readonly coverage: Coverage;
+    readonly finds: readonly Find[];
+  }>;
   readonly shrink: (
     task: HuntRequest & { readonly find: Find },
     report: (progress: ShrinkProgress) => void,

@@ -15,6 +15,7 @@ describe('a search target', () => {
       'any',
       ...protocol.monitors.map(({ id }) => id),
       ...CRITERIA,
+      'convergence',
       'guaranteed',
     ]);
     for (const name of names) expect(targetNamed(protocol, name)?.id).toBe(name);

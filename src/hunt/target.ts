@@ -1,5 +1,5 @@
-import { CRITERIA, type Criterion } from '../check/judge.ts';
 import { RunObserver } from '../check/run-observer.ts';
+import { COMMON_PROPERTIES, type CommonProperty } from '../sim/criteria.ts';
 import type { InterventionKind } from '../sim/intervention.ts';
 import { type Finding, monitorSetupOf } from '../sim/monitoring.ts';
 import type { Monitor, Protocol } from '../sim/protocol.ts';
@@ -7,6 +7,7 @@ import type { EventRecord } from '../sim/record.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import { type Micros, seconds } from '../sim/time.ts';
 import type { World } from '../sim/world/world.ts';
+import type { Coverage } from './coverage.ts';
 import { guaranteedProperties } from './guarantees.ts';
 
 /** The goal of a search: to violate one or several properties, or to reach a coverage check. */
@@ -14,7 +15,7 @@ export type HuntTarget =
   | { readonly kind: 'any'; readonly id: typeof ANY }
   | { readonly kind: 'guaranteed'; readonly id: typeof GUARANTEED }
   | { readonly kind: 'monitor'; readonly id: string; readonly monitor: Monitor }
-  | { readonly kind: 'criterion'; readonly id: Criterion };
+  | { readonly kind: 'criterion'; readonly id: CommonProperty };
 
 /** The target that covers all of a protocol's own safety and liveness properties. */
 export const ANY = 'any';
@@ -26,7 +27,7 @@ export const GUARANTEED = 'guaranteed';
 export const targetNames = (protocol: Pick<Protocol, 'monitors'>): readonly string[] => [
   ANY,
   ...protocol.monitors.map(({ id }) => id),
-  ...CRITERIA,
+  ...COMMON_PROPERTIES,
   GUARANTEED,
 ];
 
@@ -39,7 +40,7 @@ export const targetNamed = (
   if (name === GUARANTEED) return { kind: 'guaranteed', id: GUARANTEED };
   const monitor = protocol.monitors.find(({ id }) => id === name);
   if (monitor !== undefined) return { kind: 'monitor', id: name, monitor };
-  const criterion = CRITERIA.find((each) => each === name);
+  const criterion = COMMON_PROPERTIES.find((each) => each === name);
   return criterion === undefined ? null : { kind: 'criterion', id: criterion };
 };
 
@@ -57,6 +58,8 @@ export interface TargetHit {
 
 /** Checks one run for one target. Other properties are not evaluated. */
 export interface TargetWatch {
+  /** The IDs of the watched properties. */
+  readonly properties: readonly string[];
   /** Whether a watched property can be decided by the passing of time alone. */
   readonly needsTime: boolean;
   readonly observe: (record: EventRecord) => void;
@@ -64,6 +67,8 @@ export interface TargetWatch {
   readonly seen: () => TargetHit | null;
   /** Judges the client history of the finished run. */
   readonly atEnd: (world: World) => TargetHit | null;
+  /** Returns what the finished run examined. */
+  readonly coverage: (world: World) => Coverage;
 }
 
 const propertiesOf = (
@@ -94,6 +99,8 @@ export const watchFor = (
   const monitors = protocol.monitors.filter(({ id }) => properties.includes(id));
   let seen: TargetHit | null = null;
   let examined = 0;
+  let verdicts: ReturnType<RunObserver['judge']> | undefined;
+  const judge = (world: World) => (verdicts ??= observer.judge(world));
   let disturbedMicros = Number.NEGATIVE_INFINITY;
 
   const counts = ({ atMicros, monitor }: Finding): boolean => {
@@ -103,7 +110,10 @@ export const watchFor = (
   };
 
   return {
-    needsTime: monitors.some(({ isAboutTime, kind }) => isAboutTime || kind === 'sometimes'),
+    properties,
+    needsTime:
+      properties.includes('convergence') ||
+      monitors.some(({ isAboutTime, kind }) => isAboutTime || kind === 'sometimes'),
     observe: (record) => {
       if (seen !== null) return;
       observer.observe(record);
@@ -118,11 +128,25 @@ export const watchFor = (
       seen = { verdict: monitor.id, atMicros, sentence: violation.sentence };
     },
     seen: () => seen,
+    coverage: (world) => {
+      // A liveness property is undecided while an obligation is open, though earlier ones were met.
+      const judged = judge(world).flatMap(({ evidence, holds, id }) =>
+        holds !== null || (evidence?.count ?? 0) > 0 ? id : [],
+      );
+      const invoked = observer.operations.filter(
+        ({ operation }) => operation.kind !== 'administer',
+      );
+      const succeeded = invoked.filter(({ outcome }) => outcome === 'ok').length;
+      return {
+        checked: Object.fromEntries(properties.map((id) => [id, Number(judged.includes(id))])),
+        operations: { invoked: invoked.length, succeeded },
+      };
+    },
     atEnd: (world) => {
       if (monitors.length === properties.length) return null;
-      const violated = observer
-        .judge(world)
-        .find(({ kind, status }) => kind !== 'always' && status === 'violated');
+      const violated = judge(world).find(
+        ({ kind, status }) => kind !== 'always' && status === 'violated',
+      );
       if (violated === undefined) return null;
       const { atMicros, id, sentence } = violated;
       return { verdict: id, atMicros: atMicros ?? world.nowMicros, sentence: sentence ?? '' };

@@ -551,6 +551,8 @@ export interface Protocol extends ReleasedMembers {
   readonly describeNode: (state: NodeState) => NodeDescription;
   /** The state fields that determine `replica`. Defaults to all. */
   readonly replicaFields?: readonly string[];
+  /** Set by `defineProtocol` if a server's replica is just the list of these fields' values. */
+  readonly comparedFields?: readonly string[];
   /** Computes `replica` without the rest of the description. */
   readonly replicaContent?: (state: NodeState) => NodeDescription['replica'];
   /** Resolves the selector `leader`. Defaults to the leading server with the highest epoch. */

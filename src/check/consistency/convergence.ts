@@ -21,6 +21,8 @@ export interface ConvergenceInput {
   readonly samples: readonly ReplicaSample[];
   /** Lets the verdict name the operations that wrote the differing values. */
   readonly history?: readonly HistoryOperation[];
+  /** Describes how two replicas differ, if their stores cannot show it. */
+  readonly describeDifference?: (first: ReplicaState, second: ReplicaState) => string | null;
 }
 
 /** The pseudo-key that holds a hash of a replica's whole state. */
@@ -80,7 +82,7 @@ export const judgeConvergence = (input: ConvergenceInput): Verdict => {
     kind: 'violated',
     operations: writersOf(input.history ?? [], key, values),
     tried: [],
-    sentence: `${difference}, ${inSeconds(broken.atMicros - quietAtMicros)} after the last fault and the last write`,
+    sentence: `${input.describeDifference?.(first, second) ?? difference}, ${inSeconds(broken.atMicros - quietAtMicros)} after the last fault and the last write`,
     firstBrokenAtMicros: broken.atMicros,
   };
 };

@@ -63,7 +63,7 @@ const createParser = () =>
     .argument('<scenario>', SCENARIO_HELP)
     .option(
       '--for <property>',
-      'a property such as raft/election-safety or linearizable, or a coverage check; "any" for all of the protocol\'s properties; "guaranteed" for every guarantee under the faults it tolerates',
+      'a property such as raft/election-safety, linearizable or convergence, or a coverage check; "any" for all of the protocol\'s properties; "guaranteed" for every guarantee under the faults it tolerates',
     )
     .option('--seeds <count>', `maximum number of runs (default: ${DEFAULT_SEEDS})`)
     .option('--seed <seed>', "seed of the first run (default: the scenario's)")
@@ -83,8 +83,8 @@ const createParser = () =>
 Each run injects random faults and client operations, then heals the cluster and lets it recover.
 A violation is printed as a scenario file and a link.
 
-Exit status: 1 if a run was found, 0 if none was, 2 for an invalid command or scenario, 130 if
-interrupted. Finding nothing is not a proof.`,
+Exit status: 1 if a run was found, 0 if none was, 2 for an invalid command or scenario, 3 if
+nothing was checked or no operation succeeded, 130 if interrupted. Finding nothing is not a proof.`,
     );
 
 const isFault = (word: string): word is FaultKind => FAULT_KINDS.some((kind) => kind === word);

@@ -1,4 +1,5 @@
 import { boundsFor, type HuntBounds } from '../../hunt/bounds.ts';
+import { inconclusiveReason } from '../../hunt/coverage.ts';
 import { asScenario, linkOf } from '../../hunt/found.ts';
 import { type HuntResult, hunt } from '../../hunt/hunt.ts';
 import type { HuntApi } from '../../hunt/messages.ts';
@@ -96,15 +97,17 @@ const printResult = (
     }
     case 'nothing found':
     case 'cancelled': {
-      const { kind, runs, events } = result;
+      const { kind, runs, events, coverage } = result;
+      const inconclusive = kind === 'cancelled' ? null : inconclusiveReason(coverage);
       const { id: verdict } = target;
       const rulesOff = scenario.rulesOff ?? [];
       write(
         json
-          ? `${JSON.stringify({ kind, protocol: protocol.id, rulesOff, verdict, runs, events })}\n`
+          ? `${JSON.stringify({ kind, protocol: protocol.id, rulesOff, verdict, runs, events, ...coverage, inconclusive })}\n`
           : nothingFoundText({ protocol, scenario, target, result }),
       );
-      return kind === 'cancelled' ? 130 : 0;
+      if (kind === 'cancelled') return 130;
+      return inconclusive === null ? 0 : 3;
     }
   }
 };

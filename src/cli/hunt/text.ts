@@ -1,3 +1,4 @@
+import { describeCoverage, inconclusiveReason } from '../../hunt/coverage.ts';
 import type { HuntProgress, HuntResult } from '../../hunt/hunt.ts';
 import { type HuntTarget, isExpectedToHold } from '../../hunt/target.ts';
 import { formatInteger } from '../../kit/words.ts';
@@ -60,6 +61,7 @@ export const foundJson = ({ protocol, result, scenario, hash }: FindReport): str
     verdict: found.sighting.verdict,
     runs,
     events,
+    ...result.coverage,
     replays: found.replays,
     atMicros: found.sighting.atMicros,
     sentence: found.sighting.sentence,
@@ -84,11 +86,15 @@ export const nothingFoundText = ({
   readonly result: HuntResult;
 }): string => {
   const what = isExpectedToHold(target) ? `shows ${target.id}` : `violates ${verdictText(target)}`;
+  const reason = result.kind === 'cancelled' ? null : inconclusiveReason(result.coverage);
   const stopped = result.kind === 'cancelled' ? 'Interrupted. ' : '';
   return [
     modifiedText({ rulesOff: scenario.rulesOff ?? [] }, protocol),
-    `${stopped}Tried ${triedText(result)}: none of them ${what}.\n`,
-    'Random search can miss a violation, so this is not a proof.\n',
+    reason === null
+      ? `${stopped}Tried ${triedText(result)}: none of them ${what}.\n`
+      : `Inconclusive after ${triedText(result)}. ${reason}\n`,
+    ...describeCoverage(result.coverage).map((line) => `${line}\n`),
+    reason === null ? 'Random search can miss a violation, so this is not a proof.\n' : '',
     scenario.clients.length === 0 ? 'The scenario has no clients, so nothing was written.\n' : '',
   ].join('');
 };

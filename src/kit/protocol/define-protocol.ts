@@ -125,6 +125,9 @@ export function defineProtocol(typed: object): DefinedProtocol {
     describeNode: describeAnyNode(
       grouped.replicaContent ?? (replicaFields && replicaFrom(replicaFields)),
     ),
+    ...(replicaFields &&
+      !grouped.replicaContent &&
+      !grouped.describeNode && { comparedFields: replicaFields }),
     describeMessage: describeAnyMessage,
     describePart: describeAnyPart,
     narrate: narrator(rules, (section) => ({ ...paper, section }), {

@@ -1,3 +1,4 @@
+import { describeCoverage, inconclusiveReason } from '../../hunt/coverage.ts';
 import type { HuntResult } from '../../hunt/hunt.ts';
 import { formatCount } from '../../kit/words.ts';
 import { momentText } from '../../session/text/format.ts';
@@ -40,17 +41,22 @@ const Result = ({
         </>
       );
     }
-    case 'nothing found':
+    case 'nothing found': {
+      const reason = inconclusiveReason(result.coverage);
       return (
         <>
           <p>
-            Tried {triedText(result)}: none {targetPhrase(protocol, target)}.
+            {reason === null
+              ? `Tried ${triedText(result)}: none ${targetPhrase(protocol, target)}.`
+              : `Inconclusive after ${triedText(result)}. ${reason}`}
           </p>
+          <p className={styles['soft']}>{describeCoverage(result.coverage).join(' ')}</p>
           <p className={styles['soft']}>
             Random search can miss a violation, so this is not a proof.
           </p>
         </>
       );
+    }
     case 'cancelled':
       return <p>Stopped after {triedText(result)} without a result.</p>;
   }

@@ -64,6 +64,7 @@ export const targetChoices = (
     .filter(({ kind }) => kind === 'always')
     .map(({ id, title }) => ({ value: id, label: title })),
   ...CRITERIA.map((criterion) => ({ value: criterion, label: criterionLabels[criterion].title })),
+  { value: 'convergence', label: 'Convergence' },
   ...protocol.monitors
     .filter(({ kind }) => kind === 'sometimes')
     .map(({ id, title }) => ({ value: id, label: `Coverage: ${title}` })),
