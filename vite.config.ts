@@ -2,10 +2,12 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
-import { VitePWA } from 'vite-plugin-pwa';
 import { defineConfig } from 'vitest/config';
+import { recordBuild } from './src/cli/site/freshness.mjs';
 import { catalogue } from './src/tools/tooling/catalogue.mjs';
 import { notices } from './src/tools/tooling/notices.mjs';
+import { serviceWorker } from './src/tools/tooling/service-worker.mjs';
+import { sourcePatterns } from './src/tools/tooling/source-patterns.mjs';
 
 /**
  * The development server injects an inline module for fast refresh and talks to the page over a
@@ -41,28 +43,13 @@ const listFiles: Plugin = {
   },
 };
 
-/** Builds the service worker with the list of files that the page needs offline. */
-const offline = VitePWA({
-  strategies: 'injectManifest',
-  srcDir: 'src/offline',
-  filename: 'sw.ts',
-  injectRegister: false,
-  manifest: false,
-  injectManifest: {
-    rollupFormat: 'iife',
-    globPatterns: ['**/*.{html,js,css,woff2,svg,webmanifest}', 'icons/*.png'],
-  },
-});
-
 /** Names `.scene` in `Stage.module.css` as `Stage-scene`; a protocol's view uses its folder's name. */
 const scopedName = (name: string, file: string): string => {
   const [, folder = '', sheet = ''] = /([^/]+)\/([^/]+)\.module\.css/.exec(file) ?? [];
   return `${sheet === 'view' ? folder : sheet}-${name}`;
 };
 
-/** Matches modules by their path under `src`. */
-const sources = (...places: readonly string[]): RegExp =>
-  new RegExp(`/src/(${places.join('|')})\\.tsx?$`);
+const { sources, requireMatches } = sourcePatterns();
 
 /**
  * A few large chunks compress better and need fewer requests. A module joins the first group that matches it.
@@ -85,7 +72,6 @@ const pieces = [
       'session/page/keys',
       'panels/branches/BranchBar',
       'panels/shell/Sheet',
-      'panels/story/QuestionCard',
       'panels/tools/ToolRow',
       'panels/verdicts/VerdictChips',
       'panels/why/WhyFeed',
@@ -118,7 +104,16 @@ const { page: noticesOfPage, workers: noticesOfWorkers } = notices();
 export default defineConfig({
   // Relative addresses: the build works from any folder of any host.
   base: './',
-  plugins: [react(), relaxPolicyForDevelopment, catalogue(), noticesOfPage, listFiles, offline],
+  plugins: [
+    react(),
+    relaxPolicyForDevelopment,
+    catalogue(),
+    requireMatches,
+    noticesOfPage,
+    listFiles,
+    serviceWorker([noticesOfWorkers()]),
+    recordBuild(),
+  ],
   // Readable class names also compress better than hashed ones.
   css: { modules: { generateScopedName: scopedName } },
   server: { host: '127.0.0.1' },

@@ -1,28 +1,22 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../command.ts';
 import { packageRoot } from '../package-info.ts';
+import { whyBuild } from './freshness.mjs';
 
-const modifiedMillis = (...path: readonly string[]): number =>
-  statSync(join(packageRoot, ...path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-
-/** In a checkout, builds the site if it is missing or older than the source. An installed package is already built. */
+/** In a checkout, builds the site unless it is current. An installed package is already built. */
 export const buildSiteIfStale = (log: (text: string) => void): void => {
   if (!existsSync(join(packageRoot, 'vite.config.ts'))) return;
-  const builtMillis = modifiedMillis('dist', 'index.html');
-  const sources = readdirSync(join(packageRoot, 'src'), {
-    recursive: true,
-    encoding: 'utf8',
-  }).filter((path) => /\.\w+$/.test(path));
-  if (builtMillis > 0 && sources.every((path) => modifiedMillis('src', path) <= builtMillis))
-    return;
-  log('Building the site first.\n');
+  const reason = whyBuild(packageRoot);
+  if (reason === undefined) return;
+  log(`Building the site first: ${reason}.\n`);
   const { status } = spawnSync(
     process.execPath,
     ['node_modules/vite/bin/vite.js', 'build', '--logLevel=error'],
     {
       cwd: packageRoot,
+      env: { ...process.env, NODE_ENV: 'production' },
       stdio: ['ignore', 'ignore', 'inherit'],
     },
   );

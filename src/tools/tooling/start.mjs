@@ -1,9 +1,10 @@
 /**
- * `npm start` installs missing packages, builds the site and serves it. `--port` sets the first port to try.
- * It uses Node's argument parser because it runs before commander is installed.
+ * `npm start` installs missing packages, builds the site unless it is current, and serves it. `--port` sets the
+ * first port to try. It uses Node's argument parser because it runs before commander is installed.
  */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { whyBuild } from '../../cli/site/freshness.mjs';
 import {
   checkWritable,
   installWhatIsMissing,
@@ -15,6 +16,21 @@ import {
 
 const DEFAULT_PORT = '4173';
 
+async function buildUnlessCurrent() {
+  const reason = whyBuild(root);
+  if (reason === undefined) {
+    console.log('The site in dist is up to date.');
+    return;
+  }
+  console.log(`Building the site: ${reason}. This can take up to a minute.`);
+  // The default level would list several hundred files.
+  const build = runTool('vite', 'vite', ['build', '--logLevel=warn'], {
+    env: { NODE_ENV: 'production' },
+  });
+  if ((await build) !== 0)
+    throw new ToolingError('The build failed; the message above says where.');
+}
+
 await runMain(async () => {
   const { values } = parseArgs({ options: { port: { type: 'string', default: DEFAULT_PORT } } });
   const port = Number(values.port);
@@ -24,9 +40,7 @@ await runMain(async () => {
 
   checkWritable();
   await installWhatIsMissing();
-  if ((await runTool('vite', 'vite', ['build'])) !== 0) {
-    throw new ToolingError('The build failed; the message above says where.');
-  }
+  await buildUnlessCurrent();
   // Imported late, because it needs the installed packages.
   const { serveFolder } = await import('../../cli/site/static-server.mjs');
   const { url } = await serveFolder({ folder: join(root, 'dist'), port });

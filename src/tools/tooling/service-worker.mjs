@@ -1,0 +1,65 @@
+/**
+ * A Vite plugin that builds the service worker with the list of files that the page needs offline.
+ */
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'rolldown';
+import { listFiles } from '../../cli/site/freshness.mjs';
+import { root } from './process.mjs';
+
+const PRECACHED = /\.(html|js|css|woff2|svg|webmanifest)$|^icons\/[^/]+\.png$/;
+
+/** The expression in sw.ts that the list replaces. */
+const PLACEHOLDER = 'self.__WB_MANIFEST';
+
+/**
+ * Lists a built site's files for Workbox. An asset needs no revision, because its name contains a hash.
+ * @param {string} folder
+ * @returns {{ url: string, revision: string | null }[]}
+ */
+export const precacheEntries = (folder) =>
+  listFiles(folder)
+    .filter((url) => PRECACHED.test(url) && url !== 'sw.js')
+    .map((url) => ({
+      url,
+      revision: url.startsWith('assets/')
+        ? null
+        : createHash('sha256')
+            .update(readFileSync(join(folder, url)))
+            .digest('hex')
+            .slice(0, 32),
+    }));
+
+/**
+ * @param {readonly import('vite').Plugin[]} plugins for the worker's own bundle
+ * @returns {import('vite').Plugin}
+ */
+export function serviceWorker(plugins) {
+  let code = '';
+  return {
+    name: 'quorate:service-worker',
+    apply: 'build',
+    async buildStart() {
+      const { output } = await build({
+        input: join(root, 'src/offline/sw.ts'),
+        plugins: [...plugins],
+        transform: { target: 'es2022', define: { 'process.env.NODE_ENV': '"production"' } },
+        output: { format: 'iife', minify: true },
+        write: false,
+      });
+      code = output[0].code;
+      if (!code.includes(PLACEHOLDER)) this.error(`sw.ts must read ${PLACEHOLDER}.`);
+    },
+    writeBundle: {
+      sequential: true,
+      handler({ dir = 'dist' }) {
+        const list = JSON.stringify(precacheEntries(dir));
+        writeFileSync(
+          join(dir, 'sw.js'),
+          code.replace(PLACEHOLDER, () => list),
+        );
+      },
+    },
+  };
+}
