@@ -36,12 +36,13 @@ export const measures: readonly {
     id: 'consistency',
     title: 'Consistency',
     explanation:
-      'The strongest model that no run violated, and the weakest that a run did. Only “guaranteed” says anything about other runs.',
+      'First the strongest guarantee under these faults, then what the runs showed. Only the guarantee says anything about other runs.',
   },
   {
     id: 'lostWrites',
     title: 'Acknowledged writes lost',
-    explanation: 'The runs in which at least one acknowledged write was lost.',
+    explanation:
+      'Whether the protocol rules out the loss of an acknowledged write, then the runs that lost at least one.',
   },
   {
     id: 'blocked',
@@ -129,7 +130,8 @@ export const measures: readonly {
   {
     id: 'apart',
     title: 'Convergence time',
-    explanation: 'How long the replicas still differed after the workload and the fault had ended.',
+    explanation:
+      'From the repair of the fault until all replicas are equal for the first time. Without a repair, from the end of the workload.',
   },
   {
     id: 'states',
@@ -162,6 +164,10 @@ export interface NumberCell {
   readonly worst: RunReference;
   /** Set if totals were divided by the number of writes. */
   readonly isAmortised?: true;
+  /** For convergence: the number of runs that ended first and so give a lower bound, if there are any. */
+  readonly unfinished?: number;
+  /** For lost writes: the number of runs that could not be judged and are not in `spread`, if there are any. */
+  readonly unjudged?: number;
   /** For lost writes: whether the protocol rules them out under the story's faults. */
   readonly guaranteed?: boolean;
 }
@@ -169,6 +175,11 @@ export interface NumberCell {
 /** A cell with the consistency models and invariants that held. */
 export interface ConsistencyCell {
   readonly kind: 'consistency';
+  /**
+   * The strongest guarantees under the story's faults, whatever the runs showed: one consistency model, or
+   * several session guarantees. Without a guaranteed model for reads it is `atomic`, `invariants` or empty.
+   */
+  readonly guarantees: readonly string[];
   /** The strongest model that held in every run. */
   readonly held: string | null;
   /** Whether the protocol guarantees `held` under the story's faults; without reads, atomicity or else all of its invariants. */

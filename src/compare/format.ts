@@ -7,12 +7,13 @@ import {
   type ConsistencyCell,
   measures,
   type NumberCell,
-  type VerdictCount,
 } from './comparison.ts';
-import { hasClientVerdicts, modelName } from './verdict-cells.ts';
+import { modelName } from './verdict-cells.ts';
 
 /** A cell's value, and a qualification that the page prints below it. */
 export type CellLines = readonly [value: string, note?: string];
+
+const NO_GUARANTEE = 'no guarantee';
 
 const formatNumber = (value: number): string => String(Number(value.toPrecision(3)));
 
@@ -22,23 +23,23 @@ const withOneUnit = (texts: readonly string[]): readonly string[] =>
     ? texts
     : texts.map((text, index) => (index < texts.length - 1 ? (text.split(' ')[0] ?? text) : text));
 
-const numberLines = ({
+const lossLines = ({
   guaranteed,
-  isAmortised,
-  of,
-  spread,
-  unit,
-  usual,
+  spread: { count, positive },
+  unjudged,
 }: NumberCell): CellLines => {
+  const runs = formatCount(count, 'run');
+  const seen = positive > 0 ? `lost in ${positive} of ${runs}` : `none lost in ${runs}`;
+  return [
+    guaranteed ? 'none (guaranteed)' : NO_GUARANTEE,
+    unjudged === undefined ? seen : `${seen}; ${unjudged} more unjudged`,
+  ];
+};
+
+const numberLines = ({ isAmortised, of, spread, unit, usual }: NumberCell): CellLines => {
   const { count, max, mean, min, p5, p50, p95, p99, positive } = spread;
   const format = (value: number): string =>
     unit === 'micros' && value > 0 ? formatDuration(value) : formatNumber(value);
-  if (unit === 'flag') {
-    if (positive > 0) return [`in ${positive} of ${formatCount(count, 'run')}`];
-    return guaranteed
-      ? ['none', 'guaranteed']
-      : [`none seen in ${formatCount(count, 'run')}`, 'not guaranteed'];
-  }
   if (unit === 'percent') return [`${Number(mean.toPrecision(2))}%`];
   if (isAmortised) return [format(p50), 'amortised background work'];
   if (p50 === usual)
@@ -53,46 +54,39 @@ const numberLines = ({
   ];
 };
 
-const consistencyLines = ({
+/** Names a protocol's strongest guarantees: `atomic (guaranteed)`. */
+export const formatGuarantees = (guarantees: readonly string[]): string =>
+  guarantees.length === 0 ? NO_GUARANTEE : `${guarantees.map(modelName).join(', ')} (guaranteed)`;
+
+/** Describes what the runs showed. An unjudged run counts neither for nor against a property. */
+const observationsOf = ({
   brokenPromise,
   counts,
-  guaranteed,
+  guarantees,
   held,
-}: ConsistencyCell): CellLines => {
-  const runs = formatCount(
-    Math.max(0, ...counts.map((count) => count.held + count.broken + count.silent)),
-    'run',
-  );
-  const inRuns = ({ broken }: VerdictCount): string => `in ${broken} of ${runs}`;
-  const violated = counts.filter(({ broken }) => broken > 0);
-  const [strongest] = violated;
-  const invariant =
-    brokenPromise === null ? [] : [`“${brokenPromise.title}” violated ${inRuns(brokenPromise)}`];
-  const diverged = violated
-    .filter(({ verdict }) => verdict === 'convergence')
-    .map((count) => `replicas did not converge in time ${inRuns(count)}`);
-  const lines = ([value = '', ...notes]: readonly string[]): CellLines =>
-    notes.length === 0 ? [value] : [value, notes.join('; ')];
-  if (strongest !== undefined && strongest.verdict !== 'convergence') {
+  promises,
+}: ConsistencyCell): readonly string[] => {
+  const total = Math.max(0, ...counts.map((count) => count.held + count.broken + count.silent));
+  const inRuns = (count: number): string => `in ${count} of ${formatCount(total, 'run')}`;
+  const heldText = (title: string, count: number): string =>
+    `${title} ${inRuns(count)}${count < total ? `, unjudged in ${total - count}` : ''}`;
+  const models = counts.filter(({ verdict }) => verdict !== 'convergence');
+  const violated = models.find(({ broken }) => broken > 0);
+  const diverged = counts.find(({ broken, verdict }) => verdict === 'convergence' && broken > 0);
+  const problems = [
+    ...(brokenPromise ? [`“${brokenPromise.title}” violated ${inRuns(brokenPromise.broken)}`] : []),
+    ...(diverged ? [`replicas did not converge in time ${inRuns(diverged.broken)}`] : []),
+  ];
+  if (violated !== undefined) {
     const weaker =
-      held === null ? [] : [`${modelName(held)}${guaranteed ? ' (guaranteed)' : ' in these runs'}`];
-    return lines([
-      `not ${strongest.title} ${inRuns(strongest)}`,
-      ...weaker,
-      ...invariant,
-      ...diverged,
-    ]);
+      held === null || guarantees.includes(held) ? [] : [heldText(modelName(held), total)];
+    return [`not ${violated.title} ${inRuns(violated.broken)}`, ...weaker, ...problems];
   }
-  if (invariant.length > 0) return lines([...invariant, ...diverged]);
-  const hasReads = hasClientVerdicts(counts);
-  if (hasReads && held === null) return lines(['undecided', ...diverged]);
-  if (guaranteed)
-    return lines([held === null ? 'invariants hold' : modelName(held), 'guaranteed', ...diverged]);
-  return lines([
-    `no violation seen in ${runs}`,
-    hasReads ? 'linearizability is not guaranteed' : 'its invariants are not guaranteed here',
-    ...diverged,
-  ]);
+  if (brokenPromise !== null) return problems;
+  const strongest = models.find((count) => count.held > 0);
+  if (strongest !== undefined) return [heldText(strongest.title, strongest.held), ...problems];
+  const judged = Math.max(0, ...promises.map((count) => count.held));
+  return [judged === 0 ? 'unjudged' : heldText('no violation', judged), ...problems];
 };
 
 /** Formats a cell as a value and an optional qualification. */
@@ -105,9 +99,15 @@ export const cellLines = (cell: Cell): CellLines => {
     case 'answer':
       return [cell.text];
     case 'consistency':
-      return consistencyLines(cell);
+      return [formatGuarantees(cell.guarantees), observationsOf(cell).join('; ')];
     case 'number':
-      return numberLines(cell);
+      if (cell.unit === 'flag') return lossLines(cell);
+      return cell.unfinished === undefined
+        ? numberLines(cell)
+        : [
+            `at least ${numberLines(cell)[0]}`,
+            `still different at the end of ${cell.unfinished} of ${formatCount(cell.spread.count, 'run')}`,
+          ];
   }
 };
 
@@ -116,13 +116,17 @@ export const cellText = (cell: Cell): string => cellLines(cell).join('; ');
 
 /** Explains the numbers in the table. */
 export const legend =
-  'Numbers are medians, and failed requests a mean. Brackets give the range over runs, or for costs per request the 5th to 95th percentile. f is the number of failed servers that a protocol tolerates.';
+  'Numbers are medians, and failed requests a mean. Brackets give the range over runs, or for costs per request the 5th to 95th percentile. f is the number of failed servers with which a protocol can still accept writes. “Durable” gives the number of servers that can be destroyed without losing an acknowledged write.';
 
-/** Formats a column's number of copies and fault tolerance: `5 copies, f = 2`. */
+/** Formats a column's number of copies and fault tolerance: `5 copies, writable with f = 2, durable with 2 destroyed`. */
 export const formatRedundancy = ({ deployment }: Column): string => {
   if (deployment === null) return '';
-  const { copies, faults } = deployment;
-  return `${copies} ${copies === 1 ? 'copy' : 'copies'}${faults === null ? '' : `, f = ${faults}`}`;
+  const { copies, durableFaults = null, faults } = deployment;
+  return [
+    `${copies} ${copies === 1 ? 'copy' : 'copies'}`,
+    ...(faults === null ? [] : [`writable with f = ${faults}`]),
+    ...(durableFaults === null ? [] : [`durable with ${durableFaults} destroyed`]),
+  ].join(', ');
 };
 
 /** Returns the table as rows of text. Textbook values follow their row. */

@@ -12,11 +12,14 @@ export const measureMatrixEntry = (setup: ColumnSetup, runs: number): MatrixEntr
   if (problems.length > 0 || consistency.kind !== 'consistency') {
     throw new Error(`${setup.scenario.title} cannot be run: ${problems[0]?.sentence}`);
   }
+  const lossUnjudged = runs - (lostWrites.kind === 'number' ? lostWrites.spread.count : 0);
   return {
     held: consistency.held,
     guaranteed: consistency.guaranteed,
+    guarantees: consistency.guarantees,
     broke: consistency.broke,
     losing: lostWrites.kind === 'number' ? lostWrites.spread.positive : 0,
+    ...(lossUnjudged > 0 && { lossUnjudged }),
     shutOut: blocked.kind === 'answer' ? blocked.text : null,
     broken: [...consistency.counts, ...consistency.promises]
       .filter(({ broken }) => broken > 0)

@@ -34,8 +34,10 @@ export interface RunMeasures {
   readonly totals: { readonly messages: number; readonly forcedWrites: number };
   readonly availability: Availability | null;
   readonly inDoubt: NumberAt | null;
-  /** How long replicas still differed after the workload and the fault. */
+  /** The time from the repair, or else from the end of the workload, until the replicas were first equal. */
   readonly convergence: NumberAt;
+  /** If not, `convergence` is the time until the end of the run. */
+  readonly hasConverged: boolean;
   /** The largest number of distinct replica states; 0 if servers are not replicas of each other. */
   readonly states: NumberAt;
 }
@@ -67,13 +69,15 @@ const orProblem =
 
 const measureDivergence = (
   { divergences }: ReplicaHistory,
-  quietMicros: Micros,
+  startMicros: Micros,
   endMicros: Micros,
-): Pick<RunMeasures, 'convergence' | 'states'> => {
-  const last = divergences.findLastIndex(({ states }) => states > 1);
-  const convergedMicros = last < 0 ? 0 : (divergences[last + 1]?.fromMicros ?? endMicros);
+): Pick<RunMeasures, 'convergence' | 'hasConverged' | 'states'> => {
+  const atStart = divergences.findLastIndex(({ fromMicros }) => fromMicros <= startMicros);
+  const equal = divergences.slice(Math.max(0, atStart)).find(({ states }) => states === 1);
+  const value = Math.max(0, (equal?.fromMicros ?? endMicros) - startMicros);
   return {
-    convergence: { value: Math.max(0, convergedMicros - quietMicros), atMicros: quietMicros },
+    convergence: { value, atMicros: startMicros },
+    hasConverged: equal !== undefined,
     states: divergences.reduce(
       (max, { fromMicros, states }) =>
         states > max.value ? { value: states, atMicros: fromMicros } : max,
@@ -133,7 +137,11 @@ export const measureRun = orProblem((setup, seed) => {
     totals,
     availability: measureAvailability(operations, setup),
     inDoubt: inDoubt?.finish(world.nowMicros) ?? null,
-    ...measureDivergence(observer.replicas, quietMicros, world.nowMicros),
+    ...measureDivergence(
+      observer.replicas,
+      story.mendedAtMicros ?? story.endsAtMicros,
+      world.nowMicros,
+    ),
   };
   return { kind: 'measured', measures, writes: writes.tallies, reads: reads.tallies };
 });

@@ -52,7 +52,9 @@ const nearest = (samples: readonly Sample[], target: number): RunReference => {
 const perRun = (
   samples: readonly Sample[],
   unit: NumberCell['unit'],
-  details: Partial<Pick<NumberCell, 'usual' | 'isAmortised' | 'guaranteed'>> = {},
+  details: Partial<
+    Pick<NumberCell, 'usual' | 'isAmortised' | 'guaranteed' | 'unjudged' | 'unfinished'>
+  > = {},
 ): Cell => {
   const spread = spreadOf(tallyOf(samples.map(({ value }) => value)));
   if (spread === null) return pending;
@@ -124,7 +126,11 @@ const lostWritesCell = (runs: readonly RunMeasures[]): Cell => {
     const loss = violations.find(({ verdict }) => verdict === id);
     return loss === undefined ? 0 : { value: 1, atMicros: loss.atMicros };
   });
-  return perRun(flags, 'flag', { guaranteed: isGuaranteed(runs, id) });
+  const unjudged = runs.length - flags.length;
+  return perRun(flags, 'flag', {
+    guaranteed: isGuaranteed(runs, id),
+    ...(unjudged > 0 && { unjudged }),
+  });
 };
 
 const successes = ({ reads, writes }: RunMeasures): number => reads.succeeded + writes.succeeded;
@@ -152,6 +158,7 @@ const buildCells = (
       { usual: 0 },
     );
   };
+  const unfinished = runs.filter(({ hasConverged }) => !hasConverged).length;
   const writeLatency = perOperation(results, 'writes', 'latencies');
   const workloadSeconds = (story.endsAtMicros - BEGINS_AT_MICROS) / 1e6;
   const loads = loadTests.map(
@@ -198,6 +205,7 @@ const buildCells = (
       perRun(
         sample(runs, ({ convergence }) => convergence),
         'micros',
+        unfinished > 0 ? { unfinished } : {},
       ),
     states:
       noReplicas ??

@@ -12,6 +12,7 @@ export const modelName = (id: string): string =>
     convergence: 'eventually consistent',
     sequential: 'sequentially consistent',
     causal: 'causally consistent',
+    invariants: 'invariants hold',
   })[id] ?? id.replaceAll('-', ' ');
 
 const violationsOf = (
@@ -43,8 +44,25 @@ export const isGuaranteed = (runs: readonly RunMeasures[], id: string): boolean 
   runs.every(({ notGuaranteed }) => !notGuaranteed.includes(id));
 
 /** Returns whether any client-visible consistency model could be checked. */
-export const hasClientVerdicts = (counts: readonly VerdictCount[]): boolean =>
+const hasClientVerdicts = (counts: readonly VerdictCount[]): boolean =>
   counts.some(({ broken, held, verdict }) => verdict !== 'convergence' && broken + held > 0);
+
+/** The session guarantees, none of which implies another. */
+const sessionModels: readonly string[] = [
+  'read-your-writes',
+  'monotonic-reads',
+  'monotonic-writes',
+  'writes-follow-reads',
+];
+
+/** Returns the strongest consistency models that the protocol guaranteed in every run. */
+const guaranteedModels = (runs: readonly RunMeasures[]): readonly string[] => {
+  const all = models.filter((id) => isGuaranteed(runs, id));
+  const [strongest = ''] = all;
+  return sessionModels.includes(strongest)
+    ? all.filter((id) => sessionModels.includes(id))
+    : all.slice(0, 1);
+};
 
 /** Summarises which consistency models and invariants held. */
 export const consistencyCell = (runs: readonly RunMeasures[], protocol: Protocol): Cell => {
@@ -63,11 +81,28 @@ export const consistencyCell = (runs: readonly RunMeasures[], protocol: Protocol
   // A commit protocol is judged by atomicity, not by side properties that it never promises.
   const atomicity = monitors.find(({ about }) => about === 'whole-transactions');
   const required = atomicity ? [atomicity.id] : invariants.map(({ verdict }) => verdict);
-  const guaranteed = hasReads
-    ? held !== null && isGuaranteed(runs, held)
-    : required.length > 0 && required.every((id) => isGuaranteed(runs, id));
+  const isSafe = required.length > 0 && required.every((id) => isGuaranteed(runs, id));
+  const guaranteed = hasReads ? held !== null && isGuaranteed(runs, held) : isSafe;
+  const forReads = guaranteedModels(runs);
+  const own = isSafe ? [atomicity ? 'atomic' : 'invariants'] : [];
+  // Invariants say nothing about what reads return, and a model says nothing without reads.
+  const guarantees = hasReads
+    ? forReads
+    : own.length > 0
+      ? own
+      : forReads.filter((id) => id === 'convergence');
   const shown = violationsOf(runs, broke ?? brokenPromise?.verdict)[0] ?? atOutage(runs[0]);
-  return { kind: 'consistency', held, guaranteed, broke, counts, promises, brokenPromise, shown };
+  return {
+    kind: 'consistency',
+    guarantees,
+    held,
+    guaranteed,
+    broke,
+    counts,
+    promises,
+    brokenPromise,
+    shown,
+  };
 };
 
 /** Summarises whether transactions were atomic. */

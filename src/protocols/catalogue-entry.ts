@@ -38,8 +38,10 @@ export interface Measured {
   readonly cost: WriteCost | null;
   /** The largest number of arbitrary crashes with which every client can still write. */
   readonly crashesTolerated: number;
+  /** The protocol's own figure for the servers that can be destroyed without losing an acknowledged write. */
+  readonly durableFaults?: number;
   readonly cut: PartitionAvailability;
-  /** The number of random-fault runs that lost an acknowledged write; null without reads. */
+  /** The random-fault runs in which `no-lost-writes` was judged, and those that violated it; null if none was judged. */
   readonly lostWrites: { readonly runs: number; readonly losing: number } | null;
   /** The IDs of the monitors that reported a finding in those runs. */
   readonly broken: readonly string[];

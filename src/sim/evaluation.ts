@@ -54,6 +54,8 @@ export interface Deployment {
   readonly copies: number;
   /** The number of failed servers with which it still makes progress; null if no single number applies. */
   readonly faults: number | null;
+  /** The number of servers that can be destroyed, with their disks, without losing an acknowledged write. */
+  readonly durableFaults?: number | null;
 }
 
 /** The result of one protocol in one comparison story. */
@@ -62,10 +64,14 @@ export interface MatrixEntry {
   readonly held: string | null;
   /** Set if the protocol guarantees that model under the story's faults. */
   readonly guaranteed?: boolean;
+  /** The strongest guarantees under the story's faults: consistency models, `atomic` or `invariants`. */
+  readonly guarantees?: readonly string[];
   /** The weakest consistency model that a run violated. */
   readonly broke: string | null;
   /** The number of runs that lost an acknowledged write. */
   readonly losing: number;
+  /** The number of runs in which `no-lost-writes` could not be judged, if there are any. */
+  readonly lossUnjudged?: number;
   /** The clients unable to write during the fault, as the table words it; null without a lasting fault. */
   readonly shutOut: string | null;
   /** The IDs of all properties that a run violated. */

@@ -13,7 +13,7 @@ export const toneOf = (cell: Cell): 'good' | 'fair' | 'poor' | 'plain' => {
     case 'consistency':
       if (cell.brokenPromise !== null) return 'poor';
       if (cell.broke !== null) return 'fair';
-      return cell.guaranteed ? 'good' : 'plain';
+      return cell.guarantees.length > 0 ? 'good' : 'plain';
     case 'number':
       if (cell.unit === 'percent') return cell.spread.mean >= 1 ? 'fair' : 'plain';
       if (cell.unit === 'flag' && cell.spread.max > 0) return 'poor';

@@ -94,13 +94,22 @@ const crashWords: FaultWords = {
   unstated: 'No guarantee under crashes',
 };
 
+/** States how many servers can be lost for good, which differs from how many may be down. */
+const durabilityText = ({ durableFaults, servers }: Measured): readonly string[] => {
+  if (durableFaults === undefined) return [];
+  return durableFaults === 0
+    ? ['destroying one server can lose acknowledged writes']
+    : [`acknowledged writes survive with any ${durableFaults} of ${servers} destroyed`];
+};
+
 const crashes = ({ crashes: status, measured }: Glance): Fact => {
   const { crashesTolerated: tolerated, servers } = measured;
   const goesOn =
     tolerated === 0
       ? 'one crash can stop writes'
       : `writes continue with any ${tolerated} of ${servers} down`;
-  return faultFact(crashWords, status, tolerated > 0, `${safetyText(status)}; ${goesOn}`);
+  const parts = [safetyText(status), goesOn, ...durabilityText(measured)];
+  return faultFact(crashWords, status, tolerated > 0, parts.join('; '));
 };
 
 const cutWords: FaultWords = {

@@ -1,3 +1,4 @@
+import { formatGuarantees } from '../../compare/format.ts';
 import { modelName } from '../../compare/verdict-cells.ts';
 import type { MatrixEntry } from '../../sim/evaluation.ts';
 
@@ -13,9 +14,9 @@ export const markLegend: readonly StoryMark[] = [
   {
     id: 'kept',
     tone: 'good',
-    words: 'linearizability is guaranteed (without reads, the protocol’s invariants are)',
+    words: 'linearizability is guaranteed (without reads, atomicity or the protocol’s invariants)',
   },
-  { id: 'unseen', tone: 'caution', words: 'no violation seen, but not guaranteed' },
+  { id: 'unseen', tone: 'caution', words: 'a weaker guarantee or none, and no violation seen' },
   { id: 'weaker', tone: 'caution', words: 'not linearizable' },
   {
     id: 'broken',
@@ -31,35 +32,44 @@ export const markLegend: readonly StoryMark[] = [
 
 /** Returns the marks for one protocol in one story. */
 export const marksOf = (
-  { broken, guaranteed, held, losing, shutOut }: MatrixEntry,
+  { broken, guaranteed, guarantees, held, losing, lossUnjudged = 0, shutOut }: MatrixEntry,
   runs: number,
 ): readonly StoryMark[] => {
   const marks: StoryMark[] = [];
+  const afterGuarantee = (seen: string): string =>
+    guarantees === undefined ? seen : `${formatGuarantees(guarantees)}; ${seen}`;
   if (broken.includes('linearizable')) {
     marks.push({
       id: 'weaker',
       tone: 'caution',
-      words: held === null ? 'not linearizable' : `at most ${modelName(held)}`,
+      words: afterGuarantee(held === null ? 'not linearizable' : `at most ${modelName(held)}`),
     });
   }
   const properties = broken.flatMap((id) => id.split('/')[1]?.replaceAll('-', ' ') ?? []);
   const problems = [
-    ...(losing > 0 ? [`acknowledged writes lost in ${losing} of ${runs} runs`] : []),
+    ...(losing > 0 ? [`acknowledged writes lost in ${losing} of ${runs - lossUnjudged} runs`] : []),
     ...(properties.length > 0 ? [`violated: ${properties.join(', ')}`] : []),
   ];
-  if (problems.length > 0) marks.push({ id: 'broken', tone: 'bad', words: problems.join('; ') });
+  if (problems.length > 0) {
+    const seen = problems.join('; ');
+    marks.push({
+      id: 'broken',
+      tone: 'bad',
+      words: marks.length === 0 ? afterGuarantee(seen) : seen,
+    });
+  }
   if (marks.length === 0) {
     marks.push(
       guaranteed
         ? {
             id: 'kept',
             tone: 'good',
-            words: `${held === null ? 'invariants hold' : modelName(held)} (guaranteed)`,
+            words: formatGuarantees(guarantees ?? [held ?? 'invariants']),
           }
         : {
             id: 'unseen',
             tone: 'caution',
-            words: `no violation seen in ${runs} runs (not guaranteed)`,
+            words: `${formatGuarantees(guarantees ?? [])}; no violation seen in ${runs} runs`,
           },
     );
   }

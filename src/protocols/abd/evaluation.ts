@@ -14,6 +14,7 @@ export const evaluation: Evaluation = {
     variant: 'Leaderless, majority quorums',
     copies: servers,
     faults: Math.floor((servers - 1) / 2),
+    durableFaults: Math.floor(servers / 2),
   }),
   timeouts: { resend: ['resend'] },
   claims: () => ({

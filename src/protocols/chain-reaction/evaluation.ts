@@ -53,6 +53,7 @@ export const evaluation: Evaluation = {
     variant: `k = ${k}, manual chain repair`,
     copies: Math.min(servers, Number(chainLength) * Number(dataCentres)),
     faults: null,
+    durableFaults: Math.min(Number(k), Number(chainLength), servers) - 1,
   }),
   timeouts: { resend: ['resend'] },
   claims: () => ({ consistency: { says: 'causal+', source } }),

@@ -15,6 +15,7 @@ export const evaluation: Evaluation = {
     variant: 'One server is the master and must not fail',
     copies: servers - 1,
     faults: servers - 2,
+    durableFaults: servers - 2,
   }),
   timeouts: { failover: ['suspectAfter'] },
   claims: ({ reads }) => ({

@@ -15,6 +15,7 @@ export const evaluation: Evaluation = {
     variant: 'One consensus instance per batch',
     copies: servers,
     faults: servers - majorityOf(servers),
+    durableFaults: majorityOf(servers) - 1,
   }),
   timeouts: { suspicion: ['suspectAfter'] },
   claims: () => consensusClaims,

@@ -67,7 +67,7 @@ export const evaluation: Evaluation = {
   parameters: (servers) => ({ dataCentres: Math.max(2, Math.min(servers, 5)) }),
   describe: (servers, { dataCentres }) => {
     const copies = Math.min(servers, Number(dataCentres));
-    return { variant: `${copies} data centres`, copies, faults: null };
+    return { variant: `${copies} data centres`, copies, faults: null, durableFaults: 0 };
   },
   timeouts: { resend: ['resend'] },
   claims: () => ({

@@ -60,6 +60,7 @@ export const evaluation: Evaluation = {
     variant: `${propagation === 'state' ? 'State' : 'Operation'}-based, ${registerType === 'lww' ? 'last writer wins' : 'multi-value'}`,
     copies: servers,
     faults: servers - 1,
+    durableFaults: 0,
   }),
   timeouts: { sync: ['syncInterval'] },
   claims: () => ({

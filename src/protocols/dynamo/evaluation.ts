@@ -19,6 +19,7 @@ export const evaluation: Evaluation = {
         0,
         (quorum === 'sloppy' ? servers : copies) - Math.max(Number(R), Number(W)),
       ),
+      durableFaults: Math.min(Number(W), copies) - 1,
     };
   },
   timeouts: { reply: ['answerWithin'] },

@@ -132,6 +132,7 @@ export const evaluation: Evaluation = {
       variant: `Chooses one value, fast quorum ${fast}`,
       copies: servers,
       faults: servers - classic,
+      durableFaults: servers - classic,
     };
   },
   timeouts: { round: ['roundTimeout'] },

@@ -68,7 +68,12 @@ with nodes 4, latency 10 ms, disks 0 ms
 export const evaluation: Evaluation = {
   describe: (servers, { quorums }) => {
     const { classic, fast } = fastQuorums(servers, quorums);
-    return { variant: `Fast quorum ${fast}`, copies: servers, faults: servers - classic };
+    return {
+      variant: `Fast quorum ${fast}`,
+      copies: servers,
+      faults: servers - classic,
+      durableFaults: servers - classic,
+    };
   },
   timeouts: { ballot: ['ballotTimeout'] },
   claims: () => consensusClaims,

@@ -14,6 +14,7 @@ export const evaluation: Evaluation = {
     variant: 'Local writes, spread in the background',
     copies: servers,
     faults: servers - 1,
+    durableFaults: 0,
   }),
   timeouts: { cycle: ['cycleLength'] },
   claims: () => ({ consistency: { says: 'eventual', source } }),

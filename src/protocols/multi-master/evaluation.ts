@@ -9,6 +9,7 @@ export const evaluation: Evaluation = {
     variant: `${masters === 'all' ? servers : 2} asynchronous masters, ${conflicts}`,
     copies: servers,
     faults: masters === 'all' ? servers - 1 : 1,
+    durableFaults: 0,
   }),
   claims: () => ({
     ...asynchronousClaims,

@@ -8,6 +8,10 @@ export const evaluation: Evaluation = {
     variant: `Stable leader, ${quorums} quorums, α = ${alpha}`,
     copies: (Number(members) || servers) - Number(auxiliaries),
     faults: quorums === 'majority' ? Math.floor(((Number(members) || servers) - 1) / 2) : null,
+    durableFaults:
+      quorums === 'majority' && Number(auxiliaries) === 0
+        ? Math.floor((Number(members) || servers) / 2)
+        : null,
   }),
   timeouts: { leader: ['leaderTimeoutMinimum', 'leaderTimeoutMaximum'] },
   claims: () => consensusClaims,

@@ -16,6 +16,7 @@ export const evaluation: Evaluation = {
     variant: `${formatCount(Number(groups), 'Raft group')} by ${partitioning}`,
     copies: REPLICATION_FACTOR,
     faults: 1,
+    durableFaults: 1,
   }),
   timeouts: { election: ['electionTimeout'] },
   claims: () => ({

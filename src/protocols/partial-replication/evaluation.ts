@@ -97,6 +97,7 @@ export const evaluation: Evaluation = {
     variant: 'Asynchronous, with matrix clocks',
     copies: Math.min(servers, Number(copies)),
     faults: null,
+    durableFaults: 0,
   }),
   timeouts: { resend: ['resend'] },
   // A read must reach its second replica before the client gives up.

@@ -24,6 +24,7 @@ export const evaluation: Evaluation = {
     variant: 'Sharded; f is for reaching a decision',
     copies: 1,
     faults: Math.min(Number(failures), maxFailures(servers)),
+    durableFaults: 0,
   }),
   timeouts: { vote: ['answerTimeout'], decision: ['decisionTimeout'] },
   inDoubt: (state) =>

@@ -6,7 +6,12 @@ import matrix from './matrix.json' with { type: 'json' };
 export const evaluation: Evaluation = {
   describe: (servers, { acceptors, roles }) => {
     const copies = roles === 'apart' ? Number(acceptors) : servers;
-    return { variant: 'Chooses one value', copies, faults: Math.floor((copies - 1) / 2) };
+    return {
+      variant: 'Chooses one value',
+      copies,
+      faults: Math.floor((copies - 1) / 2),
+      durableFaults: Math.floor(copies / 2),
+    };
   },
   timeouts: { reply: ['answerTimeout'] },
   claims: () => ({ consistency: strongConsistency(barrettTable) }),

@@ -15,6 +15,7 @@ export const evaluation: Evaluation = {
     variant: 'Byzantine faults, needs 3f + 1 replicas',
     copies: servers,
     faults: Math.floor((servers - 1) / 3),
+    durableFaults: Math.floor((servers - 1) / 3),
   }),
   timeouts: { 'view change': ['viewChangeTimeout'] },
   claims: ({ tentative }) => ({

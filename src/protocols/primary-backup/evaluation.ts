@@ -6,6 +6,7 @@ const describeIsr: NonNullable<Evaluation['describe']> = (servers, { acknowledge
   variant: `${acknowledge === 'none' ? 'Asynchronous' : 'In-sync replicas'}, with one server as the controller`,
   copies: servers - 1,
   faults: Math.max(0, servers - 1 - (acknowledge === 'none' ? 1 : Number(minInSync))),
+  durableFaults: acknowledge === 'none' ? 0 : Math.min(Number(minInSync), servers - 1) - 1,
 });
 
 const describeFixed: NonNullable<Evaluation['describe']> = (
@@ -23,6 +24,9 @@ const describeFixed: NonNullable<Evaluation['describe']> = (
       : failover === 'election' || acknowledge === 'majority'
         ? Math.floor((servers - 1) / 2)
         : servers - (acknowledge === 'one' ? 2 : 1),
+  durableFaults:
+    { none: 0, one: Math.min(1, servers - 1), all: servers - 1 }[String(acknowledge)] ??
+    Math.floor(servers / 2),
 });
 
 /** How this protocol is set up, described and measured in comparisons and experiments. */

@@ -8,6 +8,7 @@ export const evaluation: Evaluation = {
     variant: `Majority commit, ${reads} reads`,
     copies: servers,
     faults: Math.floor((servers - 1) / 2),
+    durableFaults: Math.floor(servers / 2),
   }),
   timeouts: { election: ['electionTimeoutMinimum', 'electionTimeoutMaximum'] },
   claims: () => consensusClaims,

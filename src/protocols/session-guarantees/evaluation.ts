@@ -59,6 +59,7 @@ export const evaluation: Evaluation = {
     variant: 'Anti-entropy with session vectors',
     copies: servers,
     faults: null,
+    durableFaults: 0,
   }),
   timeouts: { 'anti-entropy': ['exchangeInterval'] },
   claims: () => ({

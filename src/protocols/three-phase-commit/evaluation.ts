@@ -18,6 +18,7 @@ export const evaluation: Evaluation = {
     variant: 'Sharded; f is for reaching a decision',
     copies: 1,
     faults: termination === 'sites' ? servers - 1 : Math.floor((servers - 1) / 2),
+    durableFaults: 0,
   }),
   timeouts: { vote: ['answerTimeout'], decision: ['decisionTimeout'] },
   inDoubt: (state) => [...threePhaseNode.of(state).open.keys()],

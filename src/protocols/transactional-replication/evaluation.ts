@@ -49,7 +49,12 @@ with latency 10 ms, disks 1 ms
 
 /** How this protocol is described and measured in comparisons and experiments. */
 export const evaluation: Evaluation = {
-  describe: (servers) => ({ variant: 'Read one, write all', copies: servers, faults: 0 }),
+  describe: (servers) => ({
+    variant: 'Read one, write all',
+    copies: servers,
+    faults: 0,
+    durableFaults: servers - 1,
+  }),
   timeouts: { abort: ['abortTimeout'] },
   inDoubt: (state) => [...databaseNode.of(state).prepared.keys()],
   claims: () => ({

@@ -19,7 +19,7 @@ export const evaluation: Evaluation = {
     acknowledgementTimeout: 400_000,
   }),
   entryServer: 'n1',
-  describe: () => ({ variant: 'Sharded, presumed abort', copies: 1, faults: 0 }),
+  describe: () => ({ variant: 'Sharded, presumed abort', copies: 1, faults: 0, durableFaults: 0 }),
   timeouts: { vote: ['voteTimeout'], decision: ['decisionTimeout'] },
   inDoubt: (state) => [...twoPhaseNode.of(state).prepared.keys()],
   claims: () => ({

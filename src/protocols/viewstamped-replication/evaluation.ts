@@ -14,6 +14,7 @@ export const evaluation: Evaluation = {
     variant: `Majority commit, log ${storage === 'log' ? 'on disk' : 'in memory'}`,
     copies: servers,
     faults: Math.floor((servers - 1) / 2),
+    durableFaults: Math.floor(servers / 2),
   }),
   timeouts: { 'view change': ['viewChangeTimeout'] },
   claims: ({ storage }) =>

@@ -14,6 +14,7 @@ export const evaluation: Evaluation = {
     variant: `Majority commit, ${syncBeforeRead ? 'sync before reads' : 'local reads'}`,
     copies: servers,
     faults: Math.floor((servers - 1) / 2),
+    durableFaults: Math.floor(servers / 2),
   }),
   timeouts: { election: ['syncLimit'] },
   claims: () => ({

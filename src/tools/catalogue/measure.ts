@@ -1,21 +1,19 @@
-import { findLostWrites } from '../../check/durability/lost-writes.ts';
 import { OperationCostLog } from '../../check/messages-per-operation.ts';
 import { distributionOf } from '../../check/metrics/distribution.ts';
-import { historyOperationOf } from '../../check/run-history.ts';
+import { RunObserver } from '../../check/run-observer.ts';
 import { isWriteKind, writeKindOf } from '../../compare/contender.ts';
 import type { Measured, PartitionAvailability } from '../../protocols/catalogue-entry.ts';
 import { randomFaultScript } from '../../scenario/random-faults.ts';
 import type { Evaluation } from '../../sim/evaluation.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
 import type { Intervention } from '../../sim/intervention.ts';
-import { Monitoring } from '../../sim/monitoring.ts';
 import type { OperationRecord } from '../../sim/operation.ts';
 import { OperationsLog } from '../../sim/operations-log.ts';
 import type { Protocol } from '../../sim/protocol.ts';
 import type { EventRecord } from '../../sim/record.ts';
 import type { ClientSpecification, Scenario } from '../../sim/scenario.ts';
 import { type Micros, milliseconds, seconds } from '../../sim/time.ts';
-import { serverIds } from '../../sim/world/nodes.ts';
+import { parametersOf, serverIds } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
 
 /** Caps the cluster size because every combination of crashes is tried. */
@@ -181,36 +179,36 @@ const withRandomFaults = (protocol: Protocol, scenario: Scenario, seed: number):
 };
 
 const runMonitored = (protocol: Protocol, scenario: Scenario) => {
-  const monitoring = new Monitoring(protocol, scenario);
-  const operations = play(protocol, scenario, monitoring);
-  const broken = monitoring.found.flatMap(({ monitor: { id, kind } }) =>
-    kind === 'always' ? [id] : [],
-  );
-  return { operations, broken };
+  const invariants = protocol.monitors.flatMap(({ id, kind }) => (kind === 'always' ? [id] : []));
+  const observer = new RunObserver(protocol, scenario, {
+    properties: [...invariants, 'no-lost-writes'],
+  });
+  const world = new World(protocol, scenario, { onRecord: observer.observe });
+  world.advanceTo(scenario.untilMicros);
+  return {
+    keepsWrites: observer.judge(world).find(({ id }) => id === 'no-lost-writes')?.holds ?? null,
+    broken: observer.findings.map(({ monitor }) => monitor.id),
+  };
 };
 
-const losesWrites = (operations: readonly OperationRecord[]): boolean =>
-  findLostWrites(operations.map(historyOperationOf).filter((each) => each !== null)).length > 0;
-
 /** Measures a protocol's cost and availability, with and without faults. Deterministic. */
-export const measure = (protocol: Protocol, { costStory }: Evaluation): Measured => {
+export const measure = (protocol: Protocol, evaluation: Evaluation): Measured => {
   const scenario = normalCase(protocol);
-  const toCount = protocol.scenarios.find(({ id }) => id === costStory)?.scenario;
+  const toCount = protocol.scenarios.find(({ id }) => id === evaluation.costStory)?.scenario;
   const faulty = Array.from({ length: RANDOM_RUNS }, (_, seed) =>
     runMonitored(protocol, withRandomFaults(protocol, scenario, seed)),
   );
-  const isReadable = protocol.operations.includes('get') && protocol.operations.includes('put');
+  const judged = faulty.filter(({ keepsWrites }) => keepsWrites !== null);
+  const losing = judged.filter(({ keepsWrites }) => !keepsWrites).length;
+  const durableFaults =
+    evaluation.describe?.(scenario.nodes, parametersOf(protocol, scenario)).durableFaults ?? null;
   return {
     servers: scenario.nodes,
     cost: costOf(protocol, toCount ?? scenario),
     crashesTolerated: crashesTolerated(protocol, scenario),
+    ...(durableFaults !== null && { durableFaults }),
     cut: cutAvailability(protocol, scenario),
-    lostWrites: isReadable
-      ? {
-          runs: faulty.length,
-          losing: faulty.filter(({ operations }) => losesWrites(operations)).length,
-        }
-      : null,
+    lostWrites: judged.length === 0 ? null : { runs: judged.length, losing },
     broken: [...new Set(faulty.flatMap(({ broken }) => broken))],
   };
 };
