@@ -185,7 +185,7 @@ export {
 } from './liveness/terms.ts';
 export { inKeyOrder, withEntry, withoutEntry } from './maps.ts';
 export { measure } from './measures.ts';
-export { countingCases } from './monitors/counting.ts';
+export { countingCases, ofKind } from './monitors/counting.ts';
 export { coverageChecks, coverChanges, coverCompletion, coverNote } from './monitors/coverage.ts';
 export {
   agreeByKey,

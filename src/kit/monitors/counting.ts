@@ -11,3 +11,9 @@ export const countingCases =
     const tally = new Tally(cases);
     return Object.assign(watch(setup, tally), { tally });
   };
+
+/** Returns an `isCase` that counts only facts of the given kinds. */
+export const ofKind =
+  (...kinds: readonly string[]) =>
+  ({ kind }: { readonly kind: string }): boolean =>
+    kinds.includes(kind);

@@ -8,6 +8,7 @@ import {
   milliseconds,
   monitorsOf,
   type NodeId,
+  ofKind,
   operationIdOf,
   type RequestMessage,
   responseLiveness,
@@ -21,17 +22,20 @@ import { cite } from './paper.ts';
 /** The title, source and claim of each property. */
 const statements = defineProperties('abd', cite, {
   'one-stamp-one-value': {
+    cases: { noun: 'stored copy', plural: 'stored copies' },
     title: 'Unique timestamps',
     section: 'timestamps',
     claim: 'Two different values of a key never have the same timestamp.',
   },
   'majority-has-it': {
+    cases: { noun: 'completed operation' },
     title: 'Results are stored on a majority',
     section: 'majorities',
     claim:
       'When an operation completes, a majority stores the value that it read or wrote, or a newer one.',
   },
   'never-back': {
+    cases: { noun: 'completed operation' },
     title: 'Timestamps respect real time',
     section: 'atomicity',
     claim:
@@ -87,49 +91,55 @@ const always = monitorsOf('always', stableFacts(sources));
 
 const keyed = (key: string, { count, writer }: Timestamp): string => `${key} ${count} ${writer}`;
 
-const uniqueTimestamps = always(statements['one-stamp-one-value'], () => {
-  const known = new Map<string, { readonly node: NodeId; readonly copy: Copy }>();
-  const memory = () => new Map([...known].map(([name, { copy }]) => [name, copy.value]));
-  return withMemory(memory, (fact) => {
-    if (fact.kind !== 'kept') return null;
-    const { copy, key, node } = fact;
-    const name = keyed(key, copy.stamp);
-    const first = known.get(name) ?? { node, copy };
-    known.set(name, first);
-    return first.copy.value === copy.value
-      ? null
-      : violation(
-          [first.node, node],
-          `Two values have the same timestamp: ${first.node} stored ${formatCopy(key, first.copy)} and ${node} stored ${formatCopy(key, copy)}.`,
-        );
-  });
-});
+const uniqueTimestamps = always(
+  { ...statements['one-stamp-one-value'], isCase: ofKind('kept') },
+  () => {
+    const known = new Map<string, { readonly node: NodeId; readonly copy: Copy }>();
+    const memory = () => new Map([...known].map(([name, { copy }]) => [name, copy.value]));
+    return withMemory(memory, (fact) => {
+      if (fact.kind !== 'kept') return null;
+      const { copy, key, node } = fact;
+      const name = keyed(key, copy.stamp);
+      const first = known.get(name) ?? { node, copy };
+      known.set(name, first);
+      return first.copy.value === copy.value
+        ? null
+        : violation(
+            [first.node, node],
+            `Two values have the same timestamp: ${first.node} stored ${formatCopy(key, first.copy)} and ${node} stored ${formatCopy(key, copy)}.`,
+          );
+    });
+  },
+);
 
-const storedOnMajority = always(statements['majority-has-it'], ({ nodes }) => {
-  const kept = new Map<string, Map<NodeId, Timestamp>>();
-  const memory = () => kept;
-  return withMemory(memory, (fact) => {
-    if (fact.kind === 'begun') return null;
-    const { copy, key, node } = fact;
-    const stamps = kept.get(key) ?? new Map<NodeId, Timestamp>();
-    kept.set(key, stamps);
-    if (fact.kind === 'kept') {
-      stamps.set(node, copy.stamp);
-      return null;
-    }
-    if (copy.stamp.count === 0) return null;
-    const having = [...stamps].filter(([, stamp]) => !isLater(copy.stamp, stamp));
-    const names = having.map(([id]) => id);
-    return names.length >= majorityOf(nodes.length)
-      ? null
-      : violation(
-          [node, ...names],
-          `${node} completed an operation with ${formatCopy(key, copy)}, which is stored on only ${names.length} of ${nodes.length} replicas.`,
-        );
-  });
-});
+const storedOnMajority = always(
+  { ...statements['majority-has-it'], isCase: ofKind('ended') },
+  ({ nodes }) => {
+    const kept = new Map<string, Map<NodeId, Timestamp>>();
+    const memory = () => kept;
+    return withMemory(memory, (fact) => {
+      if (fact.kind === 'begun') return null;
+      const { copy, key, node } = fact;
+      const stamps = kept.get(key) ?? new Map<NodeId, Timestamp>();
+      kept.set(key, stamps);
+      if (fact.kind === 'kept') {
+        stamps.set(node, copy.stamp);
+        return null;
+      }
+      if (copy.stamp.count === 0) return null;
+      const having = [...stamps].filter(([, stamp]) => !isLater(copy.stamp, stamp));
+      const names = having.map(([id]) => id);
+      return names.length >= majorityOf(nodes.length)
+        ? null
+        : violation(
+            [node, ...names],
+            `${node} completed an operation with ${formatCopy(key, copy)}, which is stored on only ${names.length} of ${nodes.length} replicas.`,
+          );
+    });
+  },
+);
 
-const realTimeOrder = always(statements['never-back'], () => {
+const realTimeOrder = always({ ...statements['never-back'], isCase: ofKind('ended') }, () => {
   const latest = new Map<string, Copy>();
   const floors = new Map<string, Copy>();
   const memory = () => [latest, floors];

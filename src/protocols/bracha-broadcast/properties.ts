@@ -1,6 +1,7 @@
 import {
   agreeByKey,
   Cluster,
+  countingCases,
   coverageChecks,
   defineProperties,
   formatList,
@@ -30,6 +31,7 @@ import {
 const section = 'reliable broadcast';
 const statements = defineProperties('bracha-broadcast', cite, {
   agreement: {
+    cases: { noun: 'delivery', plural: 'deliveries' },
     title: 'Agreement',
     section,
     claim: 'No two correct servers deliver different values for one broadcast.',
@@ -83,7 +85,7 @@ const agreement = monitorsOf('always', facts)(
 const integrity: Monitor = {
   ...statements.integrity,
   kind: 'always',
-  watch: (setup) => {
+  watch: countingCases({ noun: 'delivery', plural: 'deliveries' }, (setup, tally) => {
     const read = facts(setup);
     const correct = new Set(setup.nodes);
     const sent = new Map<string, string>();
@@ -102,10 +104,11 @@ const integrity: Monitor = {
             `${delivery} as ${value}, which ${sender} did not send.`,
           );
         else deliveries.add(delivery);
+        if (fact.kind === 'delivered') tally.count(record);
       }
       return null;
     };
-  },
+  }),
 };
 
 /** Whether every message of a broadcast between these servers has arrived. */

@@ -1,4 +1,5 @@
 import {
+  countingCases,
   coverageChecks,
   defineProperties,
   effectsByKind,
@@ -42,7 +43,7 @@ const statements = defineProperties('causal-broadcast', cite, {
 const integrity: Monitor = {
   ...statements.integrity,
   kind: 'always',
-  watch: () => {
+  watch: countingCases({ noun: 'delivery', plural: 'deliveries' }, (_, tally) => {
     const logs = new LogIndex(broadcastNode.read);
     const requested = new Set<string>();
     return (record) => {
@@ -52,6 +53,7 @@ const integrity: Monitor = {
         if ('value' in operation) requested.add(operation.value);
       const added = logs.observe(record);
       for (const [offset, { id, value }] of added.entries()) {
+        tally.count(record);
         const position = (broadcastNode.read(after)?.log.length ?? 0) - added.length + offset;
         if (logs.position(node, id) < position)
           return violation([node], `${node} delivered ${value} twice.`);
@@ -60,7 +62,7 @@ const integrity: Monitor = {
       }
       return null;
     };
-  },
+  }),
 };
 
 /** Checks deliveries against the sender's own delivery log, without looking at timestamps. */
@@ -70,38 +72,42 @@ const deliveryOrder = (
 ): Monitor => ({
   ...property,
   kind: 'always',
-  watch: () => {
-    const logs = new LogIndex(broadcastNode.read);
-    const checked = new Map<string, number>();
-    const check = (node: NodeId, message: Broadcast): Violation | null => {
-      const { id, sender, value } = message;
-      if (sender === node || !logs.find(sender, id)) return null;
-      const end = logs.position(sender, id);
-      const skipped = logs
-        .slice(sender, checked.get(sender + node) ?? 0, end)
-        .find(
-          (earlier) =>
-            mustPrecede(earlier, message) &&
-            logs.position(node, earlier.id) > logs.position(node, id),
+  watch: countingCases(
+    { noun: 'delivery at another server', plural: 'deliveries at other servers' },
+    (_, tally) => {
+      const logs = new LogIndex(broadcastNode.read);
+      const checked = new Map<string, number>();
+      const check = (node: NodeId, message: Broadcast): Violation | null => {
+        const { id, sender, value } = message;
+        if (sender === node || !logs.find(sender, id)) return null;
+        const end = logs.position(sender, id);
+        const skipped = logs
+          .slice(sender, checked.get(sender + node) ?? 0, end)
+          .find(
+            (earlier) =>
+              mustPrecede(earlier, message) &&
+              logs.position(node, earlier.id) > logs.position(node, id),
+          );
+        checked.set(sender + node, end);
+        if (skipped === undefined) return null;
+        const verb = skipped.sender === sender ? 'broadcast' : 'delivered';
+        return violation(
+          [node, sender],
+          `${node} delivered ${value} without ${skipped.value}, which its sender ${sender} had ${verb} earlier.`,
         );
-      checked.set(sender + node, end);
-      if (skipped === undefined) return null;
-      const verb = skipped.sender === sender ? 'broadcast' : 'delivered';
-      return violation(
-        [node, sender],
-        `${node} delivered ${value} without ${skipped.value}, which its sender ${sender} had ${verb} earlier.`,
-      );
-    };
-    return (record) => {
-      if (record.node === null) return null;
-      if (record.kind === 'start') checked.clear();
-      for (const message of logs.observe(record)) {
-        const found = check(record.node, message);
-        if (found !== null) return found;
-      }
-      return null;
-    };
-  },
+      };
+      return (record) => {
+        if (record.node === null) return null;
+        if (record.kind === 'start') checked.clear();
+        for (const message of logs.observe(record)) {
+          if (message.sender !== record.node) tally.count(record);
+          const found = check(record.node, message);
+          if (found !== null) return found;
+        }
+        return null;
+      };
+    },
+  ),
 });
 
 /** The properties of the four kinds of broadcast, and coverage checks. */

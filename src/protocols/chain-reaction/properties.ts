@@ -1,4 +1,5 @@
 import {
+  countingCases,
   coverageChecks,
   defineProperties,
   fullQuorum,
@@ -57,7 +58,7 @@ const statements = defineProperties('chain-reaction', cite, {
 const kCopies: Monitor = {
   ...statements['k-copies'],
   kind: 'always',
-  watch: (setup) => {
+  watch: countingCases({ noun: 'acknowledged write' }, (setup, tally) => {
     const logs = new LogIndex(serverNode.read);
     return (record) => {
       const { effects, node } = record;
@@ -67,6 +68,7 @@ const kCopies: Monitor = {
         const write =
           effect.kind === 'reply' ? logs.find(node, operationIdOf(effect.request)) : undefined;
         if (write === undefined) continue;
+        tally.count(record);
         const chain = chainNear(setup, node, write.key);
         const survivors = chain.filter((id) => !logs.removed.has(id));
         const required = Math.min(survivors.length, Number(setup.parameters['k']));
@@ -79,7 +81,7 @@ const kCopies: Monitor = {
       }
       return null;
     };
-  },
+  }),
 };
 
 /** The properties that hold with all rules on. */

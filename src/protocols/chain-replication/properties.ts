@@ -21,11 +21,13 @@ import { lastSequenceNumber, type Update } from './store.ts';
 
 const properties = defineProperties('chain-replication', cite, {
   'one-head': {
+    cases: { noun: 'stored update' },
     title: 'Unique sequence numbers',
     section: 'update processing',
     claim: 'No two updates receive the same sequence number in the same configuration.',
   },
   'update-propagation': {
+    cases: { noun: 'update after another', plural: 'updates after another' },
     title: 'Update Propagation Invariant',
     section: 'Update Propagation Invariant',
     claim:
@@ -87,21 +89,24 @@ const oneHead = always(properties['one-head'], () => {
   };
 });
 
-const updatePropagation = always(properties['update-propagation'], () => {
-  const known = new Map<string, Fact & { readonly previous: Update }>();
-  return ({ node, previous, update }) => {
-    if (previous === null) return null;
-    const name = nameOf(update);
-    const first = known.get(name) ?? { node, previous, update };
-    known.set(name, first);
-    return nameOf(first.previous) === nameOf(previous)
-      ? null
-      : violation(
-          [first.node, node],
-          `${node} has ${textOf(update)} right after ${textOf(previous)}; ${first.node} has it after ${textOf(first.previous)}.`,
-        );
-  };
-});
+const updatePropagation = always(
+  { ...properties['update-propagation'], isCase: ({ previous }) => previous !== null },
+  () => {
+    const known = new Map<string, Fact & { readonly previous: Update }>();
+    return ({ node, previous, update }) => {
+      if (previous === null) return null;
+      const name = nameOf(update);
+      const first = known.get(name) ?? { node, previous, update };
+      known.set(name, first);
+      return nameOf(first.previous) === nameOf(previous)
+        ? null
+        : violation(
+            [first.node, node],
+            `${node} has ${textOf(update)} right after ${textOf(previous)}; ${first.node} has it after ${textOf(first.previous)}.`,
+          );
+    };
+  },
+);
 
 /** Lists a server's unfinished work: joining, its oldest pending update and its version queries. */
 const waitsFor = (server: Server): readonly string[] => {

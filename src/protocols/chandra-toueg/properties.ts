@@ -15,6 +15,7 @@ import {
   type Obligation,
   type OneOf,
   type Operation,
+  ofKind,
   operationIdOf,
   operationText,
   stableFacts,
@@ -34,22 +35,26 @@ import {
 
 const statements = defineProperties('chandra-toueg', cite, {
   agreement: {
+    cases: { noun: 'decision' },
     title: 'Uniform agreement',
     section: '§5',
     claim: 'No two servers decide differently in one instance, even if one of them later crashes.',
   },
   'locked-value': {
+    cases: { noun: 'proposal' },
     title: 'A locked value persists',
     section: '§6.2',
     claim:
       'Once a majority has acknowledged a value in a round, every later round proposes that value.',
   },
   'total-order': {
+    cases: { noun: 'delivery', plural: 'deliveries' },
     title: 'Total order',
     section: '§7',
     claim: 'All servers deliver commands in the same order.',
   },
   integrity: {
+    cases: { noun: 'delivery', plural: 'deliveries' },
     title: 'Validity and integrity',
     section: '§7',
     claim: 'A server delivers a command only if a client submitted it, and at most once.',
@@ -107,29 +112,32 @@ const agreement = always(
   ),
 );
 
-const lockedValue = always(statements['locked-value'], ({ nodes }) => {
-  const instances = new Map<
-    number,
-    Map<number, { readonly batch: Batch; readonly acks: Set<NodeId> }>
-  >();
-  return (fact) => {
-    if (fact.kind !== 'proposal' && fact.kind !== 'ack') return null;
-    const rounds =
-      instances.get(fact.instance) ?? new Map<number, { batch: Batch; acks: Set<NodeId> }>();
-    instances.set(fact.instance, rounds);
-    if (fact.kind === 'proposal' && !rounds.has(fact.round))
-      rounds.set(fact.round, { batch: fact.batch, acks: new Set() });
-    const current = rounds.get(fact.round);
-    if (current === undefined || current.acks.has(fact.node)) return null;
-    current.acks.add(fact.node);
-    for (const [round, other] of rounds) {
-      const [earlier, later] = round < fact.round ? [other, current] : [current, other];
-      if (earlier.acks.size > nodes.length / 2 && !isSameValue(earlier.batch, later.batch))
-        return `A majority acknowledged ${formatBatch(earlier.batch)} in round ${Math.min(round, fact.round)}, but round ${Math.max(round, fact.round)} proposes ${formatBatch(later.batch)}.`;
-    }
-    return null;
-  };
-});
+const lockedValue = always(
+  { ...statements['locked-value'], isCase: ofKind('proposal') },
+  ({ nodes }) => {
+    const instances = new Map<
+      number,
+      Map<number, { readonly batch: Batch; readonly acks: Set<NodeId> }>
+    >();
+    return (fact) => {
+      if (fact.kind !== 'proposal' && fact.kind !== 'ack') return null;
+      const rounds =
+        instances.get(fact.instance) ?? new Map<number, { batch: Batch; acks: Set<NodeId> }>();
+      instances.set(fact.instance, rounds);
+      if (fact.kind === 'proposal' && !rounds.has(fact.round))
+        rounds.set(fact.round, { batch: fact.batch, acks: new Set() });
+      const current = rounds.get(fact.round);
+      if (current === undefined || current.acks.has(fact.node)) return null;
+      current.acks.add(fact.node);
+      for (const [round, other] of rounds) {
+        const [earlier, later] = round < fact.round ? [other, current] : [current, other];
+        if (earlier.acks.size > nodes.length / 2 && !isSameValue(earlier.batch, later.batch))
+          return `A majority acknowledged ${formatBatch(earlier.batch)} in round ${Math.min(round, fact.round)}, but round ${Math.max(round, fact.round)} proposes ${formatBatch(later.batch)}.`;
+      }
+      return null;
+    };
+  },
+);
 
 const totalOrder = always(
   { ...statements['total-order'], detectsFork: true },
@@ -144,7 +152,7 @@ const totalOrder = always(
   ),
 );
 
-const integrity = always(statements.integrity, () => {
+const integrity = always({ ...statements.integrity, isCase: ofKind('delivered') }, () => {
   const submitted = new Set<string>();
   const positions = new Map<string, number>();
   return (fact) => {

@@ -1,5 +1,6 @@
 import {
   Connectivity,
+  countingCases,
   coverageChecks,
   defineProperties,
   type FactSources,
@@ -13,6 +14,7 @@ import {
   monitorsOf,
   type NodeId,
   type NodeState,
+  ofKind,
   operationIdOf,
   responseLiveness,
   stableFacts,
@@ -37,28 +39,33 @@ import {
 
 const properties = defineProperties('dynamo', cite, {
   'one-dot-one-value': {
+    cases: { noun: 'stored item' },
     title: 'Dots are unique',
     section: 'Preguiça et al., versions and their dots',
     claim: 'No two values of a key ever have the same dot.',
   },
   'only-what-was-read-goes': {
+    cases: { noun: 'stored item' },
     title: 'No lost updates',
     section: 'section 4.4',
     claim:
       'A replica discards a version only if a later write had that version in its causal context.',
   },
   'no-false-sibling': {
+    cases: { noun: 'stored item' },
     title: 'No false siblings',
     section: 'Preguiça et al., versions and their dots',
     claim: 'A replica never keeps two versions as siblings if one descends from the other.',
   },
   'w-have-it': {
+    cases: { noun: 'completed write' },
     title: 'Acknowledged writes have W copies',
     section: 'section 4.5',
     claim:
       'A write is acknowledged only after W distinct nodes, including fallback nodes, have stored it.',
   },
   'deleted-stays-deleted': {
+    cases: { noun: 'stored deletion' },
     title: 'Deleted values stay deleted',
     section: 'Cassandra, tombstones',
     claim: 'A value never reappears on a replica that has deleted it.',
@@ -155,7 +162,7 @@ const lackingIn = (item: Item, { versions }: Item): readonly Version[] => {
   return item.versions.filter(({ dot }) => !there.includes(formatDot(dot)));
 };
 
-const uniqueDots = always(properties['one-dot-one-value'], () => {
+const uniqueDots = always({ ...properties['one-dot-one-value'], isCase: ofKind('stored') }, () => {
   const known = new Map<string, Version>();
   return (fact) => {
     if (fact.kind !== 'stored') return null;
@@ -173,80 +180,102 @@ const uniqueDots = always(properties['one-dot-one-value'], () => {
   };
 });
 
-const noLostUpdates = always(properties['only-what-was-read-goes'], () => {
-  const read = new Map<string, VersionVector>();
-  return (fact) => {
-    if (fact.kind === 'taken') read.set(fact.key, union(read.get(fact.key) ?? {}, fact.context));
-    if (fact.kind !== 'stored' || fact.isHint) return null;
-    const { after, before, key, node } = fact;
-    const lost = lackingIn(before, after).find(
-      ({ dot, value }) => value !== null && !includes(read.get(key) ?? {}, dot),
-    );
-    return lost === undefined
-      ? null
-      : violation(
-          [node],
-          `${node} discarded ${versionText(key, lost)}, although no later writer had seen it.`,
-        );
-  };
-});
+const noLostUpdates = always(
+  { ...properties['only-what-was-read-goes'], isCase: ofKind('stored') },
+  () => {
+    const read = new Map<string, VersionVector>();
+    return (fact) => {
+      if (fact.kind === 'taken') read.set(fact.key, union(read.get(fact.key) ?? {}, fact.context));
+      if (fact.kind !== 'stored' || fact.isHint) return null;
+      const { after, before, key, node } = fact;
+      const lost = lackingIn(before, after).find(
+        ({ dot, value }) => value !== null && !includes(read.get(key) ?? {}, dot),
+      );
+      return lost === undefined
+        ? null
+        : violation(
+            [node],
+            `${node} discarded ${versionText(key, lost)}, although no later writer had seen it.`,
+          );
+    };
+  },
+);
 
-const noFalseSibling = always(properties['no-false-sibling'], () => {
-  const contexts = new Map<string, VersionVector>();
-  return (fact) => {
-    if (fact.kind === 'taken') contexts.set(`${fact.key} ${formatDot(fact.dot)}`, fact.context);
-    if (fact.kind !== 'stored' || fact.after.versions.length < 2) return null;
-    const { after, key, node } = fact;
-    for (const newer of after.versions) {
-      const context = contexts.get(`${key} ${formatDot(newer.dot)}`) ?? {};
-      const older = after.versions.find(({ dot }) => includes(context, dot));
-      if (older !== undefined)
-        return violation(
-          [node],
-          `${node} keeps ${versionText(key, older)} as a sibling of ${versionText(key, newer)}, which supersedes it.`,
-        );
-    }
-    return null;
-  };
-});
+const noFalseSibling = always(
+  { ...properties['no-false-sibling'], isCase: ofKind('stored') },
+  () => {
+    const contexts = new Map<string, VersionVector>();
+    return (fact) => {
+      if (fact.kind === 'taken') contexts.set(`${fact.key} ${formatDot(fact.dot)}`, fact.context);
+      if (fact.kind !== 'stored' || fact.after.versions.length < 2) return null;
+      const { after, key, node } = fact;
+      for (const newer of after.versions) {
+        const context = contexts.get(`${key} ${formatDot(newer.dot)}`) ?? {};
+        const older = after.versions.find(({ dot }) => includes(context, dot));
+        if (older !== undefined)
+          return violation(
+            [node],
+            `${node} keeps ${versionText(key, older)} as a sibling of ${versionText(key, newer)}, which supersedes it.`,
+          );
+      }
+      return null;
+    };
+  },
+);
 
-const writeQuorumStored = always(properties['w-have-it'], ({ nodes, parameters }) => {
-  const known = new Map<string, VersionVector>();
-  return (fact) => {
-    if (fact.kind === 'stored') {
-      const name = `${fact.node} ${fact.key}`;
-      known.set(name, union(known.get(name) ?? {}, fact.after.known));
-    }
-    if (fact.kind !== 'ended' || fact.request.dot === null) return null;
-    const { dot, operation, request } = fact.request;
-    const having = nodes.filter((node) =>
-      includes(known.get(`${node} ${operation.key}`) ?? {}, dot),
-    );
-    const needed = quorumSize(fact.request, parameters as unknown as Parameters, nodes.length); // validated by the engine
-    return having.length >= needed
-      ? null
-      : violation(
-          [fact.node, ...having],
-          `${fact.node} acknowledged ${request.client}’s write of ${operation.key}, but ${having.length === 0 ? 'no node has' : `only ${formatWithVerb(having, 'has', 'have')}`} stored it.`,
-        );
-  };
-});
+const writeQuorumStored = always(
+  {
+    ...properties['w-have-it'],
+    isCase: (fact) => fact.kind === 'ended' && fact.request.dot !== null,
+  },
+  ({ nodes, parameters }) => {
+    const known = new Map<string, VersionVector>();
+    return (fact) => {
+      if (fact.kind === 'stored') {
+        const name = `${fact.node} ${fact.key}`;
+        known.set(name, union(known.get(name) ?? {}, fact.after.known));
+      }
+      if (fact.kind !== 'ended' || fact.request.dot === null) return null;
+      const { dot, operation, request } = fact.request;
+      const having = nodes.filter((node) =>
+        includes(known.get(`${node} ${operation.key}`) ?? {}, dot),
+      );
+      const needed = quorumSize(fact.request, parameters as unknown as Parameters, nodes.length); // validated by the engine
+      return having.length >= needed
+        ? null
+        : violation(
+            [fact.node, ...having],
+            `${fact.node} acknowledged ${request.client}’s write of ${operation.key}, but ${having.length === 0 ? 'no node has' : `only ${formatWithVerb(having, 'has', 'have')}`} stored it.`,
+          );
+    };
+  },
+);
 
-const deletedStaysDeleted = always(properties['deleted-stays-deleted'], () => {
-  const deleted = new Set<string>();
-  return (fact) => {
-    if (fact.kind !== 'stored' || fact.isHint) return null;
-    const { after, before, key, node } = fact;
-    const nameOf = ({ dot }: Version): string => `${node} ${key} ${formatDot(dot)}`;
-    const back = lackingIn(after, before).find((version) => deleted.has(nameOf(version)));
-    if (after.versions.every(({ value }) => value === null))
-      for (const version of before.versions)
-        if (version.value !== null) deleted.add(nameOf(version));
-    return back === undefined
-      ? null
-      : violation([node], `The deleted value ${versionText(key, back)} has reappeared on ${node}.`);
-  };
-});
+const deletedStaysDeleted = always(
+  {
+    ...properties['deleted-stays-deleted'],
+    isCase: (fact) =>
+      fact.kind === 'stored' && fact.after.versions.some(({ value }) => value === null),
+  },
+  () => {
+    const deleted = new Set<string>();
+    return (fact) => {
+      if (fact.kind !== 'stored' || fact.isHint) return null;
+      const { after, before, key, node } = fact;
+      const nameOf = ({ dot }: Version): string => `${node} ${key} ${formatDot(dot)}`;
+      const back = lackingIn(after, before).find((version) => deleted.has(nameOf(version)));
+      if (after.versions.every(({ value }) => value === null))
+        for (const version of before.versions)
+          if (version.value !== null) deleted.add(nameOf(version));
+      return back === undefined
+        ? null
+        : violation(
+            [node],
+            `The deleted value ${versionText(key, back)} has reappeared on ${node}.`,
+          );
+    };
+  },
+);
 
 /** The time for two rounds of anti-entropy between every pair of nodes. */
 export const convergesWithin = (servers: number, parameters: MonitorSetup['parameters']): Micros =>
@@ -270,52 +299,66 @@ const replicasConverge: Monitor = {
   kind: 'always',
   isAboutTime: true,
   boundMicros: (setup) => convergesWithin(setup.nodes.length, setup.parameters),
-  watch: (setup) => {
-    const { nodes, parameters } = setup;
-    const factsOf = stableFacts(sources)(setup);
-    const reach = new Connectivity(setup, Number(parameters['answerWithin']));
-    const ring = ringOf(nodes, Number(parameters['virtualNodes']));
-    const within = convergesWithin(nodes.length, parameters);
-    const copies = new Map<string, Copies>();
-    let wholeSince: Micros | null = 0;
-    let dueMicros = Number.POSITIVE_INFINITY;
-    const differing = (): readonly (readonly [key: string, homes: readonly NodeId[], Micros])[] =>
-      [...copies].flatMap(([key, { homes, marks, sinceMicros }]) => {
-        const held = new Set(homes.map((home) => marks.get(home) ?? ''));
-        const since = wholeSince === null ? Number.POSITIVE_INFINITY : wholeSince;
-        return held.size > 1 ? [[key, homes, Math.max(since, sinceMicros) + within] as const] : [];
-      });
-    return (record) => {
-      const { atMicros } = record;
-      if (atMicros > dueMicros) {
-        const [late] = differing().filter(([, , due]) => due < atMicros);
-        if (late !== undefined)
-          return violation(
-            late[1],
-            `${formatList(late[1])} are connected but have disagreed on ${late[0]} for ${formatDuration(within)}.`,
-          );
-      }
-      const isReachNew = reach.observe(record);
-      if (isReachNew) {
-        const isWhole = nodes.every((node) => reach.reachedBy(node).length === nodes.length);
-        wholeSince = isWhole ? (wholeSince ?? atMicros) : null;
-      }
-      const facts = factsOf(record).filter((fact) => fact.kind === 'stored' && !fact.isHint);
-      for (const fact of facts) {
-        if (fact.kind !== 'stored') continue;
-        const isGone = fact.after.versions.every(({ value }) => value === null);
-        const known = copies.get(fact.key);
-        const marks = new Map(known?.marks);
-        marks.set(fact.node, isGone ? '' : digestOf(fact.after));
-        const homes =
-          known?.homes ?? replicasOf({ ring }, { N: Number(parameters['N']) }, fact.key);
-        copies.set(fact.key, { homes, marks, sinceMicros: atMicros });
-      }
-      if (isReachNew || facts.length > 0)
-        dueMicros = Math.min(Number.POSITIVE_INFINITY, ...differing().map(([, , due]) => due));
-      return null;
-    };
-  },
+  watch: countingCases(
+    { noun: 'agreement among a key’s replicas', plural: 'agreements among a key’s replicas' },
+    (setup, tally) => {
+      const { nodes, parameters } = setup;
+      const factsOf = stableFacts(sources)(setup);
+      const reach = new Connectivity(setup, Number(parameters['answerWithin']));
+      const ring = ringOf(nodes, Number(parameters['virtualNodes']));
+      const within = convergesWithin(nodes.length, parameters);
+      const copies = new Map<string, Copies>();
+      let wholeSince: Micros | null = 0;
+      let dueMicros = Number.POSITIVE_INFINITY;
+      const differing = (): readonly (readonly [key: string, homes: readonly NodeId[], Micros])[] =>
+        [...copies].flatMap(([key, { homes, marks, sinceMicros }]) => {
+          const held = new Set(homes.map((home) => marks.get(home) ?? ''));
+          const since = wholeSince === null ? Number.POSITIVE_INFINITY : wholeSince;
+          return held.size > 1
+            ? [[key, homes, Math.max(since, sinceMicros) + within] as const]
+            : [];
+        });
+      return (record) => {
+        const { atMicros } = record;
+        if (atMicros > dueMicros) {
+          const [late] = differing().filter(([, , due]) => due < atMicros);
+          if (late !== undefined)
+            return violation(
+              late[1],
+              `${formatList(late[1])} are connected but have disagreed on ${late[0]} for ${formatDuration(within)}.`,
+            );
+        }
+        const isReachNew = reach.observe(record);
+        if (isReachNew) {
+          const isWhole = nodes.every((node) => reach.reachedBy(node).length === nodes.length);
+          wholeSince = isWhole ? (wholeSince ?? atMicros) : null;
+        }
+        const facts = factsOf(record).filter((fact) => fact.kind === 'stored' && !fact.isHint);
+        for (const fact of facts) {
+          if (fact.kind !== 'stored') continue;
+          const isGone = fact.after.versions.every(({ value }) => value === null);
+          const known = copies.get(fact.key);
+          const marks = new Map(known?.marks);
+          marks.set(fact.node, isGone ? '' : digestOf(fact.after));
+          const homes =
+            known?.homes ?? replicasOf({ ring }, { N: Number(parameters['N']) }, fact.key);
+          copies.set(fact.key, { homes, marks, sinceMicros: atMicros });
+        }
+        if (!isReachNew && facts.length === 0) return null;
+        const disputed = differing();
+        dueMicros = Math.min(Number.POSITIVE_INFINITY, ...disputed.map(([, , due]) => due));
+        for (const fact of facts)
+          if (fact.kind === 'stored' && disputed.every(([key]) => key !== fact.key))
+            tally.count(record);
+        const dispute = disputed.length === 0 ? null : `the replicas of ${disputed[0]?.[0]} differ`;
+        tally.setPending(
+          record,
+          wholeSince === null ? 'the servers are not all connected by timely links' : dispute,
+        );
+        return null;
+      };
+    },
+  ),
 };
 
 const availability = responseLiveness(properties['somebody-can-be-served'], {

@@ -7,6 +7,7 @@ import {
   type NodeId,
   none,
   type OneOf,
+  ofKind,
   onlyKinds,
   stableFacts,
   terminationLiveness,
@@ -21,12 +22,14 @@ import type { Server, Vote } from './state.ts';
 
 const statements = defineProperties('fast-paxos', cite, {
   agreement: {
+    cases: { noun: 'vote or learned value', plural: 'votes and learned values' },
     title: 'Agreement',
     section: '§2.1, Consistency',
     claim:
       'At most one value is ever chosen by a quorum of votes, and servers learn only that value.',
   },
   validity: {
+    cases: { noun: 'vote or learned value', plural: 'votes and learned values' },
     title: 'Validity',
     section: '§2.1, Nontriviality',
     claim: 'Acceptors vote only for values that a client has proposed.',
@@ -106,6 +109,7 @@ const agreement = always(
 const validity = always(
   {
     ...statements.validity,
+    isCase: ofKind('voted', 'learned'),
     relevance: ({ kind }) => (kind === 'proposed' ? 'remembered' : 'judged'),
   },
   () => {

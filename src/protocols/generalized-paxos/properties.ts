@@ -12,6 +12,7 @@ import {
   type NodeId,
   none,
   type OneOf,
+  ofKind,
   type Store,
   stableFacts,
   terminationLiveness,
@@ -24,22 +25,26 @@ import { covers, type Server } from './state.ts';
 const section = 'generalized consensus';
 const statements = defineProperties('generalized-paxos', cite, {
   consistency: {
+    cases: { noun: 'executed write' },
     title: 'Consistency',
     section,
     claim: 'All servers execute the writes to a key in the same order.',
   },
   stability: {
+    cases: { noun: 'executed command' },
     title: 'Stability',
     section,
     claim:
       'A learned command keeps its place among the writes to its key, on every server and across restarts. It never takes a second place.',
   },
   'checkpoint-agreement': {
+    cases: { noun: 'checkpoint' },
     title: 'Checkpoints agree',
     section,
     claim: 'All servers that reach a checkpoint hold the same values and client sessions there.',
   },
   nontriviality: {
+    cases: { noun: 'executed command' },
     title: 'Nontriviality',
     section,
     claim: 'Servers learn only commands that a client has proposed.',
@@ -102,7 +107,7 @@ const checkpointAgreement = monitorsOf(
       before?.checkpoint === checkpoint ? none : [{ node, instance, checkpoint }],
   }),
 )(
-  statements['checkpoint-agreement'],
+  { ...statements['checkpoint-agreement'], isCase: ({ instance }) => instance > 1 },
   agreeByKey(
     ({ instance }) => instance,
     (first, { node, instance, checkpoint }) =>
@@ -136,7 +141,7 @@ export const properties: readonly Monitor[] = [
     ),
   ),
   checkpointAgreement,
-  always(statements.nontriviality, () => {
+  always({ ...statements.nontriviality, isCase: ofKind('executed') }, () => {
     const proposed = new Set<string>();
     return ({ kind, node, text }) => {
       if (kind === 'proposed') proposed.add(text);

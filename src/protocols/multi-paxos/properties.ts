@@ -10,6 +10,7 @@ import {
   majorityQuorum,
   monitorsOf,
   type NodeId,
+  ofKind,
   onlyKinds,
   operationIdOf,
   stableFacts,
@@ -26,42 +27,50 @@ import { type Command, commandText, type Pvalue } from './slots.ts';
 
 const properties = defineProperties('multi-paxos', cite, {
   agreement: {
+    cases: { noun: 'decision' },
     title: 'Agreement',
     section: '§3: the state machines execute the same sequence',
     claim: 'No two servers decide different commands for the same slot.',
   },
   'no-gaps': {
+    cases: { noun: 'executed command' },
     title: 'In-order execution',
     section: '§3: command 136 is executed after command 135',
     claim: 'A replica executes slots in order and skips none.',
   },
   'chosen-for-good': {
+    cases: { noun: 'decision' },
     title: 'Chosen commands are final',
     section: '§2.2, P2b; §3',
     claim:
       'Once a command is chosen for a slot, every higher-ballot proposal for that slot has the same command.',
   },
   'one-command-a-ballot': {
+    cases: { noun: 'proposal' },
     title: 'One command per ballot and slot',
     section: '§2.2; van Renesse, A4',
     claim: 'A ballot proposes at most one command for each slot.',
   },
   'window-respected': {
+    cases: { noun: 'proposal' },
     title: 'Bounded window',
     section: '§3: a leader can get α commands ahead',
     claim: 'No leader proposes for slot i + α before executing slot i.',
   },
   'no-hole-left': {
+    cases: { noun: 'proposal' },
     title: 'Holes are filled',
     section: '§3: commands 136 and 137',
     claim: 'A leader proposes for a slot only after proposing for every earlier undecided slot.',
   },
   'one-configuration-a-slot': {
+    cases: { noun: 'proposal' },
     title: 'One configuration per slot',
     section: '§3: the servers that execute instance i + α',
     claim: 'All proposals for a slot use the same set of acceptors.',
   },
   'lease-exclusive': {
+    cases: { noun: 'read under a lease', plural: 'reads under a lease' },
     title: 'Lease exclusivity',
     section: '§3; Paxos Made Live, §5.2',
     claim:
@@ -230,7 +239,11 @@ const agreement = always(
 );
 
 const inOrder = always(
-  { ...properties['no-gaps'], relevance: onlyKinds('restored', 'executed') },
+  {
+    ...properties['no-gaps'],
+    isCase: ofKind('executed'),
+    relevance: onlyKinds('restored', 'executed'),
+  },
   () => {
     const last = new Map<NodeId, number>();
     const memory = () => last;
@@ -249,6 +262,7 @@ const inOrder = always(
 
 const aboutChoices = {
   ...properties['chosen-for-good'],
+  isCase: ofKind('decided'),
   about: 'acknowledged-writes',
   relevance: onlyKinds('proposed', 'decided'),
 } as const;
@@ -324,7 +338,7 @@ const withinWindow = always(aboutWindows, ({ parameters }) => {
 });
 
 const noHoleLeft = always(
-  properties['no-hole-left'],
+  { ...properties['no-hole-left'], isCase: ofKind('proposed') },
   stateless((fact) =>
     fact.kind === 'proposed' && fact.skipped !== null
       ? violation(
@@ -358,6 +372,7 @@ const oneConfigurationPerSlot = always(aboutAcceptors, () => {
 
 const aboutLeases = {
   ...properties['lease-exclusive'],
+  isCase: ofKind('leaseRead'),
   requires: { reads: 'lease' },
   relevance: onlyKinds('leads', 'leaseRead'),
 };

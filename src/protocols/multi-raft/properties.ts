@@ -21,17 +21,20 @@ import type { Server, Shard } from './state.ts';
 
 const statements = defineProperties('multi-raft', cite, {
   'election-safety': {
+    cases: { noun: 'election', result: 'one leader in each' },
     title: 'Election Safety in each group',
     section: 'Raft §5.2',
     claim: 'Each group has at most one leader per term.',
   },
   'replicas-agree': {
+    cases: { noun: 'replica state' },
     title: 'Replicas agree',
     section: 'Raft §5.4.3',
     claim:
       'Replicas of a group that have applied the same number of entries have the same range and data.',
   },
   'single-owner': {
+    cases: { noun: 'replica state' },
     title: 'One owner per key',
     section: '§4.1',
     claim: 'A group never stores a key after a split has moved that key to another group.',

@@ -1,7 +1,10 @@
 import {
+  Cluster,
   commandText,
+  countingCases,
   coverageChecks,
   defineProperties,
+  type EventRecord,
   type FactSources,
   formatCount,
   formatDuration,
@@ -32,6 +35,7 @@ import { cite, type Parameters } from './paper.ts';
 
 const properties = defineProperties('nakamoto', cite, {
   'confirmed-stays': {
+    cases: { noun: 'reorganisation' },
     title: 'Finality of confirmed blocks',
     section: '§11',
     claim:
@@ -44,6 +48,7 @@ const properties = defineProperties('nakamoto', cite, {
       'No reorganisation undoes a write that was confirmed to its client. This holds only with high probability.',
   },
   'nothing-vanishes': {
+    cases: { noun: 'reorganisation' },
     title: 'Reorganisations lose no transactions',
     section: '§5',
     claim:
@@ -98,7 +103,7 @@ const acknowledgedWrites: Monitor = {
   kind: 'always',
   about: 'acknowledged-writes',
   detectsLostWrites: true,
-  watch: (setup) => {
+  watch: countingCases({ noun: 'acknowledged operation' }, (setup, tally) => {
     const reorganisationsIn = reorganisations(setup);
     const confirmations = Number(setup.parameters['confirmations']);
     const acknowledged = new Set<OperationId>();
@@ -124,13 +129,14 @@ const acknowledgedWrites: Monitor = {
           undoneEarly.delete(`${record.node} ${operationIdOf(effect.request)}`);
         if (effect.kind !== 'complete' || effect.outcome !== 'ok') continue;
         const id = operationIdOf(effect.request);
+        tally.count(record);
         acknowledged.add(id);
         const loss = undoneEarly.get(`${effect.answeredBy} ${id}`);
         if (loss !== undefined) return loss;
       }
       return null;
     };
-  },
+  }),
 };
 
 const noLostTransactions = always(
@@ -158,20 +164,29 @@ const keepsUp: Monitor = {
   kind: 'always',
   isAboutTime: true,
   boundMicros: ({ parameters }) => BOUND_INTERVALS * Number(parameters['interval']),
-  watch: ({ parameters }) => {
+  watch: countingCases({ noun: 'received chain' }, ({ nodes, parameters }, tally) => {
     const bound = BOUND_INTERVALS * Number(parameters['interval']);
     // With difficulty adjustment, a block's work is unknown until its ancestors arrive.
     const workOf = (miner: Miner, { height, name }: ConnectedBlock): number =>
       findBlock(miner.tree, name)?.work ?? (parameters['adjusts'] === true ? 0 : height);
     const heard = new Map<NodeId, number>();
     const behindSince = new Map<NodeId, Micros>();
+    const cluster = new Cluster(nodes);
+    const publish = (record: EventRecord): null => {
+      const [behind] = behindSince.keys();
+      const isRunning = nodes.some((id) => cluster.statusOf(id) === 'up');
+      const lag = behind === undefined ? null : `${behind} is behind a chain that it has received`;
+      tally.setPending(record, isRunning ? lag : 'no server is running');
+      return null;
+    };
     return (record) => {
       const { after, atMicros, node } = record;
       if (node === null) return null;
+      cluster.observe(record);
       if (record.kind === 'start' || record.kind === 'intervention') {
         heard.delete(node);
         behindSince.delete(node);
-        return null;
+        return publish(record);
       }
       const miner = nakamotoNode.read(after);
       if (miner === null || miner.strategy !== 'honest') return null;
@@ -186,19 +201,23 @@ const keepsUp: Monitor = {
       }
       const { height, work } = blockOf(miner.tree, miner.tip);
       if (work >= (heard.get(node) ?? 0)) {
-        behindSince.delete(node);
-        return null;
+        const isCase =
+          behindSince.delete(node) ||
+          (record.kind === 'deliver' && record.message.message.type === 'blocks');
+        if (!isCase) return null;
+        tally.count(record);
+        return publish(record);
       }
       const since = behindSince.get(node) ?? atMicros;
       behindSince.set(node, since);
       return atMicros - since <= bound
-        ? null
+        ? publish(record)
         : violation(
             [node],
             `${node} is at height ${height} and has been behind for ${formatDuration(bound)}, although it has received ${parameters['adjusts'] === true ? 'a chain with more work' : `a block at height ${heard.get(node)}`}.`,
           );
     };
-  },
+  }),
 };
 
 /** The bound allows the slowest miner to mine every confirmation alone. */

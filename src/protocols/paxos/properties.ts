@@ -11,6 +11,7 @@ import {
   monitorsOf,
   type NodeId,
   type OneOf,
+  ofKind,
   onlyKinds,
   type ReplyMessage,
   stableFacts,
@@ -27,29 +28,34 @@ import { type Message, type PaxosNode, type Proposal, rolesOf } from './state.ts
 /** The title, source and claim of each property. */
 const statements = defineProperties('paxos', cite, {
   agreement: {
+    cases: { noun: 'learned value', result: 'all equal' },
     title: 'Agreement',
     section: '§2.1: only a single value is chosen',
     claim:
       'Every node that learns a value, and every client that gets a reply, sees the same value.',
   },
   validity: {
+    cases: { noun: 'proposed or learned value' },
     title: 'Validity',
     section: '§2.1: only a value that has been proposed may be chosen',
     claim: 'Only a value that a client has proposed may be proposed, accepted or learned.',
   },
   integrity: {
+    cases: { noun: 'learned value' },
     title: 'Integrity',
     section:
       '§2.1: a process never learns that a value has been chosen unless it actually has been',
     claim: 'A node learns only a chosen value, and never a second one, even after a restart.',
   },
   'chosen-for-good': {
+    cases: { noun: 'acceptance' },
     title: 'Only one value is chosen',
     section: '§2.2, P2',
     claim:
       'Once a majority has accepted a proposal, no majority ever accepts one with another value.',
   },
   'proposal-invariant': {
+    cases: { noun: 'proposal' },
     title: 'Invariant P2c',
     section: '§2.2, P2c',
     claim:
@@ -184,21 +190,32 @@ const agreement = always({ ...statements.agreement, relevance: onlyKinds('learne
 /** Only client requests extend the set of valid values. */
 const requestRelevance = ({ kind }: Fact) => (kind === 'asked' ? 'remembered' : 'judged');
 
-const validity = always({ ...statements.validity, relevance: requestRelevance }, () => {
-  const proposed = new Set<string>();
-  return (fact, record) => {
-    const value = 'value' in fact ? fact.value : fact.proposal.value;
-    // What a scenario has put on a disk was proposed before the run began.
-    if (fact.kind === 'asked' || (record.kind === 'start' && record.incarnation === 0))
-      proposed.add(value);
-    return proposed.has(value)
-      ? null
-      : `${fact.node} has ${fact.kind} ${value}, which no client has proposed.`;
-  };
-});
+const validity = always(
+  {
+    ...statements.validity,
+    isCase: ofKind('issued', 'accepted', 'learned'),
+    relevance: requestRelevance,
+  },
+  () => {
+    const proposed = new Set<string>();
+    return (fact, record) => {
+      const value = 'value' in fact ? fact.value : fact.proposal.value;
+      // What a scenario has put on a disk was proposed before the run began.
+      if (fact.kind === 'asked' || (record.kind === 'start' && record.incarnation === 0))
+        proposed.add(value);
+      return proposed.has(value)
+        ? null
+        : `${fact.node} has ${fact.kind} ${value}, which no client has proposed.`;
+    };
+  },
+);
 
 const integrity = always(
-  { ...statements.integrity, relevance: onlyKinds('accepted', 'learned') },
+  {
+    ...statements.integrity,
+    isCase: ofKind('learned'),
+    relevance: onlyKinds('accepted', 'learned'),
+  },
   (setup) => {
     const count = acceptanceCounter(setup);
     const chosen = new Set<string>();
@@ -253,6 +270,7 @@ type Issued = Proposal & { readonly node: NodeId };
 
 const aboutProposals = {
   ...statements['proposal-invariant'],
+  isCase: ofKind('issued'),
   relevance: onlyKinds('issued', 'accepted'),
 };
 const proposalInvariant = always(aboutProposals, ({ nodes, parameters }) => {

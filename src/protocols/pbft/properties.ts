@@ -9,6 +9,7 @@ import {
   monitorsOf,
   type NodeId,
   type Operation,
+  ofKind,
   operationIdOf,
   operationText,
   type Property,
@@ -26,33 +27,39 @@ import { type Executed, lowWaterMark, type PbftNode } from './replica.ts';
 
 const properties = defineProperties('pbft', cite, {
   agreement: {
+    cases: { noun: 'executed request' },
     title: 'Agreement',
     section: '§4.5.1',
     claim: 'No two correct replicas execute different requests at the same sequence number.',
   },
   'prepared-unique': {
+    cases: { noun: 'prepared certificate' },
     title: 'Unique prepared request',
     section: '§4.2, prepare',
     claim:
       'No two correct replicas prepare different requests for the same view and sequence number.',
   },
   'commit-survives': {
+    cases: { noun: 'new view' },
     title: 'Commits survive view changes',
     section: '§4.5.1',
     claim: 'An executed request keeps its sequence number in every later view.',
   },
   'executed-once': {
+    cases: { noun: 'executed request' },
     title: 'At-most-once execution',
     section: '§4.1',
     claim: 'No correct replica executes a request twice.',
   },
   'log-bounded': {
+    cases: { noun: 'change to a log', plural: 'changes to a log' },
     title: 'Bounded log',
     section: '§4.3',
     claim:
       'A correct replica’s log extends at most two checkpoint intervals beyond its stable checkpoint.',
   },
   valid: {
+    cases: { noun: 'executed request' },
     title: 'Validity',
     section: '§4.2',
     claim: 'Correct replicas execute only requests that clients have sent.',
@@ -139,41 +146,51 @@ const seen = monitorsOf('sometimes', honestOnly(volatileFacts(sources)));
 const formatDigest = (digest: string): string =>
   digest === digestOf(null) ? 'the null request' : digest;
 
-const agreement = always({ ...properties.agreement, detectsFork: true }, () => {
-  const first = new Map<number, { readonly node: NodeId; readonly digest: string }>();
-  return (fact) => {
-    if (fact.kind !== 'executed') return null;
-    const { node, number } = fact;
-    const digest = digestOf(fact.request);
-    const known = first.get(number) ?? { node, digest };
-    first.set(number, known);
-    return known.digest === digest
-      ? null
-      : violation(
-          [known.node, node],
-          `At sequence number ${number}, ${known.node} executed ${formatDigest(known.digest)} but ${node} executed ${formatDigest(digest)}.`,
-        );
-  };
-});
+const agreement = always(
+  { ...properties.agreement, isCase: ofKind('executed'), detectsFork: true },
+  () => {
+    const first = new Map<number, { readonly node: NodeId; readonly digest: string }>();
+    return (fact) => {
+      if (fact.kind !== 'executed') return null;
+      const { node, number } = fact;
+      const digest = digestOf(fact.request);
+      const known = first.get(number) ?? { node, digest };
+      first.set(number, known);
+      return known.digest === digest
+        ? null
+        : violation(
+            [known.node, node],
+            `At sequence number ${number}, ${known.node} executed ${formatDigest(known.digest)} but ${node} executed ${formatDigest(digest)}.`,
+          );
+    };
+  },
+);
 
-const preparedUnique = always(properties['prepared-unique'], () => {
-  const first = new Map<string, { readonly node: NodeId; readonly digest: string }>();
-  return (fact) => {
-    if (fact.kind !== 'prepared') return null;
-    const { digest, node, number, view } = fact;
-    const known = first.get(`${view}/${number}`) ?? { node, digest };
-    first.set(`${view}/${number}`, known);
-    return known.digest === digest
-      ? null
-      : violation(
-          [known.node, node],
-          `At sequence number ${number} in view ${view}, ${known.node} prepared ${formatDigest(known.digest)} but ${node} prepared ${formatDigest(digest)}.`,
-        );
-  };
-});
+const preparedUnique = always(
+  { ...properties['prepared-unique'], isCase: ofKind('prepared') },
+  () => {
+    const first = new Map<string, { readonly node: NodeId; readonly digest: string }>();
+    return (fact) => {
+      if (fact.kind !== 'prepared') return null;
+      const { digest, node, number, view } = fact;
+      const known = first.get(`${view}/${number}`) ?? { node, digest };
+      first.set(`${view}/${number}`, known);
+      return known.digest === digest
+        ? null
+        : violation(
+            [known.node, node],
+            `At sequence number ${number} in view ${view}, ${known.node} prepared ${formatDigest(known.digest)} but ${node} prepared ${formatDigest(digest)}.`,
+          );
+    };
+  },
+);
 
 const commitSurvives = always(
-  { ...properties['commit-survives'], about: 'acknowledged-writes' },
+  {
+    ...properties['commit-survives'],
+    isCase: (fact) => fact.kind === 'entered' && fact.newView.view > 0,
+    about: 'acknowledged-writes',
+  },
   () => {
     const executed = new Map<number, Extract<Fact, { kind: 'executed' }>>();
     return (fact) => {
@@ -200,7 +217,7 @@ const commitSurvives = always(
   },
 );
 
-const once = always(properties['executed-once'], () => {
+const once = always({ ...properties['executed-once'], isCase: ofKind('executed') }, () => {
   const numbers = new Map<string, number>();
   return (fact) => {
     if (fact.kind !== 'executed' || fact.request === null || !fact.isFirst) return null;
@@ -217,18 +234,24 @@ const once = always(properties['executed-once'], () => {
   };
 });
 
-const logBounded = always(properties['log-bounded'], ({ parameters }) => {
-  const most = 2 * Number(parameters['checkpointInterval']);
-  return (fact) =>
-    fact.kind === 'logged' && fact.beyond > most
-      ? violation(
-          [fact.node],
-          `${fact.node} accepted a sequence number that is ${fact.beyond} above its stable checkpoint.`,
-        )
-      : null;
-});
+const logBounded = always(
+  {
+    ...properties['log-bounded'],
+    isCase: (fact, { kind }) => fact.kind === 'logged' && kind !== 'start',
+  },
+  ({ parameters }) => {
+    const most = 2 * Number(parameters['checkpointInterval']);
+    return (fact) =>
+      fact.kind === 'logged' && fact.beyond > most
+        ? violation(
+            [fact.node],
+            `${fact.node} accepted a sequence number that is ${fact.beyond} above its stable checkpoint.`,
+          )
+        : null;
+  },
+);
 
-const validity = always(properties.valid, () => {
+const validity = always({ ...properties.valid, isCase: ofKind('executed') }, () => {
   const asked = new Set<string>();
   return (fact) => {
     if (fact.kind === 'asked') asked.add(`${fact.node} ${operationText(fact.operation)}`);

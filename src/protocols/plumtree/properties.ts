@@ -1,4 +1,5 @@
 import {
+  countingCases,
   coverageChecks,
   defineProperties,
   type EventRecord,
@@ -44,7 +45,7 @@ const properties = defineProperties('plumtree', cite, {
 const integrity: Monitor = {
   ...properties.integrity,
   kind: 'always',
-  watch: () => {
+  watch: countingCases({ noun: 'delivery', plural: 'deliveries' }, (_, tally) => {
     const requests = new Map<string, RequestMessage>();
     const delivered = new Map<NodeId, Set<string>>();
     return (record) => {
@@ -53,6 +54,7 @@ const integrity: Monitor = {
       if (record.kind === 'start') delivered.set(node, new Set());
       const delivery = deliveryIn(record);
       if (delivery === null) return null;
+      tally.count(record);
       const { id, value } = delivery;
       const key = `${id.origin} ${id.generation} ${id.number}`;
       if (record.kind === 'deliver' && record.message.message.type === 'request')
@@ -67,7 +69,7 @@ const integrity: Monitor = {
       delivered.get(node)?.add(broadcast);
       return null;
     };
-  },
+  }),
 };
 
 /** Returns the nodes that have a path of working overlay links to the origin. */

@@ -10,6 +10,7 @@ import {
   monitorsOf,
   type NodeId,
   none,
+  ofKind,
   stableFacts,
   terminationLiveness,
   withMemory,
@@ -24,18 +25,21 @@ import type { Server } from './state.ts';
 const section = 'the consensus problem';
 const statements = defineProperties('randomised-consensus', cite, {
   agreement: {
+    cases: { noun: 'decision', result: 'all equal' },
     title: 'Agreement',
     section,
     claim:
       'No two servers decide different bits, and none changes its decision. Byzantine servers are exempt.',
   },
   validity: {
+    cases: { noun: 'decision' },
     title: 'Validity',
     section,
     claim:
       'The decision is the input of a server that was not Byzantine, so unanimous inputs determine it.',
   },
   'one-more-round': {
+    cases: { noun: 'decision' },
     title: 'Decisions are at most one round apart',
     section,
     claim:
@@ -81,7 +85,7 @@ const oneMoreRound = monitorsOf(
           : [{ node, round: roundOf(after), hasDecided: after.decision !== null }],
     }),
   ),
-)(statements['one-more-round'], () => {
+)({ ...statements['one-more-round'], isCase: ({ hasDecided }) => hasDecided }, () => {
   let earliest: Position | null = null;
   let furthest: Position | null = null;
   return withMemory(
@@ -112,7 +116,7 @@ export const properties: readonly Monitor[] = [
           : `${first.node} decided ${first.value}, but ${node} decided ${value}.`,
     ),
   ),
-  always(statements.validity, () => {
+  always({ ...statements.validity, isCase: ofKind('decision') }, () => {
     const inputs = new Set<string>();
     return ({ kind, node, value }) => {
       if (kind === 'input') inputs.add(value);

@@ -19,11 +19,13 @@ import { OPENING_BALANCE, type SnapshotId } from './state.ts';
 
 const properties = defineProperties('snapshot', cite, {
   conserves: {
+    cases: { noun: 'completed snapshot' },
     title: 'Money is conserved',
     section: '§3.1',
     claim: 'The balances and channels of a completed snapshot add up to the money in the system.',
   },
   'consistent-cut': {
+    cases: { noun: 'recorded state' },
     title: 'Consistent cut',
     section: '§4',
     claim: 'A transfer that is received before the cut was also sent before the cut.',
@@ -36,7 +38,12 @@ const properties = defineProperties('snapshot', cite, {
 });
 
 const conserves = monitorsOf('always', serverChanges(snapshotNode.read))(
-  properties.conserves,
+  {
+    ...properties.conserves,
+    isCase: ({ before, after }) =>
+      after.total !== null &&
+      (before?.total !== after.total || before.collecting !== after.collecting),
+  },
   stateless(({ node, after: { total, self } }) => {
     const expected = OPENING_BALANCE * (self.peers.length + 1);
     return total === null || total === expected
@@ -52,34 +59,38 @@ const notes = volatileFacts({
 });
 
 /** Follows only the order of sends, receipts and recordings, and knows nothing of markers. */
-const consistentCut = monitorsOf('always', notes)(properties['consistent-cut'], () => {
-  const inFlight = new Map<
-    unknown,
-    { readonly sender: NodeId; readonly cuts: readonly SnapshotId[] }
-  >();
-  /** For a receiver and an initiator, the latest cut from beyond which it has received money. */
-  const latest = new Map<string, { readonly sender: NodeId; readonly number: number }>();
-  return ({ node, recordings, id, data }) => {
-    if (id === 'sent') inFlight.set(data?.['id'], { sender: node, cuts: [...recordings.values()] });
-    const received = id === 'received' ? inFlight.get(data?.['id']) : undefined;
-    if (received !== undefined) {
-      for (const { initiator, number } of received.cuts) {
-        const key = `${node} ${initiator}`;
-        if (number > (latest.get(key)?.number ?? 0))
-          latest.set(key, { sender: received.sender, number });
+const consistentCut = monitorsOf('always', notes)(
+  { ...properties['consistent-cut'], isCase: ({ id }) => id === 'recorded' },
+  () => {
+    const inFlight = new Map<
+      unknown,
+      { readonly sender: NodeId; readonly cuts: readonly SnapshotId[] }
+    >();
+    /** For a receiver and an initiator, the latest cut from beyond which it has received money. */
+    const latest = new Map<string, { readonly sender: NodeId; readonly number: number }>();
+    return ({ node, recordings, id, data }) => {
+      if (id === 'sent')
+        inFlight.set(data?.['id'], { sender: node, cuts: [...recordings.values()] });
+      const received = id === 'received' ? inFlight.get(data?.['id']) : undefined;
+      if (received !== undefined) {
+        for (const { initiator, number } of received.cuts) {
+          const key = `${node} ${initiator}`;
+          if (number > (latest.get(key)?.number ?? 0))
+            latest.set(key, { sender: received.sender, number });
+        }
+        inFlight.delete(data?.['id']);
       }
-      inFlight.delete(data?.['id']);
-    }
-    if (id !== 'recorded') return null;
-    const { sender, number = 0 } = latest.get(`${node} ${data?.['initiator']}`) ?? {};
-    return sender === undefined || number < Number(data?.['number'])
-      ? null
-      : violation(
-          [sender, node],
-          `The cut is inconsistent: ${node}’s recorded balance includes money that ${sender} sent after recording its own.`,
-        );
-  };
-});
+      if (id !== 'recorded') return null;
+      const { sender, number = 0 } = latest.get(`${node} ${data?.['initiator']}`) ?? {};
+      return sender === undefined || number < Number(data?.['number'])
+        ? null
+        : violation(
+            [sender, node],
+            `The cut is inconsistent: ${node}’s recorded balance includes money that ${sender} sent after recording its own.`,
+          );
+    };
+  },
+);
 
 /** The safety and liveness properties. */
 export const guaranteed: readonly Monitor[] = [

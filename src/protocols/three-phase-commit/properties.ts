@@ -1,4 +1,5 @@
 import {
+  countingCases,
   coverageChecks,
   defineProperties,
   type FactSources,
@@ -89,7 +90,7 @@ const coexistence: Monitor = {
   ...statements.coexistence,
   kind: 'always',
   requires: { termination: 'sites' },
-  watch: () => {
+  watch: countingCases({ noun: 'decision' }, (_, tally) => {
     const undecided = new Map<TransactionId, Map<NodeId, SiteState>>();
     return (record) => {
       const { after, before, kind, node } = record;
@@ -108,6 +109,7 @@ const coexistence: Monitor = {
         const states = undecided.get(transaction) ?? new Map<NodeId, SiteState>();
         states.delete(node);
         if (states.size === 0) undecided.delete(transaction);
+        tally.count(record);
         const excluded = excludedBy[decision];
         const others = [...states].flatMap(([other, state]) => (state === excluded ? [other] : []));
         if (others.length > 0)
@@ -118,7 +120,7 @@ const coexistence: Monitor = {
       }
       return null;
     };
-  },
+  }),
 };
 
 /** The termination bound, in timeouts. Every site in turn may be elected and found to have crashed. */

@@ -6,6 +6,7 @@ import {
   fullyConnected,
   type Monitor,
   monitorsOf,
+  ofKind,
   operationIdOf,
   stableFacts,
   terminationLiveness,
@@ -17,12 +18,14 @@ import type { Server } from './state.ts';
 
 const statements = defineProperties('transactional-replication', cite, {
   'one-copy-serializability': {
+    cases: { noun: 'committed transaction' },
     title: 'One-copy serializability',
     section: 'replicated data',
     claim:
       'The committed transactions are equivalent to a serial execution on a single copy: their serialization graph has no cycle.',
   },
   'current-reads': {
+    cases: { noun: 'read' },
     title: 'Every copy is current when read',
     section: 'replicated data',
     claim: 'A read of any copy returns the latest committed write of its key.',
@@ -54,7 +57,11 @@ const always = monitorsOf(
 );
 
 const serializability = always(
-  { ...statements['one-copy-serializability'], about: 'whole-transactions' },
+  {
+    ...statements['one-copy-serializability'],
+    isCase: ofKind('commit'),
+    about: 'whole-transactions',
+  },
   () => {
     const graph = new SerializationGraph();
     const open = new Map<string, { reads: Map<string, string | null>; writes: string[] }>();
@@ -76,7 +83,7 @@ const serializability = always(
   },
 );
 
-const currentReads = always(statements['current-reads'], () => {
+const currentReads = always({ ...statements['current-reads'], isCase: ofKind('read') }, () => {
   const writers = new Map<string, string>();
   return (fact, { node }) => {
     if (fact.kind === 'write') writers.set(fact.key, fact.id);

@@ -24,6 +24,10 @@ const statements = defineProperties('two-generals', cite, {
       'Either both generals attack or neither does. No protocol that ever attacks can guarantee this when messages can be lost.',
   },
   validity: {
+    cases: {
+      noun: 'decision after every message arrived',
+      plural: 'decisions after every message arrived',
+    },
     title: 'Validity',
     section: 'the generals paradox',
     claim: 'If no message is lost, both generals attack.',
@@ -63,17 +67,22 @@ const agreement: Monitor = {
   watch: watchLoneAttacks,
 };
 
-const validity = always(statements.validity, () => {
-  const decided = new Map<Micros, Battle[]>();
-  return (battle) => {
-    const both = [...(decided.get(battle.begunAt) ?? []), battle];
-    decided.set(battle.begunAt, both);
-    const stays = both.find(({ attacks }) => !attacks);
-    return both.length === 2 && both.every(({ hasHeardAll }) => hasHeardAll) && stays !== undefined
-      ? violation([stays.node], `Every message was delivered, but ${stays.node} does not attack.`)
-      : null;
-  };
-});
+const validity = always(
+  { ...statements.validity, isCase: ({ hasHeardAll }) => hasHeardAll },
+  () => {
+    const decided = new Map<Micros, Battle[]>();
+    return (battle) => {
+      const both = [...(decided.get(battle.begunAt) ?? []), battle];
+      decided.set(battle.begunAt, both);
+      const stays = both.find(({ attacks }) => !attacks);
+      return both.length === 2 &&
+        both.every(({ hasHeardAll }) => hasHeardAll) &&
+        stays !== undefined
+        ? violation([stays.node], `Every message was delivered, but ${stays.node} does not attack.`)
+        : null;
+    };
+  },
+);
 
 const termination = responseLiveness(statements['somebody-can-be-served'], {
   needs: () => [],

@@ -12,6 +12,7 @@ import {
   monitorsOf,
   type NodeId,
   none,
+  ofKind,
   serverChanges,
   stableFacts,
   violation,
@@ -33,22 +34,26 @@ import { vrNode } from './viewstamped-replication.ts';
 
 const statements = defineProperties('viewstamped-replication', cite, {
   agreement: {
+    cases: { noun: 'executed operation' },
     title: 'Agreement',
     section: '§8',
     claim: 'All replicas execute the same operation at each op-number.',
   },
   'committed-operations-survive': {
+    cases: { noun: 'new view' },
     title: 'Committed operations survive',
     section: '§8.1',
     claim: 'The primary of a new view has every operation that was executed in an earlier view.',
   },
   'recovery-preserves-state': {
+    cases: { noun: 'return to normal operation', plural: 'returns to normal operation' },
     title: 'Recovery preserves state',
     section: '§8.2',
     claim:
       'A replica never resumes in a view that it has asked to leave, or without operations that it acknowledged in that view.',
   },
   durability: {
+    cases: { noun: 'reply to a client', plural: 'replies to clients' },
     title: 'Durability',
     section: '§4.3',
     claim:
@@ -118,46 +123,55 @@ const agreement = ofExecutions(
   ),
 );
 
-const survival = always(statements['committed-operations-survive'], () => {
-  const executions: FactOf<'executed'>[] = [];
-  return withMemory(
-    () => executions,
-    (fact: Fact) => {
-      if (fact.kind === 'executed' && fact.opNumber === executions.length + 1)
-        executions.push(fact);
-      if (fact.kind !== 'resumed' || !fact.leads) return null;
-      const last = executions.findLast((each) => compareViews(each, fact) < 0);
-      if (
-        last === undefined ||
-        isSameValue(fact.log.at(last.opNumber - 1)?.request, last.entry.request)
-      )
-        return null;
-      return violation(
-        [fact.node, last.node],
-        `${fact.node} started view ${fact.view} without ${formatEntry(last.entry)}, which ${last.node} executed in view ${last.view}.`,
-      );
-    },
-  );
-});
+const survival = always(
+  {
+    ...statements['committed-operations-survive'],
+    isCase: (fact) => fact.kind === 'resumed' && fact.leads,
+  },
+  () => {
+    const executions: FactOf<'executed'>[] = [];
+    return withMemory(
+      () => executions,
+      (fact: Fact) => {
+        if (fact.kind === 'executed' && fact.opNumber === executions.length + 1)
+          executions.push(fact);
+        if (fact.kind !== 'resumed' || !fact.leads) return null;
+        const last = executions.findLast((each) => compareViews(each, fact) < 0);
+        if (
+          last === undefined ||
+          isSameValue(fact.log.at(last.opNumber - 1)?.request, last.entry.request)
+        )
+          return null;
+        return violation(
+          [fact.node, last.node],
+          `${fact.node} started view ${fact.view} without ${formatEntry(last.entry)}, which ${last.node} executed in view ${last.view}.`,
+        );
+      },
+    );
+  },
+);
 
-const recovery = always(statements['recovery-preserves-state'], () => {
-  const promises = new Map<NodeId, FactOf<'promised'>>();
-  return withMemory(
-    () => promises,
-    (fact: Fact) => {
-      const { node, view } = fact;
-      if (fact.kind === 'promised') promises.set(node, fact);
-      const promise = promises.get(node);
-      if (fact.kind !== 'resumed' || promise === undefined) return null;
-      const order = compareViews(fact, promise);
-      if (order < 0)
-        return `${node} returned to view ${view} after it had moved to view ${promise.view}.`;
-      return order === 0 && fact.log.length < promise.opNumber
-        ? `${node} resumed view ${view} without operation ${promise.opNumber}, which it had acknowledged.`
-        : null;
-    },
-  );
-});
+const recovery = always(
+  { ...statements['recovery-preserves-state'], isCase: ofKind('resumed') },
+  () => {
+    const promises = new Map<NodeId, FactOf<'promised'>>();
+    return withMemory(
+      () => promises,
+      (fact: Fact) => {
+        const { node, view } = fact;
+        if (fact.kind === 'promised') promises.set(node, fact);
+        const promise = promises.get(node);
+        if (fact.kind !== 'resumed' || promise === undefined) return null;
+        const order = compareViews(fact, promise);
+        if (order < 0)
+          return `${node} returned to view ${view} after it had moved to view ${promise.view}.`;
+        return order === 0 && fact.log.length < promise.opNumber
+          ? `${node} resumed view ${view} without operation ${promise.opNumber}, which it had acknowledged.`
+          : null;
+      },
+    );
+  },
+);
 
 const isWrite = (entry: Entry): boolean => 'operation' in entry && !isRead(entry.operation.kind);
 
@@ -166,7 +180,13 @@ export const safety: readonly Monitor[] = [agreement, survival, recovery];
 
 /** Detects the loss of the whole log, which clients cannot observe because the group then stops replying. */
 export const durability: Monitor = monitorsOf('always', serverChanges(vrNode.read))(
-  { ...statements.durability, about: 'acknowledged-writes', detectsLostWrites: true },
+  {
+    ...statements.durability,
+    isCase: (_, { effects }) =>
+      effects.some((effect) => effect.kind === 'reply' && effect.outcome.kind === 'ok'),
+    about: 'acknowledged-writes',
+    detectsLostWrites: true,
+  },
   () => {
     const logs = new Map<NodeId, OperationLog>();
     let last: FactOf<'executed'> | null = null;

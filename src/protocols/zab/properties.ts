@@ -33,28 +33,33 @@ import { zabNode } from './zab.ts';
 
 const statements = defineProperties('zab', cite, {
   'total-order': {
+    cases: { noun: 'delivery', plural: 'deliveries' },
     title: 'Total order and agreement',
     section: '§III',
     claim: 'All servers deliver the same transactions in the same order, also after a restart.',
   },
   'primary-order': {
+    cases: { noun: 'delivery', plural: 'deliveries' },
     title: 'Primary order',
     section: '§III',
     claim:
       'A leader’s transactions are delivered in its order without gaps (local primary order), and before those of later epochs (global primary order).',
   },
   'primary-integrity': {
+    cases: { noun: 'delivery', plural: 'deliveries' },
     title: 'Primary integrity',
     section: '§III',
     claim:
       'Each delivered state change was computed from the state that all earlier deliveries produce.',
   },
   'one-leader-per-epoch': {
+    cases: { noun: 'established epoch', result: 'one leader in each' },
     title: 'One leader per epoch',
     section: '§VI',
     claim: 'At most one server becomes the established leader of an epoch.',
   },
   'acknowledgements-survive': {
+    cases: { noun: 'restart' },
     title: 'Acknowledgements survive crashes',
     section: '§IV',
     claim:
@@ -172,19 +177,25 @@ export const safety: readonly Monitor[] = [
       (first, { epoch, node }) => `${haveBoth(first.node, node)} established epoch ${epoch}.`,
     ),
   ),
-  ofLengths(statements['acknowledgements-survive'], () => {
-    const lastAcks = new Map<NodeId, HistoryLength>();
-    return withMemory(
-      () => lastAcks,
-      (fact: HistoryLength) => {
-        if (fact.kind === 'acknowledged') lastAcks.set(fact.node, fact);
-        const ack = lastAcks.get(fact.node);
-        return ack?.epoch === fact.epoch && ack.length > fact.length
-          ? `${fact.node} restarted without the proposal at position ${ack.length}, which it had acknowledged.`
-          : null;
-      },
-    );
-  }),
+  ofLengths(
+    {
+      ...statements['acknowledgements-survive'],
+      isCase: (_, record) => record.kind === 'start' && record.incarnation > 0,
+    },
+    () => {
+      const lastAcks = new Map<NodeId, HistoryLength>();
+      return withMemory(
+        () => lastAcks,
+        (fact: HistoryLength) => {
+          if (fact.kind === 'acknowledged') lastAcks.set(fact.node, fact);
+          const ack = lastAcks.get(fact.node);
+          return ack?.epoch === fact.epoch && ack.length > fact.length
+            ? `${fact.node} restarted without the proposal at position ${ack.length}, which it had acknowledged.`
+            : null;
+        },
+      );
+    },
+  ),
 ];
 
 /** A connected majority establishes a leader. */

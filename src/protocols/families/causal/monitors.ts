@@ -1,5 +1,6 @@
 import {
   Connectivity,
+  countingCases,
   type EventRecord,
   formatDuration,
   type Guarantee,
@@ -56,7 +57,7 @@ export const causalVisibility = (
 ): Monitor => ({
   ...property,
   kind: 'always',
-  watch: (setup) => {
+  watch: countingCases({ noun: 'applied write' }, (setup, tally) => {
     const history = new ClientHistory();
     const logs = new LogIndex(read);
     const checked = new Map<NodeId, Set<ClientWrite>>();
@@ -84,12 +85,13 @@ export const causalVisibility = (
       if (record.kind === 'start') checked.clear();
       history.observe(record);
       for (const write of logs.observe(record)) {
+        tally.count(record);
         const found = check(record.node, write);
         if (found !== null) return found;
       }
       return null;
     };
-  },
+  }),
 });
 
 interface Propagation<Entry> extends Pick<Terms, 'patience' | 'within'> {
@@ -207,7 +209,7 @@ export const strongConvergence = (
 ): Monitor => ({
   ...property,
   kind: 'always',
-  watch: () => {
+  watch: countingCases({ noun: 'applied write' }, (_, tally) => {
     const logs = new LogIndex(read);
     const stores = new Map<NodeId, VersionedStore['store']>();
     return (record) => {
@@ -217,6 +219,7 @@ export const strongConvergence = (
       if (node === null || store === undefined) return null;
       stores.set(node, store);
       for (const { key } of applied) {
+        tally.count(record);
         for (const [peer, theirs] of stores) {
           const [own, other] = [store.get(key), theirs.get(key)];
           if (
@@ -234,7 +237,7 @@ export const strongConvergence = (
       }
       return null;
     };
-  },
+  }),
 });
 
 /** The deadline for a store that retransmits at the interval `resend`. */

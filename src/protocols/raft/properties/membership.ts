@@ -7,7 +7,12 @@ import { type Change, changes, roleChanges } from './changes.ts';
 import { statements } from './statements.ts';
 
 export const votersCaughtUp = monitorsOf('always', roleChanges)(
-  statements['voters-caught-up'],
+  {
+    ...statements['voters-caught-up'],
+    isCase: ({ before, after }) =>
+      before?.role === 'leader' &&
+      after.configuration.members.voters.some((voter) => !isVoter(before.configuration, voter)),
+  },
   stateless(({ before, after }) => {
     const { configuration, role, self } = after;
     if (role !== 'leader' || before?.role !== 'leader') return null;
@@ -39,6 +44,8 @@ const membershipState = ({ commitIndex, configuration, log }: Server) => [
 ];
 const aboutMembers = {
   ...statements['configuration-overlap'],
+  isCase: ({ before, after }: Change) =>
+    before !== null && before.configuration !== after.configuration,
   relevance: membershipRelevance,
   projection: ({ after, before, node }: Change) => [
     node,

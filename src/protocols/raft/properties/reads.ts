@@ -23,6 +23,7 @@ const leaseRelevance = (change: Change, { effects }: EventRecord) => {
 };
 const aboutLeases = {
   ...statements['lease-exclusive'],
+  isCase: (_: Change, { effects }: EventRecord) => effects.some(isByLease),
   requires: { reads: 'lease' },
   relevance: leaseRelevance,
 };

@@ -42,7 +42,11 @@ const electionSafety = monitorsOf('always', roleChanges)(
 );
 
 const leaderAppendOnly = monitorsOf('always', changes)(
-  statements['leader-append-only'],
+  {
+    ...statements['leader-append-only'],
+    isCase: ({ before, after }) =>
+      before?.role === 'leader' && after.role === 'leader' && before.log !== after.log,
+  },
   stateless(({ node, before, after }) =>
     before?.role !== 'leader' || after.role !== 'leader' || isPrefixOf(before.log, after.log)
       ? null

@@ -4,28 +4,33 @@ import { cite } from '../paper.ts';
 /** The title, source and claim of each property, starting with the five in Figure 3. */
 export const statements = defineProperties('raft', cite, {
   'election-safety': {
+    cases: { noun: 'election', result: 'one leader in each' },
     title: 'Election safety',
     section: 'Figure 3; §5.2',
     claim: 'At most one leader can be elected in a given term.',
   },
   'leader-append-only': {
+    cases: { noun: 'change to a leader’s log', plural: 'changes to a leader’s log' },
     title: 'Leader append-only',
     section: 'Figure 3; §5.3',
     claim: 'A leader never overwrites or deletes entries in its log; it only appends new entries.',
   },
   'log-matching': {
+    cases: { noun: 'stored entry', plural: 'stored entries' },
     title: 'Log matching',
     section: 'Figure 3; §5.3',
     claim:
       'If two logs contain an entry with the same index and term, then the logs are identical in all entries up through that index.',
   },
   'leader-completeness': {
+    cases: { noun: 'election or commit', plural: 'elections and commits' },
     title: 'Leader completeness',
     section: 'Figure 3; §5.4',
     claim:
       'If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all higher-numbered terms.',
   },
   'state-machine-safety': {
+    cases: { noun: 'applied entry', plural: 'applied entries' },
     title: 'State machine safety',
     section: 'Figure 3; §5.4.3',
     claim:
@@ -37,11 +42,13 @@ export const statements = defineProperties('raft', cite, {
     claim: 'An acknowledged write is never discarded and remains on at least one disk.',
   },
   'configuration-overlap': {
+    cases: { noun: 'change of configuration', plural: 'changes of configuration' },
     title: 'Configurations overlap',
     section: 'D §4.1',
     claim: 'The quorums of any two active configurations intersect.',
   },
   'lease-exclusive': {
+    cases: { noun: 'read under a lease', plural: 'reads under a lease' },
     title: 'Lease exclusivity',
     section: 'D §6.4.1',
     claim: 'No server serves a read under its lease after a newer leader has been elected.',
@@ -70,6 +77,7 @@ export const statements = defineProperties('raft', cite, {
       'With PreVote and CheckQuorum, fewer than six leaders are elected in any twenty election timeouts without a new fault, membership change or leadership transfer.',
   },
   'voters-caught-up': {
+    cases: { noun: 'new voter' },
     title: 'New voters have caught up',
     section: 'D §4.2.1',
     claim: 'A server stores every committed entry by the time it becomes a voter.',
