@@ -8,9 +8,10 @@ import { type CheckResult, toCheckResult } from './check-result.ts';
 import { count } from './describe.ts';
 import { DurabilityWatch } from './durability/durability-watch.ts';
 import { findLostWrites, judgeLostWrites, type ReplicaState } from './durability/lost-writes.ts';
+import { valuesStoredWith } from './durability/stored-values.ts';
 import { nothingToCheck } from './evidence.ts';
 import { detectsLostWrites } from './guarantees.ts';
-import { splitMultiKeyReads } from './history.ts';
+import { type HistoryOperation, splitMultiKeyReads } from './history.ts';
 import { storeOf } from './replica-history.ts';
 import { clientHistoryOf, writesOf } from './run-history.ts';
 import { describeLeftOut, type UncheckedKey, type Verdict } from './verdict.ts';
@@ -114,16 +115,42 @@ const replay = ({ eventCount, protocol, records }: ReadableRun): DurabilityWatch
 
 type Violated = Extract<CheckResult, { kind: 'violated' }>;
 
+/** Returns the writes that a server has queued for another, or holds back, as if it had applied them. */
+const queuedIn = (
+  { protocol, world }: ReadableRun,
+  survivors: readonly NodeId[],
+  writes: readonly HistoryOperation[],
+): readonly ReplicaState[] => {
+  if (protocol.logs !== 'own') return [];
+  return survivors.flatMap((replica) => {
+    const { durable, state, status } = world.node(replica);
+    const { committedLength, logLength, stores } = protocol.describeNode(state);
+    return writes.flatMap(({ operation }) => {
+      if (operation.kind !== 'put' || stores === undefined) return [];
+      const { key, value } = operation;
+      if (Object.hasOwn(stores, key) && committedLength === logLength) return [];
+      const stored = valuesStoredWith(status === 'down' ? durable : state.context, key);
+      return stored.has(value) ? [{ replica, store: { [key]: value } }] : [];
+    });
+  });
+};
+
 /** Finds the writes that the final reads miss and that no surviving server's store reflects. */
 const missedByReads = (run: ReadableRun, survivors: readonly NodeId[]) => {
   const { broken, eventCount, operations } = run;
   const history = splitMultiKeyReads(clientHistoryOf(operations, eventCount) ?? []);
-  if (findLostWrites(history).length === 0) return { ids: [], verdict: null };
+  const unread = findLostWrites(history).map(({ write }) => write);
+  if (unread.length === 0) return { ids: [], verdict: null };
   // After a fork, a copy on the other branch will never reach the replicas that serve reads.
   const isForked = broken.some(
     ({ atEvent, monitor }) => atEvent < eventCount && monitor.detectsFork,
   );
-  const copies = isForked ? [] : heldIn(run).filter(({ replica }) => survivors.includes(replica));
+  const copies = isForked
+    ? []
+    : [
+        ...heldIn(run).filter(({ replica }) => survivors.includes(replica)),
+        ...(isSettled(run) ? [] : queuedIn(run, survivors, unread)),
+      ];
   const verdict = toCheckResult(judgeLostWrites(history, copies), operations);
   return {
     ids: findLostWrites(history, copies).map(({ write }) => write.id),

@@ -47,6 +47,11 @@ export class CopyReader {
     this.#protocol = protocol;
   }
 
+  /** Whether each server keeps its own log instead of a copy of the leader's. */
+  get hasOwnLogs(): boolean {
+    return this.#protocol.logs === 'own';
+  }
+
   #describe({ state }: Copy): NodeDescription {
     const description = this.#descriptions.get(state) ?? this.#protocol.describeNode(state);
     this.#descriptions.set(state, description);
@@ -67,9 +72,18 @@ export class CopyReader {
     return logLength > 0 && committedLength === logLength;
   }
 
+  /** Returns whether the visible end of a server's own log shows that it has applied a write. */
+  hasApplied(copy: Copy, key: string, value: string): boolean {
+    const label = `${key}=${value}`;
+    return (
+      this.hasOwnLogs &&
+      this.#describe(copy).log.some((cell) => cell.committed && cell.label === label)
+    );
+  }
+
   /** Returns the newest leader of a replicated log, preferring one that is running. */
   leaderAmong(copies: readonly Copy[]): Leader | null {
-    if (this.#protocol.logs === 'own') return null;
+    if (this.hasOwnLogs) return null;
     const leaders = copies.filter((copy) => {
       const description = this.#describe(copy);
       return hasData(copy) && description.leads && description.replica !== undefined;

@@ -30,7 +30,11 @@ interface Ledger {
   /** Whether a write has ever been found on a server. Otherwise the encoding may hide them. */
   isVisible: boolean;
   /** A loss that is withdrawn if the writes reappear, and the writes known when it was found. */
-  open: { readonly loss: Loss; readonly writes: readonly HistoryOperation[] } | null;
+  open: {
+    readonly loss: Loss;
+    readonly writes: readonly HistoryOperation[];
+    readonly isOverwritten: boolean;
+  } | null;
   final: readonly Loss[];
   uncheckedReason: string | null;
   readonly acknowledgers: Set<NodeId | null>;
@@ -225,13 +229,17 @@ export class DurabilityWatch {
     }
     const reader = this.#reader;
     const current = [...this.#copies.values()].map(correct);
+    const hasApplied = (copy: Copy, { operation }: HistoryOperation): boolean =>
+      (copy.id === witness?.id && copy.incarnation === witness.incarnation) ||
+      (operation.kind === 'put' && reader.hasApplied(copy, key, operation.value));
     const isOverwrittenIn = (copies: readonly Copy[]): boolean =>
+      type === 'register' &&
       copies.some((copy) => {
-        if (copy.id !== witness?.id || copy.incarnation !== witness.incarnation) return false;
+        if (copy.id !== witness?.id && !reader.hasOwnLogs) return false;
         const shown = reader.valueOf(copy, key);
         const isReplaced = (write: HistoryOperation) =>
-          write.outcome === 'ok' && !reflects(shown, write, writes);
-        return type === 'register' && typeof shown === 'string' && writes.some(isReplaced);
+          write.outcome === 'ok' && !reflects(shown, write, writes) && hasApplied(copy, write);
+        return typeof shown === 'string' && writes.some(isReplaced);
       });
     const missingIn = (copies: readonly Copy[], head: Leader | null, among = writes) =>
       findMissingWrites(keyTypeOf(among) as KeyType, {
@@ -241,7 +249,10 @@ export class DurabilityWatch {
         copies: this.#survivorsOf(copies, head),
         reader,
         isOnlyKey: this.#ledgers.size === 1,
-        isOverwritten: isOverwrittenIn(copies),
+        isOverwritten:
+          (open?.isOverwritten === true &&
+            among.some(({ id }) => open.loss.operations.includes(id))) ||
+          isOverwrittenIn(copies),
         isMerged: isSettled || head !== null || ledger.acknowledgers.size === 1,
       });
     const missing = missingIn(current, leader);
@@ -257,7 +268,9 @@ export class DurabilityWatch {
     }
     const operations = [...new Set([...(open?.loss.operations ?? []), ...missing.map(idOf)])];
     if (open !== null) {
-      ledger.open = { loss: { ...open.loss, operations }, writes };
+      // A write that began after the loss must not pass for the lost one's successor.
+      if (operations.length > open.loss.operations.length)
+        ledger.open = { ...open, loss: { ...open.loss, operations }, writes };
       return;
     }
     const shown = current.map((copy) => reader.valueOf(copy, key));
@@ -272,12 +285,15 @@ export class DurabilityWatch {
     const then = [...copies.values()].map(correct);
     const holders = then.filter((copy) => !missingIn([copy], null).includes(first)).map(idOf);
     const successor = reader.leaderAmong(then);
+    const isOverwritten = isOverwrittenIn(current);
     const how =
       holders.length > 0 && successor !== null
         ? `only ${holders.join(' and ')} stored it when ${successor.id} had taken over, so it will be discarded`
-        : 'no server or disk holds that write any more';
+        : isOverwritten
+          ? 'an earlier write has replaced it'
+          : 'no server or disk holds that write any more';
     const sentence = `${describeAcknowledgement(first)}, but ${how}.`;
-    ledger.open = { loss: { operations, sentence, ...moment }, writes };
+    ledger.open = { loss: { operations, sentence, ...moment }, writes, isOverwritten };
   }
 
   /** Bisects the changes after `since` for the first moment at which a loss is evident. */

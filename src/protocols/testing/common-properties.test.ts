@@ -58,6 +58,24 @@ it.each(['raft', 'multi-paxos', 'zab'])('%s keeps a write that is only in logs',
   expect(await statusOf(id, script)).toBe('holds');
 });
 
+const threeSites = 'with nodes 3, clients 2, latency 10 ms';
+
+it('keeps reporting a write that lost a conflict at its replicas after the key is written again', async () => {
+  const script = `${threeSites}
+    20 ms c1 put y=1 to n3
+    100 ms c2 put y=2 to n1
+    500 ms c1 put y=3 to n3`;
+  expect(await statusOf('partial-replication', script)).toBe('violated');
+});
+
+it('does not take a stale read for a loss while the write is queued at a site that is not a replica', async () => {
+  const script = `${threeSites}
+    0 ms partition n1 c1 | n2 n3 c2
+    20 ms c1 put y=1 to n1
+    200 ms c2 get y to n2`;
+  expect(await statusOf('partial-replication', script)).toBe('holds');
+});
+
 it('leaves a criterion unjudged when it has no case to examine', async () => {
   expect(await statusOf('raft', '600 ms c1 get x')).toBe('not-applicable');
   expect(await statusOf('raft', '600 ms c1 put x=1', 'linearizable')).toBe('not-applicable');
