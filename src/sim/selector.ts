@@ -2,7 +2,7 @@ import type { NodeId } from './identifiers.ts';
 
 /**
  * The regular expression for selectors such as `leader` or `follower 2`, which a script can use
- * instead of node IDs. docs/simulation-model.md defines them.
+ * instead of node IDs. docs/story-reference.md defines them.
  */
 export const selectorForm =
   "(?:leader|follower|crashed|busiest|(?:majority|minority) side)(?: [1-9]\\d{0,2})?|orderer|c[1-9]\\d{0,3}'s server|region [a-z0-9]{1,32}";

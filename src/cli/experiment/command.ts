@@ -88,7 +88,7 @@ const textOf = ({ checks, experiment, measures, points }: ExperimentResult): str
     tables.join('\n'),
     published.length === 0
       ? ''
-      : `\n${textTable([['', 'published', 'here', 'tolerance', '', ''], ...published])}`,
+      : `\n${textTable([['', 'reference', 'here', 'tolerance', '', ''], ...published])}`,
   ].join('');
 };
 

@@ -28,7 +28,7 @@ describe('the manual on stories', () => {
   });
 
   it('lists the selectors that the parser accepts', () => {
-    const said = /In place of a node(.*?)\n\n/s.exec(section)?.[1] ?? '';
+    const said = /\| Selector \|(.*?)\n\n/s.exec(section)?.[1] ?? '';
     const meant = [
       'leader',
       'follower',

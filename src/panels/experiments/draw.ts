@@ -72,7 +72,7 @@ const lookOf = (place: number, count: number) => ({
 });
 
 const publishedEntry: Entry = {
-  text: 'published, with its tolerance',
+  text: 'reference value, with its tolerance',
   symbol: 'diamond',
   colour: ink,
   isHollow: true,

@@ -1,10 +1,13 @@
 import { pageName, renderPage } from './markdown.ts';
 
-const sources = import.meta.glob<string>(['../../docs/*.md', '../../protocols/*/README.md'], {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-});
+const sources = import.meta.glob<string>(
+  ['../../docs/*.md', '../../protocols/README.md', '../../protocols/*/README.md'],
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+);
 
 /** The Markdown of the manual's pages and the protocols' READMEs, by name. */
 export const helpPages: ReadonlyMap<string | null, string> = new Map(
@@ -12,7 +15,7 @@ export const helpPages: ReadonlyMap<string | null, string> = new Map(
 );
 
 const protocolLinks = Object.entries(sources)
-  .filter(([path]) => path.endsWith('README.md'))
+  .filter(([path]) => /protocols\/[^/]+\/README\.md$/.test(path))
   .map(([path, markdown]) => `- [${/^# (.*)/.exec(markdown)?.[1]}](${path})`);
 
 /** Returns a page as HTML, or the table of contents if there is no such page. */

@@ -4,18 +4,18 @@ import { loadExperiments } from '../../compare/experiments.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { figuresBy, formatFigure, withSection } from './section.ts';
 
-const section = '## Published figures\n\nNew.\n';
+const section = '## Reference values\n\nNew.\n';
 
 it('replaces a README’s existing section and leaves the others', () => {
-  const readme = '# Raft\n\n## Published figures\n\nOld.\n\n## Tests\n\nSome.\n';
+  const readme = '# Raft\n\n## Reference values\n\nOld.\n\n## Tests\n\nSome.\n';
   const written = withSection(readme, section);
-  expect(written).toBe('# Raft\n\n## Published figures\n\nNew.\n\n## Tests\n\nSome.\n');
+  expect(written).toBe('# Raft\n\n## Reference values\n\nNew.\n\n## Tests\n\nSome.\n');
   expect(withSection(written, section)).toBe(written);
 });
 
 it('is appended to a README that has none', () => {
   const written = withSection('# Raft\n\nA page.\n', section);
-  expect(written).toBe('# Raft\n\nA page.\n\n## Published figures\n\nNew.\n');
+  expect(written).toBe('# Raft\n\nA page.\n\n## Reference values\n\nNew.\n');
   expect(withSection(written, section)).toBe(written);
 });
 
@@ -59,7 +59,7 @@ it.each([...new Set(told.map(({ protocol }) => protocol))])(
       .split('\n')
       .filter((line) => /^\|.*\b(?:ours|tolerance)\b/i.test(line));
     expect(heads.map((head) => head.split('|').map((cell) => cell.trim()))).toEqual([
-      ['', 'figure', 'published', 'ours', 'tolerance', 'command', ''],
+      ['', 'figure', 'reference', 'ours', 'tolerance', 'command', ''],
     ]);
   },
 );

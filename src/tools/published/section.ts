@@ -4,7 +4,7 @@ import { type ExperimentResult, pointOf } from '../../compare/run-experiment.ts'
 import { markdownTable } from '../../scenario/table.ts';
 import type { Experiment, PublishedFigure } from '../../sim/experiment.ts';
 
-const heading = '## Published figures';
+const heading = '## Reference values';
 
 /** Formats a number to three significant digits. */
 export const formatFigure = (value: number): string => String(Number(value.toPrecision(3)));
@@ -46,7 +46,7 @@ export const publishedSection = (
     });
   });
   if (rows.length === 0) return null;
-  return `${heading}\n\nWritten by \`npm run -s published\`. A source that starts with “counted” or “our” is our own derivation, not a printed figure.\n\n${markdownTable(['figure', 'published', 'ours', 'tolerance', 'command'], rows)}`;
+  return `${heading}\n\nWritten by \`npm run -s published\`. A source that starts with “counted” or “our” is our own derivation, not a printed figure.\n\n${markdownTable(['figure', 'reference', 'ours', 'tolerance', 'command'], rows)}`;
 };
 
 /** Replaces that section in a README, or appends it. */
