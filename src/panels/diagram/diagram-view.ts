@@ -3,15 +3,9 @@ import type { RunHistory } from '../../session/history/run-history.ts';
 import type { Run } from '../../sim/run.ts';
 import type { AnnotationState } from './annotations/use-annotations.ts';
 import { type Lanes, lanesFor } from './lanes.ts';
-import {
-  cutLabelEnd,
-  isDense,
-  type Painted,
-  paintMore,
-  paintSheet,
-  type Sheet,
-} from './painter.ts';
+import { cutLabelEnd, type Painted, paintMore, paintSheet, type Sheet } from './painter.ts';
 import { type Palette, readPalette } from './palette.ts';
+import { isDense } from './shapes.ts';
 import {
   fitWindow,
   followPlayhead,

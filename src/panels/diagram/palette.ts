@@ -1,19 +1,11 @@
 import { epochColour, nodeColour } from '../../ui/epoch.ts';
+import type { PlotColours } from './shapes.ts';
 
 /** The theme's colours with custom properties resolved, for a canvas. */
-export interface Palette {
-  readonly panel: string;
+export interface Palette extends PlotColours {
   readonly line: string;
-  readonly track: string;
-  readonly soft: string;
-  readonly ink: string;
-  readonly bad: string;
   /** The font of the axis. */
   readonly axisFont: string;
-  /** An epoch's colour; null for none. */
-  readonly epoch: (epoch: number | null) => string;
-  /** Returns the colour of a node's epoch or, without one, its tone. */
-  readonly node: (look: Parameters<typeof nodeColour>[0]) => string;
   /** An epoch's colour as red, green and blue from 0 to 255. */
   readonly epochBytes: (epoch: number | null) => Bytes;
 }

@@ -1,14 +1,19 @@
-import { IS_COPY, IS_TOUCHED } from '../../../session/history/message-table.ts';
-import { isServerId } from '../../../sim/identifiers.ts';
-import { densityOpacity, messageDensity } from '../density.ts';
 import { type Flag, placeFlags } from '../flags.ts';
-import { labelledLanes, lifelineWidths } from '../lanes.ts';
-import { lifelinePieces } from '../lifeline-pieces.ts';
-import { messageLine } from '../message-line.ts';
+import { labelledLanes } from '../lanes.ts';
+import { densityGrid, lifelineLines, messageShapes, trackLines } from '../shapes.ts';
 import { axisTicks } from '../ticks.ts';
-import { cross, isNowWithin, legend, ring } from './legend.ts';
+import { isNowWithin, legend } from './legend.ts';
 import { isDensityPlot, type Picture, type PictureColours, textWidth, toXOf } from './picture.ts';
-import { element, escapeXml, line, round, textElement, translateGroup } from './svg.ts';
+import {
+  element,
+  escapeXml,
+  line,
+  markElement,
+  round,
+  strokedLine,
+  textElement,
+  translateGroup,
+} from './svg.ts';
 
 const NAMES = 56;
 const MARGIN = 16;
@@ -17,120 +22,39 @@ const TITLE_SIZE = 16;
 const FLAGS_HEIGHT = 30;
 const AXIS_HEIGHT = 28;
 
-const lifelines = (picture: Picture): string => {
-  const { window, width, lanes, history, untilMicros, colours } = picture;
-  const toX = toXOf(picture);
-  const widths = lifelineWidths(lanes.gap);
-  const least = (0.5 * window.spanMicros) / width;
-  const end = Math.min(untilMicros, window.startMicros + window.spanMicros);
-  const parts: string[] = [];
-  for (const id of lanes.ids) {
-    const y = lanes.yOf(id);
-    if (y === null) continue;
-    parts.push(line(0, y, width, y, { stroke: colours.track, 'stroke-width': 2 }));
-    const isServer = isServerId(id);
-    const segments = history.lifelines.of(id);
-    for (const piece of lifelinePieces(segments, window.startMicros, end, least)) {
-      const { status, leads } = piece.segment;
-      const x1 = toX(piece.fromMicros);
-      const x2 = toX(piece.toMicros);
-      const thickness = leads ? widths.leads : isServer ? widths.lives : 1.5;
-      const colour = colours.node(piece.segment);
-      if (status === 'up') {
-        // Dim the lifelines when only the messages carry information.
-        const more = isServer ? {} : { 'stroke-opacity': 0.5 };
-        parts.push(line(x1, y, x2, y, { stroke: colour, 'stroke-width': thickness, ...more }));
-      } else {
-        parts.push(line(x1, y, x2, y, { stroke: colours.panel, 'stroke-width': 4 }));
-        if (status === 'paused') {
-          parts.push(
-            line(x1, y, x2, y, {
-              stroke: colour,
-              'stroke-width': thickness,
-              'stroke-dasharray': '4 4',
-            }),
-          );
-        } else if (status === 'down') {
-          parts.push(
-            line(x1, y, x2, y, {
-              stroke: colours.soft,
-              'stroke-width': 1.5,
-              'stroke-dasharray': '1.5 6',
-            }),
-          );
-        }
-      }
-    }
-  }
-  return parts.join('\n');
-};
-
-/** Returns the message lines, and the crosses and rings that are drawn above the lifelines. */
-const messages = (picture: Picture): { readonly lines: string; readonly ends: string } => {
-  if (isDensityPlot(picture)) return { lines: density(picture), ends: '' };
-  const { window, lanes, history, colours } = picture;
-  const toX = toXOf(picture);
-  const heights = history.messages.nodes.map(lanes.yOf);
-  const lines: string[] = [];
-  const ends: string[] = [];
-  history.messages.visit(
-    window.startMicros,
-    window.startMicros + window.spanMicros,
-    (_row, from, to, sent, end, arrives, epoch, lost, marks) => {
-      const fromY = heights[from] ?? null;
-      const toY = heights[to] ?? null;
-      if (fromY === null || toY === null) return;
-      const { x1, y1, x2, y2 } = messageLine(toX, fromY, toY, sent, end, arrives);
-      lines.push(
-        line(x1, y1, x2, y2, {
-          stroke: colours.epoch(Number.isNaN(epoch) ? null : epoch),
-          'stroke-width': 1.25,
-          'stroke-opacity': 0.85,
-          ...((marks & IS_COPY) !== 0 ? { 'stroke-dasharray': '5 3' } : {}),
-        }),
-      );
-      if (lost) ends.push(cross(x2, y2, colours.bad));
-      else if ((marks & IS_TOUCHED) !== 0) ends.push(ring(x2, y2, colours.ink));
-    },
-  );
-  return { lines: lines.join('\n'), ends: ends.join('\n') };
-};
-
+/** Clients' lifelines are dimmed, because only their messages carry information. */
+const CLIENT_OPACITY = 0.5;
 const DENSITY_COLUMN = 4;
 
-const density = ({ window, width, lanes, history, colours }: Picture): string => {
-  const columns = Math.max(1, Math.floor(width / DENSITY_COLUMN));
-  const places = new Map(lanes.ids.map((id, place) => [id, place]));
-  const found = messageDensity(
-    history.messages,
-    (id) => places.get(id) ?? -1,
-    lanes.ids.length,
-    window.startMicros,
-    window.startMicros + window.spanMicros,
-    columns,
+const density = (picture: Picture): readonly string[] => {
+  const { width, lanes, colours } = picture;
+  const { columns, forEachCell, top } = densityGrid(picture, DENSITY_COLUMN);
+  const cells: string[] = [];
+  forEachCell((column, row, epoch, opacity) =>
+    cells.push(
+      element('rect', {
+        x: (column * width) / columns,
+        y: top + row * lanes.gap,
+        width: width / columns,
+        height: lanes.gap,
+        fill: colours.epoch(epoch),
+        'fill-opacity': opacity,
+      }),
+    ),
   );
-  const most = found.counts.reduce((largest, count) => Math.max(largest, count), 0);
-  const top = lanes.yOf(lanes.ids[0] ?? '') ?? 0;
-  const parts: string[] = [];
-  for (let column = 0; column < columns; column++) {
-    for (let space = 0; space < found.spaces; space++) {
-      const place = column * found.spaces + space;
-      const count = found.counts[place] ?? 0;
-      if (count === 0) continue;
-      const epoch = found.epochs[place] ?? Number.NaN;
-      parts.push(
-        element('rect', {
-          x: (column * width) / columns,
-          y: top + space * lanes.gap,
-          width: width / columns,
-          height: lanes.gap,
-          fill: colours.epoch(Number.isNaN(epoch) ? null : epoch),
-          'fill-opacity': densityOpacity(count, most),
-        }),
-      );
-    }
-  }
-  return parts.join('\n');
+  return cells;
+};
+
+/** Returns the elements of the messages and lifelines, in drawing order. */
+const shapes = (picture: Picture): readonly string[] => {
+  const { window, untilMicros } = picture;
+  const lifelines = [
+    ...trackLines(picture),
+    ...lifelineLines(picture, window.startMicros, untilMicros, CLIENT_OPACITY),
+  ].map(strokedLine);
+  if (isDensityPlot(picture)) return [...density(picture), ...lifelines];
+  const { lines, marks } = messageShapes(picture);
+  return [...lines.map(strokedLine), ...lifelines, ...marks.map(markElement)];
 };
 
 const flagColour = ({ tone, epoch }: Flag, colours: PictureColours): string => {
@@ -244,7 +168,6 @@ export const drawPicture = (picture: Picture): Drawing => {
   const height = Math.round(
     TITLE_HEIGHT + plotHeight + AXIS_HEIGHT + 8 + explained.height + MARGIN,
   );
-  const { lines, ends } = messages(picture);
   const laneNames = labelledLanes(lanes)
     .map((id) =>
       textElement(id, {
@@ -257,9 +180,7 @@ export const drawPicture = (picture: Picture): Drawing => {
     )
     .join('');
   const left = MARGIN + NAMES;
-  const plot = [lines, lifelines(picture), ends, nowLine(picture) + (picture.overlay ?? '')].join(
-    '\n',
-  );
+  const plot = [...shapes(picture), nowLine(picture) + (picture.overlay ?? '')].join('\n');
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="'Atkinson Hyperlegible Next', system-ui, sans-serif" font-size="12" role="img">`,
     element('title', {}, escapeXml(title)),

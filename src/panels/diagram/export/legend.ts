@@ -2,8 +2,17 @@ import { IS_COPY, IS_TOUCHED } from '../../../session/history/message-table.ts';
 import { densityOpacity } from '../density.ts';
 import { lifelineWidths } from '../lanes.ts';
 import { lifelinePieces } from '../lifeline-pieces.ts';
+import { cross, ring, STYLES, type Stroke } from '../shapes.ts';
 import { isDensityPlot, type Picture, textWidth } from './picture.ts';
-import { type Attributes, element, line, textElement, translateGroup } from './svg.ts';
+import {
+  type Attributes,
+  element,
+  line,
+  markElement,
+  strokedLine,
+  textElement,
+  translateGroup,
+} from './svg.ts';
 import { tonesIn } from './tones.ts';
 
 /** The kinds of mark that occur in an image. */
@@ -62,18 +71,7 @@ interface LegendEntry {
 
 const MAX_EPOCHS = 6;
 
-/** Returns the six-pixel cross that marks a lost message. */
-export const cross = (x: number, y: number, colour: string): string =>
-  element('path', {
-    d: `M${x.toFixed(2)} ${y.toFixed(2)}m-3 -3l6 6m0 -6l-6 6`,
-    stroke: colour,
-    'stroke-width': 1.6,
-    fill: 'none',
-  });
-
-/** Returns the ring that marks a rescheduled arrival. */
-export const ring = (cx: number, cy: number, colour: string): string =>
-  element('circle', { cx, cy, r: 4, fill: 'none', stroke: colour, 'stroke-width': 1.6 });
+const bar = (stroke: Stroke): string => strokedLine({ x1: 0, y1: 6, x2: 22, y2: 6, stroke });
 
 const epochEntries = (
   { colours, epochWord, lanes }: Picture,
@@ -82,7 +80,7 @@ const epochEntries = (
   const { lives } = lifelineWidths(lanes.gap);
   const epochs = [...all].sort((one, other) => one - other);
   const entries = epochs.slice(0, MAX_EPOCHS).map((epoch) => ({
-    sign: line(0, 6, 22, 6, { stroke: colours.epoch(epoch), 'stroke-width': lives }),
+    sign: bar({ colour: colours.epoch(epoch), width: lives }),
     text: `${epochWord} ${epoch}`,
   }));
   const more = epochs.length > MAX_EPOCHS ? [{ sign: null, text: `… to ${epochs.at(-1)}` }] : [];
@@ -95,10 +93,7 @@ const toneEntries = (picture: Picture): readonly LegendEntry[] => {
   if (tones.every(({ tone }) => tone === undefined)) return [];
   const { lives } = lifelineWidths(picture.lanes.gap);
   return tones.map(({ tone, roles }) => ({
-    sign: line(0, 6, 22, 6, {
-      stroke: picture.colours.node({ epoch: null, tone }),
-      'stroke-width': lives,
-    }),
+    sign: bar({ colour: picture.colours.node({ epoch: null, tone }), width: lives }),
     // Lower case, like the rest of the legend.
     text: roles.join(', ').toLowerCase(),
   }));
@@ -108,24 +103,19 @@ const legendEntries = (picture: Picture): readonly LegendEntry[] => {
   const { colours, lanes, flags } = picture;
   const widths = lifelineWidths(lanes.gap);
   const found = occurringIn(picture);
-  const bar = (stroke: string, thickness: number, more: Attributes = {}) =>
-    line(0, 6, 22, 6, { stroke, 'stroke-width': thickness, ...more });
   const staff = (stroke: string, more: Attributes = {}) => line(11, 0, 11, 12, { stroke, ...more });
   const isFlagged = (...tones: readonly string[]) => flags.some(({ tone }) => tones.includes(tone));
   const possible: readonly (readonly [boolean, LegendEntry])[] = [
-    [found.leads, { sign: bar(colours.ink, widths.leads), text: 'leads' }],
+    [found.leads, { sign: bar({ colour: colours.ink, width: widths.leads }), text: 'leads' }],
     [
       found.paused,
-      { sign: bar(colours.ink, widths.lives, { 'stroke-dasharray': '4 4' }), text: 'paused' },
+      { sign: bar({ colour: colours.ink, width: widths.lives, ...STYLES.paused }), text: 'paused' },
     ],
-    [found.down, { sign: bar(colours.soft, 1.5, { 'stroke-dasharray': '1.5 6' }), text: 'down' }],
+    [found.down, { sign: bar({ colour: colours.soft, ...STYLES.down }), text: 'down' }],
     [isDensityPlot(picture), { sign: shades(colours.soft), text: 'few to many messages' }],
-    [found.lost, { sign: cross(11, 6, colours.bad), text: 'lost' }],
-    [
-      found.copies,
-      { sign: bar(colours.soft, 1.25, { 'stroke-dasharray': '5 3' }), text: 'duplicate' },
-    ],
-    [found.touched, { sign: ring(11, 6, colours.ink), text: 'arrival set by hand' }],
+    [found.lost, { sign: markElement(cross(11, 6, colours)), text: 'lost' }],
+    [found.copies, { sign: bar({ colour: colours.soft, ...STYLES.duplicate }), text: 'duplicate' }],
+    [found.touched, { sign: markElement(ring(11, 6, colours)), text: 'arrival set by hand' }],
     [
       isFlagged('harm', 'repair', 'other'),
       { sign: staff(colours.soft, { 'stroke-dasharray': '3 3' }), text: 'intervention' },

@@ -1,32 +1,17 @@
-import type { LifelineLook } from '../../../session/history/lifelines.ts';
-import type { RunHistory } from '../../../session/history/run-history.ts';
 import type { NodeId } from '../../../sim/identifiers.ts';
 import type { Flag } from '../flags.ts';
 import { type Lanes, lanesFor } from '../lanes.ts';
-import { isDense } from '../painter.ts';
-import { type TimeWindow, xOf } from '../time-scale.ts';
+import { isDense, type Plot, type PlotColours } from '../shapes.ts';
+import { xOf } from '../time-scale.ts';
 
 /** The theme's colours, each as `#rrggbb`, so that every program can read the picture. */
-export interface PictureColours {
-  readonly panel: string;
-  readonly track: string;
-  readonly soft: string;
-  readonly ink: string;
-  readonly bad: string;
+export interface PictureColours extends PlotColours {
   readonly good: string;
-  readonly epoch: (epoch: number | null) => string;
-  /** Returns the colour of a node's epoch or, without one, its tone. */
-  readonly node: (look: Pick<LifelineLook, 'epoch' | 'tone'>) => string;
 }
 
 /** The time range and run data of an exported image. */
-export interface Picture {
+export interface Picture extends Plot {
   readonly title: string;
-  readonly window: TimeWindow;
-  /** Width of the plot in pixels, without the names. */
-  readonly width: number;
-  readonly lanes: Lanes;
-  readonly history: RunHistory;
   /** The current time. Later events are dimmed. */
   readonly nowMicros: number;
   /** The end of the simulated time. */

@@ -1,3 +1,5 @@
+import type { Mark, Stroke, StrokedLine } from '../shapes.ts';
+
 /** The attributes of an element; numbers are rounded to hundredths. */
 export type Attributes = Readonly<Record<string, string | number>>;
 
@@ -33,6 +35,21 @@ export const textElement = (text: string, all: Attributes): string =>
 /** A straight line. */
 export const line = (x1: number, y1: number, x2: number, y2: number, more: Attributes): string =>
   element('line', { x1, y1, x2, y2, ...more });
+
+const strokeAttributes = ({ colour, dashes, opacity = 1, width }: Stroke): Attributes => ({
+  stroke: colour,
+  'stroke-width': width,
+  ...(opacity < 1 && { 'stroke-opacity': opacity }),
+  ...(dashes && { 'stroke-dasharray': dashes.join(' ') }),
+});
+
+/** Returns the element of one of the diagram's lines. */
+export const strokedLine = ({ stroke, x1, x2, y1, y2 }: StrokedLine): string =>
+  line(x1, y1, x2, y2, strokeAttributes(stroke));
+
+/** Returns the element of a cross or ring. */
+export const markElement = ({ path, stroke }: Mark): string =>
+  element('path', { d: path, ...strokeAttributes(stroke), fill: 'none' });
 
 /** Wraps elements in a translated group. */
 export const translateGroup = (
