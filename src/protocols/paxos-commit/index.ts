@@ -7,7 +7,7 @@ import {
   violatedUnder,
 } from '../../kit/internal.ts';
 import { measureCommits } from '../families/commit/measures.ts';
-import { MAX_PARTICIPANTS } from '../families/commit/transactions.ts';
+import { commitOptions } from '../families/commit/options.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { checkParameters, cite, paxosCommitParameters, rules } from './paper.ts';
 import { paxosCommitNode } from './paxos-commit.ts';
@@ -25,11 +25,11 @@ const guarantees: readonly Guarantee[] = [
 
 /** Paxos Commit: atomic commit without a single point of failure. */
 export const paxosCommit: Protocol = defineProtocol({
+  ...commitOptions,
   id: 'paxos-commit',
   title: 'Paxos Commit',
   summary:
     'Paxos chooses each participant’s vote, so a new leader can finish the transaction as long as a majority of acceptors is reachable.',
-  family: 'Atomic commitment',
   paper: cite('4'),
   node: paxosCommitNode,
   parameters: paxosCommitParameters,
@@ -50,11 +50,6 @@ export const paxosCommit: Protocol = defineProtocol({
     // A retry at another server would start a second transaction.
     settings: () => ({ attempts: 1 }),
   },
-  cluster: {
-    needsLeader: false,
-    sizes: { choices: [3, 4, 5, 7], minimum: 2, maximum: MAX_PARTICIPANTS },
-  },
-  replicas: { fields: [] },
   presentation: {
     epochName: 'transaction',
     logs: 'own',

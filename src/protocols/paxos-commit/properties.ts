@@ -13,8 +13,13 @@ import {
   violation,
 } from '../../kit/internal.ts';
 import { finalDecisions } from '../families/commit/decisions.ts';
-import { appendedRecords, decisionsAgree, type Logged } from '../families/commit/log.ts';
-import { operationOf, type TransactionId } from '../families/commit/transactions.ts';
+import {
+  appendedRecords,
+  commitsAreUnanimous,
+  decisionsAgree,
+  type Logged,
+} from '../families/commit/log.ts';
+import { operationOf } from '../families/commit/transactions.ts';
 import { assignRoles, type Configuration } from './configuration.ts';
 import { findManagerState, type LogRecord, type Value } from './log.ts';
 import { cite } from './paper.ts';
@@ -83,27 +88,12 @@ const aboutWhole = { ...statements.consistency, about: 'whole-transactions' } as
 const decisions = finalDecisions(paxosCommitNode.read);
 const consistency = monitorsOf('always', decisions)(aboutWhole, decisionsAgree);
 
-const allPrepared = always(statements['all-prepared'], () => {
-  const prepared = new Map<
-    TransactionId,
-    { readonly of: readonly NodeId[]; readonly by: Set<NodeId> }
-  >();
-  return ({ node, record }) => {
-    const { kind, transaction } = record;
-    const known = prepared.get(transaction);
-    if (kind === 'prepared') {
-      if (known === undefined) prepared.set(transaction, { of: record.rms, by: new Set([node]) });
-      else known.by.add(node);
-    }
-    const missing = known?.of.filter((rm) => rm !== node && !known.by.has(rm)) ?? [];
-    return kind !== 'commit' || missing.length === 0
-      ? null
-      : violation(
-          [node, ...missing],
-          `${node} commits ${operationOf(transaction)}, but ${formatList(missing)} ${missing.length === 1 ? 'was' : 'were'} never prepared.`,
-        );
-  };
-});
+const allPrepared = always(statements['all-prepared'], () =>
+  commitsAreUnanimous<LogRecord>(
+    (record) => (record.kind === 'prepared' ? record.rms : null),
+    (missing) => `${formatList(missing)} ${missing.length === 1 ? 'was' : 'were'} never prepared`,
+  ),
+);
 
 const oneValue = always(statements['one-value'], (setup) => {
   const { quorum } = configurationOf(setup);

@@ -8,7 +8,7 @@ import {
   violatedUnder,
 } from '../../kit/internal.ts';
 import { measureCommits } from '../families/commit/measures.ts';
-import { MAX_PARTICIPANTS } from '../families/commit/transactions.ts';
+import { commitOptions } from '../families/commit/options.ts';
 import { describeMessage, describeNode, describePart, narrate } from './explain.ts';
 import { checkParameters, cite, rules, threePhaseParameters } from './paper.ts';
 import { coverage, properties } from './properties.ts';
@@ -43,12 +43,12 @@ const guarantees: readonly Guarantee[] = [
 
 /** Three-phase commit, with crash-only, majority and E3PC termination. */
 export const threePhaseCommit: Protocol = defineProtocol({
+  ...commitOptions,
   id: 'three-phase-commit',
   title: 'Three-phase commit',
   summary:
     'A pre-commit phase lets participants finish a transaction after the coordinator crashes, but a network partition can violate atomicity.',
   revision: 2,
-  family: 'Atomic commitment',
   paper: cite('7.5'),
   node: threePhaseNode,
   parameters: threePhaseParameters,
@@ -69,11 +69,6 @@ export const threePhaseCommit: Protocol = defineProtocol({
     // A retry at another coordinator would start a second transaction.
     settings: () => ({ attempts: 1 }),
   },
-  cluster: {
-    needsLeader: false,
-    sizes: { choices: [3, 4, 5, 7], minimum: 2, maximum: MAX_PARTICIPANTS },
-  },
-  replicas: { fields: [] },
   presentation: {
     topology: (cluster) =>
       starTopology(cluster, ({ state, status }) => status !== 'down' && describeNode(state).leads),

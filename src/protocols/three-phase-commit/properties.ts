@@ -13,7 +13,12 @@ import {
   violation,
 } from '../../kit/internal.ts';
 import { finalDecisions } from '../families/commit/decisions.ts';
-import { appendedRecords, decisionsAgree, type Logged } from '../families/commit/log.ts';
+import {
+  appendedRecords,
+  commitsAreUnanimous,
+  decisionsAgree,
+  type Logged,
+} from '../families/commit/log.ts';
 import { operationOf, type TransactionId } from '../families/commit/transactions.ts';
 import type { LogRecord } from './log.ts';
 import { cite } from './paper.ts';
@@ -60,28 +65,12 @@ const aboutWhole = { ...statements.atomicity, about: 'whole-transactions' } as c
 const decisions = finalDecisions(threePhaseNode.read);
 const atomicity = monitorsOf('always', decisions)(aboutWhole, decisionsAgree);
 
-const unanimity = always(statements.unanimity, () => {
-  const yes = new Map<
-    TransactionId,
-    { readonly of: readonly NodeId[]; readonly by: Set<NodeId> }
-  >();
-  return ({ node, record }) => {
-    const { kind, transaction } = record;
-    const votes = yes.get(transaction);
-    if (kind === 'yes') {
-      if (votes === undefined) yes.set(transaction, { of: record.sites, by: new Set([node]) });
-      else votes.by.add(node);
-    }
-    // The last vote and the commit may become known in one step.
-    const missing = votes?.of.filter((each) => each !== node && !votes.by.has(each)) ?? [];
-    return kind !== 'commit' || missing.length === 0
-      ? null
-      : violation(
-          [node, ...missing],
-          `${node} commits ${operationOf(transaction)}, but ${formatList(missing)} never voted yes.`,
-        );
-  };
-});
+const unanimity = always(statements.unanimity, () =>
+  commitsAreUnanimous<LogRecord>(
+    (record) => (record.kind === 'yes' ? record.sites : null),
+    (missing) => `${formatList(missing)} never voted yes`,
+  ),
+);
 
 /** The state that each decision rules out at sites that have not crashed. */
 const excludedBy = { commit: 'uncertain', abort: 'committable' } as const;

@@ -8,7 +8,7 @@ import {
   violatedUnder,
 } from '../../kit/internal.ts';
 import { measureCommits } from '../families/commit/measures.ts';
-import { MAX_PARTICIPANTS } from '../families/commit/transactions.ts';
+import { commitOptions } from '../families/commit/options.ts';
 import { describeMessage, describeNode, describePart, narrate, whyNot } from './explain.ts';
 import { cite, rules, twoPhaseParameters } from './paper.ts';
 import { coverage, liveness, safety } from './properties.ts';
@@ -32,12 +32,12 @@ const guarantees: readonly Guarantee[] = [
 
 /** Two-phase commit with presumed abort. */
 export const twoPhaseCommit: Protocol = defineProtocol({
+  ...commitOptions,
   id: 'two-phase-commit',
   title: 'Two-phase commit',
   summary:
     'A coordinator collects votes so that a transaction commits on all nodes or on none. If it crashes, prepared participants block.',
   revision: 2,
-  family: 'Atomic commitment',
   paper: cite('The presumed abort protocol'),
   node: twoPhaseNode,
   parameters: twoPhaseParameters,
@@ -53,11 +53,6 @@ export const twoPhaseCommit: Protocol = defineProtocol({
     isBlocked: ({ role }) => role === 'blocked',
   }),
   clients: { operations: ['transaction', 'put'] },
-  cluster: {
-    needsLeader: false,
-    sizes: { choices: [3, 4, 5, 7], minimum: 2, maximum: MAX_PARTICIPANTS },
-  },
-  replicas: { fields: [] },
   presentation: {
     topology: (cluster) =>
       starTopology(cluster, ({ state, status }) => status !== 'down' && describeNode(state).leads),

@@ -80,6 +80,31 @@ export const decisionsAgree = () => {
   };
 };
 
+/**
+ * Checks commit validity: a server commits only after all participants have voted yes.
+ * `participantsIn` returns the participants that a yes vote lists, and null for other records.
+ */
+export const commitsAreUnanimous = <LogRecord extends CommitRecord>(
+  participantsIn: (record: LogRecord) => readonly NodeId[] | null,
+  describeMissing: (missing: readonly NodeId[]) => string,
+) => {
+  const votes = new Map<TransactionId, { of: readonly NodeId[]; by: Set<NodeId> }>();
+  return ({ node, record }: Logged<LogRecord>): Violation | null => {
+    const { kind, transaction } = record;
+    const known = votes.get(transaction);
+    const of = participantsIn(record);
+    if (of !== null) {
+      if (known === undefined) votes.set(transaction, { of, by: new Set([node]) });
+      else known.by.add(node);
+    }
+    // The last vote and the commit may become known in one step.
+    const missing = known?.of.filter((each) => each !== node && !known.by.has(each)) ?? [];
+    if (kind !== 'commit' || missing.length === 0) return null;
+    const sentence = `${node} commits ${operationOf(transaction)}, but ${describeMissing(missing)}.`;
+    return violation([node, ...missing], sentence);
+  };
+};
+
 /** Formats a record. A star marks a forced record, and parentheses one that is only in memory. */
 export const recordText = (
   { forced, kind, transaction }: CommitRecord,
