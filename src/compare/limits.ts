@@ -1,3 +1,4 @@
+import { sum } from '../sim/arithmetic.ts';
 import type { Experiment } from '../sim/experiment.ts';
 import type { ClientSpecification, Scenario } from '../sim/scenario.ts';
 
@@ -17,9 +18,6 @@ const overLimit = (amount: number, limit: number, unit: string, fix: string): st
   amount > limit
     ? `This needs ${formatCount(amount)} ${unit}, but the limit is ${formatCount(limit)}. ${fix}.`
     : null;
-
-const sum = (values: readonly number[]): number =>
-  values.reduce((total, value) => total + value, 0);
 
 const requestsPerSecond = ({ workload }: ClientSpecification): number =>
   workload === undefined ? 0 : 2_000_000 / Math.max(1, sum(workload.everyMicros));

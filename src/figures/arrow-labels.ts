@@ -1,4 +1,5 @@
-import { type BoxShape, clamp, type Point, type Subject } from './shapes.ts';
+import { clamp } from '../sim/arithmetic.ts';
+import type { BoxShape, Point, Subject } from './shapes.ts';
 import { FONT, fitText, textWidth } from './text.ts';
 
 const HEIGHT = 19;

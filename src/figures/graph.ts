@@ -1,9 +1,9 @@
+import { clamp } from '../sim/arithmetic.ts';
 import type { GraphDiagram, GraphVertex } from '../sim/figure.ts';
 import {
   arrow,
   box,
   boxWidth,
-  clamp,
   INK,
   type Layout,
   LINE_HEIGHT,

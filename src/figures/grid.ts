@@ -1,9 +1,9 @@
+import { clamp } from '../sim/arithmetic.ts';
 import type { GridDiagram } from '../sim/figure.ts';
 import {
   band,
   box,
   boxWidth,
-  clamp,
   heading,
   headingsWidth,
   type Layout,

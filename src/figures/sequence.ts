@@ -1,9 +1,9 @@
+import { clamp } from '../sim/arithmetic.ts';
 import type { Lifeline, SequenceDiagram } from '../sim/figure.ts';
 import { type DrawnArrow, placeLabels } from './arrow-labels.ts';
 import {
   arrow,
   band,
-  clamp,
   crossPath,
   cssColour,
   cutPath,

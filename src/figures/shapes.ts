@@ -1,3 +1,4 @@
+import { clamp } from '../sim/arithmetic.ts';
 import type { BoxStyle, FigureBox, FigureColour, FigureHeading } from '../sim/figure.ts';
 import { epochColour, toneColour, valueColour } from '../ui/epoch.ts';
 import { FONT, fitText, textWidth } from './text.ts';
@@ -70,10 +71,6 @@ export const INK = 'var(--ink)';
 export const SOFT = 'var(--soft)';
 export const TRACK = 'var(--track)';
 export const LINE_HEIGHT = 15;
-
-/** Limits a number to a range. */
-export const clamp = (value: number, minimum: number, maximum: number): number =>
-  Math.max(minimum, Math.min(maximum, value));
 
 /** Returns the CSS colour for a figure colour. */
 export const cssColour = (colour: FigureColour = 'neutral'): string => {

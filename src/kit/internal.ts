@@ -1,5 +1,6 @@
 // The entry point of the built-in protocols. It is not published, so its names can change.
 
+export { mean, sum } from '../sim/arithmetic.ts';
 export { describeClient } from '../sim/client.ts';
 export { Cluster } from '../sim/cluster.ts';
 export type { AnyEffect, WireMessage } from '../sim/effect.ts';

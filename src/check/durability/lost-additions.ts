@@ -1,3 +1,4 @@
+import { sum } from '../../sim/arithmetic.ts';
 import { type HistoryOperation, precedesInRealTime } from '../history.ts';
 
 /** Beyond this many possible totals, only the lowest and the highest are used. */
@@ -8,8 +9,6 @@ const TOLERANCE = 1e-6;
 const amountOf = ({ operation }: HistoryOperation): number =>
   operation.kind === 'add' ? operation.amount : 0;
 
-const sumOf = (amounts: readonly number[]): number => amounts.reduce((sum, each) => sum + each, 0);
-
 const totalRead = ({ result }: HistoryOperation): number =>
   result?.kind === 'number' || result?.kind === 'value' ? Number(result.value) : Number.NaN;
 
@@ -17,7 +16,7 @@ const totalRead = ({ result }: HistoryOperation): number =>
 const subsetSums = (amounts: readonly number[]): ReadonlySet<number> | null => {
   const sums = new Set([0]);
   for (const amount of amounts) {
-    for (const sum of [...sums]) sums.add(sum + amount);
+    for (const partial of [...sums]) sums.add(partial + amount);
     if (sums.size > MAX_TOTALS) return null;
   }
   return sums;
@@ -36,14 +35,14 @@ export const missingFromTotal = (
 ): HistoryOperation | undefined => {
   const required = additions.filter(isRequired);
   const optional = additions.filter((each) => !isRequired(each)).map(amountOf);
-  const surplus = total - sumOf(required.map(amountOf));
+  const surplus = total - sum(required.map(amountOf));
   const possible = subsetSums(optional);
   if (possible?.has(surplus)) return undefined;
   const exact = required.findLast((each) => possible?.has(surplus + amountOf(each)));
   if (exact !== undefined) return exact;
-  if (surplus < sumOf(optional.filter((amount) => amount < 0)) - TOLERANCE)
+  if (surplus < sum(optional.filter((amount) => amount < 0)) - TOLERANCE)
     return required.findLast((each) => amountOf(each) > 0);
-  if (surplus > sumOf(optional.filter((amount) => amount > 0)) + TOLERANCE)
+  if (surplus > sum(optional.filter((amount) => amount > 0)) + TOLERANCE)
     return required.findLast((each) => amountOf(each) < 0);
   return undefined;
 };

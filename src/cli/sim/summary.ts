@@ -1,6 +1,7 @@
 import { type Distribution, distributionOf } from '../../check/metrics/distribution.ts';
 import { formatInteger } from '../../kit/words.ts';
 import { textTable } from '../../scenario/table.ts';
+import { sum } from '../../sim/arithmetic.ts';
 import type { Protocol } from '../../sim/protocol.ts';
 import type { RunReport } from './report.ts';
 import type { SeedResult } from './run-seed.ts';
@@ -93,9 +94,9 @@ const measuresTable = (reports: readonly RunReport[]): string => {
 const meanOf = (
   values: readonly number[],
 ): { readonly mean: number; readonly error: number | null } => {
-  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  const mean = sum(values) / values.length;
   if (values.length < 2) return { mean, error: null };
-  const squares = values.reduce((sum, value) => sum + (value - mean) ** 2, 0);
+  const squares = sum(values.map((value) => (value - mean) ** 2));
   return { mean, error: Math.sqrt(squares / (values.length - 1) / values.length) };
 };
 

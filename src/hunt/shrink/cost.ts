@@ -1,3 +1,4 @@
+import { sum } from '../../sim/arithmetic.ts';
 import { type Intervention, interventionFacts } from '../../sim/intervention.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { milliseconds } from '../../sim/time.ts';
@@ -47,8 +48,6 @@ const INTERVENTIONS_A_SERVER = 2;
  */
 export const costOf = (scenario: Scenario): readonly number[] => {
   const { script, nodes, clients, untilMicros, seed } = scenario;
-  const sum = (values: readonly number[]): number =>
-    values.reduce((total, each) => total + each, 0);
   return [
     script.length + INTERVENTIONS_A_SERVER * nodes,
     clients.length,

@@ -1,3 +1,4 @@
+import { clamp } from '../../sim/arithmetic.ts';
 import type { Micros } from '../../sim/time.ts';
 
 /** The range of virtual time that the diagram shows, in possibly fractional microseconds. */
@@ -75,6 +76,3 @@ export const fitWindow = (knownUntilMicros: Micros): TimeWindow => {
 /** Returns the span to show while following: eight real seconds of playback, clamped to 0.6–30 s. */
 export const followSpanMicros = (speed: number): number =>
   clamp(speed * 8_000_000, 600_000, 30_000_000);
-
-const clamp = (value: number, minimum: number, maximum: number): number =>
-  Math.min(Math.max(value, minimum), maximum);

@@ -5,10 +5,11 @@ import { describeFigure } from '../../figures/describe.ts';
 import { layoutFigure } from '../../figures/layout.ts';
 import { Sections } from '../../figures/Sections.tsx';
 import type { SubjectHandlers } from '../../figures/ShapeView.tsx';
-import { clamp, type Size, type Subject } from '../../figures/shapes.ts';
+import type { Size, Subject } from '../../figures/shapes.ts';
 import type { Selection } from '../../session/state.ts';
 import { type Session, useOwnSession, useSession } from '../../session/store.ts';
 import { pointersAt } from '../../session/story/pointers.ts';
+import { clamp } from '../../sim/arithmetic.ts';
 import type { Figure } from '../../sim/figure.ts';
 import styles from './FigurePanel.module.css';
 

@@ -3,6 +3,7 @@ import {
   type Measure,
   type MetricsCollector,
   type Micros,
+  mean,
   measure,
   type NodeId,
 } from '../../kit/internal.ts';
@@ -33,7 +34,7 @@ export interface Epidemic {
 }
 
 const average = (values: readonly number[]): number | null =>
-  values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
+  values.length === 0 ? null : mean(values);
 
 /**
  * Tracks each update incrementally and computes the residue, traffic and delay of section 1.4. A site that

@@ -9,10 +9,11 @@ import {
   nodeHeading,
   recentEvents,
   type SequenceDiagram,
+  sum,
 } from '../../kit/internal.ts';
 import { crossingOf, type Journey, type RecordedCut, readCuts, readJourneys } from './cuts.ts';
 import { snapshotNode } from './snapshot.ts';
-import { recordedMoney, sum } from './state.ts';
+import { recordedMoney } from './state.ts';
 
 const PHASES = ['before', 'snapshot', 'after'];
 /** The number of transfers drawn on each side of the cut, besides those that cross it. */

@@ -13,6 +13,7 @@ import {
   overChannels,
   type RequestId,
   sendInOrder,
+  sum,
   withEntry,
 } from '../../kit/internal.ts';
 import {
@@ -21,7 +22,6 @@ import {
   type Recording,
   recordedMoney,
   type SnapshotId,
-  sum,
   type Types,
 } from './state.ts';
 

@@ -1,10 +1,11 @@
-import type {
-  ChannelAck,
-  Channels,
-  NodeId,
-  RequestId,
-  Sequenced,
-  WithDefaults,
+import {
+  type ChannelAck,
+  type Channels,
+  type NodeId,
+  type RequestId,
+  type Sequenced,
+  sum,
+  type WithDefaults,
 } from '../../kit/internal.ts';
 import type { Parameters, RuleId } from './paper.ts';
 
@@ -63,10 +64,6 @@ export type Types = WithDefaults<{
   rule: RuleId;
   role: 'running';
 }>;
-
-/** Adds up amounts of money. */
-export const sum = (amounts: Iterable<number>): number =>
-  [...amounts].reduce((total, amount) => total + amount, 0);
 
 /** Returns the money in a recording: the balance and the incoming channels. */
 export const recordedMoney = ({ balance, inTransit }: Recording): number =>

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { assign } from 'xstate';
+import { mean } from '../arithmetic.ts';
 import type { Intervention, LinkSettings, ScriptEntry } from '../intervention.ts';
 import type { Protocol } from '../protocol.ts';
 import { protocolSetup } from '../protocol-setup.ts';
@@ -36,9 +37,6 @@ const latenciesIn = (run: Run): readonly number[] =>
   sentIn(run)
     .map(({ sentAtMicros, arrivesAtMicros }) => arrivesAtMicros - sentAtMicros)
     .sort((one, other) => one - other);
-
-const mean = (values: readonly number[]): number =>
-  values.reduce((sum, each) => sum + each, 0) / values.length;
 
 describe('non-uniform latencies', () => {
   const spread = (name: LinkSettings['spread']): readonly number[] =>

@@ -1,5 +1,6 @@
+import { clamp } from '../../sim/arithmetic.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
-import { type Box, boxesOverlap, clamp, type Point, type Size } from '../layout/geometry.ts';
+import { type Box, boxesOverlap, type Point, type Size } from '../layout/geometry.ts';
 import { type Lane, laneX, laneY } from '../links/lanes.ts';
 
 const PILL_HEIGHT = 22;

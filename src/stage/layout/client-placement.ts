@@ -1,6 +1,7 @@
+import { clamp } from '../../sim/arithmetic.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
 import type { Regions, Scenario } from '../../sim/scenario.ts';
-import { type Box, clamp, distance, overlapArea, type Point, type Size } from './geometry.ts';
+import { type Box, distance, overlapArea, type Point, type Size } from './geometry.ts';
 import { SPACE_BETWEEN } from './node-metrics.ts';
 
 /** The position of a client's request and waiting time relative to its card. */

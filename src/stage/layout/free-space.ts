@@ -1,7 +1,7 @@
+import { clamp } from '../../sim/arithmetic.ts';
 import type { Outline } from '../partitions/boundaries.ts';
 import {
   type Box,
-  clamp,
   insidePolygon,
   overlapArea,
   type Point,

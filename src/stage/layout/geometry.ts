@@ -1,3 +1,5 @@
+import { clamp } from '../../sim/arithmetic.ts';
+
 /** A position on the stage in CSS pixels, from its top left corner. */
 export interface Point {
   readonly x: number;
@@ -39,10 +41,6 @@ export const distanceToSegment = (point: Point, a: Point, b: Point): number => {
   const share = ((point.x - a.x) * alongX + (point.y - a.y) * alongY) / square;
   return distance(point, interpolate(a, b, Math.min(1, Math.max(0, share))));
 };
-
-/** Limits a value to a range. The minimum wins if the range is empty. */
-export const clamp = (value: number, minimum: number, maximum: number): number =>
-  Math.min(Math.max(value, minimum), Math.max(minimum, maximum));
 
 /** Returns the distance from a point to a box, or 0 inside it. */
 export const distanceToBox = (point: Point, { left, top, right, bottom }: Box): number =>

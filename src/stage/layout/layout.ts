@@ -1,4 +1,5 @@
 import { type Camera, stageToScreen } from '../../session/view/camera.ts';
+import { clamp } from '../../sim/arithmetic.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
 import {
   CLIENT_CARD,
@@ -8,7 +9,7 @@ import {
   nearestFreePlacement,
 } from './client-placement.ts';
 import { largestFittingMetrics } from './fitting-metrics.ts';
-import { type Box, boxesOverlap, clamp, distance, type Point, type Size } from './geometry.ts';
+import { type Box, boxesOverlap, distance, type Point, type Size } from './geometry.ts';
 import {
   MIN_VALUE_PIXELS,
   type NodeMetrics,

@@ -1,4 +1,5 @@
-import { type Box, clamp, type Point, type Size } from './geometry.ts';
+import { clamp } from '../../sim/arithmetic.ts';
+import type { Box, Point, Size } from './geometry.ts';
 
 /**
  * The level of detail of a node, from log and value (`full`) through one of them (`compact`, `small`),

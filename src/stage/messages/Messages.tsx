@@ -1,8 +1,8 @@
 import { type MouseEvent, type RefObject, useLayoutEffect, useRef } from 'react';
 import { type SessionState, useOwnSession } from '../../session/store.ts';
+import { clamp } from '../../sim/arithmetic.ts';
 import type { MessageId } from '../../sim/identifiers.ts';
 import type { StageHighlight } from '../highlight.ts';
-import { clamp } from '../layout/geometry.ts';
 import { clickedLink, linksPath } from '../links/link-lines.ts';
 import { stagePoint } from '../pointer/gesture.ts';
 import { stageHighlightOf, stageViewOf, useDrawing } from '../use-stage.ts';

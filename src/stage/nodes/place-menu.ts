@@ -1,6 +1,7 @@
+import { clamp } from '../../sim/arithmetic.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
 import { boxAt } from '../layout/free-space.ts';
-import { type Box, clamp, overlapArea, type Size } from '../layout/geometry.ts';
+import { type Box, overlapArea, type Size } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { nodeBox, nodeParts } from '../layout/node-metrics.ts';
 

@@ -1,5 +1,6 @@
+import { clamp } from '../../sim/arithmetic.ts';
 import type { NodeId } from '../../sim/identifiers.ts';
-import { type Box, clamp, overlapArea, type Point } from '../layout/geometry.ts';
+import { type Box, overlapArea, type Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { obstaclesOf } from '../layout/layout.ts';
 import { nodeParts } from '../layout/node-metrics.ts';

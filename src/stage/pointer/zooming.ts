@@ -1,4 +1,5 @@
-import { clamp, distance, interpolate, type Point } from '../layout/geometry.ts';
+import { clamp } from '../../sim/arithmetic.ts';
+import { distance, interpolate, type Point } from '../layout/geometry.ts';
 
 /** The midpoint of two fingers and their distance in pixels. */
 export interface Pinch {

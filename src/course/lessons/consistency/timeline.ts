@@ -1,4 +1,5 @@
 import type { HistoryOperation } from '../../../check/history.ts';
+import { clamp } from '../../../sim/arithmetic.ts';
 
 /** The width of the timeline. */
 export const TICKS = 20;
@@ -28,9 +29,6 @@ export interface Bar {
 
 /** The part of a bar that is being moved. */
 export type Grip = 'start' | 'end' | 'whole';
-
-const clamp = (value: number, low: number, high: number): number =>
-  Math.max(low, Math.min(high, value));
 
 /** A client has one operation in progress at a time. */
 const fits = (bars: readonly Bar[], bar: Bar): boolean =>

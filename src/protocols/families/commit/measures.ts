@@ -4,6 +4,7 @@ import {
   measure,
   type NodeId,
   type NodeState,
+  sum,
 } from '../../../kit/internal.ts';
 import { appendedRecords, type CommitLog, type CommitRecord } from './log.ts';
 import { coordinatorOf } from './transactions.ts';
@@ -55,7 +56,6 @@ export const measureCommits =
       },
       measures: () => {
         const blocks = [...ended, ...[...blockedSince.values()].map((since) => lastMicros - since)];
-        const total = blocks.reduce((sum, micros) => sum + micros, 0);
         const longest = blocks.length === 0 ? null : inMilliseconds(Math.max(...blocks));
         const first = 'transactions that their original coordinator';
         return [
@@ -65,7 +65,7 @@ export const measureCommits =
           measure(
             'time-blocked',
             'time spent blocked while holding locks, summed over all nodes',
-            inMilliseconds(total),
+            inMilliseconds(sum(blocks)),
             'ms',
           ),
           measure('longest-block', 'the longest time that a node was blocked', longest, 'ms'),
