@@ -64,8 +64,8 @@ const mayRead = (reader, text, path) =>
 function createFollower(sources) {
   /** @type {Map<string, string[]>} */
   const dependents = new Map();
+  // The registry loads every protocol, but a test uses only those that it asks for.
   for (const [path, text] of sources)
-    // The registry loads every protocol, but a test uses only those that it asks for.
     for (const target of isCode(path) ? referencesOf(path, text) : [])
       if (path !== REGISTRY || protocolOf(target) === undefined)
         dependents.set(target, [...(dependents.get(target) ?? []), path]);
