@@ -63,7 +63,8 @@ const commands = [
   },
 ];
 
-const quorate = defineCommand(async ([first, ...rest], terminal) => {
+/** Runs the command that its first argument names. */
+export const quorateCommand = defineCommand(async ([first, ...rest], terminal) => {
   const [name = '--help', ...args] =
     first === 'help' ? ([rest[0], '--help'] as const) : ([first, ...rest] as const);
   const command = commands.find((each) => each.name === name);
@@ -80,5 +81,8 @@ const quorate = defineCommand(async ([first, ...rest], terminal) => {
 /** Runs `quorate` with this process's arguments, after a command name if one is given. */
 export const main = async (...command: readonly string[]): Promise<void> => {
   exitOnOutputError();
-  process.exitCode = await quorate([...command, ...process.argv.slice(2)], processTerminal());
+  process.exitCode = await quorateCommand(
+    [...command, ...process.argv.slice(2)],
+    processTerminal(),
+  );
 };
