@@ -34,7 +34,6 @@ export {
   /** @deprecated */ writesAcrossServers,
 } from '../kit/experiments.ts';
 export {
-  /** @deprecated */ colouredByValue,
   /** @deprecated */ describeValues,
   /** @deprecated */ lastCells,
   /** @deprecated */ lazyNodeDescription,
@@ -44,12 +43,7 @@ export {
   /** @deprecated */ nodeAndLinkFaults,
 } from '../kit/faults.ts';
 export {
-  /** @deprecated */ nodeHeading,
-  /** @deprecated */ recentEvents,
-} from '../kit/figures/input.ts';
-export {
   /** @deprecated */ latestKey,
-  /** @deprecated */ versionGraph,
 } from '../kit/figures/version-graph.ts';
 export {
   /** @deprecated */ type Answer,
@@ -68,19 +62,13 @@ export {
   /** @deprecated */ Connectivity,
 } from '../kit/liveness/connectivity.ts';
 export {
-  /** @deprecated */ settlingLiveness,
-} from '../kit/liveness/settling.ts';
-export {
   /** @deprecated */ isUnpartitioned,
   /** @deprecated */ type StableView,
-  /** @deprecated */ stableLiveness,
-  /** @deprecated */ taskLiveness,
 } from '../kit/liveness/stable.ts';
 export type {
   /** @deprecated */ Obligation,
 } from '../kit/liveness/tasks.ts';
 export {
-  /** @deprecated */ fullQuorum,
   /** @deprecated */ fullyConnected,
   /** @deprecated */ localService,
   /** @deprecated */ type QuorumRequirement,
@@ -95,22 +83,16 @@ export {
   /** @deprecated */ measure,
 } from '../kit/measures.ts';
 export {
-  /** @deprecated */ coverChanges,
-  /** @deprecated */ coverCompletion,
   /** @deprecated */ coverNote,
 } from '../kit/monitors/coverage.ts';
 export {
-  /** @deprecated */ onlyKinds,
   /** @deprecated */ type Property,
   /** @deprecated */ relevanceOf,
   /** @deprecated */ withRelevance,
 } from '../kit/monitors/fact-monitors.ts';
 export {
-  /** @deprecated */ honestOnly,
-  /** @deprecated */ mapFacts,
   /** @deprecated */ type ServerChange,
   /** @deprecated */ serverChanges,
-  /** @deprecated */ withMemory,
 } from '../kit/monitors/fact-reading.ts';
 export type {
   /** @deprecated */ DefinedNode,
@@ -397,9 +379,6 @@ export {
   /** @deprecated */ effectsByKind,
 } from '../sim/effects-by-kind.ts';
 export type {
-  /** @deprecated */ Evaluation,
-} from '../sim/evaluation.ts';
-export type {
   /** @deprecated */ Level,
   /** @deprecated */ NamedExperiment,
   /** @deprecated */ PublishedFigure,
@@ -419,9 +398,6 @@ export type {
 export {
   /** @deprecated */ hashOf,
 } from '../sim/fingerprint.ts';
-export type {
-  /** @deprecated */ Glossary,
-} from '../sim/glossary.ts';
 export type {
   /** @deprecated */ OperationId,
 } from '../sim/identifiers.ts';
@@ -483,10 +459,8 @@ export {
 export type {
   /** @deprecated */ Scenario,
 } from '../sim/scenario.ts';
-export {
-  /** @deprecated */ type Signature,
-  /** @deprecated */ signatureOf,
-  /** @deprecated */ unforgeable,
+export type {
+  /** @deprecated */ Signature,
 } from '../sim/signature.ts';
 export type {
   /** @deprecated */ StoryWords,

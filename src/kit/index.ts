@@ -2,11 +2,14 @@
 
 // biome-ignore lint/performance/noReExportAll: the deprecated names are listed in one place
 export * from '../deprecated/exports.ts';
+export type { Evaluation } from '../sim/evaluation.ts';
+export type { Glossary } from '../sim/glossary.ts';
 export { type NodeId, operationIdOf, type RequestId } from '../sim/identifiers.ts';
 export type { Operation } from '../sim/operation.ts';
 export type { Figures, Protocol } from '../sim/protocol.ts';
 export { SharedList } from '../sim/shared-list.ts';
 export { SharedMap } from '../sim/shared-map.ts';
+export { signatureOf, unforgeable } from '../sim/signature.ts';
 export { type Micros, milliseconds as ms, seconds } from '../sim/time.ts';
 export { defineStories } from '../story/parse-story.ts';
 export {
@@ -19,20 +22,36 @@ export {
   type Sequenced,
   sendInOrder,
 } from './channel.ts';
-export { messageDescriber, narrator, nodeDescription } from './explain.ts';
+export { colouredByValue, messageDescriber, narrator, nodeDescription } from './explain.ts';
 export { holdsUnder, nonByzantineFaults, violatedUnder } from './faults.ts';
+export { nodeHeading, recentEvents } from './figures/input.ts';
 export { logGrid } from './figures/log-grid.ts';
 export { sequenceDiagram } from './figures/sequence.ts';
+export { versionGraph } from './figures/version-graph.ts';
 export { leaderLiveness } from './liveness/leader.ts';
+export { settlingLiveness } from './liveness/settling.ts';
+export { stableLiveness, taskLiveness } from './liveness/stable.ts';
 export {
   responseLiveness,
   terminationLiveness,
 } from './liveness/tasks.ts';
-export { majorityQuorum } from './liveness/terms.ts';
+export { fullQuorum, majorityQuorum } from './liveness/terms.ts';
 export { countingCases } from './monitors/counting.ts';
-export { coverageChecks } from './monitors/coverage.ts';
-export { agreeByKey, monitorsOf, stateless, violation } from './monitors/fact-monitors.ts';
-export { type FactSources, volatileFacts } from './monitors/fact-reading.ts';
+export { coverageChecks, coverChanges, coverCompletion } from './monitors/coverage.ts';
+export {
+  agreeByKey,
+  monitorsOf,
+  onlyKinds,
+  stateless,
+  violation,
+} from './monitors/fact-monitors.ts';
+export {
+  type FactSources,
+  honestOnly,
+  mapFacts,
+  volatileFacts,
+  withMemory,
+} from './monitors/fact-reading.ts';
 export { stableFacts } from './monitors/stable-facts.ts';
 export type { NodeContext, ServerState, WithDefaults } from './node/types.ts';
 export { defineNode } from './node.ts';

@@ -1,7 +1,12 @@
 import { pageName, renderPage } from './markdown.ts';
 
 const sources = import.meta.glob<string>(
-  ['../../docs/*.md', '../../protocols/README.md', '../../protocols/*/README.md'],
+  [
+    '../../docs/*.md',
+    '../../protocols/README.md',
+    '../../protocols/*/README.md',
+    '!**/families/README.md',
+  ],
   {
     query: '?raw',
     import: 'default',

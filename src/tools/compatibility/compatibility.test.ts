@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { quorateCommand } from '../../cli/main.ts';
 import { temporaryFolder } from '../../cli/testing/temporary-folder.ts';
-import * as engine from '../../engine.ts';
-import * as kit from '../../kit/index.ts';
+import { loadProtocol } from '../../protocols/index.ts';
 import { huntBenchmarkCommand } from '../hunt-benchmark/command.ts';
 import { root } from '../tooling/process.mjs';
 import commands from './released/commands.json';
@@ -34,15 +33,17 @@ it('reports a lost name or place, and accepts an added one', () => {
 });
 
 it.each([
-  ['quorate', 'src/kit/index.ts', kit],
-  ['quorate/engine', 'src/engine.ts', engine],
-])('%s exports every released value and type', (name, file, module) => {
-  const types = exportsOf(join(root, file)).map((each) => each.name);
-  expect(lostNames(exported[name], { values: Object.keys(module), types })).toEqual([]);
+  ['quorate', 'src/kit/index.ts'],
+  ['quorate/engine', 'src/engine.ts'],
+])('%s exports every released value and type', (name, file) => {
+  const all = exportsOf(join(root, file));
+  const values = all.filter(({ isType }) => !isType).map((each) => each.name);
+  const types = all.map((each) => each.name);
+  expect(lostNames(exported[name], { values, types })).toEqual([]);
 });
 
 it.each(Object.entries(protocols))('%s keeps its members and IDs', async (id, pinned) => {
-  const protocol = await engine.loadProtocol(id);
+  const protocol = await loadProtocol(id);
   expect(protocol?.id).toBe(id);
   expect(lostNames(pinned, protocolSurface(protocol))).toEqual([]);
 });

@@ -1,0 +1,45 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { root } from '../tooling/process.mjs';
+import { docstringOf, exportsOf } from './testing/exports.ts';
+
+const core = exportsOf(join(root, 'src/kit/index.ts'), false);
+const deprecated = exportsOf(join(root, 'src/deprecated/exports.ts')).map(({ name }) => name);
+
+const docs = join(root, 'src/docs');
+const API_PAGES = ['api.md', 'toolkit.md', 'write-a-figure.md'];
+
+/** Lists the words in a page's inline code and code blocks. */
+const codeWordsIn = (page: string): readonly string[] =>
+  (readFileSync(join(docs, page), 'utf8').match(/```.*?```|`[^`\n]+`/gs) ?? []).flatMap(
+    (code) => code.match(/\w+/g) ?? [],
+  );
+
+it('keeps the core small, and deprecates none of it', () => {
+  expect(core.map(({ name }) => name)).toContain('defineProtocol');
+  expect(core.length).toBeLessThanOrEqual(85);
+  expect(core.filter(({ name }) => deprecated.includes(name))).toEqual([]);
+});
+
+it('has a docstring for every core name', () => {
+  expect(core.filter(({ from }) => docstringOf(from.file, from.name) === null)).toEqual([]);
+});
+
+it('has a place in the manual for every core name', () => {
+  const documented = new Set(API_PAGES.flatMap(codeWordsIn));
+  expect(core.map(({ name }) => name).filter((name) => !documented.has(name))).toEqual([]);
+});
+
+it('teaches no deprecated name', () => {
+  const pages = readdirSync(docs).filter((page) => page.endsWith('.md'));
+  const taught = pages.flatMap((page) =>
+    codeWordsIn(page)
+      // On other pages, words such as `split` and `measure` are story actions and commands.
+      .filter(
+        (word) => deprecated.includes(word) && (API_PAGES.includes(page) || /[A-Z]/.test(word)),
+      )
+      .map((word) => `${page}: ${word}`),
+  );
+  expect(taught).toEqual([]);
+});
