@@ -16,7 +16,7 @@ import {
 import { measuring } from './measures.ts';
 import { electionNode } from './node.ts';
 import { checkParameters, cite, parameters, rules } from './paper.ts';
-import { monitors } from './properties.ts';
+import { monitors, safety } from './properties.ts';
 import { stories, storyWords } from './scenarios.ts';
 import { search } from './search.ts';
 
@@ -34,11 +34,9 @@ export const leaderElection: Protocol = defineProtocol({
   rules,
   monitors,
   guarantees: [
-    ...['leader-election/one-leader', 'leader-election/highest-wins'].flatMap((id) => [
-      {
-        ...holdsUnder(id, ['crashes', 'restarts', 'duplication']),
-        roundTripBound: 'answerTimeout',
-      },
+    ...safety.flatMap(({ id }) => [
+      { ...holdsUnder(id, ['crashes', 'duplication']), roundTripBound: 'answerTimeout' },
+      violatedUnder(id, ['crashes', 'restarts']),
       violatedUnder(id, ['cuts']),
     ]),
     holdsUnder('leader-election/liveness', nonByzantineFaults),

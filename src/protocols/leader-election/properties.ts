@@ -1,31 +1,33 @@
 import {
   coverageChecks,
   defineProperties,
-  type EventRecord,
-  formatDuration,
-  type Micros,
   type Monitor,
   type MonitorSetup,
   type NodeId,
+  type Property,
   settlingLiveness,
+  type Violation,
   violation,
 } from '../../kit/internal.ts';
 import { electionNode } from './node.ts';
 import { cite, type Parameters } from './paper.ts';
-import { outranks } from './state.ts';
+import { outranks, type Server } from './state.ts';
 
 const statements = defineProperties('leader-election', cite, {
   'one-leader': {
     title: 'One leader',
     section: 'correctness',
-    claim:
-      'Two servers never both lead for longer than a handover takes: one heartbeat interval plus the answer timeout.',
+    claim: 'No two servers are leader at the same time.',
+  },
+  agreement: {
+    title: 'Agreement',
+    section: 'correctness',
+    claim: 'All servers that name a running server as their leader name the same one.',
   },
   'highest-wins': {
     title: 'The highest running server wins',
     section: 'correctness',
-    claim:
-      'No server wins if a higher one has been running since the start, or for as long as an election can take: one answer timeout, or one per server in a ring.',
+    claim: 'No server wins an election while a server with a higher ID is running.',
   },
   liveness: {
     title: 'Liveness',
@@ -35,64 +37,75 @@ const statements = defineProperties('leader-election', cite, {
 });
 
 const parametersOf = (run: Pick<MonitorSetup, 'parameters'>) => run.parameters as Parameters;
-const isCrash = (record: EventRecord): boolean =>
-  record.kind === 'intervention' && record.entry.intervention.kind === 'kill';
-const leads = (state: EventRecord['after']): boolean => electionNode.read(state)?.role === 'leader';
 
-const oneLeader: Monitor = {
-  ...statements['one-leader'],
+/** The state of every server that is not down. */
+type Running = ReadonlyMap<NodeId, Server>;
+
+/**
+ * Builds a safety monitor that calls `check` whenever a server starts or changes its role or leader.
+ * `winner` is the server that has just become leader, if any.
+ */
+const electionSafety = (
+  property: Property,
+  check: (running: Running, winner: NodeId | null) => Violation | null,
+): Monitor => ({
+  ...property,
   kind: 'always',
   isAboutTime: true,
   isTimedSafety: true,
-  watch: (setup) => {
-    const handoverMicros =
-      parametersOf(setup).heartbeatInterval + parametersOf(setup).answerTimeout;
-    const leadsSince = new Map<NodeId, Micros>();
+  watch: () => {
+    const running = new Map<NodeId, Server>();
     return (record) => {
-      const { after, atMicros, before, node } = record;
-      const [first, second] = leadsSince;
-      if (first && second && atMicros > second[1] + handoverMicros)
-        return violation(
-          [first[0], second[0]],
-          `Split brain: ${first[0]} and ${second[0]} have both been leader for more than ${formatDuration(handoverMicros)}.`,
-        );
-      if (node === null || (before === after && !isCrash(record))) return null;
-      if (isCrash(record) || !leads(after)) leadsSince.delete(node);
-      else if (!leadsSince.has(node)) leadsSince.set(node, atMicros);
-      return null;
-    };
-  },
-};
-
-const highestWins: Monitor = {
-  ...statements['highest-wins'],
-  kind: 'always',
-  isAboutTime: true,
-  isTimedSafety: true,
-  watch: (setup) => {
-    const { algorithm, answerTimeout } = parametersOf(setup);
-    const electionMicros =
-      (answerTimeout + (setup.conditions?.jitterMicros?.[1] ?? 0)) *
-      (algorithm === 'ring' ? setup.nodes.length : 1);
-    const upSince = new Map<NodeId, Micros>();
-    return (record) => {
-      const { after, atMicros, before, kind, node } = record;
+      const { node } = record;
       if (node === null) return null;
-      if (kind === 'start') upSince.set(node, atMicros);
-      if (isCrash(record)) upSince.delete(node);
-      if (before === after || !leads(after) || leads(before)) return null;
-      const higher = [...upSince].findLast(
-        ([id, since]) => outranks(id, node) && since <= Math.max(0, atMicros - electionMicros),
-      );
-      return higher === undefined
-        ? null
-        : violation(
-            [node, higher[0]],
-            `${node} became leader although ${higher[0]} has a higher ID and has not crashed.`,
-          );
+      if (record.kind === 'intervention' && record.entry.intervention.kind === 'kill') {
+        running.delete(node);
+        return null;
+      }
+      const before = running.get(node);
+      const after = electionNode.read(record.after);
+      if (after === null || (before === undefined && record.kind !== 'start')) return null;
+      running.set(node, after);
+      if (before?.role === after.role && before.leader === after.leader) return null;
+      return check(running, after.role === 'leader' ? node : null);
     };
   },
-};
+});
+
+const oneLeader = electionSafety(statements['one-leader'], (running) => {
+  const leaders = [...running].flatMap(([id, { role }]) => (role === 'leader' ? [id] : []));
+  return leaders.length < 2
+    ? null
+    : violation(leaders, `Split brain: ${leaders[0]} and ${leaders[1]} are both leader.`);
+});
+
+/** A server that still names a crashed leader has not joined the next election, so it has no result. */
+const agreement = electionSafety(statements.agreement, (running) => {
+  const [first, ...others] = [...running].flatMap(([id, { leader }]) =>
+    leader !== null && running.has(leader) ? [{ id, leader }] : [],
+  );
+  const other = others.find(({ leader }) => leader !== first?.leader);
+  return first === undefined || other === undefined
+    ? null
+    : violation(
+        [first.id, other.id],
+        `The leader is ${first.leader} according to ${first.id}, but ${other.leader} according to ${other.id}.`,
+      );
+});
+
+const highestWins = electionSafety(statements['highest-wins'], (running, winner) => {
+  if (winner === null) return null;
+  const higher = [...running.keys()].findLast((id) => outranks(id, winner));
+  return higher === undefined
+    ? null
+    : violation(
+        [winner, higher],
+        `${winner} became leader although ${higher} has a higher ID and is running.`,
+      );
+});
+
+/** The safety properties. They depend on timeouts that are never wrong. */
+export const safety: readonly Monitor[] = [oneLeader, agreement, highestWins];
 
 const liveness = settlingLiveness(statements.liveness, {
   read: electionNode.read,
@@ -108,8 +121,7 @@ const liveness = settlingLiveness(statements.liveness, {
 
 /** The properties and coverage checks. */
 export const monitors: readonly Monitor[] = [
-  oneLeader,
-  highestWins,
+  ...safety,
   liveness,
   ...coverageChecks('leader-election', cite, {
     won: {

@@ -33,7 +33,7 @@ question "Which server is the leader after the restart?" field n1 leader at 320 
 - "n5" -> "Correct. The highest running server always takes over, even from a healthy leader."
 - "n4" -> "Not quite. Raft would keep its leader, but here only the ID counts."
 300 ms restart n5
-320 ms "n5 has announced itself without asking, and n4 has stepped down. This takeover gives the bully algorithm its name."
+320 ms "n5 has announced itself without asking, which gives the bully algorithm its name. Until n4 received the message and stepped down, there were two leaders."
 highlight n5
 400 ms partition n1 n2 n3 | n4 n5 "A network partition separates n1, n2 and n3 from n4 and the leader n5."
 question "Which servers lead once the timeouts have expired?" option 2
@@ -45,7 +45,7 @@ highlight n3, n5
 1350 ms heal
 1520 ms "The partition has healed and n3 has stepped down, but the two leaders may have made conflicting decisions. Raft and Paxos prevent this with quorums."
 afterwards "Open the story “Ring election” to see an algorithm in which servers contact only their neighbours."
-expect leader-election/liveness, leader-election/displaced, not leader-election/one-leader, not leader-election/highest-wins
+expect leader-election/liveness, leader-election/displaced, not leader-election/one-leader, not leader-election/agreement, not leader-election/highest-wins
 
 # ring: Ring election (ends 200 ms)
 The Chang–Roberts algorithm finds the highest ID with messages between neighbours only.
@@ -100,7 +100,7 @@ question "What is n4’s role 60 ms after it started the election?" role n4 at 1
 - "Waiting for n5" is Waiting -> "Not quite. The timeout must cover both the ELECTION and the ANSWER, which take 80 ms."
 115 ms "n4 has declared itself leader while n5’s ANSWER is still in flight. The bully algorithm depends on timing for safety, not only for liveness."
 highlight n4, n5
-expect not leader-election/highest-wins
+expect not leader-election/highest-wins, not leader-election/one-leader, not leader-election/agreement
 
 # A candidate ignores the answers (ends 400 ms)
 with even
