@@ -34,3 +34,19 @@ it('changes only the addressed node’s input when the reply is lost', () => {
     80, 20, 100, 60,
   ]);
 });
+
+it.each([
+  ['the same client', '100 ms c1 input 80 to n1'],
+  ['another client', '100 ms c2 input 80 to n1'],
+  ['before a restart', '100 ms c1 input 80 to n1\n200 ms crash n1, restart n1'],
+])('does not let a late duplicate undo a newer input from %s', (_, script) => {
+  const run = storyRun(
+    aggregation,
+    `# (ends 1 s)
+    with nodes 4, latency 10 ms
+    0 ms c1 input 1000 to n1
+    1 ms duplicate c1>n1#1, delay c1>n1#1 by 300 ms
+    ${script}`,
+  );
+  expect(aggregationNode.of(run.world.node('n1').state).input).toBe(80);
+});

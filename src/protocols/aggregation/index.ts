@@ -24,6 +24,7 @@ export const aggregation: Protocol = defineProtocol({
   node: aggregationNode,
   parameters,
   rules,
+  revision: 2,
   monitors: [...guaranteed, massConservation, ...coverage],
   guarantees: [
     ...guaranteed.map(({ id, requires }) => holdsUnder(id, nonByzantineFaults, requires)),

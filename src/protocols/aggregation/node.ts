@@ -9,6 +9,7 @@ import {
   randomBelow,
   type ServerState,
   type WithDefaults,
+  withEntry,
 } from '../../kit/internal.ts';
 import type { Parameters, rules } from './paper.ts';
 
@@ -30,6 +31,8 @@ interface State {
   mass: Mass;
   /** The estimate at the end of the previous epoch. */
   result: number | null;
+  /** The sequence number of each client's latest input. */
+  lastInputs: ReadonlyMap<NodeId, number>;
 }
 
 type Types = WithDefaults<{
@@ -37,7 +40,7 @@ type Types = WithDefaults<{
   message: Share;
   timer: 'round';
   role: 'running';
-  durable: 'input' | 'epoch';
+  durable: 'input' | 'epoch' | 'lastInputs';
   parameters: Parameters;
   rule: (typeof rules)[number]['id'];
 }>;
@@ -128,6 +131,12 @@ const request = (
   else if (!/^\d+(\.\d+)?$/.test(operation.value) || Number(operation.value) > MAX_INPUT)
     node.reply(request, failed('the input must be a number from 0 to one billion'));
   else {
+    const { lastInputs } = node.state;
+    const lastSequence = lastInputs.get(request.client) ?? 0;
+    // A late or duplicated request must not undo a newer input.
+    if (request.sequence === lastSequence) node.reply(request, done);
+    if (request.sequence <= lastSequence) return;
+    node.state.lastInputs = withEntry(lastInputs, request.client, request.sequence);
     node.state.input = Number(operation.value);
     node.note(`stores the input ${operation.value} for the next epoch`, {
       rule: 'aggregation/epochs',
@@ -142,7 +151,7 @@ export const aggregationNode = defineNode<Types>({
   id: 'aggregation',
   updates: 'immutable',
   serves: ['estimate()', 'input(value)'],
-  durable: ['input', 'epoch'],
+  durable: ['input', 'epoch', 'lastInputs'],
   initialState({ durable, id, incarnation, index, parameters, rules }) {
     const input = durable?.input ?? INPUTS[index % INPUTS.length] ?? 0;
     const contributes = incarnation === 0 || rules['aggregation/contribute-once'] === false;
@@ -152,6 +161,7 @@ export const aggregationNode = defineNode<Types>({
       round: 0,
       mass: contributes ? contributionOf(id, input, parameters) : NO_MASS,
       result: null,
+      lastInputs: durable?.lastInputs ?? new Map(),
     };
   },
   start: (node) => node.setTimer('round', node.parameters.roundLength),
