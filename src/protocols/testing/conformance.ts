@@ -16,6 +16,8 @@ export interface Conformance {
   readonly recoveryMicros?: Micros;
   /** Seeds of random runs that once failed. They run in addition to the usual ones. */
   readonly regressionSeeds?: readonly number[];
+  /** Guarantees with an assumption that no set of faults expresses. A violation must name it in `assumption`. */
+  readonly conditionalGuarantees?: readonly string[];
   /** Set if `put` writes a register, which is separate from a list under the same key. */
   readonly hasTypedObjects?: true;
   /** Set if servers answer clients even when the protocol cannot make progress. */

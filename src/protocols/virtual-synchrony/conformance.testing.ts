@@ -5,6 +5,8 @@ import { libraryRun } from '../testing/scenario-runs.ts';
 export const conformance: Conformance = {
   // `join` and `leave` return once the wish is recorded, even in a blocked group.
   answersWithoutProgress: true,
+  // Restarts can leave a view without a survivor.
+  conditionalGuarantees: ['virtual-synchrony/uniformity'],
   violations: {
     'virtual-synchrony/causal-order': (protocol) =>
       libraryRun(protocol, 'question-and-answer', { parameters: { order: 'fifo' } }),

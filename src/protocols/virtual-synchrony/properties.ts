@@ -53,7 +53,7 @@ const statements = defineProperties('virtual-synchrony', cite, {
     title: 'Uniform delivery',
     section: 'flush',
     claim:
-      'If any member delivers a message, even one that then fails, all survivors of that view deliver it.',
+      'If any member delivers a message, even one that then fails, all survivors of that view deliver it, and the next view does not begin without it.',
   },
   durability: {
     title: 'Acknowledged updates survive',
@@ -97,24 +97,42 @@ const deliveriesAgree = (property: Property, among: 'survivors' | 'members'): Mo
   always(property, () => {
     const views = new Map<
       number,
-      { survivors: NodeId[]; delivered: Map<NodeId, Map<string, MessageFact>> }
+      {
+        survivors: NodeId[];
+        /** A member of the next view, if that began without any survivor and so without these messages. */
+        successor: NodeId | null;
+        delivered: Map<NodeId, Map<string, MessageFact>>;
+      }
     >();
     return (fact) => {
-      if (fact.kind === 'submitted' || (fact.kind === 'installed' && !fact.survived)) return null;
+      if (fact.kind === 'submitted') return null;
+      if (fact.kind === 'installed' && !fact.survived && fact.hasSurvivors) return null;
       const view = fact.kind === 'installed' ? fact.view - 1 : fact.view;
-      const { delivered, survivors } = entryOf(views, view, () => ({
+      const entry = entryOf(views, view, () => ({
         survivors: [],
+        successor: null,
         delivered: new Map(),
       }));
+      const { delivered, survivors } = entry;
       const deliveredBy = (node: NodeId) =>
         entryOf(delivered, node, () => new Map<string, MessageFact>());
-      if (fact.kind === 'installed') survivors.push(fact.node);
-      else deliveredBy(fact.node).set(fact.id, fact);
+      if (fact.kind !== 'installed') deliveredBy(fact.node).set(fact.id, fact);
+      else if (fact.survived) survivors.push(fact.node);
+      else entry.successor = fact.node;
       const candidates =
         fact.kind === 'installed'
           ? [...delivered.values()].flatMap((each) => [...each.values()])
           : [fact];
       for (const { id, label, node } of candidates) {
+        if (among === 'members' && entry.successor !== null)
+          return {
+            ...violation(
+              [node, entry.successor],
+              `${node} delivered ${label} in view ${view}, but view ${view + 1} began without it.`,
+            ),
+            assumption:
+              'after every member in the flush had restarted: uniform delivery assumes that one keeps its memory',
+          };
         const lacking = survivors.find((survivor) => !deliveredBy(survivor).has(id));
         if (lacking !== undefined && (among === 'members' || survivors.includes(node)))
           return violation(
@@ -131,9 +149,13 @@ const predecessorsFirst = (property: Property, order: 'fifo' | 'causal'): Monito
   always(property, () => {
     const members = new Map<NodeId, { delivered: Set<string>; recent: MessageFact[] }>();
     const predecessors = new Map<string, readonly MessageFact[]>();
+    /** The messages that each member has delivered in all views since it joined. */
+    const histories = new Map<NodeId, Set<string>>();
     return (fact) => {
       if (fact.kind === 'installed') {
         members.delete(fact.node);
+        // A server that joins again is a new member, whose state comes from the group.
+        if (!fact.survived) histories.delete(fact.node);
         return null;
       }
       const { id, label, node, view } = fact;
@@ -146,7 +168,10 @@ const predecessorsFirst = (property: Property, order: 'fifo' | 'causal'): Monito
       const required = predecessors.get(`${view} ${id}`);
       if (required === undefined)
         return `${node} delivered ${label} in view ${view}, in which it was not sent.`;
-      if (member.delivered.has(id)) return `${node} delivered ${label} twice.`;
+      const earlier =
+        order === 'fifo' ? entryOf(histories, node, () => new Set<string>()) : member.delivered;
+      if (earlier.has(id)) return `${node} delivered ${label} twice.`;
+      earlier.add(id);
       member.delivered.add(id);
       if (order === 'causal') member.recent.push(fact);
       const missing = required.find((each) => !member.delivered.has(each.id));

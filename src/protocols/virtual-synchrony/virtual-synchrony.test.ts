@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { judgeRun } from '../../check/judge-run.ts';
 import type { Run } from '../../sim/run.ts';
 import { describedIn, libraryRun, serversOf, storyRun } from '../testing/scenario-runs.ts';
 import { virtualSynchrony } from './index.ts';
@@ -38,7 +39,32 @@ it('readmits a quickly restarted member as the youngest, with the group’s stat
 it('falls back to the start of the view when all members restart', () => {
   const run = play('120 ms c1 put x=1 to n1\n350 ms crash all, restart all\n1 s c1 put y=2 to n2');
   expect(valuesIn(run)).toEqual(['y=2', 'y=2', 'y=2']);
-  expect(run.broken.map(({ monitor }) => monitor.id)).toEqual(['virtual-synchrony/durability']);
+  expect(run.broken.map(({ monitor }) => monitor.id)).toEqual([
+    'virtual-synchrony/uniformity',
+    'virtual-synchrony/durability',
+  ]);
+});
+
+it('violates uniform delivery, without a guarantee, when a view has no survivor', () => {
+  const run = play(`with uniform on
+    120 ms c1 put x=1 to n2
+    300 ms pause n3, crash n1
+    310 ms restart n1
+    320 ms crash n2
+    330 ms restart n2
+    1 s resume n3`);
+  expect(judgeRun(run, { properties: ['virtual-synchrony/uniformity'] })).toMatchObject([
+    { holds: false, promised: false, assumption: expect.stringContaining('restarted') },
+  ]);
+});
+
+it('reports a message that a member delivers in two views', () => {
+  const run = play(`without flush-before-view
+    120 ms c1 put x=1 to n2
+    145 ms drop data from n1 to n2, crash n1`);
+  expect(judgeRun(run, { properties: ['virtual-synchrony/fifo-order'] })).toMatchObject([
+    { holds: false, sentence: 'n3 delivered x=1 twice.' },
+  ]);
 });
 
 it('keeps one member when all ask to leave', () => {

@@ -35,6 +35,7 @@ export const tests: SharedTests = (protocol, runs) => {
     const {
       // Many list edits with unknown outcomes can be ordered in more ways than the checker can try.
       checkableOperations = protocol.operations.filter((kind) => !positionalEdits.includes(kind)),
+      conditionalGuarantees = [],
       recoveryMicros = 0,
       regressionSeeds = [],
     } = conformanceOf(protocol);
@@ -81,6 +82,7 @@ export const tests: SharedTests = (protocol, runs) => {
         const found = run.broken.find(({ monitor }) => monitor.id === verdict);
         // A stall in a partial partition is reported, but no guarantee covers it.
         if (found?.assumption?.startsWith('during a partial partition')) continue;
+        if (conditionalGuarantees.includes(verdict) && found?.violation.assumption) continue;
         const sentence = found?.violation.sentence ?? (result === null ? 'undecided' : 'violated');
         failures.push(`seed ${seed}: ${verdict}: ${sentence} (${replayOf(protocol, seed)})`);
       }
