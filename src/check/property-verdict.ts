@@ -50,7 +50,7 @@ export interface MonitoredRun
   readonly examination?: Run['examination'];
   readonly protocol: Pick<
     Protocol,
-    'tolerates' | 'guarantees' | 'monitors' | 'parameters' | 'title'
+    'tolerates' | 'byzantineExcess' | 'guarantees' | 'monitors' | 'parameters' | 'title'
   >;
   readonly scenario: Pick<
     Scenario,

@@ -150,7 +150,7 @@ const withEffect = (deeds: readonly ScriptEntry[]): readonly ScriptEntry[] => {
 const ANY = 'any';
 
 /** The assumptions behind a protocol's guarantees. */
-type GuaranteeSource = Pick<Protocol, 'tolerates' | 'guarantees' | 'title'>;
+type GuaranteeSource = Pick<Protocol, 'tolerates' | 'byzantineExcess' | 'guarantees' | 'title'>;
 
 /** Whether a guarantee applies to these parameters, which must include the defaults. */
 const isAbout =
@@ -210,7 +210,7 @@ interface RunSoFar {
  * these parameters.
  */
 export const brokenAssumption = (
-  { tolerates, guarantees, title }: GuaranteeSource,
+  { tolerates, byzantineExcess, guarantees, title }: GuaranteeSource,
   { deeds, parameters, scenario }: RunSoFar,
   verdict: string,
   atMicros: Micros,
@@ -230,7 +230,7 @@ export const brokenAssumption = (
     breaches.find(([fault]) => admitted.includes(fault) || !isToleratedByOthers(fault));
   const assumes = (fault: Fault): string => {
     const who = isToleratedByOthers(fault) ? `${title} with these parameters` : title;
-    return `${who} assumes ${assumedWithout([fault]).join()}`;
+    return claimed[0]?.reasons?.[fault] ?? `${who} assumes ${assumedWithout([fault]).join()}`;
   };
   const [setFault, setting] = firstUntolerated(breachesFromStart(scenario)) ?? [];
   if (setFault !== undefined) return `where ${setting}: ${assumes(setFault)}`;
@@ -261,6 +261,13 @@ export const brokenAssumption = (
     return `where links are too slow: ${assumesSynchrony}`;
   }
   const tolerated = tolerates?.(scenario.nodes, parameters) ?? 0;
+  const excessOf = (ids: readonly NodeId[]): string | null => {
+    if (claimed.some(({ toleratesAnyByzantine }) => toleratesAnyByzantine)) return null;
+    if (byzantineExcess !== undefined) return byzantineExcess(ids, scenario.nodes, parameters);
+    return ids.length > tolerated
+      ? `${title} tolerates ${tolerated} of ${scenario.nodes} servers`
+      : null;
+  };
   const byzantine = new Set<NodeId>();
   for (const action of withEffect(deeds)) {
     if (action.atMicros > atMicros || (!isOfClients && isAtClient(action))) continue;
@@ -281,9 +288,8 @@ export const brokenAssumption = (
       return `after a message was delivered early at ${at}: ${title} assumes FIFO links`;
     if (intervention.kind === 'betray' && intervention.behaviour !== null) {
       byzantine.add(intervention.node);
-      if (byzantine.size > tolerated) {
-        return `after ${intervention.node} turned Byzantine at ${at}: ${title} tolerates ${tolerated} of ${scenario.nodes} servers`;
-      }
+      const excess = excessOf([...byzantine]);
+      if (excess !== null) return `after ${intervention.node} turned Byzantine at ${at}: ${excess}`;
     }
     const [fault, did] = firstUntolerated(breachesOf(action)) ?? [];
     if (fault !== undefined) return `after ${did} at ${at}: ${assumes(fault)}`;

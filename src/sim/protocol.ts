@@ -332,6 +332,10 @@ export interface Guarantee {
   readonly needsSession?: true;
   /** Set if the guarantee needs FIFO links. Delivering a message by hand withdraws it, since that can overtake others. */
   readonly needsFifo?: true;
+  /** Set if the guarantee holds however many servers are Byzantine. */
+  readonly toleratesAnyByzantine?: true;
+  /** Replaces the usual explanation of why a fault is outside the guarantee, as a clause. */
+  readonly reasons?: Readonly<Partial<Record<Guarantee['under'][number], string>>>;
   /** The protocol's client settings that the guarantee depends on. A scenario that changes one withdraws it. */
   readonly clientSettings?: Partial<ClientSettings>;
   readonly under: readonly (
@@ -537,6 +541,17 @@ export interface Protocol extends ReleasedMembers {
     servers: number,
     parameters: Readonly<Record<string, ParameterValue>>,
   ) => number;
+  /**
+   * For servers of unequal weight: returns why these Byzantine servers are too many, as a clause, or
+   * null if the guarantees tolerate them. By default they are counted.
+   */
+  readonly byzantineExcess?: (
+    byzantine: readonly NodeId[],
+    servers: number,
+    parameters: Readonly<Record<string, ParameterValue>>,
+  ) => string | null;
+  /** Returns the content of a new server's disk, by which a server can tell it from a wiped one. */
+  readonly initialDisk?: (parameters: Readonly<Record<string, ParameterValue>>) => unknown;
   /**
    * Parses a scenario's `disks[node]` into the machine's durable state. Throws a descriptive Error
    * if it is invalid.

@@ -24,6 +24,7 @@ export const GROUPS = {
     needsLeader: 'needsLeader',
     regionsParameter: 'regionsParameter',
     readDisk: 'readDisk',
+    initialDisk: 'initialDisk',
   },
   replicas: {
     fields: 'replicaFields',
@@ -32,7 +33,12 @@ export const GROUPS = {
     ofKey: 'replicasOfKey',
     convergesWithin: 'convergesWithin',
   },
-  byzantine: { behaviours: 'behaviours', modes: 'modes', tolerates: 'tolerates' },
+  byzantine: {
+    behaviours: 'behaviours',
+    modes: 'modes',
+    tolerates: 'tolerates',
+    excess: 'byzantineExcess',
+  },
   presentation: {
     describeNode: 'describeNode',
     describeMessage: 'describeMessage',

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
+import { judgeRun } from '../../check/judge-run.ts';
+import { randomFaultScript } from '../../scenario/random-faults.ts';
 import type { Run } from '../../sim/run.ts';
-import { libraryRun, storyRun } from '../testing/scenario-runs.ts';
+import { libraryRun, runOf, storyRun } from '../testing/scenario-runs.ts';
 import { toleratedFaults } from './checkpoints.ts';
 import { casper } from './index.ts';
 import { validatorNode } from './validator.ts';
@@ -95,4 +97,41 @@ it.each([
   );
   expect(run.broken).toEqual([]);
   expect(stateOf(run, 'n4').finalised.slot).toBeGreaterThan(1_000);
+});
+
+it.each([
+  ['firstDeposit 64', ['n3'], true],
+  ['firstDeposit 64', ['n1'], false],
+  ['firstDeposit 200', ['n2', 'n3', 'n4'], true],
+  ['firstDeposit 48', ['n1'], false],
+  ['firstDeposit 32', ['n3', 'n4'], false],
+])('weighs Byzantine validators by stake: %s, %j', (setting, ids, isPromised) => {
+  const actions = ids.map((id) => `byzantine ${id} as equivocate`).join(', ');
+  const run = storyRun(casper, `# (ends 1 s)\nwith textbook, ${setting}\n0 ms ${actions}`);
+  const properties = ['no-conflicting-finality', 'accountable-safety', 'honest-never-slashable'];
+  expect(judgeRun(run, { properties: properties.map((name) => `casper/${name}`) })).toMatchObject([
+    { promised: isPromised },
+    { promised: true },
+    { promised: true },
+  ]);
+});
+
+it('violates only agreement and progress when half or more of the stake equivocates', () => {
+  const violated = new Set<string>();
+  for (let seed = 1; seed <= 24; seed++) {
+    const ids = ['n4', 'n3', 'n2'].slice(0, seed % 4 === 0 ? 3 : 2);
+    const actions = ids.map((id) => `byzantine ${id} as equivocate`).join(', ');
+    const { scenario } = storyRun(
+      casper,
+      `# (ends 1 ms)\nwith seed ${seed}, nodes 4, slotLength 100 ms\n0 ms ${actions}, cut n1<>n2`,
+    );
+    const script = [...scenario.script, ...randomFaultScript(seed, 4, 2_000_000)];
+    const { broken } = runOf(casper, { ...scenario, script, untilMicros: 3_000_000 });
+    for (const { monitor } of broken) violated.add(monitor.id);
+  }
+  violated.delete('casper/finalises');
+  expect([...violated].toSorted()).toEqual([
+    'casper/no-conflicting-finality',
+    'casper/one-justified-per-height',
+  ]);
 });

@@ -104,3 +104,16 @@ export const toleratedFaults = (
   const limit = stakeOfFirst(servers) - (kind === 'byzantine' ? 1 : 0);
   return deposits.findIndex((_, index) => 3 * stakeOfFirst(index + 1) > limit);
 };
+
+/** Explains why these Byzantine validators void the guarantees. Returns null below a third of the stake. */
+export const byzantineExcess = (
+  byzantine: readonly NodeId[],
+  servers: number,
+  firstDeposit: number,
+): string | null => {
+  const stake = byzantine.reduce((sum, id) => sum + (id === 'n1' ? firstDeposit : DEPOSIT), 0);
+  const total = firstDeposit + (servers - 1) * DEPOSIT;
+  return 3 * stake < total
+    ? null
+    : `Casper assumes that less than a third of the stake is Byzantine, not ${stake} of ${total} coins`;
+};

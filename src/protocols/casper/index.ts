@@ -8,11 +8,11 @@ import {
   type Protocol,
   violatedUnder,
 } from '../../kit/internal.ts';
-import { toleratedFaults } from './checkpoints.ts';
+import { byzantineExcess, toleratedFaults } from './checkpoints.ts';
 import { describeMessage, describeNode, describePart, whyNot } from './explain.ts';
 import { measureChain } from './measures.ts';
 import { cite, parameters, rules } from './paper.ts';
-import { agreement, coverage, liveness, safety } from './properties.ts';
+import { accountableSafety, agreement, coverage, liveness, safety } from './properties.ts';
 import { stories } from './scenarios.ts';
 import { validatorNode } from './validator.ts';
 
@@ -29,13 +29,18 @@ export const casper: Protocol = defineProtocol({
   node: validatorNode,
   parameters,
   rules,
-  monitors: [...agreement, ...safety, liveness, ...coverage],
+  monitors: [...agreement, accountableSafety, ...safety, liveness, ...coverage],
   guarantees: [
     ...[...agreement.map(({ id }) => id), liveness.id, 'linearizable', 'no-lost-writes'].map((id) =>
       holdsUnder(id, faults, { inactivityLeak: false }),
     ),
-    ...safety.map(({ id }) => holdsUnder(id, faults)),
-    ...agreement.map(({ id }) => violatedUnder(id, ['cuts'], { inactivityLeak: true })),
+    ...[
+      holdsUnder(accountableSafety.id, faults, { inactivityLeak: false }),
+      ...safety.map(({ id }) => holdsUnder(id, faults)),
+    ].map((guarantee): Guarantee => ({ ...guarantee, toleratesAnyByzantine: true })),
+    ...[...agreement, accountableSafety].map(({ id }) =>
+      violatedUnder(id, ['cuts'], { inactivityLeak: true }),
+    ),
   ],
   // Short slots let forks grow long within one fault.
   search: {
@@ -65,6 +70,8 @@ export const casper: Protocol = defineProtocol({
     },
     tolerates: (servers, { firstDeposit }) =>
       toleratedFaults(servers, Number(firstDeposit), 'byzantine'),
+    excess: (byzantine, servers, { firstDeposit }) =>
+      byzantineExcess(byzantine, servers, Number(firstDeposit)),
   },
   presentation: {
     epochName: 'slot',

@@ -139,7 +139,7 @@ const trackFinality = () => {
   };
 };
 
-/** The properties that an inactivity leak can violate. */
+/** The properties that a third of the stake, or an inactivity leak, can violate. */
 export const agreement: readonly Monitor[] = [
   ofHonest({ ...properties['no-conflicting-finality'], detectsFork: true }, trackFinality),
   ofHonest(properties['one-justified-per-height'], () => {
@@ -155,7 +155,12 @@ export const agreement: readonly Monitor[] = [
       return null;
     };
   }),
-  ofAll(properties['accountable-safety'], ({ nodes, parameters }) => {
+];
+
+/** Theorem 1, which holds for any number of Byzantine validators but not with an inactivity leak. */
+export const accountableSafety: Monitor = ofAll(
+  properties['accountable-safety'],
+  ({ nodes, parameters }) => {
     const { deposits } = genesisOf(nodes, Number(parameters['firstDeposit']));
     const [offencesAfter, conflictAfter] = [trackOffences(), trackFinality()];
     return (step) => {
@@ -168,8 +173,8 @@ export const agreement: readonly Monitor[] = [
         }
       );
     };
-  }),
-];
+  },
+);
 
 /** The other safety properties. */
 export const safety: readonly Monitor[] = [

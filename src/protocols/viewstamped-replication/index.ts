@@ -1,5 +1,6 @@
 import {
   defineProtocol,
+  type Guarantee,
   holdsUnder,
   inKeyOrder,
   nonByzantineFaults,
@@ -14,11 +15,18 @@ import { checkParameters, cite, MIN_MEMBERS, rules, vrParameters } from './paper
 import { coverage, durability, liveness, safety } from './properties.ts';
 import { library } from './scenarios.ts';
 import { search } from './search.ts';
+import { initialDisk } from './state.ts';
 import { vrNode } from './viewstamped-replication.ts';
+
+/** The paper needs no disk, but its recovery is unsafe for a replica that forgets its view number. */
+const reasons: NonNullable<Guarantee['reasons']> = {
+  'lost-writes': 'this model assumes that the view number and configuration survive on disk',
+};
 
 /** Viewstamped Replication Revisited, with its two known flaws corrected. */
 export const viewstampedReplication: Protocol = defineProtocol({
   id: 'viewstamped-replication',
+  revision: 2,
   title: 'Viewstamped Replication',
   summary:
     'Replicas take turns as primary and keep the log in memory. A restarted replica recovers it from the others.',
@@ -30,10 +38,11 @@ export const viewstampedReplication: Protocol = defineProtocol({
   rules,
   monitors: [...safety, durability, liveness, ...coverage],
   guarantees: [
-    ...[...safety.map(({ id }) => id), 'linearizable'].map((id) =>
-      holdsUnder(id, nonByzantineFaults),
-    ),
-    holdsUnder(durability.id, nonByzantineFaults, { storage: 'log' }),
+    ...[...safety.map(({ id }) => id), 'linearizable'].map((id) => ({
+      ...holdsUnder(id, nonByzantineFaults),
+      reasons,
+    })),
+    { ...holdsUnder(durability.id, nonByzantineFaults, { storage: 'log' }), reasons },
     violatedUnder(durability.id, ['crashes', 'restarts'], { storage: 'view' }),
   ],
   search,
@@ -43,6 +52,7 @@ export const viewstampedReplication: Protocol = defineProtocol({
   clients: { operations: vrOperations, adminActions: ['changeMembers'] },
   cluster: {
     needsLeader: true,
+    initialDisk: ({ storage }) => initialDisk(storage),
     sizes: {
       choices: [3, 5, 7],
       minimum: MIN_MEMBERS,

@@ -9,8 +9,7 @@ export const boot = (node: Node): void => {
   const { configuration, lastNormalView, log, stored, view } = node.state;
   executeUpTo(node, configuration.start);
   if (!configuration.members.includes(node.id)) return leaveGroup(node);
-  // A replica that logs to disk and finds no log there has never sent a message.
-  const hasLostLog = node.incarnation > 0 && node.parameters.storage !== 'log';
+  const hasLostLog = node.incarnation > 0 && stored === null;
   if (hasLostLog && node.ruleEnabled('viewstamped-replication/recover-first')) {
     setStatus(node, 'recovering');
     sendRecovery(node);

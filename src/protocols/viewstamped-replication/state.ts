@@ -118,6 +118,13 @@ export const statusDefaults = {
   epochStarted: [],
 } satisfies Partial<State>;
 
+/**
+ * Returns a new replica's disk. With `storage log` it holds an empty log, so that a replica that crashes
+ * before its first write is not mistaken for one whose disk was wiped.
+ */
+export const initialDisk = (storage: unknown): Pick<State, 'stored'> | null =>
+  storage === 'log' ? { stored: { log: SharedList.of(), lastNormalView: 0 } } : null;
+
 /** Returns a starting replica's state. The kit restores its configuration and view number. */
 export const initialState = ({ durable, id, parameters, peers }: StartInput<Vr>): State => {
   const stored = durable?.stored ?? null;

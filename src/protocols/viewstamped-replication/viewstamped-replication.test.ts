@@ -83,3 +83,28 @@ it('reports a new group that never starts although it can reach the log', () => 
   );
   expect(verdictOf(result, liveness)).toBe(false);
 });
+
+it.each(['view', 'log'])('recovers the log of a wiped replica with storage %s', (storage) => {
+  const result = run(`with storage ${storage}
+    20 ms cut n1>n2, c1 put x=1 to n1
+    80 ms crash n3, wipe n3
+    100 ms restart n3, isolate n1
+    600 ms heal`);
+  expect(result.broken).toEqual([]);
+  expect(['n1', 'n2', 'n3'].map((id) => describedIn(result, id).value)).toEqual([
+    'x=1',
+    'x=1',
+    'x=1',
+  ]);
+  expect(judgeRun(result, { properties: ['linearizable'] })).toMatchObject([
+    { promised: false, assumption: expect.stringContaining('this model assumes') },
+  ]);
+});
+
+it.each(['n2 n3', 'n1 n2 n3'])('starts although %s crash before their first disk write', (ids) => {
+  const result = run(`with storage log
+    0 ms crash ${ids}
+    100 ms restart ${ids}
+    900 ms c1 put x=1`);
+  expect(result.operations[0]?.outcome).toBe('ok');
+});

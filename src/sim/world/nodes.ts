@@ -112,7 +112,10 @@ export const addServer = (world: WorldState, id: NodeId): NodeRuntime => {
       queue: false,
       ...scenario.diskSettings?.[id],
     },
-    durable: json === undefined ? null : readDisk(protocol, id, json),
+    durable:
+      json === undefined
+        ? (protocol.initialDisk?.(parametersOf(protocol, scenario)) ?? null)
+        : readDisk(protocol, id, json),
   });
   world.nodes.push(node);
   world.placeOf.set(id, node.place);
