@@ -1,4 +1,5 @@
 import {
+  countingCases,
   coverageChecks,
   defineProperties,
   type Monitor,
@@ -41,19 +42,34 @@ const parametersOf = (run: Pick<MonitorSetup, 'parameters'>) => run.parameters a
 /** The state of every server that is not down. */
 type Running = ReadonlyMap<NodeId, Server>;
 
+/** The changes that put a property to the test. */
+interface Evidence {
+  readonly cases: { readonly noun: string };
+  readonly isCase: (changed: Server) => boolean;
+}
+const newLeaders: Evidence = {
+  cases: { noun: 'new leader' },
+  isCase: ({ role }) => role === 'leader',
+};
+const results: Evidence = {
+  cases: { noun: 'election result' },
+  isCase: ({ leader }) => leader !== null,
+};
+
 /**
  * Builds a safety monitor that calls `check` whenever a server starts or changes its role or leader.
  * `winner` is the server that has just become leader, if any.
  */
 const electionSafety = (
   property: Property,
+  { cases, isCase }: Evidence,
   check: (running: Running, winner: NodeId | null) => Violation | null,
 ): Monitor => ({
   ...property,
   kind: 'always',
   isAboutTime: true,
   isTimedSafety: true,
-  watch: () => {
+  watch: countingCases(cases, (_setup, tally) => {
     const running = new Map<NodeId, Server>();
     return (record) => {
       const { node } = record;
@@ -67,12 +83,14 @@ const electionSafety = (
       if (after === null || (before === undefined && record.kind !== 'start')) return null;
       running.set(node, after);
       if (before?.role === after.role && before.leader === after.leader) return null;
-      return check(running, after.role === 'leader' ? node : null);
+      const winner = after.role === 'leader' ? node : null;
+      if (before !== undefined && isCase(after)) tally.count(record);
+      return check(running, winner);
     };
-  },
+  }),
 });
 
-const oneLeader = electionSafety(statements['one-leader'], (running) => {
+const oneLeader = electionSafety(statements['one-leader'], newLeaders, (running) => {
   const leaders = [...running].flatMap(([id, { role }]) => (role === 'leader' ? [id] : []));
   return leaders.length < 2
     ? null
@@ -80,7 +98,7 @@ const oneLeader = electionSafety(statements['one-leader'], (running) => {
 });
 
 /** A server that still names a crashed leader has not joined the next election, so it has no result. */
-const agreement = electionSafety(statements.agreement, (running) => {
+const agreement = electionSafety(statements.agreement, results, (running) => {
   const [first, ...others] = [...running].flatMap(([id, { leader }]) =>
     leader !== null && running.has(leader) ? [{ id, leader }] : [],
   );
@@ -93,7 +111,7 @@ const agreement = electionSafety(statements.agreement, (running) => {
       );
 });
 
-const highestWins = electionSafety(statements['highest-wins'], (running, winner) => {
+const highestWins = electionSafety(statements['highest-wins'], newLeaders, (running, winner) => {
   if (winner === null) return null;
   const higher = [...running.keys()].findLast((id) => outranks(id, winner));
   return higher === undefined

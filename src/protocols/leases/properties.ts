@@ -1,4 +1,5 @@
 import {
+  countingCases,
   coverageChecks,
   defineProperties,
   type FactSources,
@@ -124,7 +125,7 @@ const mutualExclusion: Monitor = {
   kind: 'always',
   isAboutTime: true,
   isTimedSafety: true,
-  watch: ({ conditions }) => {
+  watch: countingCases({ noun: 'lease', result: 'none overlapping' }, ({ conditions }, tally) => {
     // A timer that fires at the wrong time has the same effect as a clock beyond the drift bound.
     let timerFault = (conditions?.jitterMicros?.[1] ?? 0) > 0 ? 'where timers fire late' : null;
     const holders = new Set<NodeId>();
@@ -137,8 +138,11 @@ const mutualExclusion: Monitor = {
           timerFault ??= 'after the lock service’s timer fired early';
         if (kind === 'kill') holders.delete(node);
       } else if (record.before !== record.after) {
-        if (leaseNode.read(record.after)?.hasLease) holders.add(node);
-        else holders.delete(node);
+        if (!leaseNode.read(record.after)?.hasLease) holders.delete(node);
+        else if (!holders.has(node)) {
+          holders.add(node);
+          tally.count(record);
+        }
       }
       if (holders.size < 2) return null;
       const ids = [...holders];
@@ -150,7 +154,7 @@ const mutualExclusion: Monitor = {
         ? found
         : { ...found, assumption: `${timerFault}: leases assume that timers fire on time` };
     };
-  },
+  }),
 };
 
 const parametersOf = (run: Pick<MonitorSetup, 'parameters'>) => run.parameters as Parameters;
