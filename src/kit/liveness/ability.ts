@@ -98,9 +98,10 @@ export class Ability {
   }
 
   #isEnough(reached: readonly NodeId[]): boolean {
-    return this.#needs.every(({ atLeast, eachOther, of }) => {
+    return this.#needs.every(({ atLeast, eachOther, of, weights }) => {
       const those = of.filter((node) => reached.includes(node));
-      return (eachOther ? this.#connected(those) : those).length >= atLeast;
+      const voters = eachOther ? this.#connected(those) : those;
+      return voters.reduce((sum, node) => sum + (weights?.[node] ?? 1), 0) >= atLeast;
     });
   }
 
@@ -145,10 +146,11 @@ export class Ability {
     );
   }
 
-  #needText({ atLeast, eachOther, of }: QuorumRequirement): string {
+  #needText({ atLeast, eachOther, of, weights }: QuorumRequirement): string {
     const isAboutAll = of.length === this.#nodes.length;
     const whom = isAboutAll ? formatCount(of.length, 'server') : formatList(of);
     const these = eachOther ? ', which can reach each other' : '';
+    if (weights !== undefined) return `servers with at least ${atLeast} votes${these}`;
     if (isAboutAll && atLeast === 2 && of.length === 2) return `both servers${these}`;
     if (atLeast === of.length) return `${isAboutAll ? `all ${whom}` : whom}${these}`;
     return `${atLeast === majorityOf(of.length) ? 'a majority' : atLeast} of ${whom}${these}`;

@@ -11,6 +11,8 @@ export interface QuorumRequirement {
   readonly of: readonly NodeId[];
   /** Set if these servers must also reach each other, as when messages are relayed between them. */
   readonly eachOther?: true;
+  /** The servers' votes, if they are unequal. `atLeast` then counts votes instead of servers. */
+  readonly weights?: Readonly<Record<NodeId, number>>;
 }
 
 /** Requires a majority of these servers. */

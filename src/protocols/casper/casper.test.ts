@@ -135,3 +135,12 @@ it('violates only agreement and progress when half or more of the stake equivoca
     'casper/one-justified-per-height',
   ]);
 });
+
+it.each([
+  ['n4', true],
+  ['n1', false],
+])('owes finality by stake after %s crashes', (id, isOwed) => {
+  const run = storyRun(casper, `# (ends 3 s)\nwith textbook, firstDeposit 64\n0 ms crash ${id}`);
+  const [verdict] = judgeRun(run, { properties: ['casper/finalises'] });
+  expect(/quorum/.test(verdict?.sentence ?? '')).toBe(!isOwed);
+});

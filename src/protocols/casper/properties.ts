@@ -19,7 +19,7 @@ import {
   type Violation,
   violation,
 } from '../../kit/internal.ts';
-import { type Block, descendsFrom, genesisOf, stakeOf, toleratedFaults } from './checkpoints.ts';
+import { type Block, descendsFrom, genesisOf, stakeOf } from './checkpoints.ts';
 import { cite } from './paper.ts';
 import type { Validator } from './state.ts';
 import { validatorNode } from './validator.ts';
@@ -247,16 +247,15 @@ const freeToVote = (): Obligation => {
   };
 };
 
-/** Requires enough of `voters` to hold two thirds of the initial stake, whichever they are. */
+/** Requires validators among `voters` that hold two thirds of the initial stake. */
 const quorumAmong = (
   { nodes, parameters }: Pick<MonitorSetup, 'nodes' | 'parameters'>,
   voters = nodes,
-): QuorumRequirement =>
-  fullyConnected({
-    of: voters,
-    atLeast:
-      nodes.length - toleratedFaults(nodes.length, Number(parameters['firstDeposit']), 'crash'),
-  });
+): QuorumRequirement => {
+  const { deposits } = genesisOf(nodes, Number(parameters['firstDeposit']));
+  const atLeast = Math.ceil((2 * stakeOf(deposits)) / 3);
+  return fullyConnected({ of: voters, atLeast, weights: deposits });
+};
 
 /** A slashed validator has no stake, so it no longer counts towards a quorum even if it turns honest. */
 const excludeSlashed = (setup: MonitorSetup) => {
