@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { judgeRun } from '../../check/judge-run.ts';
 import { DrivenNode } from '../../kit/testing/driven-node.ts';
 import { describedIn, libraryRun, storyRun } from '../testing/scenario-runs.ts';
 import { failureDetectors } from './index.ts';
@@ -44,4 +45,29 @@ it('reports a false suspicion between two nodes that have both restarted', () =>
     '# (ends 500 ms)\nwith nodes 2\n10 ms crash all, cut n1<>n2, restart all',
   );
   expect(run.broken.map(({ monitor }) => monitor.id)).toContain('failure-detectors/fixed-accuracy');
+});
+
+it.each([
+  ['fixed', 'nodes 3, latency 10 ms, suspectAfter 60 ms'],
+  ['fixed', 'nodes 3, latency 10 ms, suspectAfter 99 ms'],
+  ['fixed', 'nodes 3, latency 10 ms, suspectAfter 10 ms, increment 5 ms'],
+  ['phi', 'nodes 3, latency 1 ms to 45 ms, threshold 1'],
+  ['gossip', 'nodes 10'],
+])('denies the %s detector eventual accuracy with %s', (detector, settings) => {
+  const run = storyRun(failureDetectors, `# (ends 6 s)\nwith ${settings}`);
+  const verdictOn = (name: string) =>
+    judgeRun(run, { properties: [`failure-detectors/${name}`] })[0];
+  for (const name of ['eventual-accuracy', `${detector}-eventual-accuracy`])
+    expect(verdictOn(name)).toMatchObject({ holds: false, promised: false });
+  expect(verdictOn('increasing-eventual-accuracy')).toMatchObject({ holds: true, promised: true });
+});
+
+it('violates eventual accuracy if the increasing timeout does not increase', () => {
+  const run = storyRun(
+    failureDetectors,
+    '# (ends 3 s)\nwith nodes 3, suspectAfter 60 ms\nwithout increase-timeout',
+  );
+  expect(
+    judgeRun(run, { properties: ['failure-detectors/increasing-eventual-accuracy'] }),
+  ).toMatchObject([{ holds: false }]);
 });

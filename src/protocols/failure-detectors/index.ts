@@ -9,7 +9,7 @@ import { presentation } from './explain.ts';
 import { measuring } from './measures.ts';
 import { detectorNode } from './node.ts';
 import { cite, parameters, rules } from './paper.ts';
-import { accuracy, coverage, guaranteed } from './properties.ts';
+import { accuracy, coverage, eventualAccuracy, guaranteed } from './properties.ts';
 import { stories } from './scenarios.ts';
 import { search } from './search.ts';
 
@@ -24,9 +24,10 @@ export const failureDetectors: Protocol = defineProtocol({
   node: detectorNode,
   parameters,
   rules,
-  monitors: [...guaranteed, ...accuracy, ...coverage],
+  monitors: [...guaranteed, ...eventualAccuracy, ...accuracy, ...coverage],
   guarantees: [
     ...guaranteed.map(({ id }) => holdsUnder(id, nonByzantineFaults)),
+    ...eventualAccuracy.map(({ id }) => violatedUnder(id, [])),
     ...accuracy.map(({ id }) => violatedUnder(id, ['pauses'])),
   ],
   search,

@@ -4,10 +4,7 @@ import {
   type EventRecord,
   formatCount,
   formatDuration,
-  isUnpartitioned,
-  type Micros,
   type Monitor,
-  type MonitorSetup,
   type NodeId,
   type StableView,
   stableLiveness,
@@ -15,9 +12,11 @@ import {
   violation,
 } from '../../kit/internal.ts';
 import { CrashLog } from '../families/epidemic/crash-log.ts';
+import { eventualAccuracyOf } from './eventual-accuracy.ts';
 import { falseSuspects, newSuspects } from './measures.ts';
-import { type Beat, detectorNode, type Observer, type Peer } from './node.ts';
+import { type Beat, detectorNode, type Observer } from './node.ts';
 import { cite, DETECTORS, type Detector, detectorNames } from './paper.ts';
+import { nameOf, timing } from './timing.ts';
 
 const properties = defineProperties('failure-detectors', cite, {
   completeness: {
@@ -30,7 +29,7 @@ const properties = defineProperties('failure-detectors', cite, {
     title: 'Eventual strong accuracy',
     section: 'failure detector properties',
     claim:
-      'Once the network is stable and connected, a detector whose timeout exceeds the gaps between messages suspects no running node.',
+      'Once the network is stable and connected, all four detectors stop suspecting running nodes.',
   },
   'no-repeated-mistake': {
     title: 'No repeated mistake',
@@ -46,8 +45,6 @@ const properties = defineProperties('failure-detectors', cite, {
   },
 });
 
-const nameOf = (node: NodeId | null, detector: Detector): string =>
-  `${node}’s ${detectorNames[detector].toLowerCase()} detector`;
 const isLater = (a: Beat, b: Beat): boolean =>
   (a.generation - b.generation || a.counter - b.counter) > 0;
 
@@ -134,14 +131,6 @@ const noResurrection: Monitor = {
   },
 };
 
-const timing = {
-  read: detectorNode.read,
-  patience: ({ parameters }: MonitorSetup) => Number(parameters['heartbeatInterval']) / 2,
-  within: ({ nodes, parameters }: MonitorSetup) =>
-    (nodes.length + 1) * Number(parameters['heartbeatInterval']) +
-    Math.max(Number(parameters['suspectAfter']), Number(parameters['gossipTimeout'])),
-};
-
 /** Whether a message brings a new heartbeat of a matching peer, directly or by gossip. */
 const hearsFrom = (
   { after, before, kind }: EventRecord,
@@ -161,25 +150,48 @@ const hearsFrom = (
   });
 };
 
-/** Finds a wrong verdict. `gapMicros` is the longest wait for a detector's next message on a timely network. */
-const findWrongVerdict = (
-  { cluster, running, stableMicros }: StableView<Observer>,
-  isWrong: (peer: Peer, detector: Detector, gapMicros: Micros) => boolean,
-  complaint: string,
-): Violation | null => {
+/** Finds a detector that trusts a crashed node although its timeout and the last gossip have passed. */
+const findMissedCrash = ({
+  cluster,
+  running,
+  stableMicros,
+}: StableView<Observer>): Violation | null => {
   for (const { self, table } of running)
     for (const detector of DETECTORS) {
       const gapMicros =
         (detector === 'gossip' ? cluster.size : 2) * self.parameters.heartbeatInterval;
-      const peer = table.find((each) => isWrong(each, detector, gapMicros));
+      const peer = table.find(
+        ({ id, suspectedBy, timeouts }) =>
+          cluster.statusOf(id) === 'down' &&
+          !suspectedBy.includes(detector) &&
+          stableMicros > timeouts[detector] + gapMicros,
+      );
       if (peer !== undefined)
         return violation(
           [self.id, peer.id],
-          `${nameOf(self.id, detector)} ${complaint} ${peer.id}, ${formatDuration(stableMicros)} after the last disturbance.`,
+          `${nameOf(self.id, detector)} still trusts the crashed ${peer.id}, ${formatDuration(stableMicros)} after the last disturbance.`,
         );
     }
   return null;
 };
+
+const eventualAccuracyOfOne = (detector: Detector): Monitor =>
+  eventualAccuracyOf(
+    {
+      id: `failure-detectors/${detector}-eventual-accuracy`,
+      title: `Eventual strong accuracy: ${detectorNames[detector].toLowerCase()}`,
+      claim:
+        'Once the network is stable and connected, this detector stops suspecting running nodes.',
+      citation: properties['eventual-accuracy'].citation,
+    },
+    [detector],
+  );
+
+/** Eventual accuracy of the detectors that are not eventually perfect, and of all four together. */
+export const eventualAccuracy: readonly Monitor[] = [
+  eventualAccuracyOf(properties['eventual-accuracy'], DETECTORS),
+  ...DETECTORS.filter((detector) => detector !== 'increasing').map(eventualAccuracyOfOne),
+];
 
 /** The properties that hold under all non-Byzantine faults. */
 export const guaranteed: readonly Monitor[] = [
@@ -189,30 +201,9 @@ export const guaranteed: readonly Monitor[] = [
     ...timing,
     ignoresNetwork: true,
     disturbs: (record, cluster) => hearsFrom(record, (id) => cluster.statusOf(id) === 'down'),
-    check: (view) =>
-      findWrongVerdict(
-        view,
-        ({ id, suspectedBy, timeouts }, detector, gapMicros) =>
-          view.cluster.statusOf(id) === 'down' &&
-          !suspectedBy.includes(detector) &&
-          view.stableMicros > timeouts[detector] + gapMicros,
-        'still trusts the crashed',
-      ),
+    check: findMissedCrash,
   }),
-  stableLiveness(properties['eventual-accuracy'], {
-    ...timing,
-    check: (view) =>
-      !isUnpartitioned(view.cluster)
-        ? null
-        : findWrongVerdict(
-            view,
-            ({ id, suspectedBy, timeouts }, detector, gapMicros) =>
-              view.cluster.statusOf(id) === 'up' &&
-              suspectedBy.includes(detector) &&
-              timeouts[detector] >= gapMicros,
-            'still suspects the running',
-          ),
-  }),
+  eventualAccuracyOfOne('increasing'),
 ];
 
 /** Situations that some run must reach. */

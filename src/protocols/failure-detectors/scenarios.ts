@@ -99,7 +99,7 @@ export const stories = `
 
   # A restarted node is ignored (ends 4.5 s)
   with nodes 3
-  without failure-detectors/generations violates failure-detectors/eventual-accuracy
+  without failure-detectors/generations violates failure-detectors/increasing-eventual-accuracy
   2 s      crash n3
   2.5 s    restart n3
 `;

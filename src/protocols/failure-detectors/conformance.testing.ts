@@ -1,0 +1,18 @@
+import type { Protocol } from '../../sim/protocol.ts';
+import type { Conformance } from '../testing/conformance.ts';
+import { storyRun } from '../testing/scenario-runs.ts';
+
+const runWith = (settings: string) => (protocol: Protocol) =>
+  storyRun(protocol, `# (ends 6 s)\nwith ${settings}`);
+
+/** Adjustments to the shared protocol tests. */
+export const conformance: Conformance = {
+  violations: {
+    'failure-detectors/eventual-accuracy': runWith('nodes 10'),
+    'failure-detectors/fixed-eventual-accuracy': runWith('nodes 3, suspectAfter 60 ms'),
+    'failure-detectors/phi-eventual-accuracy': runWith(
+      'nodes 3, latency 1 ms to 45 ms, threshold 1',
+    ),
+    'failure-detectors/gossip-eventual-accuracy': runWith('nodes 10'),
+  },
+};
