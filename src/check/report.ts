@@ -203,7 +203,10 @@ const exitStatusOf = (verdicts: readonly Told[]): number => {
   if (kinds.includes('violated')) return EXIT.violated;
   if (kinds.includes('undecided')) return EXIT.undecided;
   if (kinds.includes('holds')) return EXIT.holds;
-  return verdicts.some(isUnjudged) ? EXIT.undecided : EXIT.badInput;
+  const reasons = verdicts.flatMap((verdict) => ('unjudged' in verdict ? [verdict.unjudged] : []));
+  if (reasons.includes('partial')) return EXIT.undecided;
+  // A history with no case to examine satisfies the criterion, so scripts must not see a failure.
+  return reasons.includes('vacuous') ? EXIT.holds : EXIT.badInput;
 };
 
 const MAX_LINES = 8;

@@ -9,7 +9,9 @@ import { defaultWorkload } from './workload.ts';
 describe('during a partition', () => {
   it('Raft stays linearizable and serves only the majority', async () => {
     const { cells, measures } = await measureColumn('leader-cut-off', 'raft', 3);
-    expect(cellText(cells.consistency)).toBe('linearizable; guaranteed');
+    expect(cellText(cells.consistency)).toBe(
+      'linearizable (guaranteed); linearizable in 3 of 3 runs',
+    );
     for (const { availability } of measures) expect(availability?.blocked).toEqual(['c1', 'c3']);
   });
 
@@ -18,9 +20,19 @@ describe('during a partition', () => {
     async (masters) => {
       const { cells } = await measureColumn('leader-cut-off', 'multi-master', 3, { masters });
       expect(cellText(cells.blocked)).toBe('nobody');
-      expect(cellText(cells.consistency)).toMatch(/^not linearizable in 3 of 3 runs/);
+      expect(cellText(cells.consistency)).toMatch(
+        /^[^;]*guarantee[^;]*; not linearizable in 3 of 3 runs/,
+      );
     },
   );
+});
+
+it('times convergence from the repair, while clients are still writing', async () => {
+  const { measures, setup } = await measureColumn('leader-cut-off', 'cops', 1);
+  const [run] = measures;
+  expect(run?.convergence.atMicros).toBe(setup.story.mendedAtMicros);
+  expect(run?.hasConverged).toBe(true);
+  expect(run?.convergence.value).toBeGreaterThan(10_000);
 });
 
 describe('when the leader crashes', () => {
@@ -85,9 +97,15 @@ describe('without faults', () => {
 
   it('a property that merely was not violated is not called guaranteed', async () => {
     const { cells } = await measureColumn('calm', 'primary-backup', 2, { acknowledge: 'none' });
-    expect(cellText(cells.consistency)).toBe(
-      'no violation seen in 2 runs; linearizability is not guaranteed',
-    );
+    expect(cellText(cells.consistency)).toBe('no guarantee; linearizable in 2 of 2 runs');
+  });
+
+  it.each([
+    ['two-phase-commit', 'atomic (guaranteed); no violation in 1 of 1 run'],
+    ['zab', 'sequentially consistent (guaranteed); linearizable in 1 of 1 run'],
+    ['cops', 'causal convergence (guaranteed); linearizable in 1 of 1 run'],
+  ])('%s shows its guarantee before what the runs did', async (id, text) => {
+    expect(cellText((await measureColumn('calm', id, 1)).cells.consistency)).toBe(text);
   });
 
   it('Raft’s throughput is bound by its leader: ten messages and one execution per write', async () => {

@@ -22,7 +22,7 @@ export interface Loss {
 interface Ledger {
   readonly key: string;
   /** The writes that may have taken effect, without those that a checked write has replaced. */
-  writes: readonly HistoryOperation[];
+  writes: HistoryOperation[];
   /** The last event at which the key was checked or a write of it was acknowledged. */
   since: Moment;
   /** The server that acknowledged the latest write, if its store showed that write. */
@@ -161,7 +161,7 @@ export class DurabilityWatch {
       for (const write of writes) {
         const ledger = this.#ledgerOf(write.operation.key, now);
         if (keyTypeOf([write]) === 'register') this.#checkAt(now, ledger);
-        ledger.writes = [...ledger.writes, write];
+        ledger.writes.push(write);
       }
     }
     for (const { answeredBy, outcome, request, result } of ends) {
@@ -179,16 +179,20 @@ export class DurabilityWatch {
 
   #acknowledge(now: Moment, ledger: Ledger, write: HistoryOperation, by: NodeId | null): void {
     const isAssignment = keyTypeOf([write]) === 'register';
-    ledger.writes = ledger.writes
-      .filter((each) => !isAssignment || !precedesInRealTime(each, write))
-      .map((each) => (each.id === write.id ? write : each));
+    if (isAssignment)
+      ledger.writes = ledger.writes.filter((each) => !precedesInRealTime(each, write));
+    const index = ledger.writes.findLastIndex(({ id }) => id === write.id);
+    if (index >= 0) ledger.writes[index] = write;
     ledger.since = now;
     ledger.acknowledgers.add(by);
     if (!isAssignment) return;
     const copy = this.#copies.get(by ?? '');
     const shown = copy && this.#reader.valueOf(copy, ledger.key);
     ledger.witness = copy && reflects(shown, write, ledger.writes) ? copy : null;
-    this.#checkAt(now, ledger);
+    // A write that is still on its way would cost a search of every log, and the next check covers it.
+    const isRoutine = ledger.isVisible && ledger.open === null;
+    if (!isRoutine || this.#isOverwritten(ledger, [...this.#copies.values()]))
+      this.#checkAt(now, ledger);
   }
 
   #ledgerOf(key: string, since: Moment): Ledger {
@@ -218,9 +222,24 @@ export class DurabilityWatch {
     return copies.filter((copy) => hasData(copy) && !this.#reader.isSuperseded(copy, leader));
   }
 
+  /** Returns whether a server that has applied an acknowledged write to a register shows an earlier one. */
+  #isOverwritten({ key, witness, writes }: Ledger, copies: readonly Copy[]): boolean {
+    const reader = this.#reader;
+    const hasApplied = (copy: Copy, { operation }: HistoryOperation): boolean =>
+      (copy.id === witness?.id && copy.incarnation === witness.incarnation) ||
+      (operation.kind === 'put' && reader.hasApplied(copy, key, operation.value));
+    return copies.some((copy) => {
+      if (copy.id !== witness?.id && !reader.hasOwnLogs) return false;
+      const shown = reader.valueOf(copy, key);
+      const isReplaced = (write: HistoryOperation) =>
+        write.outcome === 'ok' && !reflects(shown, write, writes) && hasApplied(copy, write);
+      return typeof shown === 'string' && writes.some(isReplaced);
+    });
+  }
+
   /** Updates a ledger's losses from the servers' current state. */
   #check(ledger: Ledger, leader: Leader | null, correct = (copy: Copy) => copy, isSettled = false) {
-    const { key, open, witness, writes } = ledger;
+    const { key, open, writes } = ledger;
     if (!writes.some(({ outcome }) => outcome === 'ok')) return;
     const type = keyTypeOf(writes);
     if (typeof type !== 'string') {
@@ -229,18 +248,8 @@ export class DurabilityWatch {
     }
     const reader = this.#reader;
     const current = [...this.#copies.values()].map(correct);
-    const hasApplied = (copy: Copy, { operation }: HistoryOperation): boolean =>
-      (copy.id === witness?.id && copy.incarnation === witness.incarnation) ||
-      (operation.kind === 'put' && reader.hasApplied(copy, key, operation.value));
     const isOverwrittenIn = (copies: readonly Copy[]): boolean =>
-      type === 'register' &&
-      copies.some((copy) => {
-        if (copy.id !== witness?.id && !reader.hasOwnLogs) return false;
-        const shown = reader.valueOf(copy, key);
-        const isReplaced = (write: HistoryOperation) =>
-          write.outcome === 'ok' && !reflects(shown, write, writes) && hasApplied(copy, write);
-        return typeof shown === 'string' && writes.some(isReplaced);
-      });
+      type === 'register' && this.#isOverwritten(ledger, copies);
     const missingIn = (copies: readonly Copy[], head: Leader | null, among = writes) =>
       findMissingWrites(keyTypeOf(among) as KeyType, {
         // only checked writes are passed
@@ -270,7 +279,7 @@ export class DurabilityWatch {
     if (open !== null) {
       // A write that began after the loss must not pass for the lost one's successor.
       if (operations.length > open.loss.operations.length)
-        ledger.open = { ...open, loss: { ...open.loss, operations }, writes };
+        ledger.open = { ...open, loss: { ...open.loss, operations }, writes: [...writes] };
       return;
     }
     const shown = current.map((copy) => reader.valueOf(copy, key));
@@ -278,14 +287,16 @@ export class DurabilityWatch {
       ledger.uncheckedReason ??= 'the servers do not show its value';
       return;
     }
+    const isOverwritten = isOverwrittenIn(current);
     const { copies, ...moment } = this.#firstMoment(ledger.since, (past) => {
       const then = [...past.values()].map(correct);
+      if (isOverwritten && !isOverwrittenIn(then)) return false;
       return missingIn(then, reader.leaderAmong(then)).length > 0;
     });
     const then = [...copies.values()].map(correct);
-    const holders = then.filter((copy) => !missingIn([copy], null).includes(first)).map(idOf);
     const successor = reader.leaderAmong(then);
-    const isOverwritten = isOverwrittenIn(current);
+    const isHolder = (copy: Copy): boolean => !missingIn([copy], null).includes(first);
+    const holders = successor === null ? [] : then.filter(isHolder).map(idOf);
     const how =
       holders.length > 0 && successor !== null
         ? `only ${holders.join(' and ')} stored it when ${successor.id} had taken over, so it will be discarded`
@@ -293,7 +304,7 @@ export class DurabilityWatch {
           ? 'an earlier write has replaced it'
           : 'no server or disk holds that write any more';
     const sentence = `${describeAcknowledgement(first)}, but ${how}.`;
-    ledger.open = { loss: { operations, sentence, ...moment }, writes, isOverwritten };
+    ledger.open = { loss: { operations, sentence, ...moment }, writes: [...writes], isOverwritten };
   }
 
   /** Bisects the changes after `since` for the first moment at which a loss is evident. */

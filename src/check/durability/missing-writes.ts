@@ -141,11 +141,15 @@ export const findMissingWrites = (
   search: KeySearch,
 ): readonly HistoryOperation[] => {
   if (type === 'counter') return missingAdditions(search);
-  const { writes } = search;
+  const { copies, key, reader, writes } = search;
   const isHeld = holdingTest(search);
+  const running = type === 'collection' ? copies.filter(({ status }) => status === 'up') : [];
+  // Searching the text of a list for each of its elements would take quadratic time.
+  const elements = new Set(running.flatMap((copy) => reader.valueOf(copy, key)?.split(',') ?? []));
   return writes.filter((write) => {
     if (!isAcknowledged(write)) return false;
     if (type === 'register') return !isHeld(successorsOf(write, writes).map(writtenBy));
-    return writtenBy(write) !== null && !isHeld([writtenBy(write)]);
+    const element = writtenBy(write);
+    return element !== null && !elements.has(element) && !isHeld([element]);
   });
 };

@@ -13,11 +13,17 @@ const seven = put('c1', 'x', 7, [20, 30]);
 const stale = get('c2', 'x', 3, [40, 50]);
 
 test('0 when it holds', () => {
-  expect(run([three, seven])).toEqual({
-    out: 'linearizable: holds\n  operations: 2 ok, 0 failed, 0 unknown\n',
+  expect(run([three, seven, get('c2', 'x', 7, [40, 50])])).toEqual({
+    out: 'linearizable: holds\n  operations: 3 ok, 0 failed, 0 unknown\n',
     error: '',
     exitStatus: 0,
   });
+});
+
+test('0 when there is no case to examine, which is not called holding', () => {
+  const { exitStatus, out } = run([three, seven]);
+  expect(exitStatus).toBe(0);
+  expect(out).toMatch(/^linearizable: unjudged: no read succeeded\n/);
 });
 
 test('1 when it is violated, with the sentence, the operations and their order', () => {

@@ -34,6 +34,12 @@ describe('a protocol at a glance', () => {
       '4 message delays per write',
     ]);
     expect(fact('crashes')?.detail).toBe('safe; writes continue with any 2 of 5 down');
+    const detailWith = (durableFaults: number) =>
+      fact('crashes', { measured: { ...measured, durableFaults } })?.detail;
+    expect(detailWith(1)).toMatch(
+      /2 of 5 down; acknowledged writes survive with any 1 of 5 destroyed$/,
+    );
+    expect(detailWith(0)).toMatch(/destroying one server can lose acknowledged writes$/);
   });
 
   it('reports blocking if one crash stops writes', () => {

@@ -18,7 +18,7 @@ describe('the marks of a protocol in a story', () => {
   it('are a single mark if all is well, and otherwise one per failed verdict', () => {
     expect(told({})).toEqual(['kept, good: linearizable (guaranteed)']);
     expect(told({ guaranteed: false })).toEqual([
-      'unseen, caution: no violation seen in 3 runs (not guaranteed)',
+      'unseen, caution: no guarantee; no violation seen in 3 runs',
     ]);
     expect(told({ held: null })).toEqual(['kept, good: invariants hold (guaranteed)']);
     expect(
@@ -32,6 +32,15 @@ describe('the marks of a protocol in a story', () => {
       'weaker, caution: at most causally consistent',
       'broken, bad: acknowledged writes lost in 2 of 3 runs; violated: replicas agree',
       'shutOut, bad: unable to write: everybody in 2 of 3',
+    ]);
+  });
+
+  it('name the guarantee first and leave unjudged runs out of the count', () => {
+    expect(told({ guaranteed: false, guarantees: ['sequential'] })).toEqual([
+      'unseen, caution: sequentially consistent (guaranteed); no violation seen in 3 runs',
+    ]);
+    expect(told({ guarantees: [], losing: 1, lossUnjudged: 1 })).toEqual([
+      'broken, bad: no guarantee; acknowledged writes lost in 1 of 2 runs',
     ]);
   });
 

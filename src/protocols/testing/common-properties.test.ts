@@ -81,6 +81,19 @@ it('leaves a criterion unjudged when it has no case to examine', async () => {
   expect(await statusOf('raft', '600 ms c1 put x=1', 'linearizable')).toBe('not-applicable');
 });
 
+it('finds a causal violation that only a multi-key read reveals', async () => {
+  const script = (
+    rules: string,
+  ) => `with nodes 4, clients 3, dataCentres 2, latency 10 ms, resend 1 s
+    ${rules}
+    20 ms c1 put post=hi to n1
+    35 ms delay n1>n3#1 by 300 ms
+    60 ms c2 get post to n1, c2 put comment=ok to n2
+    200 ms c3 getAll post | comment to n4`;
+  expect(await statusOf('cops', script('without cops/context'), 'causal')).toBe('violated');
+  expect(await statusOf('cops', script(''), 'causal')).toBe('holds');
+});
+
 it('finds a long fork in multi-key reads', async () => {
   const script = `with nodes 2, latency 10 ms
     0 ms partition n1 c1 | n2 c2
