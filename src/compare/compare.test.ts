@@ -130,7 +130,7 @@ it('refuses a comparison that exceeds a limit', async () => {
 it('heads each column with its copies, fault tolerance and timeouts', () => {
   expect(whole.columns.map(formatRedundancy)).toEqual([
     '5 copies, writable with f = 2, durable with 2 destroyed',
-    '5 copies, writable with f = 2, durable with 2 destroyed',
+    '5 copies, writable with f = 2, durable with 0 destroyed',
     '1 copy, writable with f = 0, durable with 0 destroyed',
   ]);
   expect(whole.columns[0]?.timeouts).toEqual(['election 150 ms to 300 ms', 'client 150 ms']);

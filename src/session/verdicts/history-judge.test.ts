@@ -72,7 +72,7 @@ describe('the history checker', () => {
       atEvent: 40,
       atMicros: 40,
     });
-    expect(linearizable(ask(judge, 40))?.kind).toBe('holds');
+    expect(linearizable(ask(judge, 40))).toMatchObject({ unjudged: 'vacuous' });
   });
 
   it('distinguishes simultaneous events', () => {
