@@ -67,7 +67,8 @@ test('a rule is switched off, a promise breaks, and the link shows others the sa
   ).toBeVisible();
   await other.keyboard.press('v');
   const list = other.getByRole('dialog', { name: 'Verdicts up to the moment shown' });
-  await expect(list.getByText('Linearizability holds')).toBeVisible();
+  // No client reads in this story, so the history has nothing to examine.
+  await expect(list.getByText('Linearizability does not apply')).toBeVisible();
   await elsewhere.close();
 });
 
