@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../sim/scenario.ts';
-import { scaledRuns } from '../sim/testing/soak.ts';
 import { type DecodedLink, decodeLink, encodeLink, MAXIMUM_LINK_CHARACTERS } from './link.ts';
 import { MAXIMUM_PAYLOAD_BYTES, packText } from './payload.ts';
 import { arbitraryScenario } from './testing/arbitrary-scenario.ts';
@@ -229,7 +228,7 @@ describe('a broken link', () => {
           expect(['garbled', 'truncated']).toContain(problemCode(mutated));
         },
       ),
-      { numRuns: scaledRuns(2_000) },
+      { numRuns: 2_000 },
     );
   });
 
@@ -337,7 +336,7 @@ describe('decoding returns a result', () => {
       fc.property(anything, (link) => {
         expect(['empty', 'library', 'scenario', 'problem']).toContain(answered(link));
       }),
-      { numRuns: scaledRuns(4_000) },
+      { numRuns: 4_000 },
     );
   });
 
@@ -363,7 +362,7 @@ describe('decoding returns a result', () => {
           );
         },
       ),
-      { numRuns: scaledRuns(4_000) },
+      { numRuns: 4_000 },
     );
   });
 
@@ -382,7 +381,7 @@ describe('decoding returns a result', () => {
           text.slice(0, value.index) + replacement + text.slice(value.index + value[0].length);
         answered(linkTo(mutated));
       }),
-      { numRuns: scaledRuns(2_000) },
+      { numRuns: 2_000 },
     );
   });
 });

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { arbitraryScenario } from '../scenario/testing/arbitrary-scenario.ts';
 import type { Scenario } from '../sim/scenario.ts';
 import type { StorySettings } from '../sim/story-words.ts';
-import { scaledRuns } from '../sim/testing/soak.ts';
 import { type ParsedStory, parseStories, parseStory } from './parse-story.ts';
 import { printStory, storyOfScenario } from './print-story.ts';
 import type { Story } from './story.ts';
@@ -132,7 +131,7 @@ const storyAndVocabulary = fc
     return { story, vocabulary };
   });
 
-const runs = { numRuns: scaledRuns(500) };
+const runs = { numRuns: 500 };
 
 const read = (text: string, vocabulary: Vocabulary): Story | ParsedStory => {
   const parsed = parseStory(text, vocabulary);
@@ -189,7 +188,7 @@ describe('a story as text', () => {
           expect(read(respaced, plainVocabulary)).toEqual(story);
         },
       ),
-      { numRuns: scaledRuns(300) },
+      { numRuns: 300 },
     );
   });
 
