@@ -247,7 +247,9 @@ describe('the text for a terminal', () => {
 
   it('names the verdicts, the elections, the clients and the fingerprint', () => {
     const found = report(killed);
-    expect(text(found)).toContain('holds      raft/election-safety\n');
+    expect(text(found)).toContain(
+      'holds      raft/election-safety: 2 elections, one leader in each.\n',
+    );
     expect(text(found)).toMatch(/\(term 2\), \d+ ms after n3 crashed\n/);
     expect(text(found)).toMatch(/\n {2}c1 \d+ ms: \d\.\d{3} s to \d\.\d{3} s\n/);
     expect(text(found)).toContain(`Fingerprint ${found.fingerprint}\n`);
@@ -279,10 +281,11 @@ describe('the text for a terminal', () => {
     const untilMicros = 1_000_000;
     const found = runAndReport({ protocol: paxosCommit, scenario, seed: 42, untilMicros });
     const lines = reportText(found, paxosCommit).match(/^ {2}unjudged.*$/gm);
-    expect(lines).toHaveLength(2);
-    expect(lines?.[0]).toMatch(
-      / {2}linearizable, sequential, .*, no-lost-writes: It does not apply/,
-    );
+    expect(lines?.filter((line) => /linearizable|sequential/.test(line))).toEqual([
+      expect.stringMatching(
+        / {2}linearizable, sequential, .*writes-follow-reads.*: It does not apply/,
+      ),
+    ]);
   });
 
   it('reports the violation, its time, and that the protocol was modified', () => {

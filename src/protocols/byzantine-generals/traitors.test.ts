@@ -2,9 +2,8 @@ import { expect, it } from 'vitest';
 import type { AnyEffect } from '../../sim/effect.ts';
 import type { ByzantineBehaviour } from '../../sim/protocol.ts';
 import { World, type WorldOptions } from '../../sim/world/world.ts';
-import { loadProtocol } from '../index.ts';
+import { byzantineGenerals as protocol } from './index.ts';
 
-const protocol = await loadProtocol('byzantine-generals');
 const { scenario } = protocol.scenarios.find(({ id }) => id === 'late-traitor')!;
 
 /** Plays the story, and returns its fingerprint and the effects that the traitor's behaviour received. */

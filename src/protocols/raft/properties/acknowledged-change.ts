@@ -1,4 +1,5 @@
 import {
+  countingCases,
   defineProperties,
   type EventRecord,
   effectsByKind,
@@ -34,22 +35,26 @@ const membershipRequest = (record: EventRecord): RequestId | undefined => {
   return raftNode.read(record.before)?.change?.request;
 };
 
-const findEarlyAcknowledgement = (record: EventRecord): Violation | null => {
+/** Returns the membership request that this event acknowledges, or null. */
+const acknowledgedChange = (record: EventRecord): RequestId | null => {
   const { replies } = effectsByKind(record.effects);
-  const server = replies.length === 0 ? null : raftNode.read(record.after);
-  if (server === null) return null;
+  const change = replies.length === 0 ? undefined : membershipRequest(record);
+  return change !== undefined &&
+    replies.some(({ outcome, request }) => outcome.kind === 'ok' && isSameRequest(request, change))
+    ? change
+    : null;
+};
+
+const findEarlyAcknowledgement = (record: EventRecord): Violation | null => {
+  const change = acknowledgedChange(record);
+  const server = raftNode.read(record.after);
+  if (change === null || server === null) return null;
   const { index, members } = server.configuration;
   if (index <= server.commitIndex && members.outgoing === undefined) return null;
-  const change = membershipRequest(record);
-  if (change === undefined) return null;
-  return replies.some(
-    ({ outcome, request }) => outcome.kind === 'ok' && isSameRequest(request, change),
-  )
-    ? violation(
-        [server.self.id],
-        `${server.self.id} told ${change.client} that the change to ${formatMembers({ voters: members.voters })} was complete before that configuration was committed.`,
-      )
-    : null;
+  return violation(
+    [server.self.id],
+    `${server.self.id} told ${change.client} that the change to ${formatMembers({ voters: members.voters })} was complete before that configuration was committed.`,
+  );
 };
 
 /** Detects a leader that acknowledges a membership change which a later leader could still overwrite. */
@@ -58,10 +63,15 @@ export const acknowledgedChangeCommitted: Monitor = {
   kind: 'always',
   watch: withRelevance(
     () => (record) => (findEarlyAcknowledgement(record) === null ? 'nothing' : 'judged'),
-    () =>
+    countingCases({ noun: 'acknowledged change' }, (_, tally) =>
       withMemory(
         () => null,
-        (record: EventRecord) => findEarlyAcknowledgement(record),
+        (record: EventRecord) => {
+          if (acknowledgedChange(record) === null) return null;
+          tally.count(record);
+          return findEarlyAcknowledgement(record);
+        },
       ),
+    ),
   ),
 };

@@ -1,5 +1,6 @@
 import {
   type AnyEffect,
+  countingCases,
   type EventRecord,
   effectsByKind,
   type Monitor,
@@ -55,30 +56,35 @@ const readRelevance = () => (record: EventRecord) => {
 export const readFreshness: Monitor = {
   ...statements['read-freshness'],
   kind: 'always',
-  watch: withRelevance(readRelevance, (setup) => {
-    const changesIn = changes(setup);
-    /** The commit index at each read's invocation. */
-    const committedBefore = new Map<string, number>();
-    let committed = 0;
-    const memory = () => [committedBefore, committed];
-    return withMemory(
-      memory,
-      (record: EventRecord) => {
-        for (const { after } of changesIn(record))
-          committed = Math.max(committed, after.commitIndex);
-        const { invocations, replies } = effectsByKind(record.effects);
-        for (const { operation, request } of invocations)
-          if (operation.kind === 'get') committedBefore.set(operationIdOf(request), committed);
-        for (const { outcome, request } of replies) {
-          const needed = committedBefore.get(operationIdOf(request)) ?? 0;
-          const server = raftNode.read(record.after);
-          if (outcome.kind !== 'ok' || !server || server.lastApplied >= needed) continue;
-          const text = `${server.self.id} served ${request.client}’s read at index ${server.lastApplied}, but index ${needed} was committed before the read began.`;
-          return violation([server.self.id], text);
-        }
-        return null;
-      },
-      changesIn,
-    );
-  }),
+  watch: withRelevance(
+    readRelevance,
+    countingCases({ noun: 'read' }, (setup, tally) => {
+      const changesIn = changes(setup);
+      /** The commit index at each read's invocation. */
+      const committedBefore = new Map<string, number>();
+      let committed = 0;
+      const memory = () => [committedBefore, committed];
+      return withMemory(
+        memory,
+        (record: EventRecord) => {
+          for (const { after } of changesIn(record))
+            committed = Math.max(committed, after.commitIndex);
+          const { invocations, replies } = effectsByKind(record.effects);
+          for (const { operation, request } of invocations)
+            if (operation.kind === 'get') committedBefore.set(operationIdOf(request), committed);
+          for (const { outcome, request } of replies) {
+            const needed = committedBefore.get(operationIdOf(request));
+            if (needed === undefined || outcome.kind !== 'ok') continue;
+            tally.count(record);
+            const server = raftNode.read(record.after);
+            if (!server || server.lastApplied >= needed) continue;
+            const text = `${server.self.id} served ${request.client}’s read at index ${server.lastApplied}, but index ${needed} was committed before the read began.`;
+            return violation([server.self.id], text);
+          }
+          return null;
+        },
+        changesIn,
+      );
+    }),
+  ),
 };
