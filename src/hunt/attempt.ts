@@ -1,3 +1,4 @@
+import { isCriterion } from '../sim/criteria.ts';
 import { ProtocolError, ScenarioError } from '../sim/errors.ts';
 import type { Protocol } from '../sim/protocol.ts';
 import { defaultDiskMicros, defaultLinkSettings, type Scenario } from '../sim/scenario.ts';
@@ -18,10 +19,17 @@ import { faultsGivenUp, toleratedDriftPercent, toleratedFaults } from './guarant
 import { varyClusterSize, varyParameters, varyTiming } from './nemesis/configuration.ts';
 import type { RunContext } from './nemesis/context.ts';
 import { Nemesis } from './nemesis/nemesis.ts';
+import type { RotationKind } from './nemesis/rotation.ts';
 import { Scheduler } from './nemesis/scheduler.ts';
 import { drawStrategy } from './nemesis/strategy.ts';
 import { Workload } from './nemesis/workload.ts';
-import { type HuntTarget, type TargetHit, type TargetWatch, watchFor } from './target.ts';
+import {
+  type HuntTarget,
+  propertiesOf,
+  type TargetHit,
+  type TargetWatch,
+  watchFor,
+} from './target.ts';
 
 /** The settings that all runs of a search share. */
 export interface HuntPlan {
@@ -102,12 +110,42 @@ const driftWithinBound = ({ draws, protocol, scheduler, servers, world }: RunCon
     });
 };
 
+/**
+ * Decides whether a run rotates majorities, as half of them do if only client histories are judged.
+ * A monitor sees damage inside the servers, but a history shows it only if a client reads it in time.
+ */
+const drawRotation = (
+  { protocol, target }: HuntPlan,
+  scenario: Scenario,
+  faults: readonly FaultKind[],
+): RotationKind | null => {
+  if (!faults.includes('cut') || scenario.clients.length === 0) return null;
+  // If each key has its own replicas, a majority of the cluster is no quorum.
+  if (protocol.replicasOfKey !== undefined) return null;
+  if (!propertiesOf(protocol, scenario, target).every(isCriterion)) return null;
+  const draws = new Draws(scenario.seed, 'rotation');
+  if (draws.chance(0.5)) return null;
+  return draws.chance(0.15) ? 'retries' : 'single attempts';
+};
+
+/** Keeps clients waiting across changes of leader, and lets them retry only if the rotation needs it. */
+const withRotationClients = (scenario: Scenario, rotation: RotationKind): Scenario =>
+  rotation === 'retries'
+    ? scenario
+    : { ...scenario, clientSettings: { ...scenario.clientSettings, attempts: 1 } };
+
 /** Plays the fault phase, heals the cluster, and plays the recovery phase. */
-const play = ({ bounds, scenario }: HuntPlan, run: RunContext, watch: TargetWatch): void => {
+const play = (
+  { bounds, scenario }: HuntPlan,
+  run: RunContext,
+  watch: TargetWatch,
+  rotation: RotationKind | null,
+): void => {
   const { draws, latencyMicros, scheduler, world } = run;
   const healMicros = latestHealMicros(bounds);
   const scriptedMicros = scriptEndMicros(world.scenario);
-  const faultMicros = Math.ceil(healMicros * draws.oneOf([0.12, 0.3, 0.6, 0.6, 1]));
+  const faultMicros =
+    rotation !== null ? healMicros : Math.ceil(healMicros * draws.oneOf([0.12, 0.3, 0.6, 0.6, 1]));
   const workload = new Workload(run, scenario);
   const strategy = drawStrategy(run, faultMicros);
   const nemesis = new Nemesis(run, workload, strategy);
@@ -118,8 +156,11 @@ const play = ({ bounds, scenario }: HuntPlan, run: RunContext, watch: TargetWatc
   const isFound = (): boolean => watch.seen() !== null;
 
   if (bounds.faults.includes('clock')) driftWithinBound(run);
-  workload.start(strategy.operationGap);
-  nemesis.start();
+  if (rotation !== null) nemesis.rotate(rotation);
+  else {
+    workload.start(strategy.operationGap);
+    nemesis.start();
+  }
   scheduler.runUntil(
     faultMicros,
     () => isFound() || scheduler.interventions >= bounds.interventions,
@@ -154,7 +195,11 @@ export const attempt = (plan: HuntPlan, seed: number): Attempt => {
   const sized = varyClusterSize(draws, protocol, bareScenario(plan, seed));
   const varied = bounds.variesParameters ? varyParameters(draws, protocol, sized) : sized;
   const faults = allowedFaults(plan, varied);
-  const start = varyTiming(draws, protocol, varied, faults);
+  const rotation = drawRotation(plan, varied, faults);
+  const start =
+    rotation === null
+      ? varyTiming(draws, protocol, varied, faults)
+      : withRotationClients(varied, rotation);
   const watch = watchFor(protocol, start, target);
   const world = new World(protocol, start, { onRecord: watch.observe });
   const run: RunContext = {
@@ -168,7 +213,7 @@ export const attempt = (plan: HuntPlan, seed: number): Attempt => {
     latencyMicros: meanLatencyMicros(plan.scenario),
   };
   try {
-    play(plan, run, watch);
+    play(plan, run, watch, rotation);
   } catch (error) {
     if (error instanceof ProtocolError)
       throw new Error(`In the run with seed ${seed}: ${error.message}`, { cause: error });

@@ -71,7 +71,8 @@ export interface TargetWatch {
   readonly coverage: (world: World) => Coverage;
 }
 
-const propertiesOf = (
+/** Returns the IDs of the properties that a target covers in a scenario. */
+export const propertiesOf = (
   protocol: Protocol,
   scenario: Scenario,
   { id, kind }: HuntTarget,

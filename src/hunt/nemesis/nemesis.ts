@@ -11,6 +11,7 @@ import {
 } from './context.ts';
 import { delay, drop } from './message-faults.ts';
 import type { Move, MoveContext } from './move.ts';
+import { type RotationKind, rotateMajorities } from './rotation.ts';
 import type { Strategy } from './strategy.ts';
 import type { Workload } from './workload.ts';
 
@@ -71,6 +72,11 @@ export class Nemesis {
       );
     this.#isActive = true;
     schedule();
+  }
+
+  /** Starts rotating majorities, instead of `start`. */
+  rotate(kind: RotationKind): void {
+    rotateMajorities(this.#context, kind);
   }
 
   /** Reacts to an event. It only schedules tasks, because the world is in the middle of a step. */

@@ -49,14 +49,18 @@ export class Workload {
     run.scheduler.after(drawDelay(run, gap), next);
   }
 
-  /** Gives an idle client an operation, sent first to the server that `pickServer` returns. */
-  issue(pickServer: () => NodeId | null): void {
+  /** Gives an idle client an operation, sent first to the server that `pickServer` returns. Returns the client. */
+  issue(pickServer: () => NodeId | null, prefers?: 'read' | 'write'): NodeId | undefined {
     const client = this.#idleClient();
     if (client === undefined || this.#mix.length === 0) return;
-    const operation = this.#operation(this.#run.draws.oneOf(this.#mix));
+    const preferred = this.#mix.filter((kind) => (isRead(kind) ? 'read' : 'write') === prefers);
+    const operation = this.#operation(
+      this.#run.draws.oneOf(preferred.length > 0 ? preferred : this.#mix),
+    );
     const server = pickServer();
     this.#submit(client, operation, server);
     if (operation.kind === 'getAll' && operation.keys.length > 1) this.#overwrite(client, server);
+    return client;
   }
 
   /** Has another client write each key in turn, which can show a multi-key read a torn snapshot. */
@@ -71,7 +75,7 @@ export class Workload {
   }
 
   /** Like `issue`, but if all clients are busy it first times out the oldest request. */
-  insist(server: NodeId): void {
+  insist(server: NodeId, prefers?: 'read' | 'write'): NodeId | undefined {
     const { clients, faults, scheduler, world } = this.#run;
     const startedAt = (id: NodeId): number =>
       describeClient(world.node(id).state).open?.invokedAtMicros ?? -1;
@@ -82,7 +86,7 @@ export class Workload {
       scheduler.apply({ kind: 'fireTimer', node, timer: 'requestTimeout' });
       world.advanceTo(world.nowMicros);
     }
-    this.issue(() => server);
+    return this.issue(() => server, prefers);
   }
 
   /** Asks a server to change the membership or to transfer leadership. */
