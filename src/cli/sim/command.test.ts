@@ -196,7 +196,7 @@ describe('the sim command', () => {
     expect(out).toMatch(
       /\nStopped: At \d+\.\d+ s more than 250,000 messages and timers are pending\./,
     );
-    expect(out).toMatch(/holds {6}raft\/election-safety\n/);
+    expect(out).toMatch(/unjudged {3}raft\/election-safety: No elections to check\.\n/);
   });
 
   it('treats a name without an extension as a file, in a folder or not', async () => {

@@ -376,10 +376,7 @@ it('a transaction that aborts after it was acknowledged is a lost write', () => 
       untilMicros: scenario.untilMicros,
     }).verdicts.find(({ id }) => id === 'no-lost-writes');
   expect(judged([rule])).toMatchObject({ holds: false });
-  expect(judged([])).toMatchObject({
-    holds: null,
-    sentence: 'It does not apply: the history contains multi-key transactions.',
-  });
+  expect(judged([])).toMatchObject({ holds: true, evidence: { count: expect.any(Number) } });
 });
 
 it('reports a run up to the event at which a handler throws', () => {

@@ -17,6 +17,7 @@ export interface OpenObligation {
 export class Obligations<Open extends OpenObligation> {
   readonly #tally: Tally;
   readonly #dueMicrosOf: (obligation: Open) => Micros;
+  readonly #hasArisen: (obligation: Open) => boolean;
   /** Oldest first. */
   readonly #open = new Map<string, Open>();
   /** No obligation is due before this time. */
@@ -24,8 +25,16 @@ export class Obligations<Open extends OpenObligation> {
   #obstacle: string | null = null;
   #abandoned: string | null = null;
 
-  /** `dueMicrosOf` returns infinity while an obligation's deadline is not running. */
-  constructor(cases: Cases, dueMicrosOf: (obligation: Open) => Micros) {
+  /**
+   * `dueMicrosOf` returns infinity while an obligation's deadline is not running. An obligation may be
+   * added ahead of its cause; it is not pending until `hasArisen` is true of it.
+   */
+  constructor(
+    cases: Cases,
+    dueMicrosOf: (obligation: Open) => Micros,
+    hasArisen: (obligation: Open) => boolean = () => true,
+  ) {
+    this.#hasArisen = hasArisen;
     this.#tally = new Tally(cases);
     this.#dueMicrosOf = dueMicrosOf;
   }
@@ -40,7 +49,7 @@ export class Obligations<Open extends OpenObligation> {
     if (this.#open.has(key)) return;
     this.#open.set(key, obligation);
     this.#earliestDueMicros = Math.min(this.#earliestDueMicros, this.#dueMicrosOf(obligation));
-    this.#publish(record);
+    this.publish(record);
   }
 
   /** Closes an obligation, if it is open, and counts it as evidence. */
@@ -48,26 +57,26 @@ export class Obligations<Open extends OpenObligation> {
     if (!this.#open.delete(key)) return;
     this.#tally.count(record);
     this.#abandoned = null;
-    this.#publish(record);
+    this.publish(record);
   }
 
   /** Closes an obligation that is no longer owed, such as that of a crashed server. */
   cancel(record: EventRecord, key: string): void {
-    if (this.#open.delete(key)) this.#publish(record);
+    if (this.#open.delete(key)) this.publish(record);
   }
 
   /** Closes an obligation that can no longer be judged. The property is pending until another is met. */
   abandon(record: EventRecord, key: string, reason: string): void {
     if (!this.#open.delete(key)) return;
     this.#abandoned = reason;
-    this.#publish(record);
+    this.publish(record);
   }
 
   /** States why no progress is possible, or null if some is. The property is pending meanwhile. */
   setObstacle(record: EventRecord, obstacle: string | null): void {
     if (obstacle === this.#obstacle) return;
     this.#obstacle = obstacle;
-    this.#publish(record);
+    this.publish(record);
   }
 
   /** Must be called when a deadline may have become earlier. */
@@ -94,9 +103,15 @@ export class Obligations<Open extends OpenObligation> {
     return Object.assign(watch, { tally: this.#tally });
   }
 
-  #publish(record: EventRecord): void {
-    const oldest = this.#open.values().next().value;
-    this.#tally.setPending(record, this.#obstacle ?? oldest?.pending ?? this.#abandoned);
+  /** Records what is pending. Must be called when an obligation may have arisen. */
+  publish(record: EventRecord): void {
+    this.#tally.setPending(record, this.#obstacle ?? this.#oldestPending() ?? this.#abandoned);
+  }
+
+  #oldestPending(): string | null {
+    for (const obligation of this.#open.values())
+      if (this.#hasArisen(obligation)) return obligation.pending;
+    return null;
   }
 }
 

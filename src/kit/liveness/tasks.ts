@@ -21,6 +21,8 @@ interface Task {
 /** Decides when progress is owed, for protocols that need more than a connected quorum. */
 export interface Obligation {
   readonly observe: (record: EventRecord) => void;
+  /** For a server that always waits for the next update: whether that update exists yet. */
+  readonly hasArisen?: (task: Task) => boolean;
   /** Returns the time from which a task's deadline counts, or null if no progress is owed. */
   readonly owedSince: (task: Task, connected: readonly NodeId[]) => Micros | null;
 }
@@ -35,8 +37,8 @@ const keyOf = (server: NodeId, name: string): string => `${server} ${name}`;
 class Tasks extends Obligations<OpenTask> {
   readonly #ability: Ability;
 
-  constructor(cases: Cases, ability: Ability) {
-    super(cases, ({ server, sinceMicros }) => ability.dueMicros(server, sinceMicros));
+  constructor(cases: Cases, ability: Ability, hasArisen?: Obligation['hasArisen']) {
+    super(cases, ({ server, sinceMicros }) => ability.dueMicros(server, sinceMicros), hasArisen);
     this.#ability = ability;
   }
 
@@ -94,8 +96,12 @@ export const terminationLiveness = <Known>(
   { obligation: createObligation, read, waiting, waitsFor, ...terms }: Ending<Known>,
 ): Monitor =>
   livenessMonitor(property, terms.within, (setup) => {
-    const tasks = new Tasks({ noun: 'wait', result: 'each ended' }, new Ability(setup, terms));
     const obligation = createObligation?.(setup);
+    const tasks = new Tasks(
+      { noun: 'wait', result: 'each ended' },
+      new Ability(setup, terms),
+      obligation?.hasArisen,
+    );
     return tasks.attachTo((record) => {
       const { after, atMicros, before, node } = record;
       const found = tasks.violationAt(atMicros, obligation);
@@ -110,6 +116,7 @@ export const terminationLiveness = <Known>(
         for (const [key, task] of tasks.open)
           if (task.server === node && !waits.has(task.name)) tasks.meet(record, key);
         for (const name of waits) tasks.begin(record, node, name, `${node} has waited for ${name}`);
+        tasks.publish(record);
       }
       tasks.observe(record);
       return null;

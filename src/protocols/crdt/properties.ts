@@ -202,6 +202,7 @@ const onceIssued = (): Obligation => {
       for (let undone = previous; undone > count; undone--) issuedAt.delete(updateName(id, undone));
       counts.set(id, count);
     },
+    hasArisen: ({ name }) => issuedAt.has(name),
     owedSince: ({ name, server }) => {
       const sinceMicros = issuedAt.get(name);
       return sinceMicros === undefined ? null : Math.max(sinceMicros, appliedAt.get(server) ?? 0);

@@ -49,3 +49,11 @@ it('still checks that SWIM’s groups merge when a clock drifts slightly', async
   const story = `# (ends 8 s)\nwith nodes 4, latency 10 ms\n${script}`;
   expect(await judge('swim/recovery', story)).toMatchObject({ status: 'violated' });
 });
+
+it('awaits a CRDT update only from its issue until its delivery', async () => {
+  const story = (ends: string) => `# (ends ${ends})\nwith nodes 3, ${FAST}\n100 ms put x=1 via n1`;
+  expect(await judge('crdt/eventual-delivery', story('115 ms'))).toMatchObject({
+    status: 'undecided',
+  });
+  expect(await judge('crdt/eventual-delivery', story('1 s'))).toMatchObject({ status: 'holds' });
+});

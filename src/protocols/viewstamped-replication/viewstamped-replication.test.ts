@@ -69,7 +69,8 @@ const longRun = (script: string) => storyRun(vr, `# Test (ends 3 s)\nwith small\
 
 it('does not guarantee to replace a primary that sends but cannot receive', () => {
   const result = longRun('100 ms cut n2>n1 n3>n1');
-  expect([describedIn(result, 'n2').epoch, verdictOf(result, liveness)]).toEqual([0, true]);
+  expect([describedIn(result, 'n2').epoch, verdictOf(result, liveness)]).toEqual([0, false]);
+  expect(result.broken[0]?.assumption).toContain('partial partition');
 });
 
 it('rotates to the replica that bridges a partial partition', () => {

@@ -77,7 +77,9 @@ const run = (script: string) => storyRun(zab, `# Test (ends 3.5 s)\nwith small\n
 it('does not guarantee a leader while the best candidate reaches only one server', () => {
   const result = run('with nodes 5\n1 ms isolate n5 from n2 n3 n4');
   expect(verdictOf(result, 'zab/leader-established')).toBe(false);
-  expect(result.broken).toEqual([]);
+  expect(result.broken).toMatchObject([
+    { monitor: { id: 'zab/liveness' }, assumption: expect.stringContaining('partial partition') },
+  ]);
 });
 
 it('requires a leader on the majority side of a complete partition', () => {
