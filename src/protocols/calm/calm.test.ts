@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { judgeRun } from '../../check/judge-run.ts';
+import { SharedList } from '../../kit/internal.ts';
 import { libraryRun, storyRun, verdictOf } from '../testing/scenario-runs.ts';
 import { calm } from './index.ts';
 
@@ -135,4 +136,39 @@ it('does not guarantee a correct checkout to clients that retry', () => {
   expect(judgeRun(run, { properties: ['calm/no-retraction'] })).toMatchObject([
     { holds: false, promised: false },
   ]);
+});
+
+it('reads each input a bounded number of times, however long the run is', () => {
+  const readsPerOperation = (seconds: number): number => {
+    const spies = [
+      vi.spyOn(SharedList.prototype, 'slice'),
+      vi.spyOn(SharedList.prototype, Symbol.iterator),
+    ] as const;
+    const run = storyRun(
+      calm,
+      `# (ends ${seconds} s)
+      with textbook, c1 insert remove checkout on cart every 50 ms
+      with c2 edge detect collect on root 1 2 3 every 50 ms`,
+    );
+    const lists = [
+      ...spies[0].mock.results.map(({ value }) => value),
+      ...spies[1].mock.contexts,
+    ] as readonly { readonly length: number }[];
+    for (const spy of spies) spy.mockRestore();
+    return lists.reduce((sum, { length }) => sum + length, 0) / run.operations.length;
+  };
+  const short = readsPerOperation(2);
+  expect(short).toBeGreaterThan(0);
+  expect(readsPerOperation(20)).toBeLessThan(1.5 * short);
+});
+
+it('answers from its stored inputs after a restart', () => {
+  const before =
+    '0 ms c1 insert cart=book to n1, c1 edge A=A to n1\n200 ms crash n1\n250 ms restart n1';
+  expect(lastOperation(`${before}\n300 ms c1 detect A to n1`)?.result).toMatchObject({
+    value: 'deadlocked',
+  });
+  expect(lastOperation(`${before}\n300 ms c1 checkout cart to n1`)?.result).toMatchObject({
+    value: 'book',
+  });
 });

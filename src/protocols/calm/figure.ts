@@ -10,15 +10,8 @@ import {
   nodeHeading,
   recentEvents,
 } from '../../kit/internal.ts';
-import {
-  actionsOf,
-  cartItems,
-  edgesOf,
-  formatInput,
-  type Input,
-  isDeadlocked,
-  ROOT,
-} from './programs.ts';
+import { graphOf, isDeadlocked, ROOT } from './graph.ts';
+import { actionsOf, cartItems, edgesOf, formatInput, type Input } from './programs.ts';
 import { calmNode } from './server.ts';
 import type { Server } from './state.ts';
 
@@ -50,6 +43,7 @@ const graphFigure = (
   const edges = all.slice(-MAX_EDGES);
   const mentioned = edges.flatMap(({ key, value }) => [key, value]);
   const names = [...new Set([...mentioned.filter((name) => name === ROOT), ...mentioned])];
+  const whole = graphOf(all);
   const graph: GraphDiagram = {
     kind: 'graph',
     direction: 'right',
@@ -60,7 +54,7 @@ const graphFigure = (
       layer,
       lane: layer % 2,
       style: 'tinted',
-      colour: isDeadlocked(all, id) ? 'caution' : 'neutral',
+      colour: isDeadlocked(whole, id) ? 'caution' : 'neutral',
     })),
     edges: edges.map(({ key, value }) => ({ from: key, to: value })),
   };

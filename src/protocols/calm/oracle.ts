@@ -1,5 +1,6 @@
 import type { NodeId, Operation, OperationResult } from '../../kit/internal.ts';
-import { ANSWERS, type Edge, isDeadlocked, isGarbage } from './programs.ts';
+import { type Graph, graphOf, isDeadlocked, isGarbage, withEdge } from './graph.ts';
+import { ANSWERS, type Edge } from './programs.ts';
 
 /** The quantities that an item may have, given that unacknowledged actions may or may not count. */
 interface Bounds {
@@ -12,10 +13,11 @@ interface Bounds {
 
 /** Judges answers against the whole input, using only the clients' requests and replies. */
 export class Oracle {
-  readonly #requestedEdges: Edge[] = [];
-  readonly #acknowledgedEdges: Edge[] = [];
+  #requestedEdges = graphOf([]);
+  #acknowledgedEdges = graphOf([]);
   readonly #carts = new Map<string, Map<string, Bounds>>();
-  readonly #open = new Map<NodeId, { readonly operation: Operation; readonly edgeCount: number }>();
+  /** Each client's latest request, with the edges that were acknowledged before it. */
+  readonly #open = new Map<NodeId, { readonly operation: Operation; readonly edges: Graph }>();
 
   readonly #design: unknown;
 
@@ -34,8 +36,9 @@ export class Oracle {
   }
 
   invoke(client: NodeId, operation: Operation): void {
-    this.#open.set(client, { operation, edgeCount: this.#acknowledgedEdges.length });
-    if (operation.kind === 'edge(key+value)') this.#requestedEdges.push(operation);
+    this.#open.set(client, { operation, edges: this.#acknowledgedEdges });
+    if (operation.kind === 'edge(key+value)')
+      this.#requestedEdges = withEdge(this.#requestedEdges, operation);
     if (operation.kind !== 'insert' && operation.kind !== 'remove') return;
     const bounds = this.#boundsOf(client, operation);
     if (operation.kind === 'insert') {
@@ -50,43 +53,47 @@ export class Oracle {
 
   /** Returns why a result is wrong, or null if it is not. */
   complete(client: NodeId, result: OperationResult): string | null {
-    const { operation, edgeCount = 0 } = this.#open.get(client) ?? {};
-    if (operation === undefined || !('key' in operation)) return null;
-    if (operation.kind === 'edge(key+value)') this.#acknowledgedEdges.push(operation);
+    const open = this.#open.get(client);
+    if (open === undefined) return null;
+    const { operation, edges } = open;
+    if (!('key' in operation)) return null;
+    if (operation.kind === 'edge(key+value)')
+      this.#acknowledgedEdges = withEdge(this.#acknowledgedEdges, operation);
     if (operation.kind === 'insert') this.#boundsOf(client, operation).least += 1;
     if (operation.kind === 'remove') this.#boundsOf(client, operation).most -= 1;
     if (result.kind !== 'value') return null;
     const { key, kind } = operation;
     if (kind === 'checkout(key)')
       return this.#checkCart(client, key, result.value?.split(',') ?? []);
-    const reason = this.#checkGraph(key, result.value, edgeCount);
+    const reason = this.#checkGraph(key, result.value, edges);
     return reason && `${client} was told that ${key} is ${result.value}, but ${reason}.`;
   }
 
-  #checkGraph(key: string, answer: string | null, edgeCount: number): string | null {
+  #checkGraph(key: string, answer: string | null, earlierEdges: Graph): string | null {
     if (answer === ANSWERS.deadlocked && !isDeadlocked(this.#requestedEdges, key))
       return 'it lies on no cycle';
     if (answer === ANSWERS.live && isGarbage(this.#requestedEdges, key))
       return 'no path leads to it from the root';
-    return answer === ANSWERS.garbage &&
-      !isGarbage(this.#acknowledgedEdges.slice(0, edgeCount), key)
+    return answer === ANSWERS.garbage && !isGarbage(earlierEdges, key)
       ? 'it was reachable from the root before the query began'
       : null;
   }
 
   #checkCart(client: NodeId, key: string, items: readonly string[]): string | null {
-    const counts = new Map(
-      [...(this.#carts.get(`${client} ${key}`)?.keys() ?? [])].map((item) => [item, 0]),
-    );
+    const counts = new Map<string, number>();
     for (const item of items) counts.set(item, (counts.get(item) ?? 0) + 1);
-    for (const [value, count] of counts) {
-      const { least, most } = this.#boundsOf(client, { key, value });
+    const excess = (item: string): string =>
+      `${client}’s checkout contains the item “${item}”, which it had removed.`;
+    const cart = this.#carts.get(`${client} ${key}`) ?? new Map<string, Bounds>();
+    let accounted = 0;
+    for (const [item, { least, most }] of cart) {
+      const count = counts.get(item) ?? 0;
       if (count < least)
-        return `${client}’s checkout lacks the item “${value}”, which it had added.`;
-      if (count > Math.max(0, most))
-        return `${client}’s checkout contains the item “${value}”, which it had removed.`;
+        return `${client}’s checkout lacks the item “${item}”, which it had added.`;
+      if (count > Math.max(0, most)) return excess(item);
+      accounted += count;
     }
-    return null;
+    return accounted < items.length ? excess(items.find((item) => !cart.has(item)) ?? '') : null;
   }
 
   #boundsOf(client: NodeId, { key, value }: Edge): Bounds {

@@ -14,8 +14,8 @@ export interface Input extends Edge {
   readonly sequence: number;
 }
 
-/** The vertex from which live objects are reachable. */
-export const ROOT = 'root';
+/** A number of inputs for each server. Absent entries are 0. */
+export type Counts = Readonly<Record<NodeId, number>>;
 
 /** The replies to `detect` and `collect`. */
 export const ANSWERS = {
@@ -29,22 +29,9 @@ export const ANSWERS = {
 export const edgesOf = (inputs: Iterable<Input>): readonly Input[] =>
   [...inputs].filter(({ kind }) => kind === 'edge');
 
-const hasPath = (edges: readonly Edge[], from: string, to: string): boolean => {
-  const successors = new Map<string, Set<string>>();
-  for (const { key, value } of edges)
-    successors.set(key, (successors.get(key) ?? new Set<string>()).add(value));
-  const reached = new Set(successors.get(from));
-  for (const vertex of reached) for (const next of successors.get(vertex) ?? []) reached.add(next);
-  return reached.has(to);
-};
-
-/** Whether a vertex lies on a cycle. This is monotone: more edges cannot make it false. */
-export const isDeadlocked = (edges: readonly Edge[], vertex: string): boolean =>
-  hasPath(edges, vertex, vertex);
-
-/** Whether a vertex is unreachable from the root. This is not monotone: one more edge can make it false. */
-export const isGarbage = (edges: readonly Edge[], vertex: string): boolean =>
-  vertex !== ROOT && !hasPath(edges, ROOT, vertex);
+/** Identifies one client's cart. */
+export const cartIdOf = ({ client, key }: Pick<Input, 'client' | 'key'>): string =>
+  `${client} ${key}`;
 
 /** Returns the actions on one client's cart. */
 export const actionsOf = (
@@ -55,13 +42,21 @@ export const actionsOf = (
     (input) => input.kind !== 'edge' && input.client === client && input.key === key,
   );
 
-/** Returns a cart's items. A destructive cart ignores the removal of an absent item, so it depends on the order. */
+/** Returns an item's quantity after an action. A destructive cart ignores the removal of an absent item, so it depends on the order. */
+export const quantityAfter = (
+  quantity: number,
+  { kind }: Input,
+  isDestructive: boolean,
+): number => {
+  if (kind === 'insert') return quantity + 1;
+  return isDestructive ? Math.max(0, quantity - 1) : quantity - 1;
+};
+
+/** Returns a cart's items, given its actions in order of arrival. */
 export const cartItems = (actions: readonly Input[], isDestructive: boolean): readonly string[] => {
   const counts = new Map<string, number>();
-  for (const { kind, value } of actions) {
-    const count = (counts.get(value) ?? 0) + (kind === 'insert' ? 1 : -1);
-    counts.set(value, isDestructive ? Math.max(0, count) : count);
-  }
+  for (const action of actions)
+    counts.set(action.value, quantityAfter(counts.get(action.value) ?? 0, action, isDestructive));
   return inKeyOrder(counts).flatMap(([item, count]) => Array.from({ length: count }, () => item));
 };
 

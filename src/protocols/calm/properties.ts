@@ -12,11 +12,11 @@ import {
   terminationLiveness,
   violation,
 } from '../../kit/internal.ts';
+import { CartTally } from './cart-tally.ts';
 import { Oracle } from './oracle.ts';
 import { cite } from './paper.ts';
-import { actionsOf, cartItems } from './programs.ts';
+import { type Counts, cartIdOf, cartItems } from './programs.ts';
 import { calmNode } from './server.ts';
-import type { Server } from './state.ts';
 
 const properties = defineProperties('calm', cite, {
   'no-retraction': {
@@ -67,30 +67,33 @@ export const noRetraction: Monitor = {
 export const confluent = monitorsOf('always', serverChanges(calmNode.read))(
   properties.confluent,
   ({ parameters }) => {
-    const servers = new Map<NodeId, Server>();
+    const isDestructive = parameters['cart'] === 'destructive';
+    const servers = new Map<NodeId, { received: Counts; carts: Map<string, CartTally> }>();
     return ({ node, before, after }) => {
-      servers.set(node, after);
-      if (before === null || before.inputs === after.inputs) return null;
-      for (const cart of after.inputs
-        .slice(before.inputs.length)
-        .filter(({ kind }) => kind !== 'edge')) {
-        const own = actionsOf(after.inputs, cart);
-        for (const [peer, { inputs, received }] of servers) {
-          if (
-            peer === node ||
-            own.some(({ origin, sequence }) => (received[origin] ?? 0) < sequence)
-          )
-            continue;
-          const theirs = actionsOf(inputs, cart);
-          if (theirs.length !== own.length) continue;
-          const [a, b] = [own, theirs].map((actions) =>
-            cartItems(actions, parameters['cart'] === 'destructive').join(', '),
+      const carts = (before && servers.get(node)?.carts) ?? new Map<string, CartTally>();
+      servers.set(node, { received: after.received, carts });
+      if (before?.inputs === after.inputs) return null;
+      const actions = after.inputs
+        .slice(before?.inputs.length ?? 0)
+        .filter(({ kind }) => kind !== 'edge');
+      for (const action of actions) {
+        const tally = carts.get(cartIdOf(action)) ?? new CartTally(isDestructive);
+        carts.set(cartIdOf(action), tally);
+        tally.add(action);
+      }
+      if (before === null) return null;
+      for (const action of actions) {
+        const own = carts.get(cartIdOf(action));
+        for (const [peer, other] of servers) {
+          const theirs = other.carts.get(cartIdOf(action));
+          if (peer === node || !theirs || !own?.contradicts(theirs, other.received)) continue;
+          const [a, b] = [own, theirs].map((tally) =>
+            cartItems(tally.actions, isDestructive).join(', '),
           );
-          if (a !== b)
-            return violation(
-              [node, peer],
-              `After the same actions, ${cart.client}’s cart is {${a}} at ${node} and {${b}} at ${peer}.`,
-            );
+          return violation(
+            [node, peer],
+            `After the same actions, ${action.client}’s cart is {${a}} at ${node} and {${b}} at ${peer}.`,
+          );
         }
       }
       return null;

@@ -10,8 +10,10 @@ import {
   withEntry,
   withoutEntry,
 } from '../../kit/internal.ts';
-import { ANSWERS, actionsOf, cartItems, edgesOf, isDeadlocked, isGarbage } from './programs.ts';
-import type { Counts, Query, Server, Types } from './state.ts';
+import { emptyCart } from './cart.ts';
+import { isDeadlocked, isGarbage } from './graph.ts';
+import { ANSWERS, actionsOf, type Counts, cartIdOf, cartItems } from './programs.ts';
+import type { Query, Server, Types } from './state.ts';
 
 type Node = NodeContext<Types>;
 
@@ -32,12 +34,19 @@ export const progressOf = (
 };
 
 const evaluate = (
-  { inputs, self }: Server,
+  { carts, graph, inputs, self }: Server,
   { kind, key, needed, request, waitsFor }: Query,
 ): string | null => {
-  if (kind === 'collect') return isGarbage(edgesOf(inputs), key) ? ANSWERS.garbage : ANSWERS.live;
-  const actions = actionsOf(inputs, { client: request.client, key }).filter(
-    ({ origin, sequence }) => waitsFor !== 'manifest' || sequence <= (needed[origin] ?? 0),
+  if (kind === 'collect') return isGarbage(graph, key) ? ANSWERS.garbage : ANSWERS.live;
+  const owner = { client: request.client, key };
+  const { items, manifest } = carts.get(cartIdOf(owner)) ?? emptyCart;
+  const isIncluded = (origin: string, sequence: number): boolean =>
+    waitsFor !== 'manifest' || sequence <= (needed[origin] ?? 0);
+  if (Object.entries(manifest).every(([origin, last]) => isIncluded(origin, last)))
+    return items.join() || null;
+  // The client's manifest omits an action, for example one that timed out.
+  const actions = actionsOf(inputs, owner).filter(({ origin, sequence }) =>
+    isIncluded(origin, sequence),
   );
   return cartItems(actions, self.parameters.cart === 'destructive').join() || null;
 };
@@ -76,7 +85,7 @@ export const detect = (node: Node, request: RequestId, key: string): void =>
     node,
     request,
     key,
-    isDeadlocked(edgesOf(node.state.inputs), key) ? ANSWERS.deadlocked : ANSWERS.unknown,
+    isDeadlocked(node.state.graph, key) ? ANSWERS.deadlocked : ANSWERS.unknown,
   );
 
 const coordinationFor = (
@@ -85,7 +94,7 @@ const coordinationFor = (
 ): Query['waitsFor'] => {
   const barrier = node.ruleEnabled('calm/barrier') ? 'barrier' : 'nothing';
   // Reachability is monotone. Only its negation needs a barrier.
-  if (kind === 'collect') return isGarbage(edgesOf(node.state.inputs), key) ? barrier : 'nothing';
+  if (kind === 'collect') return isGarbage(node.state.graph, key) ? barrier : 'nothing';
   if (node.parameters.cart === 'disorderly') return barrier;
   return node.parameters.cart === 'sealed' && node.ruleEnabled('calm/seal')
     ? 'manifest'

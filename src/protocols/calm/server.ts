@@ -8,19 +8,36 @@ import {
   SharedList,
   withEntry,
 } from '../../kit/internal.ts';
-import { formatInput, type Input } from './programs.ts';
+import { emptyCart, withAction } from './cart.ts';
+import { graphOf, withEdge } from './graph.ts';
+import { type Counts, cartIdOf, formatInput, type Input } from './programs.ts';
 import { answerQueries, detect, onBarrierAck, sendBarrier, startQuery } from './queries.ts';
-import type { Counts, Types } from './state.ts';
+import type { Types } from './state.ts';
 
 type Node = NodeContext<Types>;
 
 /** The most inputs that are resent to a peer that may be unreachable. */
 const BATCH = 128;
 
+const addToIndex = ({ parameters, state }: Node, input: Input): void => {
+  if (input.kind === 'edge') {
+    state.graph = withEdge(state.graph, input);
+    return;
+  }
+  const id = cartIdOf(input);
+  const cart = withAction(
+    state.carts.get(id) ?? emptyCart,
+    input,
+    parameters.cart === 'destructive',
+  );
+  state.carts = withEntry(state.carts, id, cart);
+};
+
 const learn = (node: Node, input: Input): void => {
   const { inputs, received } = node.state;
   if (input.sequence !== (received[input.origin] ?? 0) + 1) return;
   node.state.inputs = inputs.append(input);
+  addToIndex(node, input);
   node.state.received = { ...received, [input.origin]: input.sequence };
   node.note(`stores ${formatInput(input)}`);
 };
@@ -92,13 +109,18 @@ export const calmNode = defineNode<Types>({
   initialState: () => ({
     inputs: SharedList.of(),
     accepted: SharedList.of(),
+    graph: graphOf([]),
+    carts: new Map(),
     received: {},
     acknowledged: {},
     queries: new Map(),
     requests: new Map(),
   }),
   durable: { inputs: 'always', accepted: 'always', received: 'always', requests: 'along' },
-  start: (node) => node.setTimer('resendDue', node.parameters.resendInterval),
+  start(node) {
+    for (const input of node.state.inputs) addToIndex(node, input);
+    node.setTimer('resendDue', node.parameters.resendInterval);
+  },
   states: {
     running: {
       request: onRequest,

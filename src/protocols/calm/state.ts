@@ -5,11 +5,10 @@ import type {
   SharedList,
   WithDefaults,
 } from '../../kit/internal.ts';
+import type { Cart } from './cart.ts';
+import type { Graph } from './graph.ts';
 import type { Parameters, RuleId } from './paper.ts';
-import type { Input } from './programs.ts';
-
-/** A number of inputs for each server. Absent entries are 0. */
-export type Counts = Readonly<Record<NodeId, number>>;
+import type { Counts, Input } from './programs.ts';
 
 /** A query that waits for its input to be complete. */
 export interface Query {
@@ -32,6 +31,10 @@ interface State {
   inputs: SharedList<Input>;
   /** Those that this server accepted from clients. */
   accepted: SharedList<Input>;
+  /** The edges among `inputs`. Like `carts`, this index is rebuilt after a restart. */
+  graph: Graph;
+  /** The result of each cart's actions among `inputs`. */
+  carts: ReadonlyMap<string, Cart>;
   received: Counts;
   /** How many of the accepted inputs each peer has confirmed. */
   acknowledged: Counts;
