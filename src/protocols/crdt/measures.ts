@@ -16,9 +16,11 @@ export const measureMessages = (): MetricsCollector => {
         if (message.type === 'state')
           largest = Math.max(
             largest,
-            [...message.objects.values()].flatMap(({ family, payload }) =>
-              typeOf(family, parameters).entries(payload),
-            ).length,
+            [...message.objects.values()].reduce(
+              (sum, { family, payload }) =>
+                sum + typeOf(family, parameters).entries(payload).length,
+              0,
+            ),
           );
       }
     },

@@ -2,6 +2,7 @@ import { formatTruncatedList, inKeyOrder, type Operation } from '../../kit/inter
 import type { Parameters } from './paper.ts';
 import { counter } from './types/counter.ts';
 import type { DataType, Edit } from './types/data-type.ts';
+import { memoizeByList } from './types/lists.ts';
 import { lwwRegister, mvRegister } from './types/registers.ts';
 import { rga } from './types/rga.ts';
 import { orSet, twoPhaseSet } from './types/sets.ts';
@@ -56,12 +57,14 @@ export const valuesOf = (
 ): readonly string[] =>
   object === undefined ? [] : typeOf(object.family, parameters).values(object.payload);
 
+const joinValues = memoizeByList((values: readonly string[]) => values.join());
+
 /** Returns the values under a key, separated by commas, or null if there are none. */
 export const readKey = (objects: Objects, key: string, parameters: Parameters): string | null => {
-  const values = inKeyOrder(objects).flatMap(([, object]) =>
-    object.key === key ? valuesOf(object, parameters) : [],
-  );
-  return values.length === 0 ? null : values.join();
+  const parts = inKeyOrder(objects)
+    .map(([, object]) => (object.key === key ? valuesOf(object, parameters) : []))
+    .filter((values) => values.length > 0);
+  return parts.length === 0 ? null : parts.map(joinValues).join();
 };
 
 /** Formats an object's value: `3`, `{eggs, milk}`, `cats`. */

@@ -20,7 +20,8 @@ const visibleIds = (
     ? []
     : typeOf(object.family, parameters)
         .entries(object.payload)
-        .flatMap(({ id, isDeleted }) => (isDeleted ? [] : id));
+        .filter(({ isDeleted }) => !isDeleted)
+        .map(({ id }) => id);
 
 /** Returns the intent of an edit. For text, the subject is the character at the index that the client named. */
 export const intentOf = (edit: Edit, before: Replica, after: Replica): Intent => {
@@ -80,7 +81,8 @@ export class Specification {
   }
 
   #isInOrder(ids: readonly string[]): boolean {
-    const positions = new Map(ids.map((id, index) => [id, index]));
+    const positions = new Map<string, number>();
+    for (const [index, id] of ids.entries()) positions.set(id, index);
     return this.#orders.every((order) => {
       let last = -1;
       for (const id of order) {
@@ -94,10 +96,13 @@ export class Specification {
 
   #expected({ family }: ReplicatedObject, { setType }: Parameters): readonly string[] {
     if (family === 'Counter') return [String(this.#sum)];
-    if (family === 'Register' || (family === 'Set' && setType === 'observed'))
-      return [...this.#latest.values()]
-        .flat()
-        .flatMap(({ edit }) => (edit.kind === 'put' || edit.kind === 'insert' ? edit.value : []));
+    if (family === 'Register' || (family === 'Set' && setType === 'observed')) {
+      const values: string[] = [];
+      for (const intents of this.#latest.values())
+        for (const { edit } of intents)
+          if (edit.kind === 'put' || edit.kind === 'insert') values.push(edit.value);
+      return values;
+    }
     return [...this.#latest.keys()].filter((subject) => !this.#removed.has(subject));
   }
 }

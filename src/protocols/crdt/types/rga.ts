@@ -6,6 +6,7 @@ import {
   type Site,
   type Timestamp,
 } from './data-type.ts';
+import { differingParts, memoizeByList } from './lists.ts';
 
 type Character = Required<Entry> & Timestamp;
 
@@ -46,15 +47,16 @@ export const rga: DataType<readonly Character[], Character> = {
   apply: (text, character, site) =>
     (character.isDeleted ? markDeleted : insert)(text, character, site),
   merge(a, b, site) {
-    const known = new Map(a.map(({ id, isDeleted }) => [id, isDeleted]));
+    const [own, theirs] = differingParts(a, b);
+    const known = new Map(own.map(({ id, isDeleted }) => [id, isDeleted]));
     // In reading order, every character follows the one that it refers to.
-    return b.reduce((text, character) => {
+    return theirs.reduce((text, character) => {
       if (!known.has(character.id)) return insert(text, character, site);
       return character.isDeleted && !known.get(character.id)
         ? markDeleted(text, character, site)
         : text;
     }, a);
   },
-  values: (text) => visible(text).map(({ value }) => value),
+  values: memoizeByList((text) => visible(text).map(({ value }) => value)),
   entries: (text) => text,
 };

@@ -1,6 +1,7 @@
 import { withEntry } from '../../../kit/internal.ts';
 import { contains, formatTag, type Tag } from '../vectors.ts';
 import type { DataType, Edit } from './data-type.ts';
+import { differingParts, memoizeByList } from './lists.ts';
 
 interface Tagged extends Tag {
   readonly id: string;
@@ -33,13 +34,14 @@ export const orSet: DataType<readonly Tagged[], TagEffect> = {
   },
   merge(a, b, _site, [versionA, versionB]) {
     // A replica that has seen a tag and no longer holds it has removed it.
-    const inB = new Set(b.map(({ id }) => id));
-    return [
-      ...a.filter((item) => inB.has(item.id) || !contains(versionB, item)),
-      ...b.filter((item) => !contains(versionA, item)),
-    ];
+    const [own, theirs] = differingParts(a, b);
+    const inB = new Set(theirs.map(({ id }) => id));
+    const removed = new Set(own.filter((item) => !inB.has(item.id) && contains(versionB, item)));
+    const added = theirs.filter((item) => !contains(versionA, item));
+    if (removed.size > 0) return [...a.filter((item) => !removed.has(item)), ...added];
+    return added.length > 0 ? [...a, ...added] : a;
   },
-  values: (items) => [...new Set(items.map(({ value }) => value))].sort(),
+  values: memoizeByList((items) => [...new Set(items.map(({ value }) => value))].sort()),
   entries: (items) => items,
 };
 
