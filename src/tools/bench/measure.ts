@@ -1,5 +1,6 @@
 import { benchCheck } from '../../check/bench.ts';
 import { benchHunt } from '../../hunt/bench.ts';
+import { protocols } from '../../protocols/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { measureEngine } from './engine.ts';
 import { measureGrowth } from './growth.ts';
@@ -23,7 +24,7 @@ const sections: Readonly<Record<string, () => unknown>> = {
   history: () => measureHistory(raft, collectGarbage),
   hour: () => measureLongRun(raft, collectGarbage),
   checks: () => benchCheck(() => performance.now()),
-  growth: measureGrowth,
+  growth: () => measureGrowth(protocols, collectGarbage),
   protocols: measureProtocols,
   hunt: () =>
     benchHunt(

@@ -178,10 +178,11 @@ export const firstLoadTable = (
 /** Formats the cost of a run against that of one ten times as long. */
 export const growthTable = (rows: readonly Growth[]): string =>
   markdownTable(
-    ['CPU time', '6 minutes', '60 minutes', 'ratio'],
-    rows.map(({ title, shortMillis, longMillis }) => [
+    ['CPU time', '6 minutes', '60 minutes', 'ratio', 'ratio of operations'],
+    rows.map(({ title, short, long }) => [
       title,
-      ...[shortMillis, longMillis].map((millis) => `${millis.toFixed(0)} ms`),
-      (longMillis / shortMillis).toFixed(1),
+      ...[short, long].map(({ cpuMillis }) => `${formatInteger(Math.round(cpuMillis))} ms`),
+      (long.cpuMillis / short.cpuMillis).toFixed(1),
+      (long.operations / short.operations).toFixed(1),
     ]),
   );
