@@ -250,7 +250,11 @@ export class DurabilityWatch {
     const current = [...this.#copies.values()].map(correct);
     const isOverwrittenIn = (copies: readonly Copy[]): boolean =>
       type === 'register' && this.#isOverwritten(ledger, copies);
-    const missingIn = (copies: readonly Copy[], head: Leader | null, among = writes) =>
+    const missingIn = (
+      copies: readonly Copy[],
+      head: Leader | null,
+      among: readonly HistoryOperation[] = writes,
+    ) =>
       findMissingWrites(keyTypeOf(among) as KeyType, {
         // only checked writes are passed
         key,

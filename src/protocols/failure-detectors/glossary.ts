@@ -50,7 +50,8 @@ export const glossary: Glossary = {
     },
     {
       term: 'Jitter',
-      definition: 'Variation in message delay. The story setting “jitter” is a different thing: it makes timers fire late.',
+      definition:
+        'Variation in message delay. The story setting “jitter” is a different thing: it makes timers fire late.',
       example: { story: 'rising-jitter', atMillis: 3520 },
     },
   ],
