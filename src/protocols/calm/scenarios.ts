@@ -5,7 +5,7 @@ const SHOPPING = `0 ms  link n1>n3 latency 300 ms, c1 insert cart=book to n1
 
 /** The stories, followed by a counterexample for each remaining rule. */
 export const stories = `
-  # playground: Which queries must wait? (opens 2 s, ends 1 h)
+  # playground: Which queries must wait? (opens 2 s, ends 10 min)
   One client shops, and another builds and queries a graph. Isolate a server to see which requests still complete.
   with seed 42, nodes 3, first random, timeout 500 ms, c1 insert remove checkout on cart every 300 ms to 600 ms
   with c2 edge detect collect on root 1 2 3 every 400 ms to 800 ms
