@@ -22,7 +22,7 @@ export const glossary: Glossary = {
       term: 'Operation-based CRDT',
       synonyms: ['operation-based', 'CmRDT'],
       definition:
-        'Replicas broadcast operations, and concurrent operations commute. Each must be applied exactly once and, in general, in causal order. A counter needs no order.',
+        'Replicas broadcast operations, and concurrent operations commute. Each must be applied exactly once and, in general, in causal order, although a counter needs no order.',
       example: { story: 'operations', atMillis: 16 },
     },
     {
