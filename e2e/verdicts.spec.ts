@@ -169,7 +169,7 @@ test('every order is looked through within bounds, and the shortest run that bre
 test('the dialog that looks for a break leads to the rules that can be switched off', async ({
   page,
 }) => {
-  await open(page, '#/paxos/playground?t=0.05');
+  await openLink(page, '#/paxos/playground?t=0.05');
   await page.getByRole('button', { name: 'Find a violation' }).click();
   await page.getByRole('button', { name: 'Switch a rule off' }).click();
   await expect(page.getByRole('dialog', { name: 'Run settings' })).toContainText('Protocol rules');
