@@ -79,10 +79,10 @@ describe('nothing is ignored silently', () => {
 
   test('the nemesis is not a client, and its lines are reported as ignored', () => {
     const text = maps(
-      '0 invoke write 1\n:nemesis info start nil\n0 ok write 1\n:nemesis info stop nil\n:chaos info start nil',
+      '0 invoke write 1\n:nemesis info start nil\n0 ok write 1\n:nemesis info stop nil\n:chaos info start nil\n0 invoke read nil\n0 ok read 1',
     );
     expect(check(text)).toEqual({
-      out: 'linearizable: holds\n  operations: 1 ok, 0 failed, 0 unknown\n',
+      out: 'linearizable: holds\n  operations: 2 ok, 0 failed, 0 unknown\n',
       error:
         'h: 2 lines not read: nemesis operations (lines 2, 4)\n' +
         'h: 1 line not read: :chaos, which has only :info lines (line 5)\n',
