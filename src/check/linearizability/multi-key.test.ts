@@ -59,17 +59,11 @@ describe('an atomic read of several keys', () => {
     );
   });
 
-  test('is checked only for linearizability, while single keys get all criteria', () => {
+  test('is checked for the weaker criteria too, with no key left out', () => {
     const stale = getAll('c2', { x: null, y: null }, [40, 50]);
     const { verdicts } = judgeHistory([x, y, stale, add('c1', 'z', 1, [60, 70])]);
     expect(verdicts.linearizable?.kind).toBe('violated');
-    const silent = [
-      {
-        key: 'x, y at once',
-        reason: `${stale.id} uses getAll, which the checker does not model`,
-      },
-    ];
-    expect(verdicts.sequential).toMatchObject({ kind: 'holds', silent });
+    expect(verdicts.sequential).toMatchObject({ kind: 'holds', silent: [] });
     expect(verdicts['read-your-writes']).toMatchObject({ kind: 'holds' });
   });
 
