@@ -14,7 +14,7 @@ const example = (page: string, language: string): string => {
 };
 
 it.each([
-  ['comparing', compareCommand, /Acknowledged writes lost .* in \d of 5 runs/],
+  ['comparing', compareCommand, /Acknowledged writes lost .* lost in \d of 5/],
   ['experiments', experimentCommand, /94 +94/],
 ] as const)('runs the command on the page %s', async (page, command, expected) => {
   const output: string[] = [];

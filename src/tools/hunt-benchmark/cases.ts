@@ -70,7 +70,17 @@ const rulePlan = (
     }),
   };
   const isGuaranteed = guaranteedProperties(protocol, scenario).has(breaks);
-  return planOf(withoutLiveness(protocol), scenario, isGuaranteed ? GUARANTEED : breaks);
+  // The search restarts the servers that it crashes, so a crash-stop guarantee is searched without
+  // crashes. A rule that needs one is searched for its own property, which the control then checks.
+  const needsCrashes =
+    !toleratedFaults(protocol, scenario).includes('crash') &&
+    story.script.some(({ intervention }) => intervention.kind === 'kill');
+  const target = isGuaranteed && !needsCrashes ? GUARANTEED : breaks;
+  const plan = planOf(withoutLiveness(protocol), scenario, target);
+  const { faults } = plan.bounds;
+  return needsCrashes
+    ? { ...plan, bounds: { ...plan.bounds, faults: [...faults, 'crash'] } }
+    : plan;
 };
 
 const mutantPlan = async (mutant: Mutant): Promise<HuntPlan> => {

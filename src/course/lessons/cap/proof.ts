@@ -1,4 +1,5 @@
 import { judgeRun } from '../../../check/judge-run.ts';
+import { isVacuouslyTrue } from '../../../check/property-verdict.ts';
 import type { OperationRecord } from '../../../sim/operation.ts';
 import type { Run } from '../../../sim/run.ts';
 import { runStory } from '../compile-story.ts';
@@ -21,7 +22,10 @@ export const runCapStory = async (story: string): Promise<CapOutcome> => {
     story,
     run,
     operations,
-    isLinearizable: judgeRun(run, { properties: ['linearizable'] })[0]?.status === 'holds',
+    // A store that refuses the read is vacuously linearizable, which is the point of the proof.
+    isLinearizable: judgeRun(run, { properties: ['linearizable'] }).every(
+      (verdict) => verdict.holds === true || isVacuouslyTrue(verdict, run.operations.length),
+    ),
     isAvailable: operations.every(({ outcome }) => outcome === 'ok'),
   };
 };

@@ -119,7 +119,12 @@ const explain = (model: ModelId, bars: readonly Bar[], verdicts: Verdicts): Evid
         : explainSuccess(model, order, bars, verdicts);
     }
     case 'doesNotApply':
-      return explainUnchecked(verdict.reason, verdicts);
+      return verdict.unjudged === 'vacuous'
+        ? {
+            holds: true,
+            explanation: `The history satisfies it vacuously, because ${verdict.reason}.`,
+          }
+        : explainUnchecked(verdict.reason, verdicts);
     default:
       return { holds: null, explanation: 'The search ran out of steps. Remove an operation.' };
   }

@@ -1,4 +1,5 @@
 import { judgeRun } from '../../../check/judge-run.ts';
+import { isVacuouslyTrue } from '../../../check/property-verdict.ts';
 import type { Run } from '../../../sim/run.ts';
 import { runStory } from '../compile-story.ts';
 
@@ -18,13 +19,14 @@ export interface Trial {
 const servers = (first: number, last: number): readonly string[] =>
   Array.from({ length: last - first + 1 }, (_, index) => `n${first + index}`);
 
-/** Judges the properties, which are given by label. */
+/** Judges safety properties, which are given by label. A run that blocks keeps them vacuously. */
 const judge = (run: Run, properties: Readonly<Record<string, string>>): readonly Check[] => {
   const verdicts = judgeRun(run, { properties: Object.values(properties) });
-  return Object.entries(properties).map(([label, property]) => ({
-    label,
-    holds: verdicts.find(({ id }) => id === property)?.holds ?? null,
-  }));
+  return Object.entries(properties).map(([label, property]) => {
+    const verdict = verdicts.find(({ id }) => id === property);
+    if (verdict === undefined) return { label, holds: null };
+    return { label, holds: isVacuouslyTrue(verdict, run.operations.length) || verdict.holds };
+  });
 };
 
 const runTrial = async (
