@@ -129,7 +129,11 @@ const queuedIn = (
       if (operation.kind !== 'put' || stores === undefined) return [];
       const { key, value } = operation;
       if (Object.hasOwn(stores, key) && committedLength === logLength) return [];
-      const stored = valuesStoredWith(status === 'down' ? durable : state.context, key);
+      // A coordinator without a log may recall a finished request, so only its disk can hold a queue.
+      const isCoordinator = protocol.replicasOfKey !== undefined && logLength === 0;
+      const stored = isCoordinator
+        ? valuesStoredWith(durable, key, { countsNumbers: false })
+        : valuesStoredWith(status === 'down' ? durable : state.context, key);
       return stored.has(value) ? [{ replica, store: { [key]: value } }] : [];
     });
   });

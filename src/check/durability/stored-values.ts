@@ -16,7 +16,11 @@ const wordsOf = (text: string): readonly string[] => text.split(/[\s=:,"{}[\]|+]
  * Returns the values that a server's memory or disk holds together with a key, in any layout: a log
  * entry, a map, an encoded command. With a null key it returns all values.
  */
-export const valuesStoredWith = (data: unknown, key: string | null): ReadonlySet<string> => {
+export const valuesStoredWith = (
+  data: unknown,
+  key: string | null,
+  { countsNumbers = true } = {},
+): ReadonlySet<string> => {
   const values = new Set<string>();
   const searched = new Set<unknown>();
   const collected = new Set<unknown>();
@@ -35,7 +39,8 @@ export const valuesStoredWith = (data: unknown, key: string | null): ReadonlySet
     const isInside = isWithKey || members.some(([, member]) => member === key);
     for (const [name, member] of members) {
       if (typeof member !== 'number') open.push([member, isInside || name === key]);
-      else if (name === key || (isInside && VALUE_NAMES.has(name))) values.add(String(member));
+      else if (countsNumbers && (name === key || (isInside && VALUE_NAMES.has(name))))
+        values.add(String(member));
       if (isInside && name !== null) open.push([name, true]);
     }
   }

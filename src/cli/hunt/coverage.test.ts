@@ -1,8 +1,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
+import { protocols } from '../../protocols/index.ts';
 import { huntCommand } from './command.ts';
+
+// Test files share the registry.
+const builtInCount = protocols.length;
+afterEach(() => void (protocols as unknown[]).splice(builtInCount));
 
 const search = async (id: string, members: string, target: string) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-'));

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { randomFaultScript } from '../../../scenario/random-faults.ts';
 import type { NodeId } from '../../../sim/identifiers.ts';
 import type { ScriptEntry } from '../../../sim/intervention.ts';
@@ -35,9 +36,13 @@ const template = {
 export const folderPathOf = ({ id }: Pick<Protocol, 'id'>): string =>
   id === template.id ? '../../../tools/protocol-template' : `../../${id}`;
 
+/** Test files share the registry, so it may hold a custom protocol that another test loaded. */
+const hasFolder = ({ id }: { readonly id: string }): boolean =>
+  existsSync(new URL(`../../${id}/index.ts`, import.meta.url));
+
 /** The protocols under test, including the template. */
 export const folders: readonly Protocol[] = await Promise.all(
-  [...protocols, template].filter(isSelected).map(({ load }) => load()),
+  [...protocols.filter(hasFolder), template].filter(isSelected).map(({ load }) => load()),
 );
 
 /** The number of random seeds per folder. `npm run soak` sets QUORATE_SEEDS to thousands. */
