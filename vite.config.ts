@@ -1,7 +1,7 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
-import type { Plugin } from 'vite';
+import { minifySync, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { recordBuild } from './src/cli/site/freshness.mjs';
 import { catalogue } from './src/tools/tooling/catalogue.mjs';
@@ -31,6 +31,15 @@ const leavePicturesOut = (): Plugin => ({
   apply: 'build',
   load: (id) => (/\/src\/protocols\/[^/]+\/view\.tsx$/.test(id) ? 'export {};' : null),
 });
+
+/** Minifies the script that blocks the first paint. Vite copies it from `public` as it is. */
+const minifyFirstPaint: Plugin = {
+  name: 'quorate:minify-first-paint',
+  writeBundle: ({ dir = 'dist' }) => {
+    const file = join(dir, 'first-paint.js');
+    writeFileSync(file, minifySync(file, readFileSync(file, 'utf8')).code);
+  },
+};
 
 /** Lists the built files, so that the page can put a copy of itself in a SCORM package. */
 const listFiles: Plugin = {
@@ -110,6 +119,7 @@ export default defineConfig({
     catalogue(),
     requireMatches,
     noticesOfPage,
+    minifyFirstPaint,
     listFiles,
     serviceWorker([noticesOfWorkers()]),
     recordBuild(),
