@@ -2,10 +2,11 @@ import { lazy } from '../kit/protocol/lazy.ts';
 import type { LabEntry } from '../labs/catalogue.ts';
 import type { StoryIndex } from '../protocols/catalogue-entry.ts';
 import { protocols } from '../protocols/index.ts';
+import { storyName } from '../sim/scenario/origin.ts';
 import type { ChallengeIndex } from './challenges/entries.ts';
 import { type Course, type ItemBlock, itemBlocksOf } from './course.ts';
 import { loadExerciseItem } from './items/exercise.ts';
-import { type Item, type ItemSummary, labTopic, storyName, summariseItem } from './items/item.ts';
+import { type Item, type ItemSummary, labTopic, summariseItem } from './items/item.ts';
 import { unmarkedItem } from './items/unmarked.ts';
 import { challengeKey, labKey } from './work.ts';
 
@@ -77,7 +78,7 @@ const summariseLink = (
     title: title || story.title,
     topic: protocolTitle(route),
     questionCount: story.questionCount,
-    storyName: storyName({ protocol: route, title: story.title }),
+    storyName: storyName({ protocol: route, story: id }),
   };
 };
 

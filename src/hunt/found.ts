@@ -1,6 +1,6 @@
-import { withoutFreePlay } from '../protocols/free-play.ts';
 import { type EncodedLink, encodeLink } from '../scenario/links/link.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
+import { withoutOrigin } from '../sim/scenario/origin.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import type { Find } from './messages.ts';
 import { EXCEPTION } from './target.ts';
@@ -12,11 +12,11 @@ export const asScenario = (
 ): Scenario => {
   const { verdict } = sighting;
   if (verdict === EXCEPTION)
-    return { ...withoutFreePlay(scenario), title: 'A run in which a handler throws' };
+    return { ...withoutOrigin(scenario), title: 'A run in which a handler throws' };
   const monitor = monitors.find(({ id }) => id === verdict);
   const holds = monitor?.kind === 'sometimes';
   return {
-    ...withoutFreePlay(scenario),
+    ...withoutOrigin(scenario),
     title: `${monitor?.title ?? verdict}: a run that ${holds ? 'shows it' : 'violates it'}`,
     expectations: [{ verdict, holds }],
   };

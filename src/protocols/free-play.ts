@@ -3,6 +3,7 @@ import { isServerId, type NodeId } from '../sim/data/identifiers.ts';
 import { seconds } from '../sim/data/time.ts';
 import type { LibraryScenario } from '../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
+import { findStory, withoutOrigin } from '../sim/scenario/origin.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 
 /** The ID of the scenario in which only the user's actions disturb the cluster. */
@@ -43,14 +44,16 @@ export const isWhatIfCase = (scenario: Scenario): boolean =>
 export const isPrepared = (scenario: Scenario): boolean =>
   scenario.freePlay?.experiment !== undefined || isWhatIfCase(scenario);
 
-/** Returns a scenario that is no longer free play, as the start of a story, a challenge or a search's result. */
-export const withoutFreePlay = ({ freePlay: _freePlay, ...scenario }: Scenario): Scenario =>
-  scenario;
+/** Returns the ID under which the library lists a scenario, if it is one of its stories or plain free play. */
+export const libraryIdOf = ({ scenarios }: Source, scenario: Scenario): string | undefined => {
+  if (!isFreePlay(scenario)) return findStory(scenarios, scenario)?.id;
+  return isPrepared(scenario) || scenario.freePlay?.system ? undefined : FREE_PLAY;
+};
 
 /** Derives free play from a protocol's first scenario, without its workloads, faults and captions. */
 const derive = (protocol: Source, first: LibraryScenario): LibraryScenario => {
   const { afterwards, captions, challenge, expectations, expectedValues, rulesOff, ...given } =
-    first.scenario;
+    withoutOrigin(first.scenario);
   const { nodes, regions, positions, script } = given;
   const count = Math.min(MOST_CLIENTS, given.clients.length || protocol.operations.length);
   const exists = (id: NodeId): boolean => isServerId(id) || Number(id.slice(1)) <= count;

@@ -2,6 +2,7 @@ import { formatDuration } from '../kit/presentation/words.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import type { Micros } from '../sim/data/time.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
+import { findStory } from '../sim/scenario/origin.ts';
 import { slowestRoundTripMicros } from '../sim/scenario/round-trip.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { clientSettingsOf, parametersOf } from '../sim/world/nodes.ts';
@@ -79,7 +80,7 @@ export const shortTimeoutsOf = (
 export const timeoutNotices = (protocol: Protocol, scenario: Scenario): readonly string[] => {
   const warnings = shortTimeoutsOf(protocol, scenario).map(({ notice }) => notice);
   if (warnings.length === 0) return warnings;
-  const story = protocol.scenarios.find((each) => each.scenario.title === scenario.title);
+  const story = findStory(protocol.scenarios, scenario);
   return story !== undefined && shortTimeoutsOf(protocol, story.scenario).length > 0
     ? []
     : warnings;

@@ -312,7 +312,8 @@ export const defineStories = (
       const found: StoryProblem[] = [];
       const parsed = parseParagraph(paragraph, vocabulary(), found);
       if (parsed === null || found.length > 0) throw toError(found);
-      return parsed.story;
+      const { id, scenario } = parsed.story;
+      return id === null ? parsed.story : { ...parsed.story, scenario: { ...scenario, story: id } };
     }),
   }));
   if (problems.length > 0) throw toError(problems);

@@ -39,6 +39,7 @@ const settingsOf = ({
   expectations: _expectations,
   expectedValues: _expectedValues,
   title: _title,
+  story: _story,
   freePlay: _freePlay,
   ...settings
 }: Scenario): Scenario => ({ ...settings, script: [] });

@@ -1,8 +1,9 @@
+import { releasedNamesOf } from '../../scenario/stories/story-titles.ts';
 import { quoted } from '../../scenario/wording.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
+import { storyName } from '../../sim/scenario/origin.ts';
 import { CourseError } from '../course.ts';
-import { storyName } from '../items/item.ts';
-import { identityOf, type LoadedCourse } from '../load-course.ts';
+import type { LoadedCourse } from '../load-course.ts';
 import { withRenamedWork } from '../renamed-work.ts';
 import type { Work } from '../work.ts';
 import releasedOptions from './released-options.json' with { type: 'json' };
@@ -22,7 +23,9 @@ const workInAnswersFile = (
 ): Work | null => {
   const name = storyName({ protocol, title: title ?? 'Untitled scenario' });
   const item = items.find(
-    (each) => identityOf(each) === name || releasedHashes[each.key]?.[0] === shortHash(name),
+    (each) =>
+      (each.story && !each.isView && releasedNamesOf(each.story.scenario).includes(name)) ||
+      releasedHashes[each.key]?.[0] === shortHash(name),
   );
   if (item === undefined) return null;
   const converted = answers.map(({ question, predicted }, index) => {

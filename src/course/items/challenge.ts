@@ -1,3 +1,4 @@
+import { renameStory } from '../../scenario/stories/story-titles.ts';
 import { quoted } from '../../scenario/wording.ts';
 import { challengeAddress, readChallengeAddress } from '../challenges/address.ts';
 import { type ChallengeResult, judgeChallenge } from '../challenges/judge.ts';
@@ -12,7 +13,7 @@ export const loadChallengeItem = async (link: string, newTitle: string): Promise
   if (typeof read === 'string') throw new CourseError(read);
   const { id, protocol } = read;
   const title = newTitle || read.scenario.title || 'Untitled challenge';
-  const scenario = { ...withoutSolution(read.scenario), title };
+  const scenario = renameStory(protocol.scenarios, withoutSolution(read.scenario), title);
   // Many students of a class make the same moves.
   const results = new Map<string, ChallengeResult>();
   return {

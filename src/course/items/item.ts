@@ -2,6 +2,7 @@ import type { GradeCode } from '../../labs/grading/grader.ts';
 import type { Lab } from '../../labs/lab.ts';
 import type { LabSource } from '../../labs/load.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { storyName } from '../../sim/scenario/origin.ts';
 import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
 import type { Slide } from '../../standalone/page.ts';
 import type { ItemWork } from '../work.ts';
@@ -103,10 +104,6 @@ export interface Item {
   readonly checkQuestions?: () => void;
   readonly print?: () => Promise<readonly PrintedQuestion[]>;
 }
-
-/** Identifies a story by protocol and title, which stay the same while a student plays it. */
-export const storyName = ({ protocol, title }: Pick<Scenario, 'protocol' | 'title'>): string =>
-  `${protocol}: ${title}`;
 
 /** Whether a link contains a lecturer's own story, challenge or lab, rather than naming one from the library. */
 export const isOwnLink = (link: string): boolean => /^#\/(([\w-]+\/)?s|labs\/\d+)\//.test(link);

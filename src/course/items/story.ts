@@ -7,14 +7,16 @@ import { readView } from '../../scenario/links/view.ts';
 import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
 import { type Solution, solutionOf } from '../../scenario/stories/run-question.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
+import { releasedNamesOf, renameStory } from '../../scenario/stories/story-titles.ts';
 import { quoted } from '../../scenario/wording.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
+import type { StoryIdentity } from '../../sim/scenario/origin.ts';
 import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
 import { withoutSolution } from '../challenges/without-solution.ts';
 import { CourseError } from '../course.ts';
 import type { Answer } from '../work.ts';
-import { type Item, type ItemStory, type Mark, MISSING, storyName } from './item.ts';
+import { type Item, type ItemStory, type Mark, MISSING } from './item.ts';
 import { unmarkedItem } from './unmarked.ts';
 
 /** Returns the link that opens a scenario at its first stop. */
@@ -29,8 +31,8 @@ export const linkFromStart = (protocol: Protocol, scenario: Scenario): string =>
 };
 
 /** Returns the key of a story that is not in the library. It survives edits that keep the title. */
-export const ownStoryKey = (scenario: Pick<Scenario, 'protocol' | 'title'>): string =>
-  `story/${hashOf(storyName(scenario)).slice(0, 8)}`;
+export const ownStoryKey = (scenario: StoryIdentity): string =>
+  `story/${hashOf(releasedNamesOf(scenario)[0]).slice(0, 8)}`;
 
 /**
  * Returns the answer to each question of a story. Library stories keep the order of their questions but may be
@@ -96,7 +98,9 @@ export const loadStoryItem = async (link: string, newTitle: string): Promise<Ite
   const title = newTitle || resolved.scenario.title || 'Untitled scenario';
   const id = library?.scenario === resolved.scenario ? `${protocol.id}/${library.id}` : null;
   const scenario =
-    id === null ? { ...withoutSolution(resolved.scenario), title } : resolved.scenario;
+    id === null
+      ? renameStory(protocol.scenarios, withoutSolution(resolved.scenario), title)
+      : resolved.scenario;
   const [problem] = id === null ? findProblems(protocol, scenario, () => 0) : [];
   if (problem !== undefined) throw new CourseError(problem.sentence);
   const isSaved = readView(link).tab !== undefined;

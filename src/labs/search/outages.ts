@@ -11,6 +11,7 @@ import { Draws } from '../../sim/data/draws.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import { type Micros, seconds } from '../../sim/data/time.ts';
 import { ProtocolError } from '../../sim/scenario/errors.ts';
+import { withoutOrigin } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
@@ -101,7 +102,7 @@ const tryOutage = (
 ): { readonly found: Scenario | null; readonly lengthMicros: Micros } => {
   const { protocol, target } = plan;
   const start = {
-    ...initialScenario(plan.scenario),
+    ...withoutOrigin(initialScenario(plan.scenario)),
     title: 'A long outage',
     nodes: Math.min(...sizesOf(plan)),
     seed: (plan.scenario.seed + outage.deliveries) >>> 0,

@@ -2,6 +2,7 @@ import { replay } from '../../hunt/replay.ts';
 import { GUARANTEED } from '../../hunt/target.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { withoutOrigin } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { clientIds } from '../../sim/world/nodes.ts';
 import { Walk } from './walk.ts';
@@ -36,7 +37,7 @@ const scenarioOf = (walk: Walk, verdict: string): Scenario | null => {
       step.map((intervention) => ({ atMicros: (index + 1) * spacing, intervention })),
     );
     const scenario = {
-      ...opening,
+      ...withoutOrigin(opening),
       title: 'A failing order of events',
       clients: opening.clients.slice(0, lastClient + 1),
       script: [...opening.script, ...script],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { freePlayOf, isFreePlay, withoutFreePlay } from '../../protocols/free-play.ts';
+import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { formatScenario } from '../../scenario/files/file.ts';
 import { fileVocabulary, readScenarioFile } from '../../scenario/files/read-file.ts';
@@ -7,13 +7,14 @@ import { applyDifference, differenceBetween } from '../../scenario/links/differe
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { parseScenario } from '../../scenario/schema/schema.ts';
 import { Run } from '../../sim/run/run.ts';
+import { withoutOrigin } from '../../sim/scenario/origin.ts';
 import { printStory, storyOfScenario } from '../../story/print-story.ts';
 import { findExperiment, loadExperiments } from './experiment.ts';
 import { setUpExperiment } from './set-up.ts';
 
 const raft = await loadProtocol('raft');
 const base = parseScenario(freePlayOf(raft).scenario).scenario;
-const released = withoutFreePlay(base);
+const released = withoutOrigin(base);
 
 it.each([
   ['Free play', {}],
@@ -58,7 +59,7 @@ it.each(['Write on both sides of a partition', 'Write on each side of a partitio
       title: 'Other words',
     }));
     const old = {
-      ...withoutFreePlay(setUpExperiment(raft, experiments[1]).scenario),
+      ...withoutOrigin(setUpExperiment(raft, experiments[1]).scenario),
       title: `Free play: ${title}`,
     };
     const run = Run.start(raft, parseScenario(old).scenario);

@@ -4,6 +4,7 @@ import { labelFreePlay } from '../../scenario/free-play-label.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { CaseOutcome, Reason, Tables } from '../../sim/protocol/tables.ts';
+import { withoutOrigin } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Summary } from '../endings/fate-summary.ts';
 import type { RequestResult } from '../model/result.ts';
@@ -138,7 +139,7 @@ export const tableRequestOf = (
     .map(({ workload, ...client }) => client);
   const seedOffset = (((rest.seed - usual.seed) % SEED_COUNT) + SEED_COUNT) % SEED_COUNT;
   const setup = {
-    ...rest,
+    ...withoutOrigin(rest),
     ...labelFreePlay(scenario),
     seed: (rest.seed - seedOffset) >>> 0,
     clients: [...clients, {}, {}].slice(0, Math.max(clients.length, hasRival ? 2 : 1)),

@@ -145,7 +145,7 @@ const broken = (value: unknown, indent: string, room: number): string => {
 /** Formats a scenario as a JSON file, deterministically. */
 export const formatScenario = (scenario: Scenario): string => {
   const ordered = scenarioKeys
-    .filter((key) => scenario[key] !== undefined)
+    .filter((key) => key !== 'story' && scenario[key] !== undefined)
     .map((key) => [key, scenario[key]] as const);
   return `${broken({ version: CURRENT_VERSION, ...Object.fromEntries(ordered) }, '', 0)}\n`;
 };

@@ -1,5 +1,6 @@
 import { consoleLinesOf, isConsoleNote } from '../../sim/machine/console-notes.ts';
 import { type EventRecord, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
+import { withoutStoryId } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** The header line of an exported run. */
@@ -80,6 +81,7 @@ export function* jsonLines(
     format: 'quorate-run',
     version: 1,
     ...head,
+    scenario: withoutStoryId(head.scenario),
   };
   yield `${JSON.stringify(first)}\n`;
   for (const record of records) yield `${eventLine(record, tell(record))}\n`;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { withoutFreePlay } from '../../protocols/free-play.ts';
+import { withoutOrigin, withoutStoryId } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { sameData } from '../schema/same-data.ts';
 import { type ParsedScenario, parseScenario, scenarioKeys } from '../schema/schema.ts';
@@ -8,6 +8,7 @@ import { textChecksum } from './payload.ts';
 /** Returns a checksum of a scenario's inputs, excluding its annotations. */
 const runChecksum = ({
   title: _title,
+  story: _story,
   freePlay: _freePlay,
   captions: _captions,
   afterwards: _afterwards,
@@ -52,13 +53,12 @@ const commonStart = (one: readonly unknown[], other: readonly unknown[]): number
 export const differenceBetween = (base: Scenario, scenario: Scenario): Difference => {
   const set: Record<string, unknown> = {};
   const unset: string[] = [];
+  const inherited = scenario.title === base.title ? base : withoutOrigin(base);
   for (const key of scenarioKeys) {
-    if (key === 'script' || sameData(base[key], scenario[key])) continue;
+    if (key === 'script' || sameData(inherited[key], scenario[key])) continue;
     if (scenario[key] === undefined) unset.push(key);
     else set[key] = scenario[key];
   }
-  if (scenario.freePlay && ('title' in set || unset.includes('title')))
-    set['freePlay'] = scenario.freePlay;
   const start = commonStart(base.script, scenario.script);
   const baseRest = base.script.slice(start);
   const rest = scenario.script.slice(start);
@@ -84,12 +84,14 @@ export const applyDifference = (
 ): ParsedScenario | { readonly kind: 'other-base' } => {
   const { of } = difference;
   const isOfThisRun =
-    of === runChecksum(base) || of === textChecksum(JSON.stringify(base)) || formerly.includes(of);
+    of === runChecksum(base) ||
+    of === textChecksum(JSON.stringify(withoutStoryId(base))) ||
+    formerly.includes(of);
   if (!isOfThisRun) return { kind: 'other-base' };
-  // In an earlier release, another title replaced the IDs of free play too.
+  // In an earlier release, another title replaced the identity of a story or of free play too.
   const isRetitled = difference.set?.['title'] !== undefined || difference.unset?.includes('title');
   const changed: Record<string, unknown> = {
-    ...(isRetitled ? withoutFreePlay(base) : base),
+    ...(isRetitled ? withoutOrigin(base) : base),
     ...difference.set,
   };
   for (const key of difference.unset ?? []) delete changed[key];

@@ -8,6 +8,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isSelector } from '../../sim/scenario/selector.ts';
 import { reproductionOf } from '../revisions.ts';
 import { parseScenario } from '../schema/schema.ts';
+import { identifyStory } from '../stories/story-titles.ts';
 import { quoted, uncapitalised } from '../wording.ts';
 import type { SharedTree } from './branch-tree.ts';
 import { applyDifference, type Difference } from './difference.ts';
@@ -158,7 +159,9 @@ export const resolveLink = async (
   if (found.kind === 'problem') return found;
   const { library } = found;
   const mark = (each: Scenario): Scenario =>
-    each === library?.scenario ? each : markIfOutdated(each, link.revision ?? 1, protocol);
+    each === library?.scenario
+      ? each
+      : markIfOutdated(identifyStory(protocol.scenarios, each), link.revision ?? 1, protocol);
   const tree =
     link.kind === 'tree'
       ? {

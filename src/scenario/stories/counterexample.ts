@@ -1,5 +1,6 @@
 import type { RuleScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { findStory } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Returns a rule's story with the rule off. Captions that describe the run with the rule on are dropped. */
@@ -8,9 +9,8 @@ export const counterexampleOf = (
   { breaks, rule, scenario }: RuleScenario,
 ): Scenario => {
   const { afterwards: _afterwards, captions: _captions, ...uncaptioned } = scenario;
-  const isToldWithRule = scenarios.some(
-    (each) => each.scenario.title === scenario.title && !each.scenario.rulesOff?.includes(rule),
-  );
+  const listed = findStory(scenarios, scenario)?.scenario;
+  const isToldWithRule = listed !== undefined && !listed.rulesOff?.includes(rule);
   return {
     ...(isToldWithRule ? uncaptioned : scenario),
     rulesOff: [rule],

@@ -4,7 +4,9 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { decodeLink, encodeLink } from '../links/link.ts';
 import { resolveLink } from '../links/resolve-link.ts';
+import releasedTitles from '../pins/released-titles.json' with { type: 'json' };
 import { parseScenario } from '../schema/schema.ts';
+import { identifyStory } from './story-titles.ts';
 
 export const appliesTo = isRegistered;
 
@@ -21,6 +23,18 @@ export const tests: SharedTests = ({ id, scenarios }) => {
         library: entry,
       });
     }
+  });
+
+  // To reword a title, add the released one to former-titles.json. Never edit a pinned title.
+  it('recognises its stories by their released titles', () => {
+    expect(scenarios.map(({ scenario }) => scenario.story)).toEqual(
+      scenarios.map((each) => each.id),
+    );
+    for (const [story, title] of Object.entries(releasedTitles[id] ?? {}))
+      expect(
+        identifyStory(scenarios, { protocol: id, title }).story,
+        `${title}: see former-titles.json`,
+      ).toBe(story);
   });
 
   it("writes ’ and not ' in its stories", () => {

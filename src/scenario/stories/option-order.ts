@@ -1,6 +1,7 @@
 import { shuffled, streamKey } from '../../sim/data/random.ts';
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
-import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
+import { findStory, type StoryIdentity } from '../../sim/scenario/origin.ts';
+import type { Prediction } from '../../sim/scenario/scenario.ts';
 
 /**
  * Returns the indices of a question's options in the order in which they are shown. A library story's options are
@@ -8,12 +9,14 @@ import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
  */
 export const optionOrder = (
   library: readonly LibraryScenario[],
-  { protocol, title }: Pick<Scenario, 'protocol' | 'title'>,
+  story: StoryIdentity,
   { question, options }: Prediction,
 ): readonly number[] => {
-  const entry = library.find(({ scenario }) => scenario.title === title);
+  const entry = findStory(library, story);
   const questions = entry?.scenario.captions?.flatMap(({ ask }) => ask?.question ?? []) ?? [];
   const number = questions.indexOf(question);
   const indices = [...options.keys()];
-  return number < 0 ? indices : shuffled(streamKey(number, `${protocol}/${entry?.id}`), indices);
+  return number < 0
+    ? indices
+    : shuffled(streamKey(number, `${story.protocol}/${entry?.id}`), indices);
 };

@@ -1,17 +1,16 @@
-import { storyName } from '../../course/items/item.ts';
 import type { Stop } from '../../scenario/stories/story-stops.ts';
 import { session } from '../store.ts';
 import { loadAnswers } from '../story/answers.ts';
 import { storyPositionOf } from '../story/story-state.ts';
 import { useCourseContext } from './context.ts';
+import { indexOfStory } from './position.ts';
 
 /** Returns the first question of an assigned story that the run has passed while it could still earn a point. */
 const skippedStop = (): Stop | undefined => {
   const { run } = session.store.getState();
   const { course, scope } = useCourseContext.getState();
   const position = run && scope !== '' ? storyPositionOf(run) : null;
-  if (!run || !position || !course?.steps.some(({ match }) => match === storyName(run.scenario)))
-    return undefined;
+  if (!run || !position || indexOfStory(course, run.scenario) < 0) return undefined;
   const passed = position.stops
     .slice(0, position.index + (position.isAtStop ? 0 : 1))
     .filter(({ ask }) => ask);

@@ -1,8 +1,9 @@
-import { type Item, type ItemStory, isOwnLink, storyName } from '../../course/items/item.ts';
+import { type Item, type ItemStory, isOwnLink } from '../../course/items/item.ts';
 import { alignAnswers } from '../../course/items/story.ts';
 import { mergeAnswer, mergeResults } from '../../course/merge-work.ts';
 import { withRenamedWork } from '../../course/renamed-work.ts';
 import type { Answer, ItemWork, Work } from '../../course/work.ts';
+import { releasedNamesOf, renameStory } from '../../scenario/stories/story-titles.ts';
 import { session } from '../store.ts';
 import { loadAnswers, NO_PREDICTION, saveAnswers } from '../story/answers.ts';
 import { loadResult } from './results.ts';
@@ -84,7 +85,9 @@ export const mergeWork = (items: readonly Item[], work: Work): void => {
 
 /** Gives the work that this device stores under an earlier title of a lecturer's own item to that item. */
 export const recoverRenamedWork = async (items: readonly Item[]): Promise<void> => {
-  const titles = new Set(items.flatMap(({ story }) => (story ? storyName(story.scenario) : [])));
+  const titles = new Set(
+    items.flatMap(({ story }) => (story ? releasedNamesOf(story.scenario) : [])),
+  );
   const missing = items.filter((item) => isOwnLink(item.address) && readItemWork(item) === null);
   for (const { story } of missing) {
     const prefix = `${story?.protocol.id}: `;
@@ -95,7 +98,7 @@ export const recoverRenamedWork = async (items: readonly Item[]): Promise<void> 
       if (story === undefined) continue;
       const earlier = {
         ...story,
-        scenario: { ...story.scenario, title: name.slice(prefix.length) },
+        scenario: renameStory(story.protocol.scenarios, story.scenario, name.slice(prefix.length)),
       };
       const answers = readAnswers(earlier);
       if (answers.every(({ option, status }) => option === null && status === 'open')) continue;

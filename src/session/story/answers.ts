@@ -1,5 +1,6 @@
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
+import { findStory } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { readTable, writeRow } from '../course/storage.ts';
 import releasedStories from './released-questions.json' with { type: 'json' };
@@ -37,7 +38,7 @@ const withOptions = ({ captions }: Scenario, question: string): string => {
  * including the options: an answer must not move to another option when the author edits them.
  */
 const storageKeys = (library: readonly LibraryScenario[], scenario: Scenario) => {
-  const entry = library.find((each) => each.scenario.title === scenario.title);
+  const entry = findStory(library, scenario);
   const questions =
     entry === undefined
       ? []
@@ -85,7 +86,7 @@ export const loadAnswers = (
 ): Answers => {
   const latest = new Map(read('answers'));
   const stored = new Map(read(table));
-  // Finding the keys parses the library's stories, which would delay the first drawing.
+  // Finding the keys can parse the library's stories, which would delay the first drawing.
   if (![...latest.keys(), ...stored.keys()].some((key) => key.startsWith(scenario.protocol)))
     return {};
   const { storyKey, questionKey } = storageKeys(library, scenario);

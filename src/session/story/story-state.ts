@@ -4,6 +4,7 @@ import { type Stop, stopIndexAt, stopsOf } from '../../scenario/stories/story-st
 import type { Micros } from '../../sim/data/time.ts';
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { findStory } from '../../sim/scenario/origin.ts';
 import type { AwaitedAction, Scenario } from '../../sim/scenario/scenario.ts';
 import { type Branch, type BranchTree, currentBranch } from '../branches/branches.ts';
 import type { Answers } from './answers.ts';
@@ -103,13 +104,14 @@ export const originalStoryBranch = (tree: BranchTree): Branch | null =>
 /** Returns the story whose title the closing caption quotes, or else the next one in the library. */
 export const storyAfter = (
   library: readonly LibraryScenario[],
-  { title, afterwards = '' }: Scenario,
+  current: Scenario,
 ): LibraryScenario | null => {
-  const others = library.filter(({ scenario }) => scenario.title !== title);
-  for (const [, quoted] of afterwards.matchAll(/[“"]([^“”"]+)[”"]/g)) {
+  const own = findStory(library, current);
+  const others = library.filter((entry) => entry !== own);
+  for (const [, quoted] of (current.afterwards ?? '').matchAll(/[“"]([^“”"]+)[”"]/g)) {
     const recommended = others.find(({ scenario }) => scenario.title === quoted);
     if (recommended !== undefined) return recommended;
   }
-  const place = library.findIndex((entry) => entry.scenario.title === title);
-  return library.slice(place + 1).find(({ scenario }) => isStory(scenario)) ?? null;
+  const index = own === undefined ? -1 : library.indexOf(own);
+  return library.slice(index + 1).find(({ scenario }) => isStory(scenario)) ?? null;
 };

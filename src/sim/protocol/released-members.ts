@@ -1,4 +1,5 @@
 import type { Monitor } from './monitor.ts';
+import type { LibraryScenario } from './parts/teaching.ts';
 import type { DefinedProtocol, Protocol, ReleasedMembers } from './protocol.ts';
 
 /** The renamed members of `Protocol`, with the names that released programs use. */
@@ -74,8 +75,26 @@ export const withReleasedMembers = (given: Protocol): DefinedProtocol => {
   };
 };
 
+/** Returns whether an entry was built from a copy of another story. It avoids the getter that parses a story. */
+const hasCopiedId = (entry: LibraryScenario): boolean =>
+  (Object.getOwnPropertyDescriptor(entry, 'scenario')?.value?.story ?? entry.id) !== entry.id;
+
+const withOwnStoryIds = (protocol: Protocol): Protocol =>
+  protocol.scenarios.some(hasCopiedId)
+    ? {
+        ...protocol,
+        scenarios: protocol.scenarios.map((entry) =>
+          hasCopiedId(entry)
+            ? { ...entry, scenario: { ...entry.scenario, story: entry.id } }
+            : entry,
+        ),
+      }
+    : protocol;
+
 /** Like `withReleasedMembers`, and also gives `ruleScenarios` to a protocol that has only `loadRuleScenarios`. */
 export const withLoadedMembers = async (given: Protocol): Promise<DefinedProtocol> => {
   const loaded = given.ruleScenarios === undefined ? await given.loadRuleScenarios?.() : undefined;
-  return withReleasedMembers(loaded ? { ...given, ruleScenarios: () => loaded } : given);
+  return withReleasedMembers(
+    withOwnStoryIds(loaded ? { ...given, ruleScenarios: () => loaded } : given),
+  );
 };

@@ -8,6 +8,7 @@ export type StorySettings = Partial<
     Scenario,
     | 'protocol'
     | 'title'
+    | 'story'
     | 'rulesOff'
     | 'script'
     | 'untilMicros'

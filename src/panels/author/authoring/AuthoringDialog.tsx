@@ -1,4 +1,5 @@
 import { formatSeconds } from '../../../scenario/links/seconds.ts';
+import { renameStory } from '../../../scenario/stories/story-titles.ts';
 import { useSession } from '../../../session/store.ts';
 import type { AuthoringForm } from '../../../session/story/authoring.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -23,8 +24,11 @@ const TitleDialog = ({ run }: { readonly run: Run }) => {
       run={run}
       form={form}
       save={() => ({
-        ...scenario,
-        title: readText(form.values, 'title', 'Enter a title.'),
+        ...renameStory(
+          run.protocol.scenarios,
+          scenario,
+          readText(form.values, 'title', 'Enter a title.'),
+        ),
         untilMicros: readSeconds(form.values, 'end'),
       })}
     >

@@ -1,6 +1,7 @@
 import { findChallengeFlaw } from '../../../course/challenges/judge.ts';
 import { formatSeconds } from '../../../scenario/links/seconds.ts';
 import { limits } from '../../../scenario/schema/schema.ts';
+import { renameStory } from '../../../scenario/stories/story-titles.ts';
 import type { FormValues } from '../../../session/storage/drafts.ts';
 import { type Micros, seconds } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -154,11 +155,14 @@ export const applyGoal = (run: Run, values: FormValues): Scenario => {
     clients,
     captions,
     ...before
-  } = run.scenario;
+  } = renameStory(
+    run.protocol.scenarios,
+    run.scenario,
+    readText(values, 'title', 'Enter a title.'),
+  );
   const script = readScript(run.scenario, values, challenge.fromMicros);
   const scenario = {
     ...before,
-    title: readText(values, 'title', 'Enter a title.'),
     clients: [...clients, ...impliedClients({ script, challenge }).slice(clients.length)],
     ...(captions && {
       captions: captions.filter(

@@ -8,7 +8,7 @@ import styles from './CourseBar.module.css';
 
 /** Warns that an assigned item is open outside its assignment, as in a new tab. */
 export const AssignmentReminder = ({ path }: { readonly path: Path }) => {
-  const screen = useSession(screenKey);
+  const screen = useSession((state) => screenKey(state, path));
   const [isDismissed, setDismissed] = useState(false);
   const index = path.steps.findIndex(({ match }) => match === screen);
   if (index < 0 || isDismissed) return null;
