@@ -1,4 +1,5 @@
 import type { HuntBounds } from '../hunt/bounds.ts';
+import type { NodeId } from '../sim/data/identifiers.ts';
 import type { Micros } from '../sim/data/time.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { Run } from '../sim/run/run.ts';
@@ -17,6 +18,8 @@ export interface Complaint {
   readonly atMicros: Micros;
   /** The index of the event that matters, if there is one. */
   readonly atEvent?: number | null;
+  /** The servers concerned, with the one to follow first. */
+  readonly nodes?: readonly NodeId[];
   /** Set for a violation of safety or a missed deadline. */
   readonly concerns?: 'safety' | 'progress';
 }

@@ -67,6 +67,7 @@ const complaintSchema = v.pipe(
   v.parseJson(),
   v.object({
     sentence: v.string(),
+    nodes: v.exactOptional(v.array(v.string())),
     atEvent: v.exactOptional(v.nullable(v.pipe(v.number(), v.integer(), v.minValue(-1)))),
     concerns: v.exactOptional(v.picklist(['safety', 'progress'])),
   }),
@@ -74,8 +75,9 @@ const complaintSchema = v.pipe(
 
 const unpackComplaint = (packed: string): Omit<Complaint, 'atMicros'> => {
   const parsed = v.safeParse(complaintSchema, unpack(packed));
-  if (parsed.success) return parsed.output;
-  throw new LabError(DAMAGED);
+  if (!parsed.success) throw new LabError(DAMAGED);
+  // Earlier releases named the servers only in the sentence.
+  return { nodes: parsed.output.sentence.match(/\bn\d+\b/g) ?? [], ...parsed.output };
 };
 
 /** A recording is mostly repetition, so it has several payloads, each well within the limit on one. */
@@ -128,7 +130,7 @@ export const labAddress = ({
       ? source !== undefined && `code=${pack(checkSource(source))}`
       : `steps=${packRecording(recording)}`,
     complaint !== undefined &&
-      `fails=${pack(JSON.stringify(complaint, ['sentence', 'atEvent', 'concerns']))}`,
+      `fails=${pack(JSON.stringify({ nodes: [], ...complaint }, ['sentence', 'nodes', 'atEvent', 'concerns']))}`,
     run !== undefined && `run=${run.replace('#/', '').replace('?', '&')}`,
   ].filter(Boolean);
   const path = `#/labs/${typeof lab === 'string' ? lab : pack(lab.markdown)}`;

@@ -1,12 +1,22 @@
 import { expect, it } from 'vitest';
-import { isOrdinaryRole, roleIdOf } from '../kit/figures/roles.ts';
+import { figureInput } from '../kit/figures/input.ts';
+import { isOrdinaryRole } from '../kit/figures/roles.ts';
+import { chooseSideView } from '../panels/inspect/figure/choose-figure.ts';
+import { libraryIdOf } from '../protocols/free-play.ts';
 import { randomSearch } from '../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.ts';
-import { garbleProtocol } from '../session/testing/garble.ts';
+import { counterexampleOf } from '../scenario/stories/counterexample.ts';
+import { optionOrder } from '../scenario/stories/option-order.ts';
+import { timeoutNotices } from '../scenario/timeout-notices.ts';
+import { shownSetupOf } from '../session/setup/shown-setup.ts';
+import { storyAfter } from '../session/story/story-state.ts';
+import { garbleProtocol, withGarbledNotes } from '../session/testing/garble.ts';
 import { walkAtRandom } from '../session/testing/walks.ts';
 import { requestRowsOf } from '../session/view/request-rows.ts';
 import { messageIdOf } from '../sim/run/record.ts';
+import { storyName } from '../sim/scenario/origin.ts';
+import { roleIdOf } from './cluster/role-id.ts';
 import { finalStateOf } from './endings/final-state.ts';
 import { summarise } from './endings/summary.ts';
 import { loadGuide } from './episodes/load-guide.ts';
@@ -30,10 +40,35 @@ const meaningOf = (stop, run) => ({
   ]),
 });
 
+/** Returns the tabs on offer, and the one that each kind of link opens, in a story and in free play. */
+const tabsOf = (figures, run) => {
+  const input = figureInput(run);
+  const drawn = figures?.(input) ?? [];
+  return ['figure', 'logs', 'messages'].flatMap((chosen) =>
+    [false, true].map((isFreePlay) => {
+      const { active, tabs } = chooseSideView(() => drawn, input, chosen, true, isFreePlay);
+      return [active, tabs.map(({ id }) => id)];
+    }),
+  );
+};
+
+/** Returns everything that depends on which of the library's stories a scenario is. */
+const identityOf = (protocol, scenario) => ({
+  id: libraryIdOf(protocol, scenario),
+  next: storyAfter(protocol.scenarios, { ...scenario, afterwards: '' })?.id,
+  options: scenario.captions?.map(
+    ({ ask }) => ask && optionOrder(protocol.scenarios, scenario, ask),
+  ),
+  changed: shownSetupOf(protocol, scenario).settings.map(({ difference }) => difference?.id),
+  warnings: timeoutNotices(protocol, scenario).length,
+});
+
 const walk = async (protocol, seed) => {
   const [meanings, texts] = [[], []];
+  const { figures } = (await protocol.loadFigure?.()) ?? {};
   const { run } = await walkAtRandom(protocol, seed, (stop, shown) => {
     meanings.push(meaningOf(stop, shown));
+    if (stop.ending) meanings.push(tabsOf(figures, shown));
     texts.push(stop.text);
   });
   const { tone } = summarise(finalStateOf(run(), (await loadGuide(protocol)).phases));
@@ -48,14 +83,26 @@ export const tests: SharedTests = (protocol) => {
     expect(manualValuesOf(garbled)).toEqual(manualValuesOf(protocol));
   });
 
+  it('recognises stories that were shared before their titles became nonsense', () => {
+    for (const [index, { scenario }] of protocol.scenarios.entries()) {
+      expect(identityOf(garbled, scenario)).toEqual(identityOf(protocol, scenario));
+      expect(storyName(garbled.scenarios[index].scenario)).toBe(storyName(scenario));
+    }
+    for (const story of protocol.ruleScenarios?.() ?? [])
+      expect(counterexampleOf(garbled, story)).toEqual(counterexampleOf(protocol, story));
+  });
+
   randomSearch(
-    'has the same stops, results, tones and emphasis when its words are nonsense',
+    'has the same stops, results, tones, emphasis and figure when its words are nonsense',
     { count: 1, cost: 20 },
     async (seeds) => {
       for (const seed of seeds) {
         // The kind of walk depends on the seed, and should differ between protocols.
         const own = seed + protocol.id.length;
-        const [plain, nonsense] = [await walk(protocol, own), await walk(garbled, own)];
+        const [plain, nonsense] = [
+          await walk(protocol, own),
+          await withGarbledNotes(() => walk(garbled, own)),
+        ];
         expect(nonsense.texts).not.toEqual(plain.texts);
         expect(nonsense.meanings).toEqual(plain.meanings);
       }

@@ -37,11 +37,12 @@ const description: NodeDescription = {
 const protocol = { ringTimer: 'electionTimeout' };
 
 it('calls a round’s coordinator stale once a majority has committed more', () => {
-  const own = { ...description, role: 'Coordinator', leads: false };
+  const own = { ...description, role: 'Chair', leads: false };
   const among = (...lengths: number[]) =>
     staleness(
       own,
       lengths.map((committedLength) => ({ description: { ...description, committedLength } })),
+      { roles: { names: { coordinator: 'Chair' } } },
     );
   expect([among(0, 0, 1), among(0, 1, 1)]).toEqual(['', 'stale']);
 });

@@ -21,12 +21,11 @@ const totalText = ({ marks, name, points, studentId }: MarkedStudent): string =>
   `${name}${studentId && ` (${studentId})`}: ${formatPoints(points)} of ${formatCount(marks.length, 'point')}.`;
 
 const markText = (mark: Mark): string => {
-  const { failures = [], score, status } = mark;
-  const explanation = explainMark(mark);
+  const { failures = [], score, status, summary = '' } = mark;
   const reason =
     failures.length > 0
-      ? `${explanation.split('Fails “')[0]?.trim()} The code fails ${formatCount(failures.length, 'check')}:`
-      : explanation;
+      ? `${explainMark({ ...mark, response: summary })} The code fails ${formatCount(failures.length, 'check')}:`
+      : explainMark(mark);
   return `Mark: ${status === 'ungraded' ? 'none yet' : `${formatPoints(score)} of 1`}. ${reason}`;
 };
 

@@ -30,6 +30,8 @@ export interface Mark {
   readonly response: string;
   /** Opens a lab with the student's code. */
   readonly address?: string;
+  /** The part of the response that comes before the failures. */
+  readonly summary?: string;
   readonly failures?: readonly FailedCheck[];
 }
 

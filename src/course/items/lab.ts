@@ -97,12 +97,14 @@ export const loadLabItem = async (link: string, newTitle: string): Promise<Item>
       const submission = { lab: source, source: code };
       const { grade, remark } = await gradeHandIn(gradeCode, lab, submission, savedScore);
       const score = scoreOf(lab, grade);
+      const scored = isPartial && score ? `${scoreSentence(score)} ` : '';
       return [
         {
           status: score === null ? 'ungraded' : 'marked',
           score: isPartial ? creditOf(lab, grade) : Number(grade.outcome === 'passed'),
           publicScore: creditOf(lab, publicPart(grade)),
-          response: `${isPartial && score ? `${scoreSentence(score)} ` : ''}${responseOf(grade)}${remark}`,
+          summary: scored + (grade.problem?.sentence ?? ''),
+          response: `${scored}${responseOf(grade)}${remark}`,
           ...linkToCode(source, code),
           failures: failedChecks(submission, grade),
         },

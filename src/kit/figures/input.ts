@@ -38,7 +38,8 @@ export const nodeHeading = ({ nodes, protocol }: FigureInput, id: NodeId): Figur
   const heading = { label: id, node: id };
   const node = nodes.find((each) => each.id === id);
   if (node === undefined) return heading;
-  if (node.status !== 'up') return { ...heading, detail: node.status, colour: 'bad' };
+  if (node.status !== 'up')
+    return { ...heading, detail: node.status, colour: 'bad', isDown: node.status === 'down' };
   if (node.behaviour !== null) return { ...heading, detail: 'Byzantine', colour: 'bad' };
   const { epoch, role, leads } = protocol.describeNode(node.state);
   if (!leads)

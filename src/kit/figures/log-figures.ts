@@ -4,6 +4,6 @@ import { sequenceDiagram } from './sequence.ts';
 
 /** The figures of a protocol that names its log. */
 export const figures: Figures = (input) => [
-  { title: 'Logs by index', diagrams: [logGrid(input)] },
-  { title: 'Messages', diagrams: [sequenceDiagram(input)] },
+  { id: 'logs-by-index', title: 'Logs by index', showsLogs: true, diagrams: [logGrid(input)] },
+  { id: 'messages', title: 'Messages', diagrams: [sequenceDiagram(input)] },
 ];

@@ -89,6 +89,13 @@ export const explainWait = (question: string, ...sentences: readonly string[]): 
     .join(' '),
 });
 
+/** Like `explainWait`, for a wait that holds up a client's request. */
+export const explainClientWait = (
+  client: NodeId,
+  question: string,
+  ...sentences: readonly string[]
+): Wait => ({ ...explainWait(question, ...sentences), client });
+
 /** @deprecated Use the names on the left. */
 export {
   defineWhyNot as waitsOf,

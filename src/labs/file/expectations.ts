@@ -12,7 +12,11 @@ const hasExpectedValues: Requirement = ({ nowMicros, operations, protocol, scena
     if (index !== null) continue;
     const sentence = `The check expects “${printAnswer(question)}” to be ${value}, but it is ${answer || 'empty'}.`;
     if (question.kind !== 'outcome')
-      return { sentence, atMicros: 'atMicros' in question ? question.atMicros : nowMicros };
+      return {
+        sentence,
+        nodes: 'node' in question && question.node ? [question.node] : [],
+        atMicros: 'atMicros' in question ? question.atMicros : nowMicros,
+      };
     const own = operations.filter(({ client }) => client === question.client);
     const { completedAtMicros, completedByEvent = null } = own[question.operation - 1] ?? {};
     return { sentence, atMicros: completedAtMicros ?? nowMicros, atEvent: completedByEvent };
@@ -63,7 +67,12 @@ export const meetsDeadlines: Requirement = (run) => {
     for (const record of records) watch(record);
     const missed = watch(end);
     if (missed !== null && missed.assumption === undefined)
-      return { sentence: missed.sentence, atMicros: nowMicros, concerns: 'progress' };
+      return {
+        sentence: missed.sentence,
+        nodes: missed.nodes,
+        atMicros: nowMicros,
+        concerns: 'progress',
+      };
   }
   return null;
 };

@@ -4,7 +4,7 @@ import { guaranteedProperties } from '../../hunt/guarantees.ts';
 import { seedOf } from '../../hunt/handler.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run, type RunOptions } from '../../sim/run/run.ts';
-import { ProtocolError, ScenarioError } from '../../sim/scenario/errors.ts';
+import { FloodError, ProtocolError, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { diagnose } from '../diagnosis/warnings.ts';
 import type { LabCheck, Requirement } from '../lab.ts';
@@ -24,6 +24,7 @@ const findingOf = (error: unknown, run: Run | null): Finding => {
   if (cause instanceof SandboxError) throw cause;
   return {
     sentence: what,
+    nodes: error instanceof ProtocolError ? [error.node] : [],
     atMicros: error instanceof ProtocolError ? error.atMicros : (run?.nowMicros ?? 0),
     property: null,
     line: cause instanceof CodeError ? (cause.location?.line ?? null) : null,
@@ -42,6 +43,7 @@ const judge = (run: Run, requires: readonly Requirement[]): Finding | null => {
     sentence: sentence ?? '',
     atMicros: atMicros ?? nowMicros,
     atEvent,
+    nodes: run.broken.find(({ monitor }) => monitor.id === id)?.violation.nodes ?? [],
     property: id,
     line: null,
   });
@@ -88,7 +90,8 @@ export const runCheck = (
     const warnings =
       program &&
       run &&
-      /is flooded/.test(finding.sentence) &&
+      error instanceof ProtocolError &&
+      error.cause instanceof FloodError &&
       diagnose(program, run, finding.atMicros / 2);
     return { ...finding, scenario, ...(warnings && { warnings }) };
   }

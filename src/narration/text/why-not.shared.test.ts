@@ -32,12 +32,13 @@ export const tests: SharedTests = (protocol, runs) => {
           const entries = log
             .filter(({ committed }) => !committed)
             .flatMap(({ index }) => explainUncommitted(run, node, index) ?? []);
-          for (const { question, answer } of [...waitsOf(run, node), ...entries]) {
+          for (const { question, answer, client } of [...waitsOf(run, node), ...entries]) {
             told++;
             const all = `${scenario.title}, ${run.eventCount}: ${question} ${answer}`;
             expect(question, all).toMatch(/^Why .*\?$/);
             expect(answer, all).toMatch(/^[A-Za-z\d].*[^.]\.$/);
             expect(answer, all).not.toMatch(/undefined|null|\.\.| {2}|, and \.|\bno more of/);
+            if (kind === 'server') expect(client, all).toBe(/\bc\d+\b/.exec(question)?.[0]);
             const named = `${question} ${answer}`.match(/\bn\d+\b/g) ?? [];
             for (const each of named) expect(world.nodeIds, all).toContain(each);
             if (/\bcut\b/.test(answer)) expect(world.cutLinks().length, all).toBeGreaterThan(0);

@@ -1,3 +1,4 @@
+import { namesClient } from '../../deprecated/display-words.ts';
 import { describeObstacles, explainWait } from '../../kit/presentation/why-not.ts';
 import { formatList } from '../../kit/presentation/words.ts';
 import { describeClient, describeTarget } from '../../sim/clients/client.ts';
@@ -93,8 +94,7 @@ const clientWaits = (run: Looked, id: NodeId): readonly Wait[] => {
   const way = wayText(id, target, surroundingsOf(run, id).reach(target));
   const waits =
     way === '' && !backingOff ? serverWaits(run, target, { client: id, operation }) : [];
-  // Prefer a question that names this client, however it is worded.
-  const first = waits.find(({ question }) => question.split(/\W/).includes(id)) ?? waits[0];
+  const first = waits.find((wait) => wait.client === id || namesClient(wait, id)) ?? waits[0];
   return [
     explainWait(
       `Why has ${id} had no reply to ${operationText(operation)}?`,
@@ -113,13 +113,17 @@ export const waitsOf = (run: Looked, id: NodeId): readonly Wait[] =>
 
 /**
  * Explains why a server has not committed an index: its waits for that entry, an earlier one, or
- * anything.
+ * anything. `held` says which servers hold the entry.
  */
-const commitReasons = (waits: readonly Wait[], index: number): readonly string[] => {
+const commitReasons = (waits: readonly Wait[], index: number, held: string): readonly string[] => {
   const first = waits.find((each) => each.index !== undefined && each.index <= index) ?? waits[0];
-  if (first === undefined) return ['no server has confirmed a quorum yet'];
+  if (first === undefined) return [held, 'no server has confirmed a quorum yet'];
   const isEarlier = first.index !== undefined && first.index < index;
-  return [isEarlier ? `index ${first.index} comes first` : '', withoutStop(first)];
+  return [
+    first.listsHolders ? '' : held,
+    isEarlier ? `index ${first.index} comes first` : '',
+    withoutStop(first),
+  ];
 };
 
 /** Explains why a log entry is not committed at a server. Null if it is committed or missing. */
@@ -146,27 +150,23 @@ export const explainUncommitted = (
     holders.length === 0
       ? 'no running server holds the entry'
       : `the entry is on ${formatList(holders)}`;
-  const told = (...reasons: readonly string[]): Wait =>
-    explainWait(
-      question,
-      ...(reasons.some((each) => each.startsWith('The entry is on ')) ? [] : [held]),
-      ...reasons,
-    );
+  const explain = (...reasons: readonly string[]): Wait => explainWait(question, held, ...reasons);
   const { status } = world.node(id);
-  if (status !== 'up') return told(`${id} is ${status}`);
+  if (status !== 'up') return explain(`${id} is ${status}`);
   const leader = currentLeader(run)?.id ?? id;
-  if (leader === id) return told(...commitReasons(waits, index));
+  if (leader === id) return explainWait(question, ...commitReasons(waits, index, held));
   const theirs = entryOf(leader);
   const around = surroundingsOf(run, id);
   const way = around.reach(leader) === 'open' ? '' : describeObstacles([leader], around);
   if (!isSame(theirs)) {
-    return told(
+    return explain(
       `${leader} is the leader and has ${theirs?.label ?? 'nothing'} at index ${index}`,
       way,
     );
   }
-  if (theirs?.committed !== true) return told(...commitReasons(serverWaits(run, leader), index));
-  return told(`${leader} has committed it, and ${way || `${id} has not learned that yet`}`);
+  if (theirs?.committed !== true)
+    return explainWait(question, ...commitReasons(serverWaits(run, leader), index, held));
+  return explain(`${leader} has committed it, and ${way || `${id} has not learned that yet`}`);
 };
 
 /** Explains why a coverage check has not fired, or null if no server is waiting for it. */

@@ -22,24 +22,24 @@ describe('the target of the crash button', () => {
   it('is the leader, named by its role', () => {
     const run = runOf(raft);
     const target = killTarget(run, null);
-    expect(target?.label).toBe('Crash leader');
+    expect(target?.name).toBe('leader');
     expect(raft.describeNode(run.world.node(target?.node ?? '').state).leads).toBe(true);
   });
 
   it('is the selected server, which is restarted if it is down', () => {
     const run = runOf(raft);
     const selection = { kind: 'node', id: 'n2' } as const;
-    expect(killTarget(run, selection)).toEqual({ node: 'n2', label: 'Crash n2' });
+    expect(killTarget(run, selection)).toEqual({ node: 'n2', name: 'n2' });
     run.intervene({ kind: 'kill', node: 'n2' });
-    expect(killTarget(run, selection)).toEqual({ node: 'n2', label: 'Restart n2' });
+    expect(killTarget(run, selection)).toEqual({ node: 'n2', name: 'n2' });
   });
 
   it('is the first running server without a leader, or a restart if none is running', () => {
     const run = runOf(sendToAll);
     run.intervene({ kind: 'kill', node: 'n1' });
-    expect(killTarget(run, null)).toEqual({ node: 'n2', label: 'Crash n2' });
+    expect(killTarget(run, null)).toEqual({ node: 'n2', name: 'n2' });
     run.intervene({ kind: 'kill', node: 'n2' });
     run.intervene({ kind: 'kill', node: 'n3' });
-    expect(killTarget(run, null)).toEqual({ node: 'n1', label: 'Restart n1' });
+    expect(killTarget(run, null)).toEqual({ node: 'n1', name: 'n1' });
   });
 });

@@ -4,11 +4,11 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Selection } from '../view/selection.ts';
 import { killOrRestart } from './node-actions.ts';
 
-/** The server that the crash button acts on, and the button's label. */
+/** The server that the crash button acts on, and what the button calls it. */
 export interface KillTarget {
   readonly node: NodeId;
-  /** `Crash leader`, `Crash n3`, `Restart n3`. */
-  readonly label: string;
+  /** Its role or ID: `leader`, `n3`. */
+  readonly name: string;
 }
 
 /**
@@ -20,8 +20,7 @@ export const killTarget = (
   selection: Selection | null,
 ): KillTarget | null => {
   if (selection?.kind === 'node' && killOrRestart(world, selection.id) !== null) {
-    const isDown = world.node(selection.id).status === 'down';
-    return { node: selection.id, label: `${isDown ? 'Restart' : 'Crash'} ${selection.id}` };
+    return { node: selection.id, name: selection.id };
   }
   const servers = world.nodeIds
     .map((id) => world.node(id))
@@ -29,10 +28,10 @@ export const killTarget = (
   const running = servers.filter(({ status }) => status !== 'down');
   const leading = currentLeader({ world, protocol });
   if (leading !== null) {
-    return { node: leading.id, label: `Crash ${leading.role.toLowerCase()}` };
+    return { node: leading.id, name: leading.role.toLowerCase() };
   }
   const [first] = running;
-  if (first !== undefined) return { node: first.id, label: `Crash ${first.id}` };
+  if (first !== undefined) return { node: first.id, name: first.id };
   const down = servers[0];
-  return down === undefined ? null : { node: down.id, label: `Restart ${down.id}` };
+  return down === undefined ? null : { node: down.id, name: down.id };
 };

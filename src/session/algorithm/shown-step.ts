@@ -49,7 +49,7 @@ export const shownStep = (
   const arrival = stop?.atMicros === run.nowMicros ? stop.arrival : undefined;
   if (arrival !== undefined) return stepAt(run, listing, arrival.event);
   const position = storyPositionOf(run);
-  const caption = position?.isAtStop ? position.stops[position.index]?.text : undefined;
-  const named = /\bn\d+\b/.exec(caption ?? '')?.[0];
+  const subject = position?.isAtStop ? position.stops[position.index]?.subject : undefined;
+  const named = subject?.nodes.find(isServerId);
   return (named ? latestStep(run, listing, named) : null) ?? latestStep(run, listing, null);
 };

@@ -12,7 +12,7 @@ const causeIn = async (lab, source, check) => {
   const { protocol } = await loadSubmission({ lab, source }, { traces: true });
   const run = Run.start(protocol, failure.scenario);
   run.advanceTo(failure.atMicros);
-  return causeOf(run, failure);
+  return causeOf(run, { ...failure, sentence: '' });
 };
 
 it('blames the participant’s abort when the coordinator commits later', async () => {

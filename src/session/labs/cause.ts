@@ -9,7 +9,7 @@ import { recentRecords, tracesOf } from './steps.ts';
  * Returns the step of the student's code behind a violation of safety, in a run that has stopped there. A monitor
  * can notice it later: when a disk write ends, a reply arrives or a supplied server disagrees.
  */
-export const causeOf = (run: Run, { concerns, sentence }: Complaint): EventRecord | undefined => {
+export const causeOf = (run: Run, { concerns, nodes = [] }: Complaint): EventRecord | undefined => {
   const records = recentRecords(run);
   const last = records.at(-1);
   if (concerns !== 'safety' || last === undefined || tracesOf(last).length > 0) return undefined;
@@ -18,15 +18,13 @@ export const causeOf = (run: Run, { concerns, sentence }: Complaint): EventRecor
     const { cause, from } = last.message;
     return steps.findLast(({ index, node }) => node === from && index <= cause);
   }
-  const servers: readonly string[] = sentence.match(/\bn\d+\b/g) ?? [];
-  // Values, transactions and the role that the sentence is about.
-  const subjects = sentence.match(/(?<=")\w+(?=")|\bc\d+#\d+|\bleader\b/g) ?? [];
+  const subject = run.broken.find(({ atMicros }) => atMicros === last.atMicros)?.violation.subject;
   const changing = steps
-    .filter(({ node }) => servers.includes(node ?? ''))
+    .filter(({ node }) => nodes.includes(node ?? ''))
     .map((step) => ({ step, changes: stepDetails(step).changes }))
     .filter(({ changes }) => changes.length > 0);
   const relevant = changing.findLast(({ changes }) =>
-    changes.some(({ path, text }) => subjects.some((each) => `${path} ${text}`.includes(each))),
+    changes.some(({ path, text }) => subject !== undefined && `${path} ${text}`.includes(subject)),
   );
   return (relevant ?? changing.at(-1))?.step;
 };

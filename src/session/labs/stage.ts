@@ -73,7 +73,7 @@ const openFailure = (
   protocol: LabProtocol,
   failure: Complaint & Pick<Failure, 'scenario'>,
 ): void => {
-  const { atEvent, atMicros, scenario, sentence } = failure;
+  const { atEvent, atMicros, nodes = [], scenario, sentence } = failure;
   session.open(protocol, scenario, atMicros);
   session.store.setState({ touched: true });
   const run = session.playback.theRun();
@@ -83,13 +83,12 @@ const openFailure = (
     if (actionError === null && atEvent != null && atEvent < run.eventCount)
       session.seekToEvent(atEvent + 1);
     const stoppedAt = { run, eventCount: run.eventCount, text: sentence };
-    // A missed deadline is noticed in any server's step, so follow the server that the sentence blames.
-    const named: readonly string[] = sentence.match(/\bn\d+\b/g) ?? [];
+    // A missed deadline is noticed in any server's step, so follow the server that the complaint blames.
     const stepped = run.records.at(run.eventCount - 1)?.node ?? '';
-    const blamed = serverIds(scenario).find((id) => id === named[0]);
+    const blamed = serverIds(scenario).find((id) => id === nodes[0]);
     const cause = actionError === null ? causeOf(run, failure) : undefined;
     if (cause !== undefined) selectUntilMoved(cause.index);
-    else if (blamed !== undefined && !stepped.startsWith('c') && !named.includes(stepped))
+    else if (blamed !== undefined && !stepped.startsWith('c') && !nodes.includes(stepped))
       session.select({ kind: 'node', id: blamed });
     session.playback.publishChange({ announcement: sentence, stoppedAt });
   });

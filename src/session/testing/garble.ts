@@ -1,5 +1,7 @@
+import { Note } from '../../kit/node/note.ts';
 import type { Conclusion, Phases } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Replaces each letter and digit by two others. Different texts stay different, but no word, name or length survives. */
 const garble = (text: string): string =>
@@ -11,7 +13,7 @@ const mapValues = <Value>(
 ) => Object.fromEntries(Object.entries(record ?? {}).map(([key, value]) => [key, map(value)]));
 
 const DISPLAYED =
-  /^(?:title|summary|label|longLabel|text|claim|explanation|role|belief|noun|question|answer|scene|prompt|epochWord|contactRole)$/;
+  /^(?:title|shortTitle|subtitle|brief|summary|label|longLabel|text|claim|explanation|role|belief|noun|question|answer|scene|prompt|epochWord|contactRole)$/;
 
 /** Garbles an object's own display strings. */
 const words = <Item extends object | null | undefined>(item: Item): Item =>
@@ -43,12 +45,42 @@ const garblePhases = ({ condition, fate, stops, ...rest }: Phases<never>): Phase
   }),
 });
 
+const garbleStory = <Entry extends { readonly scenario: Scenario }>(entry: Entry): Entry => ({
+  ...words(entry),
+  scenario: words(entry.scenario),
+});
+
+/** Runs a task while the words of all notes are nonsense. Handlers create notes, so a protocol's members cannot do this. */
+export const withGarbledNotes = async <Result>(task: () => Promise<Result>): Promise<Result> => {
+  const original = Object.getOwnPropertyDescriptors(Note.prototype);
+  for (const name of ['text', 'label', 'values', 'callout'] as const)
+    Object.defineProperty(Note.prototype, name, {
+      get() {
+        const text = original[name].get?.call(this);
+        return text && garble(text);
+      },
+    });
+  try {
+    return await task();
+  } finally {
+    Object.defineProperties(Note.prototype, original);
+  }
+};
+
 /** Returns a protocol that behaves the same, but whose titles, labels, roles and sentences are nonsense. */
 export const garbleProtocol = (protocol: Protocol): Protocol => {
-  const { freePlay, phases, roles, whyNot } = protocol;
+  const { freePlay, loadFigure, phases, roles, ruleScenarios, whyNot } = protocol;
   const load = freePlay?.loadExperiments;
   return {
     ...words(protocol),
+    scenarios: protocol.scenarios.map(garbleStory),
+    ...(ruleScenarios && { ruleScenarios: () => ruleScenarios().map(garbleStory) }),
+    ...(loadFigure && {
+      loadFigure: async () => {
+        const loaded = await loadFigure();
+        return { ...loaded, figures: (input) => loaded.figures(input).map(words) };
+      },
+    }),
     monitors: protocol.monitors.map(words),
     parameters: protocol.parameters.map(words),
     rules: protocol.rules.map(words),

@@ -43,6 +43,8 @@ export interface FigureHeading {
   readonly detail?: string;
   readonly colour?: FigureColour;
   readonly node?: NodeId;
+  /** Set if that node has crashed. */
+  readonly isDown?: boolean;
   readonly isHighlighted?: boolean;
   /** Outlines a grid's column and writes this below it. */
   readonly callout?: string;
@@ -256,6 +258,10 @@ export type Diagram =
 
 /** One or more diagrams, stacked, that are shown beside the stage. */
 export interface Figure {
+  /** Names its tab in links and chapters: `block-tree`. By default it follows the title. `messages` replaces the generic sequence diagram. */
+  readonly id?: string;
+  /** Set if the table of all log entries is another form of this figure, and shares its tab. */
+  readonly showsLogs?: boolean;
   /** A short, constant name. It labels the tab when a protocol has several figures. */
   readonly title: string;
   /** Parameters or context: `N = 3, R = 2, W = 2`. */

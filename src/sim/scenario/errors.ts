@@ -62,6 +62,9 @@ export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
+/** The servers have exceeded their protocol's `maxEventsPerSecond`. */
+export class FloodError extends InvariantError {}
+
 /** Throws an `InvariantError` unless the condition holds. */
 export function invariant(condition: unknown, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);

@@ -114,7 +114,11 @@ const endsWithLeader =
     const problem = leaderProblem(running);
     return problem === null
       ? null
-      : { sentence: `${problem} 2 s after ${when}.`, atMicros: nowMicros };
+      : {
+          sentence: `${problem} 2 s after ${when}.`,
+          atMicros: nowMicros,
+          nodes: running.flatMap(({ role, self }) => (role === 'leader' ? self.id : [])),
+        };
   };
 
 /** Requires that no term begins after the first election's deadline. */

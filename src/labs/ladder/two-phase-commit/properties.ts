@@ -43,12 +43,16 @@ const atomicity = (property: Property): Monitor =>
   monitorsOf('always', changes)(property, () => {
     const firsts = new Map<string, { node: NodeId; outcome: CommitOutcome }>();
     return ({ node, outcome, tx }) => {
-      if (outcome === undefined) return `${node} had finished ${tx}, and then erased its outcome.`;
+      if (outcome === undefined)
+        return {
+          ...violation([node], `${node} had finished ${tx}, and then erased its outcome.`),
+          subject: tx,
+        };
       const first = firsts.get(tx) ?? { node, outcome };
       firsts.set(tx, first);
       if (first.outcome === outcome) return null;
       const sentence = `${first.node} ${PAST[first.outcome]} the transaction ${tx}, but ${node === first.node ? 'later' : node} ${PAST[outcome]} it.`;
-      return violation([first.node, node], sentence);
+      return { ...violation([first.node, node], sentence), subject: tx };
     };
   });
 
@@ -149,7 +153,7 @@ export const finishesAsAsked: Requirement = ({ nowMicros, records, world }) => {
     const server = readGuest(world.node(node).state);
     if (server !== null && !outcomesOf(server).has(tx)) {
       const sentence = `${node} has no outcome for ${tx}, although it received the decision.`;
-      return { sentence, atMicros: nowMicros };
+      return { sentence, atMicros: nowMicros, nodes: [node] };
     }
   }
   return null;

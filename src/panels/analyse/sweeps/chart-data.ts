@@ -99,12 +99,13 @@ export const valueText = (
 };
 
 /** Returns a measure's axis label. */
-export const axisTitle = ({ isVerdict, title, unit }: RunMeasure): string => {
-  if (isVerdict && !isShare({ title })) return `${title}, share of runs`;
+export const axisTitle = ({ id, isVerdict, title, unit }: RunMeasure): string => {
+  if (isVerdict && !isShare({ id })) return `${title}, share of runs`;
   return unit === '' ? title : `${title} (${unit})`;
 };
 
-const isShare = ({ title }: Pick<RunMeasure, 'title'>): boolean => title.startsWith('Share of ');
+const isShare = ({ id }: Pick<RunMeasure, 'id'>): boolean =>
+  id === 'stale-reads' || id === 'found-reads';
 
 /** Marks shares that are always 0 or 1 as verdicts, so that their mean is plotted instead of their median. */
 export const markBinaryMeasures = (result: SweepResult): SweepResult => ({

@@ -402,7 +402,13 @@ const heat = ({ measure: place, result }: ChartSpec, measure: RunMeasure): Parts
       ({ value }) => `\n◇ ${valueText(value, measure)}`,
     );
     return [
-      { x, y, mean: spread.mean, text: valueText(spread.mean, measure) + published.join('') },
+      {
+        x,
+        y,
+        mean: spread.mean,
+        text: valueText(spread.mean, measure) + published.join(''),
+        isPublished: published.length > 0,
+      },
     ];
   });
   const most = Math.max(...cells.map(({ mean }) => mean), Number.MIN_VALUE);
@@ -433,7 +439,7 @@ const heat = ({ measure: place, result }: ChartSpec, measure: RunMeasure): Parts
       Plot.text(cells, { x: 'x', y: 'y', text: 'text', fill: ink }),
     ],
     dots,
-    key: cells.some(({ text }) => text.includes('◇')) ? [entry, publishedEntry] : [entry],
+    key: cells.some(({ isPublished }) => isPublished) ? [entry, publishedEntry] : [entry],
     scales: {
       marginLeft: Math.min(220, 16 + longest),
       x: band(columns),

@@ -39,7 +39,7 @@ const findTab = async ({ run, stops }: ShownFigure, name: string): Promise<SideV
   started.advanceTo(stops[0]?.atMicros ?? 0);
   const { tabs } = chooseSideView(figures, figureInput(started), 'figure', false);
   const labels = tabs.map(({ label }) => label);
-  // A tab may show a short form of the title by which chapters name it.
+  // A chapter names a tab by its label, or by its ID, which outlasts a rewording.
   const tab = tabs.find(({ id, label }) => findName(name, [label, id.replace(/^figure:/, '')]));
   if (tab === undefined) throw new CourseError(unknownName('tab', name, labels));
   return tab.id;

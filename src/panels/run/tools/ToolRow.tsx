@@ -111,7 +111,7 @@ const CrashTools = ({ run }: { readonly run: Run }) => {
       .some(
         ({ from, operation, to }) => from === target?.node && operation !== null && isServerId(to),
       );
-  const name = target?.label.replace(/^\S+ /, '') ?? '';
+  const name = target?.name ?? '';
   return (
     <>
       <Tool

@@ -15,10 +15,10 @@ import styles from './TopBar.module.css';
 
 const THEME_LABELS = { system: 'System theme', light: 'Light theme', dark: 'Dark theme' } as const;
 
-const NavigationLink = ({ label, tip, hash }: Destination) => {
-  const isCurrent = useSession(({ route }) => destinationOf(route) === label);
+const NavigationLink = ({ id, label, tip, hash }: Destination) => {
+  const isCurrent = useSession(({ route }) => destinationOf(route) === id);
   // A link to the simulator would discard the open run.
-  if (isCurrent && label === 'Simulator') return <span aria-current="page">{label}</span>;
+  if (isCurrent && id === 'simulator') return <span aria-current="page">{label}</span>;
   return (
     <a href={hash} {...tipAttributes({ tip })} aria-current={isCurrent ? 'page' : undefined}>
       {label}
@@ -100,7 +100,7 @@ export const TopBar = ({
             ? []
             : [
                 ...links
-                  .filter(({ label }) => !(isSimulator && label === 'Simulator'))
+                  .filter(({ id }) => !(isSimulator && id === 'simulator'))
                   .map(({ label, hash }) => ({ label, onSelect: () => location.assign(hash) })),
                 { label: 'Search', onSelect: onSearch },
               ],

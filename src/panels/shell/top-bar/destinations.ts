@@ -3,46 +3,50 @@ import type { Route } from '../../../session/routing/route.ts';
 
 /** One of the four parts of the site. */
 export interface Destination {
-  readonly label: 'Simulator' | 'Library' | 'Course' | 'Help';
+  readonly id: 'simulator' | 'library' | 'course' | 'help';
+  readonly label: string;
   readonly tip: string;
   readonly hash: string;
 }
 
 /** Lists the parts of the site. Help opens at the given page of the manual. */
 export const destinations = (helpPage?: string): readonly Destination[] => [
-  { label: 'Simulator', tip: 'Run a cluster and break it', hash: '#/' },
+  { id: 'simulator', label: 'Simulator', tip: 'Run a cluster and break it', hash: '#/' },
   {
+    id: 'library',
     label: 'Library',
     tip: 'Protocols, real systems, comparisons, tools and the glossary',
     hash: libraryAddress(),
   },
   {
+    id: 'course',
     label: 'Course',
     tip: 'Chapters, exercises, challenges, labs and quizzes, and tools for teaching',
     hash: '#/course',
   },
   {
+    id: 'help',
     label: 'Help',
     tip: 'Read the manual',
     hash: helpPage === undefined ? '#/help' : `#/help/${helpPage}`,
   },
 ];
 
-const PARTS: Readonly<Record<Route['kind'], Destination['label'] | null>> = {
-  run: 'Simulator',
-  library: 'Library',
-  compare: 'Library',
-  sweep: 'Library',
-  course: 'Course',
-  lab: 'Course',
-  challenge: 'Course',
-  help: 'Help',
+const PARTS: Readonly<Record<Route['kind'], Destination['id'] | null>> = {
+  run: 'simulator',
+  library: 'library',
+  compare: 'library',
+  sweep: 'library',
+  course: 'course',
+  lab: 'course',
+  challenge: 'course',
+  help: 'help',
   loading: null,
   problem: null,
 };
 
 /** Returns the part of the site that a page belongs to. The library's tools have addresses under `#/course`. */
-export const destinationOf = (route: Route): Destination['label'] | null =>
+export const destinationOf = (route: Route): Destination['id'] | null =>
   route.kind === 'course' && /^#\/course\/(history|isolation|diagram)/.test(route.hash)
-    ? 'Library'
+    ? 'library'
     : PARTS[route.kind];

@@ -41,6 +41,7 @@ export const figures: Figures = (input) => {
   };
   return [
     {
+      id: 'phases-and-timestamps',
       title: 'Phases and timestamps',
       subtitle: `majority: ${majorityOf(replicas.length)} of ${replicas.length}`,
       diagrams: [phases, registers],

@@ -1,6 +1,6 @@
 import {
   describeMissing,
-  explainWait,
+  explainClientWait,
   type NodeState,
   type Surroundings,
   type Wait,
@@ -13,7 +13,8 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
   if (server === null) return [];
   const of = [around.id, ...around.others];
   return [...server.operations.values()].map(({ answered, key, phase, request, write }) =>
-    explainWait(
+    explainClientWait(
+      request.client,
       `Why has ${around.id} not replied to ${request.client}?`,
       describeMissing(
         phase === 'query'

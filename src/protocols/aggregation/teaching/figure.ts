@@ -110,6 +110,7 @@ export const figures: Figures = (input) => {
   );
   return [
     {
+      id: 'mass-and-estimates',
       title: 'Mass and estimates',
       subtitle: `${parameters?.aggregate}, epoch ${log.epoch}`,
       diagrams: input.nodes.length > MAX_NODE_ROWS ? [chart, table] : [table, chart],

@@ -24,6 +24,7 @@ export const figures: Figures = (input) => {
   const latest = spreads.at(-1);
   const unitMicros = bimodalNode.read(nodes[0]?.state ?? null)?.self.parameters.roundLength ?? 1;
   const coverage: Figure = {
+    id: 'coverage',
     title: 'Coverage',
     subtitle: latest === undefined ? 'no multicast yet' : `message ${latest.value}`,
     diagrams: [
@@ -39,6 +40,7 @@ export const figures: Figures = (input) => {
   };
   if (nodes.length > MAX_GRID_ROWS) return [coverage];
   const deliveries: Figure = {
+    id: 'deliveries',
     title: 'Deliveries',
     diagrams: [
       {

@@ -70,6 +70,7 @@ export const figures: Figures = (input) => {
   });
   return [
     {
+      id: 'echo-and-ready',
       title: 'Echo and ready',
       subtitle: `n = ${servers.length}, f = ${byzantineLimit(servers.length)}`,
       diagrams: [phases, tallies],

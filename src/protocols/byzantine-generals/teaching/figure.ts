@@ -155,6 +155,7 @@ export const figures: Figures = (input) => {
     normalCase: Array.from({ length: m + 1 }, (_, round) => `round ${round + 1}`),
   });
   const tree = (): Figure => ({
+    id: 'tree',
     title: 'Tree',
     subtitle: `${subtitle} at ${chosen.self.id}`,
     diagrams: [treeOf(generals, chosen)],
@@ -170,10 +171,10 @@ export const figures: Figures = (input) => {
   });
   return [
     ...(generals.length <= MAX_STACKED
-      ? [{ title: 'Who said what', subtitle, diagrams: [rounds, reports] }]
+      ? [{ id: 'who-said-what', title: 'Who said what', subtitle, diagrams: [rounds, reports] }]
       : [
-          { title: 'Who said what', subtitle, diagrams: [reports] },
-          { title: 'Rounds', subtitle, diagrams: [rounds] },
+          { id: 'who-said-what', title: 'Who said what', subtitle, diagrams: [reports] },
+          { id: 'rounds', title: 'Rounds', subtitle, diagrams: [rounds] },
         ]),
     ...(messages === 'signed' ? [] : [tree()]),
   ];

@@ -65,5 +65,5 @@ export const figures: Figures = (input) => {
     })),
     legend: { filled: 'stored', tinted: 'current copy', dashed: 'stale copy' },
   };
-  return [{ title: 'Cached copies', diagrams: [grid] }];
+  return [{ id: 'cached-copies', title: 'Cached copies', diagrams: [grid] }];
 };

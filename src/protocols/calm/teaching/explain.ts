@@ -1,7 +1,7 @@
 import {
   defineWhyNot,
   describeMissing,
-  explainWait,
+  explainClientWait,
   formatCount,
   formatPreview,
   inNodeOrder,
@@ -58,7 +58,8 @@ export const describePart: Protocol['describePart'] = (size, total) => {
 /** Explains whose inputs each query is waiting for. */
 export const whyNot = defineWhyNot(calmNode.read, (server, around) =>
   [...server.queries].map(([client, query]) =>
-    explainWait(
+    explainClientWait(
+      client,
       `Why has ${around.id} not answered ${client}?`,
       'a missing input could change the answer',
       describeMissing(`the ${query.waitsFor}`, progressOf(server, query), around),

@@ -94,6 +94,7 @@ const graphFigure = (
     legend: { outlined: 'known edge', dashed: 'not received' },
   };
   return {
+    id: 'graph',
     title: 'Graph',
     subtitle: all.length > MAX_EDGES ? `${MAX_EDGES} of ${all.length} edges` : 'each server’s view',
     diagrams: [graph, knowledge],
@@ -142,6 +143,7 @@ const cartFigure = (input: FigureInput, servers: readonly Server[], cart: Input)
     [...accepted].some(({ client, kind }) => kind !== 'edge' && client !== cart.client),
   );
   return {
+    id: 'cart',
     title: 'Cart',
     subtitle: `${cart.client}’s ${design} cart`,
     diagrams: [{ kind: 'grid', columns, rows }],

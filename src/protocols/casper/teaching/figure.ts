@@ -131,6 +131,7 @@ export const figures: Figures = (input) => {
   );
   return [
     {
+      id: 'checkpoint-tree',
       title: 'Checkpoint tree',
       subtitle: 'share of stake voting, and the votes’ source',
       diagrams: [checkpointTree(validators), deposits],

@@ -49,6 +49,7 @@ export const figures: Figures = (input) => {
   };
   return [
     {
+      id: 'delivery-order',
       title: 'Delivery order',
       subtitle: `${servers[0]?.self.parameters.delivery.replace('fifo', 'FIFO')} broadcast`,
       diagrams: [

@@ -3,6 +3,7 @@ import {
   colouredByValue,
   defineWhyNot,
   describeObstacles,
+  explainClientWait,
   explainWait,
   formatCount,
   formatList,
@@ -125,7 +126,8 @@ export const whyNot = defineWhyNot(serverNode.read, (server, around) => [
     );
   }),
   ...[...server.reads].map(([client, { key, replicas }]) =>
-    explainWait(
+    explainClientWait(
+      client,
       `Why has ${around.id} not replied to ${client}?`,
       `${client} may read ${key} only at ${formatList(replicas)}, and ${describeObstacles(replicas, around)}`,
     ),

@@ -97,6 +97,7 @@ export const figures: Figures = (input) => {
   };
   return [
     {
+      id: 'chains',
       title: 'Chains',
       subtitle: `k = ${self.parameters.k}`,
       diagrams: [

@@ -49,8 +49,8 @@ export const figures: Figures = (input) => {
   }));
   // A removed server's pending updates may conflict with the chain's.
   const outside = histories.rows.filter(
-    ({ cells, detail, node }) =>
-      detail !== 'down' &&
+    ({ cells, isDown, node }) =>
+      !isDown &&
       links.every(({ id }) => id !== node) &&
       cells.some((cell) => cell?.style === 'outlined'),
   );
@@ -67,6 +67,7 @@ export const figures: Figures = (input) => {
   });
   return [
     {
+      id: 'chain',
       title: 'Chain',
       diagrams: [
         chain,
@@ -86,6 +87,6 @@ export const figures: Figures = (input) => {
       ],
       notes: sentences,
     },
-    { title: 'Messages', diagrams: [messages] },
+    { id: 'messages', title: 'Messages', diagrams: [messages] },
   ];
 };

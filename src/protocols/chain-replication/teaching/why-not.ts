@@ -2,6 +2,7 @@ import {
   commandText,
   describeMissing,
   describeObstacles,
+  explainClientWait,
   explainWait,
   formatTimeout,
   type NodeId,
@@ -59,7 +60,8 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
           },
         ]),
     ...openReads.map(({ key, request }) =>
-      explainWait(
+      explainClientWait(
+        request.client,
         `Why has ${id} not replied to ${request.client}?`,
         `it has asked ${tail} which version of ${key} is committed, and ${describeObstacles([tail], around)}`,
         describeRecovery(server, [tail], around),

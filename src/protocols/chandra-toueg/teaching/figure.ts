@@ -92,8 +92,9 @@ export const figures: Figures = (input) => {
     legend: { filled: 'delivered' },
   };
   return [
-    { title: 'Rounds', subtitle: `consensus instance ${instance}`, diagrams: [grid] },
+    { id: 'rounds', title: 'Rounds', subtitle: `consensus instance ${instance}`, diagrams: [grid] },
     {
+      id: 'delivery-order',
       title: 'Delivery order',
       diagrams: [deliveries],
       isPreferred: servers.every(

@@ -132,6 +132,7 @@ const lookupFigure = (
   };
   const result = owner === null ? '' : `, whose successor is ${owner}`;
   return {
+    id: 'lookup',
     title: 'Lookup',
     subtitle: `m = ${self.parameters.bits}${self.parameters.fingers ? `, fingers of node ${shown.identifier}` : ''}`,
     diagrams: self.parameters.fingers ? [ring, fingerGrid(shown)] : [ring],
@@ -162,6 +163,7 @@ const successorFigure = (servers: readonly Shown[], { addresses, self }: Shown):
   const rows = ['pred.', ...Array.from({ length }, (_, index) => `succ. ${index + 1}`)];
   const { rings } = shapeOf(new Map(members.map((each) => [each.identifier, each.successors])));
   return {
+    id: 'successors',
     title: 'Successors',
     subtitle: `r = ${length}`,
     diagrams: [

@@ -167,11 +167,13 @@ export const figures: Figures = (input) => {
   const normalCase = ['poll', 'time', ...(parameters.algorithm === 'berkeley' ? ['adjust'] : [])];
   return [
     {
+      id: 'clock-errors',
       title: 'Clock errors',
       subtitle: `Accuracy bound D = ${formatMillis(boundMicros)}`,
       diagrams: [errorChart(input, boundMicros), readingGrid(input)],
     },
     {
+      id: 'timestamps',
       title: 'Timestamps',
       subtitle: 'Network delay δ and offset θ',
       followsUser: true,

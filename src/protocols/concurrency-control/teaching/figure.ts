@@ -218,8 +218,8 @@ export const figures: Figures = ({ nodes }) => {
   const { method } = manager.self.parameters;
   const subtitle = METHOD_NAMES[method];
   return [
-    { title: 'Schedule', subtitle, ...scheduleFigure(manager) },
-    { title: 'Locks', subtitle, ...locksFigure(servers) },
-    { title: 'Versions', subtitle, ...versionsFigure(servers) },
+    { id: 'schedule', title: 'Schedule', subtitle, ...scheduleFigure(manager) },
+    { id: 'locks', title: 'Locks', subtitle, ...locksFigure(servers) },
+    { id: 'versions', title: 'Versions', subtitle, ...versionsFigure(servers) },
   ];
 };

@@ -2,6 +2,7 @@ import {
   carrierDescriber,
   defineWhyNot,
   describeObstacles,
+  explainClientWait,
   explainWait,
   formatCount,
   formatTruncatedList,
@@ -77,7 +78,8 @@ export const whyNot = defineWhyNot(copsNode.read, (server, around) => [
     );
   }),
   ...[...server.calls].map(([client, { context, outstanding }]) =>
-    explainWait(
+    explainClientWait(
+      client,
       `Why has ${around.id} not replied to ${client}?`,
       `the request needs each key’s primary in ${formatCentre(context.centre)}, and ${describeObstacles([...new Set(outstanding.map(({ key }) => primaryOf(server, key, context.centre)))], around)}`,
     ),

@@ -106,6 +106,7 @@ export const figures: Figures = (input) => {
   };
   return [
     {
+      id: 'data-centres',
       title: 'Data centres',
       diagrams: [
         writes.length > 0 ? visibilityGraph(servers, writes) : empty,

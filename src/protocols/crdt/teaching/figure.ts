@@ -137,6 +137,7 @@ export const figures: Figures = (input) => {
   const followsStage = shownCount > 0 && shownCount < latest.size;
   if (latest.size === 0) latest.set('Counter', { id: '', key: '' });
   return [...latest].map(([family, { id, key }], index) => ({
+    id: family.toLowerCase(),
     title: family,
     subtitle: `${typeOf(family, parameters).name}${key && ` “${key}”`}, ${parameters.propagation === 'state' ? 'state' : 'operation'}-based`,
     // Follows the stage, or else a story from one kind of object to the next.

@@ -157,6 +157,7 @@ export const figures: Figures = (input) => {
   const graph = versionGraph(versions, (later, earlier) => includes(later.context, earlier.dot));
   return [
     {
+      id: 'versions',
       title: 'Versions',
       subtitle,
       ...graph,
@@ -166,6 +167,7 @@ export const figures: Figures = (input) => {
       ? []
       : [
           {
+            id: 'all-keys',
             title: 'All keys',
             subtitle,
             diagrams: [replicaGrid(input, servers, keys.slice(0, MAX_KEYS))],

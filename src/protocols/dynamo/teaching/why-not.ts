@@ -1,5 +1,6 @@
 import {
   describeMissing,
+  explainClientWait,
   explainWait,
   type NodeState,
   type Surroundings,
@@ -18,7 +19,8 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
   const away = [...new Set([...hints.values()].map(({ home }) => home))];
   return [
     ...open.map((request) =>
-      explainWait(
+      explainClientWait(
+        request.request.client,
         `Why has ${around.id} not replied to ${request.request.client}?`,
         describeMissing(
           `the ${formatPhase(request)}`,

@@ -80,6 +80,7 @@ export const figures: Figures = (input) => {
   const observer = detectorNode.of(view.state);
   return [
     {
+      id: 'detectors',
       title: 'Detectors',
       subtitle:
         view.status === 'down' ? `${view.id} is down` : `${view.id}’s verdicts and timeouts`,

@@ -65,6 +65,7 @@ export const dependencyFigure = (input: FigureInput): Figure => {
     dependencies.filter((each) => layers.has(each)).map((each) => ({ from: each.id, to: id })),
   );
   return {
+    id: 'causal-order',
     title: 'Causal order',
     diagrams:
       writes.length > 0

@@ -1,7 +1,7 @@
 import {
   defineNotes,
   describeObstacles,
-  explainWait,
+  explainClientWait,
   found,
   type MessageStyle,
   type NodeContext,
@@ -131,7 +131,7 @@ export const explainRead = <State>(
     transaction === undefined
       ? `only ${home} stores ${key}, and ${describeObstacles([home], around)}`
       : `transaction ${nameOf({ transaction })} has locked ${key}, and ${home} does not know whether it commits`;
-  return [explainWait(question, reason)];
+  return [explainClientWait(client, question, reason)];
 };
 
 /** Labels a forwarded read. */

@@ -60,6 +60,7 @@ export const figures: Figures = (input) => {
   const { classic, fast } = quorumsOf(server);
   return [
     {
+      id: 'votes',
       title: 'Votes',
       subtitle: `fast quorum ${fast}, classic quorum ${classic}`,
       diagrams: [sequenceDiagram<Message>(input, { phases: PHASES }), table],

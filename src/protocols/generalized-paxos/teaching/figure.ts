@@ -132,6 +132,7 @@ export const figures: Figures = (input) => {
   const subtitle = `fast quorum ${fast}, classic quorum ${classic}`;
   return [
     {
+      id: 'histories',
       title: 'Histories',
       subtitle:
         ballots.size === 1
@@ -155,6 +156,7 @@ export const figures: Figures = (input) => {
       ],
     },
     {
+      id: 'phases',
       title: 'Phases',
       isPreferred: servers.every(
         ({ instance, vote }) => instance === 1 && vote.history.length === 0,

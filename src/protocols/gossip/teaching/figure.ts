@@ -17,7 +17,8 @@ const createLog = (): EpidemicLog => new EpidemicLog();
 /** The numbers of susceptible, infective and removed sites since the latest update of a key on the stage. */
 export const figures: Figures = ({ nodes, nowMicros, observe, shownKeys }) => {
   const log = observe(createLog);
-  if (log === null) return [{ title: TITLE, diagrams: [], notes: ['Reading the run…'] }];
+  if (log === null)
+    return [{ id: 'infection-curve', title: TITLE, diagrams: [], notes: ['Reading the run…'] }];
   const epidemic =
     log.epidemics.findLast(({ update }) => shownKeys?.includes(update.key)) ?? log.epidemics.at(-1);
   const cycleMicros = gossipNode.read(nodes[0]?.state ?? null)?.self.parameters.cycleLength ?? 1;
@@ -35,6 +36,7 @@ export const figures: Figures = ({ nodes, nowMicros, observe, shownKeys }) => {
   const areOthersSpreading = log.epidemics.some((each) => each !== epidemic && each.infective > 0);
   return [
     {
+      id: 'infection-curve',
       title: TITLE,
       notes: areOthersSpreading
         ? ['The curve and the sites’ colours follow this update. Others are spreading too.']

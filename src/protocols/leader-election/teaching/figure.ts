@@ -19,6 +19,7 @@ export const figures: Figures = (input) => {
   );
   return [
     {
+      id: 'election',
       title: 'Election',
       subtitle: isRing ? 'ring algorithm' : 'bully algorithm',
       diagrams: [

@@ -37,6 +37,7 @@ const leaseBox = (
 /** Grants and writes, above each server's view of the lease. */
 export const figures: Figures = (input) => [
   {
+    id: 'leases-and-tokens',
     title: 'Leases and tokens',
     diagrams: [
       sequenceDiagram<Message>(input, {

@@ -34,12 +34,14 @@ export const figures: Figures = (input) => {
   const cut = controls.map(({ value }) => value);
   return [
     {
+      id: 'timestamps',
       title: 'Timestamps',
       subtitle: 'Lamport above, vector below',
       diagrams: [drawEvents(lifelines, events, { hasLamport: true, hasVectors: true })],
       notes: pairs.length === 0 ? [] : [`Concurrent: ${formatTruncatedList(pairs, MAX_PAIRS)}.`],
     },
     {
+      id: 'cut',
       title: 'Cut',
       subtitle: 'choose how many events of each process are inside',
       diagrams: [drawEvents(lifelines, events, { hasVectors: true, cut, marksOrphans: true })],

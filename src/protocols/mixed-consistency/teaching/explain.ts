@@ -109,13 +109,14 @@ export const describePart: Protocol['describePart'] = (size, total) =>
 export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] => {
   const server = dataCentreNode.read(state);
   if (server === null) return [];
-  const delayed = server.attaching.map(({ request: { client } }) =>
-    explainWait(
+  const delayed = server.attaching.map(({ request: { client } }) => ({
+    ...explainWait(
       `Why has ${around.id} not answered ${client}?`,
       `${around.id} lacks an update that ${client} has already seen`,
       describeObstacles(around.others, around),
     ),
-  );
+    client,
+  }));
   return server.role === 'idle'
     ? delayed
     : [

@@ -65,5 +65,5 @@ export const figures: Figures = (input) => {
     })),
     legend: { tinted: 'causal', filled: 'strong', outlined: 'accepted', dashed: 'held back' },
   };
-  return [{ title: 'Updates', diagrams: [grid] }];
+  return [{ id: 'updates', title: 'Updates', diagrams: [grid] }];
 };

@@ -29,8 +29,9 @@ export const figures: Figures = (input) => {
   }));
   const graph = versionGraph(versions, (later, earlier) => dominates(later.vector, earlier.vector));
   return [
-    { title: 'Versions', subtitle: '[version vector] at timestamp', ...graph },
+    { id: 'versions', title: 'Versions', subtitle: '[version vector] at timestamp', ...graph },
     {
+      id: 'messages',
       title: 'Messages',
       diagrams: [sequenceDiagram<Message>(input, { phases: { exchange: 'sync' } })],
       isPreferred: versions.length === 0,

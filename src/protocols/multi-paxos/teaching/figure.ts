@@ -54,11 +54,17 @@ export const figures: Figures = (input) => {
     table.rows.every(({ cells }) => cells.every(({ mark }) => mark === 'nothing'));
   return [
     {
+      id: 'slots',
       title: 'Slots',
       subtitle: `shaded: window, α = ${table.alpha}`,
       diagrams: [slots],
       notes: slotTableText(table),
     },
-    { title: 'Phases', diagrams: [phases], isPreferred: isEmpty && phases.arrows.length > 0 },
+    {
+      id: 'phases',
+      title: 'Phases',
+      diagrams: [phases],
+      isPreferred: isEmpty && phases.arrows.length > 0,
+    },
   ];
 };

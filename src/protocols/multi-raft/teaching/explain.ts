@@ -4,6 +4,7 @@ import {
   describeMissing,
   describeObstacles,
   describeValues,
+  explainClientWait,
   explainWait,
   formatCount,
   formatList,
@@ -186,7 +187,8 @@ export const whyNot = defineWhyNot(multiRaftNode.read, (server, around) => [
         route: { leader, range },
       },
     ]) =>
-      explainWait(
+      explainClientWait(
+        client,
         `Why has ${around.id} not replied to ${client}?`,
         `the request needs a leader of ${range.group} and a majority of ${formatList(range.members)}`,
         leader === around.id

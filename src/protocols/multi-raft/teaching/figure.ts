@@ -175,6 +175,7 @@ export const figures: Figures = (input) => {
   const unit = groups[0]?.server.self.parameters.partitioning === 'hash' ? 'hash' : 'key';
   return [
     {
+      id: 'ranges',
       title: 'Ranges',
       subtitle: `by ${unit}`,
       diagrams: [
@@ -183,6 +184,7 @@ export const figures: Figures = (input) => {
       ],
     },
     {
+      id: 'routes',
       title: 'Routes',
       subtitle: 'each server’s cache',
       diagrams: [
@@ -195,8 +197,15 @@ export const figures: Figures = (input) => {
         ({ state, status }) => status === 'up' && usesStaleRoute(multiRaftNode.of(state), groups),
       ),
     },
-    { title: 'Logs', diagrams: [logsGrid(groups)], isPreferred: groups.some(isSplitPending) },
     {
+      id: 'logs',
+      title: 'Logs',
+      showsLogs: true,
+      diagrams: [logsGrid(groups)],
+      isPreferred: groups.some(isSplitPending),
+    },
+    {
+      id: 'messages',
       title: 'Messages',
       diagrams: [
         sequenceDiagram<Message>(input, {

@@ -77,11 +77,12 @@ export const figures: Figures = (input) => {
     },
   });
   const queues = {
+    id: 'requests',
     title: 'Requests',
     subtitle: ALGORITHM_NAMES[algorithm],
     diagrams: [messages, queueGrid(input, servers)],
   };
   return algorithm === 'maekawa'
-    ? [{ title: 'Voting sets', diagrams: [votingGrid(input, servers)] }, queues]
+    ? [{ id: 'voting-sets', title: 'Voting sets', diagrams: [votingGrid(input, servers)] }, queues]
     : [queues];
 };

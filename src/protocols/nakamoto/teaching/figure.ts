@@ -82,6 +82,7 @@ export const figures: Figures = (input) => {
   const skipsHeights = new Set(blocks.map(({ column, height }) => height - column)).size > 1;
   return [
     {
+      id: 'block-tree',
       title: 'Block tree',
       ...(skipsHeights && { subtitle: 'some heights are left out, to show the last fork' }),
       diagrams: [tree, miners],

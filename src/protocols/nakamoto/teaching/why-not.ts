@@ -1,4 +1,5 @@
 import {
+  explainClientWait,
   explainWait,
   formatCount,
   type NodeState,
@@ -23,7 +24,8 @@ export const whyNot = (state: NodeState, { id }: Surroundings): readonly Wait[] 
     const block = ancestry(tree, tip).find(({ results }) =>
       results.some((each) => operationIdOf(each.request) === name),
     );
-    return explainWait(
+    return explainClientWait(
+      request.client,
       `Why has ${id} not replied to ${request.client}?`,
       block === undefined
         ? 'the transaction has not been included in a block yet'

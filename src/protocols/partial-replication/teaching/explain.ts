@@ -2,6 +2,7 @@ import {
   carrierDescriber,
   defineWhyNot,
   describeObstacles,
+  explainClientWait,
   explainWait,
   formatCount,
   formatList,
@@ -75,7 +76,8 @@ export const whyNot = defineWhyNot(siteNode.read, (server, around) => [
       ),
     ),
   ...[...server.fetches].map(([client, { key, needs }]) =>
-    explainWait(
+    explainClientWait(
+      client,
       `Why has ${around.id} not read ${key} for ${client}?`,
       `the client’s matrix requires ${formatVector(needs)} here, and ${around.id} has applied ${formatVector(server.applied)}`,
     ),
@@ -83,7 +85,8 @@ export const whyNot = defineWhyNot(siteNode.read, (server, around) => [
   ...[...server.reads]
     .filter(([, { replicas }]) => !replicas.includes(around.id))
     .map(([client, { key, replicas }]) =>
-      explainWait(
+      explainClientWait(
+        client,
         `Why has ${around.id} not replied to ${client}?`,
         `key ${key} is stored only on ${formatList(replicas)}, and ${describeObstacles(replicas, around)}`,
       ),

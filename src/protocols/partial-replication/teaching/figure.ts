@@ -62,6 +62,7 @@ export const figures: Figures = (input) => {
       .sort((a, b) => (isNewerVersion(a, b) ? -1 : 1))[0];
   return [
     {
+      id: 'matrix',
       title: 'Matrix',
       ...(shown === undefined
         ? { diagrams: [placement] }

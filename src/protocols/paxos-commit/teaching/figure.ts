@@ -62,6 +62,7 @@ export const figures: Figures = (input) => {
   });
   return [
     {
+      id: 'phases-and-paxos-instances',
       title: 'Phases and Paxos instances',
       diagrams: [
         phases,

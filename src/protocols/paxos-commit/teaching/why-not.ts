@@ -1,7 +1,7 @@
 import {
   describeMissing,
   describeObstacles,
-  explainWait,
+  explainClientWait,
   type NodeState,
   type QuorumMeter,
   type Surroundings,
@@ -28,9 +28,11 @@ export const meterOf = (
 
 const leaderWait = (server: Server, ballot: Ballot, around: Surroundings): Wait => {
   const { number, rms, transaction } = ballot;
-  const register = server.registers.get(requestOf(transaction).client);
+  const { client } = requestOf(transaction);
+  const register = server.registers.get(client);
   const silent = number === 0 ? rms.filter((rm) => !(rm in (register?.accepted ?? {}))) : [];
-  return explainWait(
+  return explainClientWait(
+    client,
     `Why has ${around.id} not decided ${operationOf(transaction)}?`,
     silent.length > 0
       ? `the acceptors wait for every vote before replying, and ${describeObstacles(silent, around)}`
@@ -44,20 +46,28 @@ const managerWait = (
   around: Surroundings,
 ): Wait => {
   const { inquiries, isBlocked, isPrepared, transaction } = entry;
+  const { client } = requestOf(transaction);
   const question = `Why does ${around.id} not know the outcome of ${operationOf(transaction)}?`;
   const others = configuration.acceptors.filter((each) => each !== around.id);
   const lock = isPrepared ? 'it keeps its locks while it waits' : '';
   if (isBlocked)
-    return explainWait(
+    return explainClientWait(
+      client,
       question,
       `a decision needs ${configuration.quorum} of ${configuration.acceptors.length} acceptors to be connected, and ${describeObstacles(others, around)}`,
       lock,
     );
   const leader = leaderAfter(configuration, transaction, inquiries);
   if (leader === around.id)
-    return explainWait(question, 'it has asked the acceptors, and waits for their answers', lock);
+    return explainClientWait(
+      client,
+      question,
+      'it has asked the acceptors, and waits for their answers',
+      lock,
+    );
   const next = leaderAfter(configuration, transaction, inquiries + 1);
-  return explainWait(
+  return explainClientWait(
+    client,
     question,
     `it expects the decision from ${leader}, and ${describeObstacles([leader], around)}`,
     lock,

@@ -59,11 +59,13 @@ export const figures: Figures = (input) => {
   const subtitle = `majority: ${majority} of ${acceptors.length}`;
   return [
     {
+      id: 'phases',
       title: 'Phases',
       subtitle,
       diagrams: rows.length === 0 ? [phases] : [phases, ballots(recentRows(rows))],
     },
     {
+      id: 'all-ballots',
       title: 'All ballots',
       subtitle,
       diagrams: [ballots(rows)],

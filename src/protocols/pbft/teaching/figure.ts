@@ -67,8 +67,9 @@ export const figures: Figures = (input) => {
   // After a view change, what matters is which requests kept their sequence numbers.
   const hasChangedView = phases.steps.includes('new-view') && phases.steps.at(-1) === 'reply';
   return [
-    { title: 'Phases', subtitle, diagrams: [{ ...phases, steps }] },
+    { id: 'phases', title: 'Phases', subtitle, diagrams: [{ ...phases, steps }] },
     {
+      id: 'sequence-numbers',
       title: 'Sequence numbers',
       subtitle,
       diagrams: [logs],

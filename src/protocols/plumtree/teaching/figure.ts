@@ -74,6 +74,7 @@ export const figures: Figures = (input) => {
   const showsTree = latest !== undefined && input.nodes.length <= MAX_TREE_SIZE;
   return [
     {
+      id: 'broadcasts',
       title: 'Broadcasts',
       subtitle: showsTree
         ? `paths of ${nameOf(input, latest)}, and costs`

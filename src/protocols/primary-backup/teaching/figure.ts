@@ -52,9 +52,16 @@ export const figures: Figures = (input) => {
       wholeState: 'snapshot',
     },
   });
-  if (!controller?.metadata) return [{ title: 'Replication and logs', diagrams: [messages, logs] }];
+  if (!controller?.metadata)
+    return [
+      { id: 'replication-and-logs', title: 'Replication and logs', diagrams: [messages, logs] },
+    ];
   return [
-    { title: 'In-sync replicas', diagrams: [isrGrid(controller, controller.metadata), logs] },
-    { title: 'Messages', diagrams: [messages] },
+    {
+      id: 'in-sync-replicas',
+      title: 'In-sync replicas',
+      diagrams: [isrGrid(controller, controller.metadata), logs],
+    },
+    { id: 'messages', title: 'Messages', diagrams: [messages] },
   ];
 };

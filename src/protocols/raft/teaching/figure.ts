@@ -44,6 +44,7 @@ const membership = (input: FigureInput): readonly Figure[] => {
   };
   return [
     {
+      id: 'members',
       title: 'Members',
       diagrams: [grid],
       isPreferred: true,
@@ -86,7 +87,15 @@ const leases = (input: FigureInput): readonly Figure[] => {
       };
     }),
   };
-  return [{ title: 'Leases', diagrams: [grid], isPreferred: true, notes: [leaseNote(state)] }];
+  return [
+    {
+      id: 'leases',
+      title: 'Leases',
+      diagrams: [grid],
+      isPreferred: true,
+      notes: [leaseNote(state)],
+    },
+  ];
 };
 
 /** Each server's remaining election timeout, as bars on one scale. */
@@ -145,18 +154,26 @@ export const figures: Figures = (input) => {
   );
   return [
     {
+      id: 'logs-by-index',
       title: 'Logs by index',
+      showsLogs: true,
       shortTitle: 'Logs',
       diagrams: [logGrid(input)],
       notes: repairNotes(input.nodes),
     },
     {
+      id: 'messages',
       title: 'Messages',
       subtitle: 'without heartbeats',
       diagrams: [{ ...messages, steps }],
       isPreferred: isFirstElection && !isBeforeElection,
     },
-    { title: 'Timeouts', diagrams: [electionTimeouts(input)], isPreferred: isBeforeElection },
+    {
+      id: 'timeouts',
+      title: 'Timeouts',
+      diagrams: [electionTimeouts(input)],
+      isPreferred: isBeforeElection,
+    },
     ...membership(input),
     ...leases(input),
   ];

@@ -2,6 +2,7 @@ import {
   defineWhyNot,
   describeMissing,
   describeObstacles,
+  explainClientWait,
   explainWait,
   formatCount,
   formatList,
@@ -53,7 +54,8 @@ const pendingWaits = (server: Server, around: Surroundings): readonly Wait[] => 
   for (const { index, request, round } of reads.slice(0, 1)) {
     const answered = others.filter((other) => (ackedRounds.get(other) ?? 0) >= round);
     waits.push(
-      explainWait(
+      explainClientWait(
+        request.client,
         `Why has ${id} not served ${request.client}’s read?`,
         index === null
           ? 'its commit index may be out of date until it commits an entry in its own term'
@@ -112,7 +114,10 @@ export const whyNot = defineWhyNot(raftNode.read, (server, around) => {
         ? ''
         : `the entry is from term ${next.term}, so it commits only with an entry from term ${currentTerm}`,
     );
-    return [{ ...commit, index: commitIndex + 1, towards: 'raft/entry-committed' }, ...begun];
+    return [
+      { ...commit, index: commitIndex + 1, listsHolders: true, towards: 'raft/entry-committed' },
+      ...begun,
+    ];
   }
   if (meters.length > 0) {
     const term = role === 'candidate' ? currentTerm : currentTerm + 1;

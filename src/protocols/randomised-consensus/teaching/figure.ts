@@ -104,6 +104,7 @@ export const figures: Figures = (input) => {
   };
   return [
     {
+      id: 'rounds',
       title: 'Rounds',
       subtitle: `each step waits for ${quorumOf(first)} of ${servers.length} servers`,
       diagrams: [grid],

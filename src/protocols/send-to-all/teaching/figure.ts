@@ -5,6 +5,7 @@ export const figures: Figures = (input) => {
   const order = logGrid(input, () => ({ details: [] }));
   return [
     {
+      id: 'delivery-and-execution-order',
       title: 'Delivery and execution order',
       diagrams: [
         sequenceDiagram(input),

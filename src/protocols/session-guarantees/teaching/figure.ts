@@ -65,6 +65,7 @@ export const figures: Figures = (input) => {
   };
   return [
     {
+      id: 'sessions',
       title: 'Sessions',
       diagrams: [
         replicas,

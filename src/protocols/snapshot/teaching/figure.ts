@@ -134,6 +134,7 @@ export const figures: Figures = (input) => {
   const total = sum(recordings.flatMap((each) => each ?? []).map(recordedMoney));
   return [
     {
+      id: 'cut-and-recorded-state',
       title: 'Cut and recorded state',
       subtitle: `${cut === undefined ? '' : `${cut.initiator}’s snapshot, `}recorded: $${total}`,
       diagrams: [cutDiagram(input, readJourneys(events, input.protocol), cut), table],

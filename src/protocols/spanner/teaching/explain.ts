@@ -2,7 +2,7 @@ import {
   defineWhyNot,
   describeObstacles,
   describeValues,
-  explainWait,
+  explainClientWait,
   inNodeOrder,
   messageDescriber,
   narrator,
@@ -13,7 +13,7 @@ import { shardLabel, writesText } from '../../families/commit/transactions.ts';
 import { blockersOf } from '../algorithm/locks.ts';
 import { spannerNode } from '../algorithm/node.ts';
 import { safeTimeOf } from '../algorithm/reservation.ts';
-import type { Message, Server } from '../algorithm/state.ts';
+import type { Attempt, Message, Server } from '../algorithm/state.ts';
 import { epsilonOf } from '../algorithm/true-time.ts';
 import { cite, rules } from '../paper.ts';
 import { formatReads } from './notes.ts';
@@ -89,10 +89,14 @@ export const narrate = narrator(rules, cite, {
   }),
 });
 
+/** An attempt's name is the ID of its operation: `c1#2`. */
+const clientOf = ({ name }: Attempt): string => name.slice(0, name.indexOf('#'));
+
 /** Explains what a server's transactions and queued requests are waiting for. */
 export const whyNot = defineWhyNot(spannerNode.read, (server, around) => [
   ...server.queue.map((request) =>
-    explainWait(
+    explainClientWait(
+      clientOf(request.attempt),
       `Why does ${around.id} not serve ${request.attempt.name}?`,
       `it must first learn the outcome of ${blockersOf(server, request)[0]?.name ?? 'another transaction'}`,
     ),
@@ -101,9 +105,17 @@ export const whyNot = defineWhyNot(spannerNode.read, (server, around) => [
     const question = `Why has ${around.id} not answered ${attempt.name}?`;
     const others = [...awaited.keys()].filter((id) => id !== around.id);
     if (phase === 'commit wait')
-      return explainWait(question, `it is not yet certain that timestamp ${timestamp} has passed`);
+      return explainClientWait(
+        clientOf(attempt),
+        question,
+        `it is not yet certain that timestamp ${timestamp} has passed`,
+      );
     return others.length === 0
       ? []
-      : explainWait(question, `it needs every shard, and ${describeObstacles(others, around)}`);
+      : explainClientWait(
+          clientOf(attempt),
+          question,
+          `it needs every shard, and ${describeObstacles(others, around)}`,
+        );
   }),
 ]);

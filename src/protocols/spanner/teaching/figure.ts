@@ -179,6 +179,7 @@ export const figures: Figures = (input) => {
   ];
   return [
     {
+      id: 'truetime',
       title: 'TrueTime',
       diagrams: [
         {
@@ -192,6 +193,7 @@ export const figures: Figures = (input) => {
       ],
     },
     {
+      id: 'phases',
       title: 'Phases',
       diagrams: [sequenceDiagram<Message>(input, { phases: { readAt: 'read', inquire: null } })],
     },

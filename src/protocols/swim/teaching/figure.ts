@@ -57,6 +57,7 @@ const entryCell = ({ incarnation, status }: Update): FigureBox => ({
 });
 
 const matrix = (input: FigureInput): Figure => ({
+  id: 'lists',
   title: 'Lists',
   subtitle: 'one list per row',
   diagrams: [
@@ -78,6 +79,7 @@ const dissemination = ({ nodes, nowMicros, observe }: FigureInput): Figure => {
   const { subject, timeline } = observe(createOpinions) ?? createOpinions();
   const unitMicros = swimNode.read(nodes[0]?.state ?? null)?.self.parameters.period ?? 1;
   return {
+    id: 'dissemination',
     title: 'Dissemination',
     subtitle: subject === null ? 'no suspicion yet' : `status of ${subject} in the other lists`,
     diagrams: [
@@ -114,6 +116,7 @@ const probes = (input: FigureInput): Figure => {
     request !== undefined &&
     input.nowMicros - request.sentAtMicros < (members[0]?.self.parameters.period ?? 0);
   return {
+    id: 'probes',
     title: 'Probes',
     subtitle:
       followed === undefined

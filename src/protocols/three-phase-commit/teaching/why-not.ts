@@ -1,14 +1,14 @@
 import {
   describeMissing,
   describeObstacles,
-  explainWait,
+  explainClientWait,
   formatList,
   type NodeState,
   type Surroundings,
   type Wait,
 } from '../../../kit/internal.ts';
 import { explainRead } from '../../families/commit/reads.ts';
-import { operationOf } from '../../families/commit/transactions.ts';
+import { operationOf, requestOf } from '../../families/commit/transactions.ts';
 import { type PendingTransaction, quorumSizes, type Site, shard } from '../algorithm/state.ts';
 import { threePhaseNode } from '../algorithm/three-phase-commit.ts';
 
@@ -48,6 +48,7 @@ const waitSubjects = {
 
 const waitFor = (site: Site, entry: PendingTransaction, around: Surroundings): Wait => {
   const { hasRestarted, isBlocked, round, sites, state, transaction, view } = entry;
+  const { client } = requestOf(transaction);
   const question = `Why has ${around.id} not decided ${operationOf(transaction)}?`;
   if (round !== null) {
     const have = repliesReceived(entry);
@@ -57,7 +58,8 @@ const waitFor = (site: Site, entry: PendingTransaction, around: Surroundings): W
       around,
     );
     const hasCrashed = round.phase === 'inquiring';
-    return explainWait(
+    return explainClientWait(
+      client,
       question,
       missing,
       hasCrashed ? 'it restarted, so it may have missed the decision' : '',
@@ -65,17 +67,19 @@ const waitFor = (site: Site, entry: PendingTransaction, around: Surroundings): W
   }
   const others = sites.filter((each) => each !== around.id);
   if (isBlocked)
-    return explainWait(
+    return explainClientWait(
+      client,
       question,
       `it cannot form a commit or abort quorum among ${formatList(sites)}: ${describeObstacles(others, around)}`,
     );
   const coordinator = sites[view % sites.length] ?? '';
   if (coordinator === around.id)
-    return explainWait(question, `it is ${state}, and will ask the others again`);
+    return explainClientWait(client, question, `it is ${state}, and will ask the others again`);
   const next = sites[(view + 1) % sites.length];
   const afterwards = next === around.id ? 'it becomes the coordinator' : `it elects ${next}`;
   const decides = site.self.parameters.onSilence === 'alone' && !hasRestarted;
-  return explainWait(
+  return explainClientWait(
+    client,
     question,
     `it is ${state} and waits for ${coordinator}, and ${describeObstacles([coordinator], around)}`,
     around.reach(coordinator) === 'open'

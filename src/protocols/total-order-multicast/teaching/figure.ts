@@ -55,5 +55,12 @@ export const figures: Figures = (input) => {
     phases: { request: null, reply: null, stamped: 'multicast', unordered: 'multicast' },
     normalCase: algorithm === 'isis' ? ['multicast', 'propose', 'agreed'] : ['multicast', 'ack'],
   });
-  return [{ title: 'Queues', subtitle: ALGORITHM_NAMES[algorithm], diagrams: [queues, messages] }];
+  return [
+    {
+      id: 'queues',
+      title: 'Queues',
+      subtitle: ALGORITHM_NAMES[algorithm],
+      diagrams: [queues, messages],
+    },
+  ];
 };

@@ -3,7 +3,7 @@ import {
   defineWhyNot,
   describeObstacles,
   describeValues,
-  explainWait,
+  explainClientWait,
   messageDescriber,
   narrator,
   nodeDescription,
@@ -97,13 +97,15 @@ export const whyNot = defineWhyNot(databaseNode.read, ({ active, prepared }, aro
   ...[...active.values()]
     .filter(({ awaited }) => awaited.length > 0)
     .map((transaction) =>
-      explainWait(
+      explainClientWait(
+        transaction.owner.request.client,
         `Why has ${nameOf(transaction.owner)} not committed?`,
         ...obstaclesOf(transaction, around),
       ),
     ),
   ...[...prepared.values()].map(({ owner }) =>
-    explainWait(
+    explainClientWait(
+      owner.request.client,
       `Why does ${around.id} keep the locks of ${nameOf(owner)}?`,
       `it has voted yes, so only the coordinator can decide, and ${describeObstacles([owner.coordinator], around)}`,
     ),

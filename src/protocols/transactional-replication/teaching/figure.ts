@@ -79,5 +79,5 @@ export const figures: Figures = (input) => {
     },
     normalCase: Object.values(PHASES),
   });
-  return [{ title: 'Locks and commit', diagrams: [messages, table] }];
+  return [{ id: 'locks-and-commit', title: 'Locks and commit', diagrams: [messages, table] }];
 };

@@ -28,6 +28,7 @@ const outcomeTable = (
 ): Figure => {
   if (first.self.rules['two-generals/dare'] === false)
     return {
+      id: 'which-messenger-decides',
       title: TITLE,
       diagrams: [],
       notes: ['Each general waits for certainty, so neither ever attacks.'],
@@ -64,7 +65,7 @@ const outcomeTable = (
       value: plan[name],
     };
   });
-  const table = { title: TITLE, diagrams: [grid], controls };
+  const table = { id: 'which-messenger-decides', title: TITLE, diagrams: [grid], controls };
   if (decisive === null)
     return {
       ...table,
@@ -114,7 +115,7 @@ export const figures: Figures = (input) => {
     ],
   };
   return [
-    { title: 'Messengers', diagrams: [messengers, decisions] },
+    { id: 'messengers', title: 'Messengers', diagrams: [messengers, decisions] },
     outcomeTable(first, second, input.settings),
   ];
 };

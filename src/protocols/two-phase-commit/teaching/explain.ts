@@ -2,7 +2,7 @@ import {
   defineWhyNot,
   describeMissing,
   describeObstacles,
-  explainWait,
+  explainClientWait,
   formatList,
   formatPreview,
   formatWithVerb,
@@ -177,10 +177,17 @@ export const narrate = narrator(rules, cite, { onRestart: () => null, joinsNotes
 
 const coordinatorWait = (entry: Coordinated, around: Surroundings): Wait => {
   const name = nameOf(entry);
+  const { client } = requestOf(entry.transaction);
   const missing = (what: string): string => describeMissing(what, quorumOf(entry), around);
   return entry.phase === 'voting'
-    ? explainWait(`Why is ${name} not committed?`, missing('it'), 'a single no vote aborts it')
-    : explainWait(
+    ? explainClientWait(
+        client,
+        `Why is ${name} not committed?`,
+        missing('it'),
+        'a single no vote aborts it',
+      )
+    : explainClientWait(
+        client,
         `Why can ${around.id} not forget ${name}?`,
         'the coordinator must remember a commit until every participant has acknowledged it',
         missing('it still'),
@@ -191,9 +198,11 @@ const participantWait = (entry: Prepared, around: Surroundings): Wait => {
   const { uncertain, blockedSinceMicros } = entry;
   const { id } = around;
   const name = nameOf(entry);
+  const { client } = requestOf(entry.transaction);
   const coordinator = coordinatorOf(entry.transaction);
   const isBlocked = blockedSinceMicros !== null;
-  return explainWait(
+  return explainClientWait(
+    client,
     isBlocked
       ? `Why is ${id} blocked on ${name}?`
       : `Why does ${id} not know the decision on ${name}?`,

@@ -73,6 +73,7 @@ export const figures: Figures = (input) => {
   };
   return [
     {
+      id: 'phases-and-states',
       title: 'Phases and states',
       shortTitle: 'Phases',
       diagrams: [

@@ -63,11 +63,14 @@ const viewsOf = (input: FigureInput): GridDiagram => ({
 /** The logs and views of the replicas, and the messages of each subprotocol. */
 export const figures: Figures = (input) => [
   {
+    id: 'logs-and-views',
     title: 'Logs and views',
+    showsLogs: true,
     subtitle: `group: ${formatPreview(latestConfiguration(input.nodes.map(({ state }) => vrNode.of(state))).members, 7)}`,
     diagrams: [logsOf(input), viewsOf(input)],
   },
   {
+    id: 'phases',
     title: 'Phases',
     diagrams: [
       sequenceDiagram<Message>(input, {

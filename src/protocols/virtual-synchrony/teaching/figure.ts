@@ -117,9 +117,17 @@ export const figures: Figures = (input) => {
   const topics = topicGrid(input);
   return [
     ...(topics
-      ? [{ title: 'Topics', subtitle: 'what each subscriber sees', diagrams: [topics] }]
+      ? [
+          {
+            id: 'topics',
+            title: 'Topics',
+            subtitle: 'what each subscriber sees',
+            diagrams: [topics],
+          },
+        ]
       : []),
     {
+      id: 'views-and-deliveries',
       title: 'Views and deliveries',
       ...(parameters && {
         subtitle: `${ORDER_NAMES[parameters.order]}${parameters.uniform ? ', uniform' : ''}`,

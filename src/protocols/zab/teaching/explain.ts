@@ -4,6 +4,7 @@ import {
   describeMissing,
   describeObstacles,
   describeValues,
+  explainClientWait,
   explainWait,
   formatPreview,
   inNodeOrder,
@@ -190,7 +191,11 @@ export const whyNot = defineWhyNot(zabNode.read, (server, around) => {
   const reason = `${around.id} needs its leader, but ${describeObstacles([vote.leader], around)}`;
   return phase === 'broadcast'
     ? pending.map(({ request }) =>
-        explainWait(`Why has ${around.id} not replied to ${request.client}?`, reason),
+        explainClientWait(
+          request.client,
+          `Why has ${around.id} not replied to ${request.client}?`,
+          reason,
+        ),
       )
     : [explainWait(unfinished, reason)];
 });

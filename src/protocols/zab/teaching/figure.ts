@@ -66,11 +66,13 @@ const epochGrid = (input: FigureInput): GridDiagram => ({
 /** The histories with their zxids and epochs, and the messages of each phase. */
 export const figures: Figures = (input) => [
   {
+    id: 'histories',
     title: 'Histories',
     subtitle: 'zxid = ⟨epoch, counter⟩',
     diagrams: [historyGrid(input), epochGrid(input)],
   },
   {
+    id: 'phases',
     title: 'Phases',
     diagrams: [sequenceDiagram<Message>(input, { phases: PHASES })],
     isPreferred: input.nodes

@@ -19,7 +19,7 @@ const colourOf = ({ colour }: Pick<FigureBox, 'colour'>): CSSProperties =>
   (colour === undefined ? {} : { '--colour': cssColour(colour) }) as CSSProperties;
 
 const ServerHeading = ({ heading }: { readonly heading: FigureHeading }) => {
-  const { label: id, detail, colour } = heading;
+  const { label, node: id = label, detail, colour, isDown = false } = heading;
   const isSelected = useSession(
     ({ selection }) => selection?.kind === 'node' && selection.id === id,
   );
@@ -29,8 +29,8 @@ const ServerHeading = ({ heading }: { readonly heading: FigureHeading }) => {
         type="button"
         className={styles['name']}
         aria-pressed={isSelected}
-        data-down={detail === 'down'}
-        data-filled={colour !== undefined && detail !== 'down'}
+        data-down={isDown}
+        data-filled={colour !== undefined && !isDown}
         data-tip={detail && `${id}, ${detail}`}
         style={colourOf(heading)}
         onClick={() => session.select({ kind: 'node', id })}

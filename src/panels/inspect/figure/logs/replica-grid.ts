@@ -46,7 +46,7 @@ const markConflict = (grid: GridDiagram, comparison: ReplicaComparison | null): 
         cell &&
         first !== undefined &&
         index >= first &&
-        comparison?.standings.get(row.label) === 'conflict'
+        comparison?.standings.get(row.node ?? '') === 'conflict'
           ? { ...cell, isMarked: true }
           : cell,
       ),
@@ -79,7 +79,10 @@ const withProgress = (grid: GridDiagram, { nodes, protocol }: FigureInput): Grid
       cells: [
         ...row.cells,
         ...added.map(
-          ({ values }): FigureBox => ({ text: `${values.get(row.label) ?? ''}`, style: 'plain' }),
+          ({ values }): FigureBox => ({
+            text: `${values.get(row.node ?? '') ?? ''}`,
+            style: 'plain',
+          }),
         ),
       ],
     })),

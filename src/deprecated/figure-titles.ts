@@ -1,0 +1,17 @@
+import type { Figure } from '../sim/protocol/figure.ts';
+import { slugOf } from '../text/slug.ts';
+
+/**
+ * Gives an ID to each figure of a released protocol, which declares only titles. A second copy of a built-in
+ * figure is named after its title too.
+ */
+export const identifyFigures = (figures: readonly Figure[]): readonly Figure[] =>
+  figures.map((figure, index) =>
+    figure.id !== undefined && figures.findIndex(({ id }) => id === figure.id) === index
+      ? figure
+      : {
+          showsLogs: (figure.shortTitle ?? figure.title).startsWith('Logs'),
+          ...figure,
+          id: slugOf(figure.title),
+        },
+  );
