@@ -47,8 +47,12 @@ it('finds a reworded story from a released link, path and key', async () => {
   });
   formerTitles[name] = [released.title];
   expect((await reopen(released, [], later)).story).toBe(entry.id);
-  for (const match of [name, `raft: ${released.title}`])
-    expect(indexOfStory({ steps: [{ match: 'raft: Other' }, { match }] }, reworded)).toBe(1);
+  for (const step of [
+    { match: name },
+    { match: 'raft: Reworded' },
+    { match: `raft: ${released.title}`, slide: { address: `#/${name}` } },
+  ])
+    expect(indexOfStory({ steps: [{ match: 'raft: Other' }, step] }, reworded)).toBe(1);
   expect(ownStoryKey(reworded)).toBe(ownStoryKey(released));
 });
 
