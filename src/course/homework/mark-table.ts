@@ -1,7 +1,7 @@
 import type { Mark } from '../items/item.ts';
 import type { LoadedCourse } from '../load-course.ts';
 import { formatPoints } from '../progress.ts';
-import { inColumnOrder } from './column-order.ts';
+import { markedItems } from './marked-items.ts';
 import type { ClassMarks } from './marking.ts';
 import { platformIdOf } from './platform/submitter.ts';
 
@@ -19,10 +19,10 @@ export interface QuestionColumn {
 
 /** Lists the questions of a course as Q1, Q2 and so on. */
 export const questionColumns = (
-  { items }: LoadedCourse,
+  course: LoadedCourse,
   { students }: ClassMarks,
 ): readonly QuestionColumn[] =>
-  inColumnOrder(items)
+  markedItems(course)
     .flatMap(({ title, questions }) => questions.map((question) => `${title} · ${question}`))
     .map((text, index) => ({
       label: `Q${index + 1}`,

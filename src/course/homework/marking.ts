@@ -5,8 +5,8 @@ import type { Mark } from '../items/item.ts';
 import type { LoadedCourse } from '../load-course.ts';
 import type { Work } from '../work.ts';
 import type { InputFile } from './archives.ts';
-import { inColumnOrder } from './column-order.ts';
 import { flagCopies, sortAndFlagRepeats } from './flags.ts';
+import { markedItems } from './marked-items.ts';
 import type { MarkedStudent } from './marked-student.ts';
 import { type ClassFiles, type HandIn, readClass, reasonOf } from './read-class.ts';
 
@@ -40,13 +40,13 @@ export type MarkedWork = Pick<MarkedStudent, 'marks' | 'notes'>;
 
 /** Marks one student's work. */
 export const markWork = async (
-  { items }: LoadedCourse,
+  course: LoadedCourse,
   work: Work,
   gradeCode: GradeCode | undefined,
 ): Promise<MarkedWork> => {
   const marks: Mark[] = [];
   const flagged = new Map<string, readonly string[]>();
-  for (const { key, mark } of inColumnOrder(items)) {
+  for (const { key, mark } of markedItems(course)) {
     const itemWork = work[key] ?? {};
     for (const [index, each] of ((await mark?.(itemWork, gradeCode)) ?? []).entries()) {
       marks.push(each);
@@ -63,7 +63,7 @@ export const markWork = async (
   }
   const notes = [...flagged].map(([warning, labels]) => `${warning}: ${labels.join(', ')}.`);
   const lost = Object.keys(work).filter(
-    (key) => !items.some((item) => item.key === key) && isOwnKey(key),
+    (key) => !course.items.some((item) => item.key === key) && isOwnKey(key),
   );
   if (lost.length > 0)
     notes.push(`Has work on ${formatCount(lost.length, 'item')} that your copy lacks.`);
