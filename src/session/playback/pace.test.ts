@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { loadGuide } from '../../narration/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { type Activity, activityOf, nextPace, targetPace } from './pace.ts';
+import { type Activity, activityOf, nextPace, targetPace, waitFactor } from './pace.ts';
 import { DEFAULT_SPEED } from './player.ts';
 
 const calm: Activity = { hasNotableEvent: false, isBusy: false, silenceMicros: 5_000 };
@@ -136,4 +137,22 @@ describe('the activity of a run', () => {
     const until = run.nowMicros + 500_000;
     expect(watched(run, ({ nowMicros }) => nowMicros > until)).toBeLessThan(5);
   });
+});
+
+it('hurries through a wait in a small cluster, but not among many servers', async () => {
+  await loadGuide(raft);
+  const factorWith = (nodes) => {
+    const run = Run.start(raft, {
+      protocol: 'raft',
+      seed: 1,
+      nodes,
+      clients: [],
+      script: [],
+      untilMicros: 5e6,
+    });
+    run.advanceTo(50_000);
+    return waitFactor(run, 0);
+  };
+  expect(factorWith(5)).toBeGreaterThan(2);
+  expect(factorWith(31)).toBe(1);
 });
