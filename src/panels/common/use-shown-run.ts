@@ -1,4 +1,4 @@
-import { startTransition, useEffect, useReducer, useState } from 'react';
+import { startTransition, useEffect, useReducer, useRef, useState } from 'react';
 import { type SessionState, useOwnSession } from '../../session/store.ts';
 import type { Run } from '../../sim/run/run.ts';
 
@@ -8,13 +8,18 @@ const MILLIS_BETWEEN_UPDATES = 90;
 const MILLIS_PER_NODE = 3;
 /** The minimum interval during a long seek, which is also the longest interval. */
 const MILLIS_BETWEEN_UPDATES_UNDER_WAY = 600;
+/** On a slow device, the interval is this many times as long as an update takes to appear. */
+const INTERVALS_PER_UPDATE = 4;
 
 /** Returns the current throttling interval. */
-const pauseIn = ({ mode, pendingSeek, run }: SessionState): number => {
+const pauseIn = ({ mode, pendingSeek, run }: SessionState, updateMillis: number): number => {
   if (pendingSeek !== null) return MILLIS_BETWEEN_UPDATES_UNDER_WAY;
   if (mode !== 'playing' || run === null) return 0;
   const forSize = Math.max(MILLIS_BETWEEN_UPDATES, MILLIS_PER_NODE * run.scenario.nodes);
-  return Math.min(forSize, MILLIS_BETWEEN_UPDATES_UNDER_WAY);
+  return Math.min(
+    Math.max(forSize, INTERVALS_PER_UPDATE * updateMillis),
+    MILLIS_BETWEEN_UPDATES_UNDER_WAY,
+  );
 };
 
 /**
@@ -24,7 +29,13 @@ const pauseIn = ({ mode, pendingSeek, run }: SessionState): number => {
 export const useShownRun = ({ isUrgent = false } = {}): Run | null => {
   const { store } = useOwnSession();
   const [run, setRun] = useState(() => store.getState().run);
-  const [, renderAgain] = useReducer((count: number) => count + 1, 0);
+  const [update, renderAgain] = useReducer((_: object, beganAt: number) => ({ beganAt }), {
+    beganAt: Number.POSITIVE_INFINITY,
+  });
+  const updateMillis = useRef(0);
+  useEffect(() => {
+    updateMillis.current = performance.now() - update.beganAt;
+  }, [update]);
   useEffect(() => {
     let timer = 0;
     let shownAt = 0;
@@ -36,16 +47,20 @@ export const useShownRun = ({ isUrgent = false } = {}): Run | null => {
       if (shown !== store.getState().run) setRun(store.getState().run);
       shown = store.getState().run;
       // Progress within a run renders at low priority, so that the stage stays smooth.
-      startTransition(renderAgain);
+      startTransition(() => renderAgain(shownAt));
     };
     const stop = store.subscribe((state, before) => {
-      if (state.run === before.run && state.revision === before.revision) return;
+      const endsWait = timer !== 0 && state.mode !== before.mode;
+      if (state.run === before.run && state.revision === before.revision && !endsWait) return;
       // After an action the buttons must not go on naming their previous targets.
       if (state.tree !== before.tree && state.run === before.run) {
-        if (isUrgent) renderAgain();
+        if (isUrgent) renderAgain(performance.now());
         shownAt = Number.NEGATIVE_INFINITY;
       }
-      const wait = state.run === before.run ? shownAt + pauseIn(state) - performance.now() : 0;
+      const wait =
+        state.run === before.run
+          ? shownAt + pauseIn(state, updateMillis.current) - performance.now()
+          : 0;
       if (wait > 0) {
         if (timer === 0) timer = window.setTimeout(show, wait);
         return;

@@ -123,7 +123,7 @@ export const createInterventionActions = (
         // Show its immediate effects now, unless the user is stepping through this instant.
         if (before?.eventCount === null || isBeforeAction) inRun.advanceTo(inRun.nowMicros);
         isDeferred = onIntervene === undefined && deferForecast(inRun, afterForecast);
-        set({ actionError: null });
+        if (get().actionError !== null) set({ actionError: null });
       } catch (error) {
         showError(error, place);
       } finally {

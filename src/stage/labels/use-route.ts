@@ -4,6 +4,8 @@ import type { Hop } from '../../sim/protocol/topology.ts';
 import type { Box, Point } from '../layout/geometry.ts';
 import { laneBetween, laneUpTo } from '../links/lanes.ts';
 import type { MessageRoutes } from '../messages/message-pool.ts';
+import type { StageView } from '../stage-view.ts';
+import { stageViewOf } from '../use-stage.ts';
 import { type LabelRequest, placeLabels } from './place-labels.ts';
 
 const RECENT_EVENTS = 600;
@@ -15,13 +17,23 @@ interface DrawnHop extends LabelRequest, Pick<Hop, 'kind'> {
   readonly centre: Point | undefined;
 }
 
-const routeOf = ({ pendingSeek, run }: SessionState): readonly Hop[] => {
-  if (run?.protocol.route === undefined || pendingSeek !== null) return [];
+const routeOf = (run: SessionState['run']): readonly Hop[] => {
+  if (run?.protocol.route === undefined) return [];
   const { eventCount, interventions, records } = run;
   const lastAction = interventions.findLast(({ index }) => index < eventCount)?.index ?? 0;
   return run.protocol.route([
     ...records.between(Math.max(lastAction, eventCount - RECENT_EVENTS), eventCount),
   ]);
+};
+
+const routes = new WeakMap<StageView, string>();
+
+const serialisedRouteOf = (state: SessionState): string => {
+  const view = stageViewOf(state);
+  if (view === null || state.pendingSeek !== null) return '[]';
+  const route = routes.get(view) ?? JSON.stringify(routeOf(state.run));
+  routes.set(view, route);
+  return route;
 };
 
 /** Returns the arrows and labels of the route that the protocol traces. */
@@ -30,7 +42,7 @@ export const useRoute = (
   obstacles: readonly Box[],
 ): readonly DrawnHop[] => {
   // Serialised, so that the labels are placed again only when the route changes.
-  const serialised = useSession((state) => JSON.stringify(routeOf(state)));
+  const serialised = useSession(serialisedRouteOf);
   return useMemo(() => {
     const hops = (JSON.parse(serialised) as readonly Hop[]) // serialised just above
       .filter(({ from, to }) => from !== to && layout.points.has(from) && layout.points.has(to))

@@ -2,7 +2,11 @@ import { type ComponentProps, useState } from 'react';
 import { useOwnSession } from '../../session/store.ts';
 import { lazyComponent } from '../../ui/lazy-component.tsx';
 
-const Ripple = lazyComponent(async () => (await import('./Ripple.tsx')).Ripple);
+const Ripple = lazyComponent(async () => {
+  // Requesting its files would otherwise lengthen the click that caused the change.
+  await new Promise((resolve) => setTimeout(resolve));
+  return (await import('./Ripple.tsx')).Ripple;
+});
 
 /** In a larger cluster the ripples would be noise. */
 const MAX_NODES = 12;
