@@ -10,7 +10,7 @@ import { useSession } from '../../session/store.ts';
 import { useAuthoring } from '../../session/story/authoring.ts';
 import { Stage } from '../../stage/Stage.tsx';
 import { CourseBarSlot } from '../shell/routes/CourseBarSlot.tsx';
-import { Shell } from '../shell/Shell.tsx';
+import { RunPage, Shell } from '../shell/Shell.tsx';
 import { mount } from './mount.tsx';
 
 type Name = ByRoleOptions['name'];
@@ -97,6 +97,7 @@ const resetStores = (): void => {
 
 /** Opens the page at an address until the test ends, and returns what a user can do there. */
 export const openPage = async (hash: string, layout: Layout = {}) => {
+  await RunPage.preload();
   stubLayout();
   silenceHistoryWrites();
   resetStores();

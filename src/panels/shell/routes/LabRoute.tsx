@@ -6,10 +6,10 @@ import { Clock, PlayButton, SeekStatus } from '../../run/playback/playback-contr
 import { Steps } from '../../run/story/Steps.tsx';
 import { StoryBand } from '../../run/story/StoryBand.tsx';
 import { PanelBoundary } from '../errors/PanelBoundary.tsx';
+import { FigureSlot } from '../layout/FigureSlot.tsx';
 import phone from '../layout/PhoneLayout.module.css';
 import {
   Dock,
-  FigureSlot,
   type LayoutProps,
   QuestionSlot,
   SideColumn,
