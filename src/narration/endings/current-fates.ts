@@ -1,5 +1,5 @@
 import type { OperationId } from '../../sim/data/identifiers.ts';
-import type { Phases } from '../../sim/protocol/phases.ts';
+import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { MAX_PAST_EVENTS, viewOf } from '../forecast/forecast.ts';
 import { notesOf, type RecordedNote } from '../forecast/notes.ts';
@@ -35,17 +35,16 @@ const recentNotes = (run: Run): readonly RecordedNote[] => {
   return notes;
 };
 
-/** Returns the results of the latest of the `requested` operations at the moment shown, oldest first. Nothing is simulated. */
-export const currentFates = (
+/** Returns the cluster at the moment shown, with the recent ones of the `requested` operations. Null if there are none. */
+export const currentView = (
   run: Run,
-  phases: Phases<never>,
   requested: ReadonlySet<OperationId>,
-): readonly FateClaim[] => {
+): ClusterView<never> | null => {
   const requests = run.operations.filter(
     ({ id, invokedByEvent }) =>
       requested.has(id) && invokedByEvent >= run.eventCount - MAX_PAST_EVENTS,
   );
-  if (requests.length === 0) return [];
+  if (requests.length === 0) return null;
   const actions = run.interventions.filter(
     ({ atMicros, index }) => atMicros > 0 && index < run.eventCount,
   );
@@ -57,5 +56,15 @@ export const currentFates = (
     firstActionEvent: actions[0]?.index ?? 0,
     fromMicros: actions.at(-1)?.atMicros ?? 0,
   };
-  return fatesOf(run.protocol, phases, viewOf(present, []));
+  return viewOf(present, []);
+};
+
+/** Returns the results of the latest of the `requested` operations at the moment shown, oldest first. Nothing is simulated. */
+export const currentFates = (
+  run: Run,
+  phases: Phases<never>,
+  requested: ReadonlySet<OperationId>,
+): readonly FateClaim[] => {
+  const cluster = currentView(run, requested);
+  return cluster ? fatesOf(run.protocol, phases, cluster) : [];
 };

@@ -23,6 +23,9 @@ export interface RequestResult {
 /** How good a result is. */
 export type Tone = 'good' | 'neutral' | 'caution' | 'bad';
 
+/** The tones, worst first. */
+export const TONES: readonly Tone[] = ['bad', 'caution', 'neutral', 'good'];
+
 /** Whether a request has taken effect, even if its client was not told. */
 export const hasTakenEffect = ({ effect }: RequestResult): boolean =>
   effect === 'done' || effect === 'superseded';

@@ -30,10 +30,12 @@ const regressions = {
 
 /** Walks that have failed, in the mode and size that they draw. */
 const drawnRegressions = {
+  casper: [7_421_032],
   'chain-replication': [3_310_007, 7_420_003],
   chord: [7_420_010],
   'mutual-exclusion': [7_420_010],
   paxos: [3_310_007],
+  'paxos-commit': [7_421_009],
   'send-to-all': [3_310_002],
   swim: [3_310_007],
   pbft: [851_619_303],
@@ -60,13 +62,15 @@ export const tests: SharedTests = async (protocol, runs) => {
   /** Takes a walk, checking every stop and chart. A failure shows the captions that led to it. */
   const checked = async (walk) => {
     const shown = [];
+    const startCounts = [];
     try {
       const play = await walk((stop, run) => {
         shown.push(stop);
+        startCounts.push(run.events.countUntil(0));
         checkStop(stop, run, checks);
       });
       for (const chart of charts) expect(findChartMismatch(play.run(), chart)).toBeNull();
-      checkOrder(play.run(), shown, phases);
+      checkOrder(play.run(), shown, phases, startCounts);
       return { ...play, shown };
     } catch (error) {
       error.message += `\n${shown.map(lineOf).join('\n')}`;

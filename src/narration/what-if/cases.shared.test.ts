@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
+import { judge } from '../model/result.ts';
 import { planTable } from './plan-table.ts';
 import { DEFAULT_QUESTION, loadTables, openingQuestion, requestsOf } from './question.ts';
 import { formatSummary, tableRequestOf } from './table.ts';
@@ -28,6 +29,11 @@ export const tests: SharedTests = (protocol) => {
       for (const { attempts, name } of rows.flatMap(({ cells }) => cells))
         for (const { play, timing } of attempts.slice(0, 1)) {
           const played = play(timing);
+          if (played.tone === 'good')
+            expect(
+              played.requests.map((each) => judge(each).harm),
+              name,
+            ).not.toContain('damage');
           lines.push(name, `  [${played.tone}] ${formatSummary(played)}: ${played.text}`);
         }
       lines.push('');

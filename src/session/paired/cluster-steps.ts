@@ -1,3 +1,4 @@
+import { hasTakenEffect } from '../../narration/model/result.ts';
 import { isRead } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -12,7 +13,7 @@ import {
   stepsThrough,
   unionOf,
 } from './steps.ts';
-import { findBlocking, findLoss, type WriteStatus, writeStatusAt } from './write-status.ts';
+import { listWriteStatuses, type WriteStatus } from './write-status.ts';
 
 /** How several protocols are stepped through the same actions. */
 export interface ClusterSteps {
@@ -36,7 +37,11 @@ export const syncTimesOf = (run: Run): readonly Micros[] =>
     ),
   );
 
-/** Returns the first step at which a write is lost in only some clusters, or else has an outcome that another never has. */
+/** Equal for statuses that different protocols only word differently. */
+const signatureOf = (status: WriteStatus | null | undefined): string =>
+  status?.result ? [status.tone, hasTakenEffect(status.result), status.result.reply].join() : '';
+
+/** Returns the first step at which a write is lost in only some clusters, or else has a result that another never has. */
 const findDifference = (statuses: ClusterSteps['statuses']): number | null => {
   const firstWith = (test: (status: WriteStatus) => boolean): number =>
     statuses.findIndex((step) =>
@@ -44,12 +49,14 @@ const findDifference = (statuses: ClusterSteps['statuses']): number | null => {
         (status) =>
           status &&
           test(status) &&
-          step.some((_, side) => statuses.every((each) => each[side]?.fate !== status.fate)),
+          step.some((_, side) =>
+            statuses.every((each) => signatureOf(each[side]) !== signatureOf(status)),
+          ),
       ),
     );
   const indices = [
-    firstWith(({ fate }) => fate === 'acknowledged, then lost'),
-    firstWith(({ fate }) => fate !== 'waiting'),
+    firstWith(({ tone }) => tone === 'bad'),
+    firstWith(({ result }) => result !== null),
   ];
   return indices.find((index) => index >= 0) ?? null;
 };
@@ -81,23 +88,11 @@ export const stepQuietClusters = async (
     actionTimesOf(run).filter((micros) => !syncTimesOf(run).includes(micros)),
   );
   const syncs = matchActions(runs.map((run) => unionOf([syncTimesOf(run), reads])));
-  const harms = await Promise.all(
-    runs.map(async (run) => ({ run, loss: findLoss(run), blocking: await findBlocking(run) })),
-  );
   const tracks = await Promise.all(
-    harms.map(async ({ loss, run }, side) => {
-      const stops = nameStagedCrash(run, await listStops(run, true));
-      // Not every protocol's ending reports a loss.
-      const isReported = stops.some(
-        ({ key, role }) => role === 'ending' && key?.split(',').includes('lost'),
-      );
-      return {
-        syncMicros: syncs[side] ?? [],
-        stops: [...(loss && !isReported ? [loss] : []), ...stops].sort(
-          (one, other) => one.atMicros - other.atMicros,
-        ),
-      };
-    }),
+    runs.map(async (run, side) => ({
+      syncMicros: syncs[side] ?? [],
+      stops: nameStagedCrash(run, await listStops(run, true)),
+    })),
   );
   // A cluster that takes no part in an action keeps its last caption, which may say that it is blocked.
   const aligned = alignStops(tracks)
@@ -110,9 +105,15 @@ export const stepQuietClusters = async (
     );
   const phases = stepsThrough(aligned, shownMicros);
   const steps = hasFault ? keepDecisive(phases, shownMicros) : phases;
-  const statuses = steps.map((step) =>
-    harms.map((each, side) => writeStatusAt(each, step[side]?.atMicros ?? 0)),
+  const bySide = await Promise.all(
+    runs.map((run, side) =>
+      listWriteStatuses(
+        run,
+        steps.map((step) => step[side]?.atMicros ?? 0),
+      ),
+    ),
   );
+  const statuses = steps.map((_, index) => bySide.map((own) => own[index] ?? null));
   const first = findDifference(statuses);
   // The endings that follow say what the statuses mean.
   const explained = steps.findIndex(

@@ -1,5 +1,6 @@
 /* Released links name a comparison's step by number. This file counts steps as their release did. */
 
+import { lostWritesOf } from '../../check/run-lost-writes.ts';
 import { loadGuide } from '../../narration/index.ts';
 import type { Stop } from '../../narration/model/stop.ts';
 import { outcomesOf, violationsOf } from '../../narration/outcomes/run-outcomes.ts';
@@ -8,7 +9,6 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { syncTimesOf } from './cluster-steps.ts';
 import { alignStops, matchActions, type RunStop, unionOf } from './steps.ts';
-import { findLoss } from './write-status.ts';
 
 /** A summary had no stop between actions that are this close. */
 const BRIEF_MICROS = 50_000;
@@ -83,7 +83,9 @@ export const findNumberedStep = async (
         stops: [...all, { atMicros: busyMicros, text: '' }],
       };
     const syncMicros = matchActions(own)[side] ?? [];
-    const loss = findLoss(run);
+    const { verdict } = lostWritesOf(run);
+    const loss =
+      verdict.kind === 'violated' ? { atMicros: verdict.atMicros, text: verdict.sentence } : null;
     const stops = (isSummary ? summarise(all, syncMicros) : all)
       .filter(({ atMicros }) => atMicros !== loss?.atMicros)
       .concat(loss ?? [])

@@ -79,7 +79,7 @@ export const chooseCargo = (
     const { family, isRoutine = family === 'heartbeat' } = protocol.describeMessage(
       message.message,
     );
-    // A sender may retry across a cut for ever, and one chip tells that story.
+    // A sender may retry across a cut indefinitely, and one chip tells that story.
     const isFutile =
       !isSubject(message) && (message.diesAtMicros !== null || nodes.get(to)?.status === 'down');
     const mayRepeat = isSubject(message) || (!isRoutine && nodes.has(to));

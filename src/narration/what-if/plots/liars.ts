@@ -1,6 +1,7 @@
 import type { Plot } from '../../../sim/protocol/tables.ts';
 import { parametersOf } from '../../../sim/world/nodes.ts';
 import { finalStateOf } from '../../endings/final-state.ts';
+import { hasTakenEffect } from '../../model/result.ts';
 import { openCluster, sendRequest } from '../baseline.ts';
 import { type Attempt, type CaseSetup, lastClient, leaderFirst } from './attempt.ts';
 import { judgeEnding } from './judge.ts';
@@ -41,7 +42,11 @@ export const planLiars = (
         (isService || (!senderLies && count < others.length)) &&
         state.fates.some(({ result }) => result.effect === 'pending');
       if (isBlocked) return { ...played, ...BLOCKED };
-      return { ...played, ...(count <= bound ? TOLERATED : LUCKY) };
+      const excuse =
+        senderLies && !isService && !state.fates.every(({ result }) => hasTakenEffect(result))
+          ? ` The sender ${sender} is Byzantine, so the others need only agree among themselves.`
+          : '';
+      return { ...played, text: played.text + excuse, ...(count <= bound ? TOLERATED : LUCKY) };
     },
   });
   return behaviours.flatMap((behaviour) => [plan(behaviour, true), plan(behaviour, false)]);

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { storyOf } from '../../../compare/runs/setup.ts';
 import type { ComparisonView as Shown } from '../../../compare/table/address.ts';
 import { sceneOf } from '../../../compare/table/replication.ts';
+import { formatInSentence } from '../../../narration/endings/fate-summary.ts';
 import { useSlideIndex } from '../../../session/course/lecture.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -126,7 +127,10 @@ const Overview = ({ clusters: { player, statuses } }: { readonly clusters: Clust
       {player.sides.map(({ label }, side) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the clusters keep their order, and may share a label
         <li key={side}>
-          {label}: <b data-fate={step[side]?.fate}>{step[side]?.fate ?? 'no write yet'}</b>
+          {label}:{' '}
+          <b data-tone={step[side]?.tone}>
+            {step[side] ? formatInSentence(step[side]) : 'no write yet'}
+          </b>
         </li>
       ))}
     </ul>
@@ -147,8 +151,8 @@ const Footer = ({
   if (statuses.length === 0) return <Violations player={player} side={side} />;
   return (
     <p className={styles['status']}>
-      <b data-fate={status?.fate} data-spoken="on-change">
-        {status ? `Write ${status.fate}` : 'No write yet'}
+      <b data-tone={status?.tone} data-spoken="on-change">
+        {status ? `Write ${formatInSentence(status)}` : 'No write yet'}
       </b>{' '}
       {status?.cost}
     </p>

@@ -5,6 +5,7 @@ import {
   readComparison,
   replicationComparison,
 } from '../../../compare/table/address.ts';
+import { formatInSentence } from '../../../narration/endings/fate-summary.ts';
 import { comparisonWith } from '../../../session/routing/page-links.ts';
 import { openClusters } from './open-clusters.ts';
 import releasedSteps from './released-steps.json';
@@ -15,7 +16,7 @@ const downIn = (clusters) =>
   runsOf(clusters).map(({ world }) =>
     world.nodeIds.filter((id) => world.node(id).status === 'down'),
   );
-const LOST = 'acknowledged, then lost';
+const LOST = 'lost (but acknowledged)';
 
 it('shows the lost write of the first comparison at its key difference, and Raft’s election, in few steps', async () => {
   const clusters = await open(readComparison(comparisonWith('raft')));
@@ -28,7 +29,7 @@ it('shows the lost write of the first comparison at its key difference, and Raft
       .map(({ text }) => text)
       .join(),
   ).not.toMatch(/heals|Links cut/);
-  expect(clusters.statuses[difference].map(({ fate }) => fate === LOST)).toEqual([
+  expect(clusters.statuses[difference].map(({ tone }) => tone === 'bad')).toEqual([
     false,
     true,
     false,
@@ -52,12 +53,16 @@ describe('four ways to replicate', () => {
   });
 
   it.each([
-    ['one-way', [LOST, 'timed out', 'refused', 'acknowledged']],
-    ['replica-dies', ['acknowledged', 'timed out', 'refused', 'acknowledged']],
-    ['leader-dies', [LOST, 'timed out', 'completed after blocking', 'acknowledged']],
-  ])('end as the takeaway of %s says', async (story, fates) => {
+    ['one-way', [LOST, 'not committed', 'aborted', 'chosen']],
+    ['replica-dies', ['stored', 'not committed', 'aborted', 'chosen']],
+    ['leader-dies', [LOST, 'not committed', 'blocked', 'chosen']],
+  ])('differ as the takeaway of %s says', async (story, fates) => {
     const clusters = await open(replicationComparison(story));
-    expect(clusters.statuses.at(-1).map(({ fate }) => fate)).toEqual(fates);
+    const { player, statuses } = clusters;
+    expect(statuses[player.difference].map(formatInSentence)).toEqual(fates);
+    // After the repair, the write that timed out commits after all.
+    expect(formatInSentence(statuses.at(-1)[1])).toBe('committed (no reply)');
+    expect(statuses.at(-1)[2].cost.includes('locks held for')).toBe(story === 'leader-dies');
     const isBlocked = runsOf(clusters)[2].seen.some(({ monitor }) =>
       monitor.id.endsWith('/blocked'),
     );

@@ -27,7 +27,7 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
   const [picked, setPicked] = useState<Scenario>();
   const [clicked, setClicked] = useState<Element | null>(null);
   const reason = useRef<HTMLDivElement>(null);
-  // Below a tall table, show as much of the reason as leaves its cell in sight.
+  // Below a tall table, show as much of the reason as leaves its cell visible.
   useEffect(() => {
     if (clicked)
       for (const each of [reason.current, clicked]) each?.scrollIntoView({ block: 'nearest' });

@@ -83,6 +83,21 @@ export const condition = (cluster: ClusterView<Validator>): Condition | null => 
       nodes: stalled,
       text: `Finality has stalled at ${formatServers(stalled)}: blocks are still proposed, but too little stake votes for them.`,
     };
+  // Blocks can be justified now and then, but never two in a row. Then no validator lags for long.
+  const { slotLength } = top.state.self.parameters;
+  const lastMicros = Math.max(
+    cluster.actedAtMicros,
+    cluster.notes('finalised').at(-1)?.atMicros ?? 0,
+  );
+  const slots = cluster.servers.length + STALL_BLOCKS;
+  if (cluster.world.nowMicros - lastMicros > slots * slotLength)
+    return {
+      kind: 'not-finalising',
+      label: 'Stalled',
+      harm: 'blocked',
+      value: slots,
+      text: `Finality has stalled for ${slots} slots or more. It needs two thirds of the stake to vote for two blocks in a row.`,
+    };
   const nodes = Object.keys(finalised.deposits).filter((id) => finalised.deposits[id] === 0);
   if (nodes.length > 0)
     return {
@@ -92,13 +107,7 @@ export const condition = (cluster: ClusterView<Validator>): Condition | null => 
       nodes,
       text: `${formatServers(nodes, 'has lost its deposit', 'have lost their deposits')} in a finalised block, and can no longer vote.`,
     };
-  const isFresh = cluster
-    .notes('finalised')
-    .some(
-      ({ atMicros, server }) =>
-        atMicros > cluster.actedAtMicros + server.self.parameters.slotLength,
-    );
-  return isFresh
+  return lastMicros > cluster.actedAtMicros + slotLength
     ? {
         kind: 'finalising',
         label: 'Finalising',

@@ -54,6 +54,13 @@ export const checks: ClaimChecks<Validator> = {
           ),
         ),
     stalled: areStalled,
+    'not-finalising'({ run, running, state, value }) {
+      const sinceMicros = run.nowMicros - Number(value) * state('n1').self.parameters.slotLength;
+      const past = run.fork(run.events.countUntil(sinceMicros));
+      return running.every(
+        (id) => (past.node(id).state.context as Validator).finalised.id === state(id).finalised.id,
+      );
+    },
     slashed: ({ each, running, state }) =>
       each((_, id) => running.some((other) => state(other).head.deposits[id] === 0)),
     finalising: ({ later, running, state }) =>

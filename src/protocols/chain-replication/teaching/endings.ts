@@ -52,7 +52,7 @@ export const fate: FateReader<Server> = (request, cluster) => {
           holders,
           nodes: chain,
           value,
-          text: `${write} ${outcome === 'ok' ? 'had been acknowledged, but' : 'was never acknowledged, and'} is lost: no server of the current chain has it.`,
+          text: `${write} ${outcome === 'ok' ? 'had been acknowledged, but is lost' : 'was never acknowledged, and is discarded'}: no server of the current chain has it.`,
         };
   const commit = cluster.notes<Updates>('commit').find(({ data }) => data.updates.some(isOwn));
   const tail = cluster.servers.at(-1)?.state.order.members.findLast(({ isReady }) => isReady)?.id;

@@ -1,16 +1,25 @@
 import {
   type ClusterView,
   type Condition,
+  type Fate,
   formatList,
   formatServers,
+  type OperationRecord,
 } from '../../../kit/internal.ts';
+import { OVERWRITTEN, serversWhere } from '../../families/stores/reach.ts';
 import { formatRange, MANAGER } from '../algorithm/keys.ts';
 import { globalWaits } from '../algorithm/manager.ts';
-import type { Server } from '../algorithm/state.ts';
+import type { Access, Cause, Server } from '../algorithm/state.ts';
 import { waitPaths } from '../algorithm/waits.ts';
-import { formatVersions } from './notes.ts';
+import { formatAccess, formatCause, formatVersions } from './notes.ts';
 
 type Cluster = ClusterView<Server>;
+
+/** The data of a note that ends a transaction. Only an abort has a cause. */
+interface Ended {
+  readonly name: string;
+  readonly cause?: Cause;
+}
 
 /** Formats the latest committed value of each key. */
 export const formatCommitted = ({ servers }: Cluster): string => {
@@ -18,6 +27,89 @@ export const formatCommitted = ({ servers }: Cluster): string => {
     .flatMap(({ state }) => state.versions)
     .filter(({ committedAt }) => committedAt !== null);
   return formatVersions([...new Map(versions.map((each) => [each.key, each])).values()]);
+};
+
+/** A write that was performed shares the fate of its transaction. */
+const writeFate = (
+  { key, transaction: { name }, value }: Access & { readonly type: 'write' },
+  cluster: Cluster,
+): Fate => {
+  const write = `${name}’s write ${key}=${value}`;
+  const end = cluster.notes<Ended>('commit', 'abort').find(({ data }) => data.name === name);
+  const holders = serversWhere(cluster, ({ versions }) =>
+    versions.some((each) => each.writer?.name === name && each.key === key && each.value === value),
+  );
+  if (end?.id === 'abort')
+    return {
+      kind: 'aborted',
+      effect: 'refused',
+      label: 'Rolled back',
+      holders,
+      value: name,
+      text: `${write} is rolled back.`,
+    };
+  return {
+    kind: 'written',
+    effect: 'done',
+    label: end ? 'Committed' : 'Uncommitted',
+    ...(holders.length === 0 && OVERWRITTEN),
+    holders,
+    value: name,
+    text: `${write} is ${end ? 'committed' : 'accepted, but not yet committed'}.`,
+  };
+};
+
+/** Reports a step under the name of its transaction, because the user plays several clients. */
+export const fate = (
+  { id, operation, outcome, result }: OperationRecord,
+  cluster: Cluster,
+): Fate | null => {
+  const access = cluster.notes<{ access: Access }>('forward').find((note) => note.operation === id)
+    ?.data.access;
+  if (access?.type === 'write' && outcome === 'ok') return writeFate(access, cluster);
+  if (access && result?.kind === 'value')
+    return {
+      kind: 'read',
+      effect: 'done',
+      label: 'Answered',
+      holders: null,
+      value: result.value,
+      text: `${formatAccess(access)} returned ${result.value ?? 'no value'}.`,
+    };
+  const isLastStep = operation.kind === 'commit()' || operation.kind === 'abort()';
+  const end = cluster
+    .notes<Ended>('commit', 'abort')
+    .find((note) =>
+      access ? note.data.name === access.transaction.name : isLastStep && note.operation === id,
+    );
+  if (end === undefined)
+    return access
+      ? {
+          kind: 'unanswered',
+          effect: 'pending',
+          label: 'Waiting',
+          holders: null,
+          text: `${formatAccess(access)} has had no reply.`,
+        }
+      : null;
+  const { cause, name } = end.data;
+  return cause === undefined
+    ? {
+        kind: 'committed',
+        effect: 'done',
+        label: 'Committed',
+        holders: null,
+        value: name,
+        text: `${name} is committed.`,
+      }
+    : {
+        kind: 'aborted',
+        effect: 'refused',
+        label: 'Aborted',
+        holders: null,
+        value: name,
+        text: `${name} is aborted, because ${formatCause(name, cause)}.`,
+      };
 };
 
 /** Says which transactions are open, and what they wait for. */

@@ -9,7 +9,7 @@ import {
 import { MECHANISMS } from '../algorithm/methods.ts';
 import type { Access, Cause, Lock, Server, Version } from '../algorithm/state.ts';
 import { charts, subject } from './charts.ts';
-import { condition } from './endings.ts';
+import { condition, fate } from './endings.ts';
 import { formatAccess, formatCause, formatHolders, formatRead, formatVersions } from './notes.ts';
 
 type Note<Data = unknown> = EmittedNote<Server, { name: string; access: Access } & Data>;
@@ -50,6 +50,7 @@ const explainCommit = ({ parameters: { method }, rules }: Server['self']): strin
 /** The phases of one step of a transaction. */
 export const phases: TypedPhases<Server> = {
   charts,
+  fate,
   condition,
   horizonMicros: seconds(5),
   commonStops: [],

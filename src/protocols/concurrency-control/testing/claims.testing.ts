@@ -36,6 +36,12 @@ export const checks: ClaimChecks<Server> = {
       each(({ locks }) => locks.every(({ transaction }) => transaction.name !== value)),
   },
   endings: {
+    committed: hasEnded('committed'),
+    aborted: hasEnded('aborted'),
+    written: (claim) => claim.request?.outcome === 'ok' && !hasEnded('aborted')(claim),
+    read: ({ request, value }) =>
+      request?.result?.kind === 'value' && request.result.value === value,
+    unanswered: ({ request }) => request?.outcome === 'open' || request?.outcome === 'unknown',
     'no-manager': ({ running }) => !running.includes('n1'),
     deadlocked: (claim) => queued(claim).length > 1,
     waiting: (claim) => queued(claim).includes(claim.value),

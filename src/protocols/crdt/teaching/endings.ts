@@ -59,6 +59,11 @@ const describeRead = (read: OperationRecord, key: string, cluster: View): Fate |
       };
 };
 
+/** Whether an edit is meant to undo one that it follows. */
+const replaces = (later: Update['edit'], edit: Update['edit']): boolean =>
+  later.key === edit.key &&
+  (edit.kind !== 'insert' || (later.kind === 'remove' && later.value === edit.value));
+
 /** Says which replicas have merged an update, or which updates a read has missed. */
 export const fate: FateReader<Replica> = (request, cluster) => {
   const { operation } = request;
@@ -67,25 +72,29 @@ export const fate: FateReader<Replica> = (request, cluster) => {
   if (!update) return null;
   const isOverwritten = notesIn(cluster, 'apply').some(
     ({ data: { update: other } }) =>
-      other.edit.key === update.edit.key && contains(other.past, update),
+      replaces(other.edit, update.edit) && contains(other.past, update),
   );
   const hasApplied = ({ vector }: Replica): boolean => contains(vector, update);
   const stores = (replica: Replica): boolean =>
     hasApplied(replica) &&
-    (operation.kind !== 'put' ||
+    ((operation.kind !== 'put' && operation.kind !== 'insert') ||
       valuesOf(replica.objects.get(objectIdOf(operation)), replica.self.parameters).includes(
         operation.value,
       ));
+  const isInsert = operation.kind === 'insert';
+  const canLose = ({ self: { parameters } }: Replica): boolean =>
+    isInsert ? parameters.setType === 'twoPhase' : parameters.registerType === 'lww';
   const losers = cluster.where(
-    (replica) =>
-      replica.self.parameters.registerType === 'lww' && hasApplied(replica) && !stores(replica),
+    (replica) => canLose(replica) && hasApplied(replica) && !stores(replica),
   );
   return losers.length > 0 && !isOverwritten
     ? discardedFate(
         request,
         losers,
         serversWhere(cluster, stores),
-        'a last-writer-wins register keeps only one of two writes',
+        isInsert
+          ? 'a 2P-Set can never add an element again once it is removed'
+          : 'a last-writer-wins register keeps only one of two writes',
       )
     : spreadFate(request, cluster, { hasApplied, stores });
 };
@@ -104,6 +113,10 @@ export const condition = (cluster: View): Condition | null => {
             readKey(objects, key, self.parameters) ?? (family === 'Counter' ? '0' : 'empty'),
           ] as const,
       ),
+    siblingKeys: ({ objects, self }) =>
+      [...objects.values()]
+        .filter((each) => each.family === 'Register' && valuesOf(each, self.parameters).length > 1)
+        .map(({ key }) => key),
     repair: haveSameUpdates
       ? 'All have the same updates, so this violates strong convergence.'
       : 'Replicas need to agree only once they have the same updates.',

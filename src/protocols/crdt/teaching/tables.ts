@@ -52,7 +52,7 @@ const merge: Theory = ({ parameters: { registerType, setType }, write }) => {
       )
     : must(
         'damage',
-        'A removed element stays in the set of tombstones for ever, so the remove wins over any add.',
+        'A removed element stays in the set of tombstones permanently, so the remove wins over any add.',
         'merge',
       );
 };

@@ -250,7 +250,6 @@ export const checks: SentenceChecks<Server, Message> = {
         ),
       },
     }),
-    siblings: ({ value }) => ({ states: { key: value } }),
     'no-quorum'(claim) {
       const [server, count] = [claim.state('n1'), mostReached(claim)];
       const [W, R] = (['W', 'R'] as const).map((name) =>

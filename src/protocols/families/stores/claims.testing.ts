@@ -72,10 +72,12 @@ export const spreadChecks = <Server>(
     discarded(claim) {
       const { operation } = claimedRequest(claim);
       return (
-        operation.kind === 'put' &&
+        (operation.kind === 'put' || operation.kind === 'insert') &&
         claim.each((server) => !valuesAt(server, operation.key)?.includes(operation.value))
       );
     },
+    siblings: ({ running, state, value }) =>
+      running.some((id) => (valuesAt(state(id), String(value))?.length ?? 0) > 1),
     differ: (claim) => countValues(claim, String(claim.value)) > 1,
     agree: (claim) =>
       claim.run.operations
@@ -141,6 +143,7 @@ export const spreadFacts = <Server>(
     replicated: spread(true),
     'partly-replicated': spread(false),
     unacknowledged: spread(true),
+    siblings: ({ value }) => ({ states: { key: value } }),
     differ(claim) {
       const key = String(claim.value);
       const [value, otherValue] = new Set(

@@ -99,6 +99,8 @@ export const discardedFate = (
 export interface StoreComparison<Server> {
   readonly entries: (server: Server) => Iterable<readonly [key: string, value: string | null]>;
   readonly placement?: Placement<Server>;
+  /** Lists the keys of which a server keeps several concurrent versions. */
+  readonly siblingKeys?: (server: Server) => readonly string[];
   /** A sentence on what, if anything, repairs a difference. */
   readonly repair: string;
   /** A sentence on which requests can be served during a fault. */
@@ -107,8 +109,8 @@ export interface StoreComparison<Server> {
 
 /** Says whether the running replicas of each key have the same value. */
 export const compareStores = <Server>(
-  { running, servers, world }: ClusterView<Server>,
-  { availability, entries, placement, repair }: StoreComparison<Server>,
+  { requests, running, servers, world }: ClusterView<Server>,
+  { availability, entries, placement, repair, siblingKeys }: StoreComparison<Server>,
 ): Condition | null => {
   if (running.length === 0) return null;
   const stores = new Map(running.map(({ id, state }) => [id, new Map(entries(state))]));
@@ -128,6 +130,16 @@ export const compareStores = <Server>(
         ...say`The value of ${{ key }} ${third === undefined ? say`is ${{ value }} at ${{ nodes: holding(value) }}, but ${{ otherValue }} at ${{ others: holding(otherValue) }}` : 'differs from replica to replica'}. ${repair}`,
       };
   }
+  const [key] = running.flatMap(({ state }) => siblingKeys?.(state) ?? []);
+  if (key !== undefined)
+    return {
+      kind: 'siblings',
+      label: 'Siblings',
+      harm: null,
+      value: key,
+      isImplied: requests.at(-1)?.operation.kind === 'get',
+      ...say`The replicas keep the versions of ${{ key }} as siblings, until a client reads and overwrites them.`,
+    };
   const isHealthy = running.length === servers.length && world.cutLinks().length === 0;
   return {
     kind: 'agree',

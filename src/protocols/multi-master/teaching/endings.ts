@@ -53,6 +53,8 @@ export const condition = (cluster: View): Condition | null =>
         ([key, { versions }]) =>
           [key, versions.map(({ value }) => value ?? 'deleted').join()] as const,
       ),
+    siblingKeys: ({ items }) =>
+      [...items].flatMap(([key, { versions }]) => (versions.length > 1 ? key : [])),
     repair:
       cluster.servers[0]?.state.self.rules['multi-master/anti-entropy'] === false
         ? 'Without anti-entropy, a lost update is never resent.'

@@ -56,8 +56,8 @@ export const phases: TypedPhases<Server> = {
     },
     'vote-aborted': {
       subject,
-      text: ({ data, node, nodes }: Step<Refusal>) =>
-        `${formatServers(nodes, 'votes', 'vote')} Aborted on ${nameOf(data)}. At ${node}, ${reasonOf(data)}.`,
+      text: ({ data, nodes }: Step<Refusal>) =>
+        `${formatServers(nodes, 'votes', 'vote')} Aborted on ${nameOf(data)}: ${reasonOf(data)}.`,
     },
     accept: {
       subject,

@@ -132,7 +132,7 @@ export const fate: FateReader<Server> = (request, cluster) => {
     ? {
         kind: 'committed',
         effect: 'done',
-        label: 'Committed',
+        label: executed.id === 'execute' ? 'Committed' : 'Stored',
         holders: nodes,
         nodes,
         value,

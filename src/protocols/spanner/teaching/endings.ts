@@ -6,6 +6,7 @@ import {
   formatServers,
   isRead,
   keysOf,
+  type NodeId,
   type OperationRecord,
 } from '../../../kit/internal.ts';
 import { serversWhere } from '../../families/stores/reach.ts';
@@ -21,8 +22,20 @@ export interface Stamped {
   readonly timestamp: number;
 }
 
+/** Returns the servers that have logged a decision. A crash erases one that has not reached the disk. */
+const loggersOf = ({ servers }: Cluster, decision: Stamped): readonly NodeId[] =>
+  servers
+    .filter(({ durable, state, status }) =>
+      (status === 'down' ? (durable as Partial<Server> | null) : state)?.committed?.has(
+        decision.id,
+      ),
+    )
+    .map(({ id }) => id);
+
 const decisionOf = (cluster: Cluster, request: OperationRecord): Stamped | undefined =>
-  cluster.notes<Stamped>('decide').find(({ data }) => data.name === request.id)?.data;
+  cluster
+    .notes<Stamped>('decide')
+    .find(({ data }) => data.name === request.id && loggersOf(cluster, data).length > 0)?.data;
 
 const readFate = (read: OperationRecord, cluster: Cluster): Fate | null => {
   const snapshot = cluster
@@ -59,41 +72,50 @@ const readFate = (read: OperationRecord, cluster: Cluster): Fate | null => {
       };
 };
 
-/** Without a decision, a transaction that no server works on any longer is presumed aborted. */
-const abortFate = ({ id, operation, outcome }: OperationRecord, cluster: Cluster): Fate | null => {
-  const isOpen = ({ prepared, transactions }: Server): boolean =>
-    [...prepared, ...transactions.values()].some(({ attempt }) => attempt.name === id);
-  const hasPrepared = cluster.notes('prepare').some(({ server }) => isOpen(server));
-  if (
-    outcome !== 'unknown' ||
-    !hasPrepared ||
-    isRead(operation.kind) ||
-    serversWhere(cluster, isOpen).length > 0
-  )
+/** Reports a transaction without a commit record. Once no server works on it any longer, it is presumed aborted. */
+const uncommittedFate = (
+  { id, operation, outcome }: OperationRecord,
+  cluster: Cluster,
+): Fate | null => {
+  const has = (note: string): boolean =>
+    cluster.notes<Stamped>(note).some(({ data }) => data.name === id);
+  if (isRead(operation.kind) || outcome === 'ok' || (outcome !== 'fail' && !has('start-commit')))
     return null;
-  return {
-    kind: 'presumed-abort',
-    effect: 'refused',
-    label: 'Aborted',
-    holders: [],
-    value: id,
-    text: `Your transaction ${commandText(operation)} is aborted, because its coordinator logged no decision.`,
-  };
+  const subject = `Your transaction ${commandText(operation)}`;
+  const aborted = { effect: 'refused', label: 'Aborted', holders: [], value: id } as const;
+  if (outcome === 'fail')
+    return has('timeout')
+      ? {
+          ...aborted,
+          kind: 'aborted',
+          text: `${subject} is aborted, because a shard did not answer in time.`,
+        }
+      : null;
+  const holders = serversWhere(cluster, ({ prepared, transactions }) =>
+    [...prepared, ...transactions.values()].some(({ attempt }) => attempt.name === id),
+  );
+  return holders.length > 0 || outcome === 'open'
+    ? {
+        kind: 'undecided',
+        effect: 'pending',
+        label: 'Undecided',
+        holders,
+        value: id,
+        text: `${subject} has no commit record at its coordinator.`,
+      }
+    : {
+        ...aborted,
+        kind: 'presumed-abort',
+        text: `${subject} is aborted, because its coordinator logged no decision.`,
+      };
 };
 
 /** Says at which timestamp a transaction has committed or read. */
 export const fate = (request: OperationRecord, cluster: Cluster): Fate | null => {
   const decision = decisionOf(cluster, request);
-  if (decision === undefined) return readFate(request, cluster) ?? abortFate(request, cluster);
-  // A crash erases a decision that has not reached the disk.
-  const nodes = cluster.servers
-    .filter(({ durable, state, status }) =>
-      (status === 'down' ? (durable as Partial<Server> | null) : state)?.committed?.has(
-        decision.id,
-      ),
-    )
-    .map(({ id }) => id);
-  if (nodes.length === 0) return null;
+  if (decision === undefined)
+    return readFate(request, cluster) ?? uncommittedFate(request, cluster);
+  const nodes = loggersOf(cluster, decision);
   return {
     kind: 'committed',
     effect: 'done',

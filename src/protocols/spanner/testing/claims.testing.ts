@@ -41,6 +41,8 @@ export const checks: ClaimChecks<Server> = {
           state(id).prepared.every(({ attempt }) => attempt.name !== value) &&
           later(id, 1_000_000).prepared.every(({ attempt }) => attempt.name !== value),
       ),
+    aborted: ({ request }) => request?.outcome === 'fail',
+    undecided: ({ request }) => request?.outcome === 'open' || request?.outcome === 'unknown',
     committed: hasCommitted,
     waited: hasCommitted,
     delayed: hasCommitted,

@@ -1,22 +1,27 @@
 import {
   type ClusterView,
   type Condition,
+  commandText,
   formatServers,
+  isRead,
   operationIdOf,
 } from '../../../kit/internal.ts';
 import { writesText } from '../../families/commit/transactions.ts';
 import { type FateReader, readFate } from '../../families/stores/fates.ts';
+import { serversWhere } from '../../families/stores/reach.ts';
 import { compareStores } from '../../families/stores/spread.ts';
-import type { Server } from '../algorithm/state.ts';
+import type { Owner, Server } from '../algorithm/state.ts';
 import type { About, Written } from './notes.ts';
 
 /** Says whether a transaction has committed, and on which copies. */
 export const fate: FateReader<Server> = (request, cluster) => {
-  const { answeredBy, id: value } = request;
+  const { answeredBy, id: value, operation, outcome } = request;
+  const subject = `Your transaction ${operation.kind === 'transaction' ? writesText(operation.writes) : commandText(operation)}`;
+  const isOwn = ({ owner }: { readonly owner: Owner }): boolean =>
+    operationIdOf(owner.request) === value;
+  const hasPrepared = ({ prepared }: Server): boolean => [...prepared.values()].some(isOwn);
   const notesOf = <Data>(...ids: readonly string[]) =>
-    cluster
-      .notes<About & Data>(...ids)
-      .filter(({ data }) => operationIdOf(data.owner.request) === value);
+    cluster.notes<About & Data>(...ids).filter(({ data }) => isOwn(data));
   const [aborted] = notesOf<{ reason: string }>('abort');
   if (aborted)
     return {
@@ -25,9 +30,36 @@ export const fate: FateReader<Server> = (request, cluster) => {
       label: 'Aborted',
       holders: [],
       value,
-      text: `Your transaction ${value} is aborted (${aborted.data.reason}), and changes no copy.`,
+      text: `${subject} is aborted (${aborted.data.reason}), and changes no copy.`,
     };
   const [committed] = notesOf<Written>('commit');
+  const open = serversWhere(
+    cluster,
+    (server) => hasPrepared(server) || [...server.active.values()].some(isOwn),
+  );
+  if (!committed && !isRead(operation.kind) && open.length > 0)
+    return {
+      kind: 'undecided',
+      effect: 'pending',
+      label: 'Undecided',
+      holders: open,
+      value,
+      text: `${subject} is undecided.`,
+    };
+  if (
+    !committed &&
+    !isRead(operation.kind) &&
+    outcome === 'unknown' &&
+    notesOf('request-locks').length > 0
+  )
+    return {
+      kind: 'aborted',
+      effect: 'refused',
+      label: 'Aborted',
+      holders: [],
+      value,
+      text: `${subject} is aborted, because its coordinator logged no decision.`,
+    };
   if (!committed)
     return readFate(request, cluster, (missed) =>
       missed ? `The copy at ${answeredBy} lacked it, and a read uses only one copy.` : '',
@@ -46,7 +78,7 @@ export const fate: FateReader<Server> = (request, cluster) => {
         kind: 'committed',
         effect: 'done',
         label: 'Committed',
-        holders: nodes,
+        holders: [...nodes, ...serversWhere(cluster, hasPrepared)],
         nodes,
         value,
         text: `Your transaction ${writesText(writes)} is committed at ${formatServers(nodes)}.`,

@@ -42,6 +42,7 @@ export const checks: ClaimChecks<Server> = {
     ...readChecks,
     committed: (claim) => wasWritten(claim) && haveReleased(claim),
     aborted: (claim) => !wasWritten(claim),
+    undecided: (claim) => !wasWritten(claim),
     blocked: ({ each, later }) => each((_, id) => later(id, seconds(1)).prepared.size > 0),
     locked: holdLocks,
     differ: (claim) => countValues(claim, String(claim.value)) > 1,
