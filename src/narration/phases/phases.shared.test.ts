@@ -40,7 +40,7 @@ const drawnRegressions = {
   swim: [3_310_007],
   pbft: [851_619_303],
   raft: [90_003],
-  'total-order-multicast': [851_619_302],
+  'total-order-multicast': [851_619_302, 8_290_005],
   'viewstamped-replication': [90_003],
   'virtual-synchrony': [7_420_004],
 };

@@ -39,17 +39,19 @@ export const fate = (
   const reversals = cluster
     .notes('reorganised')
     .filter(({ before, server }) => isConfirmed(before) && depthOf(server, id) < 0);
+  const nodes = cluster.where(isConfirmed);
+  const isBack = reversals.every(({ node }) => nodes.includes(node));
+  const sequel = pooled.length > 0 ? ' It is back in the mempool, to be mined again.' : '';
   if (reversals.length > 0)
     return {
       kind: 'reversed',
       effect: 'lost',
-      label: 'Reversed',
+      label: isBack ? 'Reversed, mined again' : 'Reversed',
       holders: stored,
       nodes: serversOf(reversals),
       value: id,
-      text: `${subject} was confirmed, but a longer chain has replaced its block.${pooled.length > 0 ? ' It is back in the mempool, to be mined again.' : ''}`,
+      text: `${subject} was confirmed, but a longer chain has replaced its block.${isBack ? ' It has since been confirmed in another block.' : sequel}`,
     };
-  const nodes = cluster.where(isConfirmed);
   if (nodes.length > 0)
     return {
       kind: 'confirmed',

@@ -2,11 +2,12 @@ import {
   type ClusterView,
   type Condition,
   isRead,
+  keysOf,
   type OperationId,
   type OperationRecord,
   operationIdOf,
 } from '../../../kit/internal.ts';
-import { type FateReader, readFate } from '../../families/stores/fates.ts';
+import { type FateReader, formatUserWrite, readFate } from '../../families/stores/fates.ts';
 import { serversWhere } from '../../families/stores/reach.ts';
 import { compareStores, spreadFate } from '../../families/stores/spread.ts';
 import type { Replica } from '../algorithm/send-to-all.ts';
@@ -18,6 +19,20 @@ const stores = (replica: Replica, { id, operation }: OperationRecord): boolean =
   hasExecuted(replica, id) &&
   (operation.kind !== 'put' || replica.values.get(operation.key) === operation.value);
 
+/** Whether replicas that have executed the same writes of a key disagree about this one, so that only the order can be the cause. */
+const isReordered = (request: OperationRecord, { running }: ClusterView<Replica>): boolean => {
+  const [key = ''] = keysOf(request.operation);
+  const writesAt = ({ executed }: Replica): string =>
+    [...executed]
+      .filter(({ operation }) => keysOf(operation).includes(key))
+      .map((each) => operationIdOf(each.request))
+      .sort()
+      .join();
+  const replicas = running.map(({ state }) => state);
+  const keepers = new Set(replicas.filter((each) => stores(each, request)).map(writesAt));
+  return replicas.some((each) => !stores(each, request) && keepers.has(writesAt(each)));
+};
+
 /** A write that has been overwritten stays in the log. */
 const writeFate: FateReader<Replica> = (request, cluster) => {
   const hasApplied = (server: Replica): boolean => hasExecuted(server, request.id);
@@ -25,7 +40,19 @@ const writeFate: FateReader<Replica> = (request, cluster) => {
     hasApplied,
     stores: (server) => stores(server, request),
   });
-  return spread && { ...spread, holders: serversWhere(cluster, hasApplied) };
+  if (spread === null) return null;
+  const holders = serversWhere(cluster, hasApplied);
+  return isReordered(request, cluster)
+    ? {
+        ...spread,
+        holders,
+        effect: 'inconsistent',
+        label: 'Out of order',
+        text: `${formatUserWrite(request)} was executed last at some replicas, but before another write at others.`,
+        facts: {},
+        mentionsReply: false,
+      }
+    : { ...spread, holders };
 };
 
 /** Says which replicas have executed a write. */

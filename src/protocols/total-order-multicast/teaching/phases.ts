@@ -59,6 +59,14 @@ const explainDelivery = ({ parameters, rules }: Server['self']): string => {
   return `: it is first in the queue, and ${isLamport ? 'every other server has sent a timestamp at least as high' : 'its priority is agreed'}`;
 };
 
+/** Whether all the messages of a step stay behind an overdue one, so that none leaves the server. */
+const isOnlyQueued = ({ before, server }: EmittedNote<Server>): boolean => {
+  const used = [...server.channels.out].filter(
+    ([to, { open }]) => open.length > (before.channels.out.get(to)?.open.length ?? 0),
+  );
+  return used.length > 0 && used.every(([, { probes }]) => probes);
+};
+
 /** The phases of one multicast, by timestamps or by agreed priorities. */
 export const phases: TypedPhases<Server> = {
   charts: [chart],
@@ -66,6 +74,13 @@ export const phases: TypedPhases<Server> = {
   condition,
   commonStops: [],
   stops: {
+    'channel-stalled': {
+      notes: ['stamp', 'multicast', 'propose', 'agree'],
+      subject,
+      when: isOnlyQueued,
+      text: ({ data, nodes }: Step) =>
+        `${formatServers(nodes)} cannot send anything about ${data.label} yet, because a FIFO channel must first retransmit an earlier message.`,
+    },
     stamp: {
       subject,
       text: ({ data, node }: Step<{ timestamp: number }>) =>

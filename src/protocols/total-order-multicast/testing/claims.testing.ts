@@ -12,6 +12,10 @@ const namesDeliverers = ({ nodes, running, state, value }: Claim): boolean =>
 
 export const checks: ClaimChecks<Server> = {
   stops: {
+    'channel-stalled': ({ each, value }) =>
+      each(({ channels }) =>
+        [...channels.out.values()].some(({ open }) => JSON.stringify(open).includes(`"${value}"`)),
+      ),
     stamp: ({ each, value }) =>
       each(({ delivered, queue }) =>
         [...delivered, ...queue].some(({ update }) => update.id === value),

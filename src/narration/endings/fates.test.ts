@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import { loadProtocol } from '../../protocols/index.ts';
+import { storyRun } from '../../protocols/testing/scenario-runs.ts';
+import { endingOf } from '../episodes/load-guide.ts';
+import { headlineOf } from './headline.ts';
+import { fatesAt, toRow } from './rows.ts';
+
+it.each([
+  {
+    name: 'an add to a 2P-Set after its remove is discarded',
+    id: 'crdt',
+    story:
+      'with nodes 2, setType twoPhase\n100 ms c1 insert cart=milk to n1\n300 ms c1 remove cart=milk to n1\n500 ms c1 insert cart=milk to n1',
+    rows: ['good Overwritten', 'good Replicated', 'bad Discarded'],
+    headline: /a 2P-Set can never add/,
+  },
+  {
+    name: 'concurrent versions are named as siblings',
+    id: 'crdt',
+    story: 'with nodes 2, registerType mv\n100 ms c1 put x=1 to n1, c2 put x=2 to n2',
+    rows: ['good Replicated', 'good Replicated'],
+    headline: /as siblings/,
+  },
+  {
+    name: 'writes that replicas execute in different orders are not a success',
+    id: 'send-to-all',
+    story: 'with nodes 3\n1 s c1 put x=1 to n1, c2 put x=2 to n3',
+    rows: ['bad Out of order', 'bad Out of order'],
+    headline: /The value of x is/,
+  },
+  {
+    name: 'a transaction that its coordinator forgets before any shard prepares is aborted',
+    id: 'spanner',
+    story:
+      'with nodes 3\n50 ms crash n2\n100 ms c1 transaction b=1 to n1\n150 ms crash n1\n160 ms partition c1 | n1 n2 n3\n200 ms restart n1',
+    rows: ['neutral Aborted'],
+    headline: /logged no decision/,
+  },
+  {
+    name: 'an acknowledged write shares the fate of its transaction',
+    id: 'concurrency-control',
+    story: 'with nodes 3\n100 ms c1 write x=1\n300 ms c2 write y=2\n500 ms c1 abort',
+    rows: ['neutral Rolled back', 'good Uncommitted', 'neutral Aborted'],
+    headline: /T1 is aborted/,
+  },
+  {
+    name: 'a headline says that every holder of a write is down',
+    id: 'chain-replication',
+    story: 'with nodes 3\n500 ms c1 put x=1 to n1\n1 s crash n1 n2',
+    rows: ['caution Committed'],
+    headline: /only at servers that are down/,
+  },
+])('$name', async ({ headline, id, rows, story }) => {
+  const protocol = await loadProtocol(id);
+  const ending = await endingOf(storyRun(protocol, `# (ends 2 s)\n${story}`));
+  const shown = fatesAt(ending).map((fate) => toRow(protocol, fate));
+  expect(shown.map(({ label, tone }) => `${tone} ${label}`)).toEqual(rows);
+  expect(headlineOf(ending)).toMatch(headline);
+});
