@@ -46,7 +46,7 @@ test('a cell of the table of anomalies opens its run', async ({ page }) => {
 test('two transactions are interleaved by hand', async ({ page }) => {
   await openLink(page, '#/concurrency-control/free-play');
   await choose(page, 'Step of c1', /^Write x=/);
-  await nextMomentsUntil(page, shown(page, /Your request to write x=1 /));
+  await nextMomentsUntil(page, shown(page, /T1’s write x=1 /));
   await choose(page, 'Step of c2', /^Read x/);
   await nextMomentsUntil(page, shown(page, /delays T2’s read of x, because T1 holds a write lock/));
   await choose(page, 'Step of c1', 'Commit');
