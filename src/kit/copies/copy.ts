@@ -48,6 +48,10 @@ export const variableCopy = (name: string, value: string | number, more?: Partia
     ...more,
   });
 
+/** Returns a server's own variable, labelled with its value alone. */
+export const statusCopy = (name: string, label: string): Copy =>
+  variableCopy(name, label, { label });
+
 /** A client's operation with its request, where that is known. */
 export interface RequestedOperation {
   readonly operation: Operation;

@@ -27,8 +27,8 @@ interface List<Item> {
 }
 
 /** Returns the end of a list, so that a long run costs no more than a short one. */
-export const lastItems = <Item>(list: List<Item>): readonly Item[] =>
-  list.slice(Math.max(0, list.length - LISTED_COPIES));
+export const lastItems = <Item>(list: List<Item>, count = LISTED_COPIES): readonly Item[] =>
+  list.slice(Math.max(0, list.length - count));
 
 /** Returns holdings that have no empty slots, such as a server's variables. Nulls are left out. */
 export const plainHoldings = (...copies: readonly (Copy | null)[]): Holdings => ({
@@ -55,6 +55,10 @@ export const storeHoldings = (
   places: [],
   ownsKey,
 });
+
+/** Returns the holdings of a store whose copies have versions or notes. It owns every key. */
+export const keyHoldings = (...copies: readonly (readonly Copy[])[]): Holdings =>
+  storeHoldings([], copies.flat());
 
 /** Returns the holdings of a server that should get every broadcast, in any order. */
 export const deliveryHoldings = (copies: readonly Copy[]): Holdings => ({
@@ -112,30 +116,35 @@ export const suffixCopies = <Entry>(
   });
 
 /** Returns the holdings of a server that keeps a log. */
-export const logHoldings = (log: HeldLog): Holdings => {
+export const logHoldings = (log: HeldLog, more: readonly Copy[] = []): Holdings => {
   const copies: Copy[] = [];
   for (let index = Math.max(1, log.length - LISTED_COPIES + 1); index <= log.length; index++) {
     const copy = log.copyAt(index);
     if (copy) copies.push(copy);
   }
+  copies.push(...more);
   return { copies, places: log.length === 0 ? [indexPlace(1, log.name)] : [], logs: [log] };
 };
 
-/** Returns a server's messages in order of delivery, followed by its hold-back queue. */
+/** Returns a server's messages in order of delivery, followed by its hold-back queue and its variables. */
 export const queueHoldings = <Item>(
   delivered: { readonly length: number; at(index: number): Item | undefined },
   queue: readonly Item[],
   copyOf: (item: Item, state: CopyState) => Copy,
+  ...variables: readonly Copy[]
 ): Holdings =>
-  logHoldings({
-    length: delivered.length + queue.length,
-    copyAt: (index) => {
-      const isDelivered = index >= 1 && index <= delivered.length;
-      const item = isDelivered ? delivered.at(index - 1) : queue[index - delivered.length - 1];
-      if (item === undefined) return undefined;
-      return { ...copyOf(item, isDelivered ? 'applied' : 'held'), place: indexPlace(index) };
+  logHoldings(
+    {
+      length: delivered.length + queue.length,
+      copyAt: (index) => {
+        const isDelivered = index >= 1 && index <= delivered.length;
+        const item = isDelivered ? delivered.at(index - 1) : queue[index - delivered.length - 1];
+        if (item === undefined) return undefined;
+        return { ...copyOf(item, isDelivered ? 'applied' : 'held'), place: indexPlace(index) };
+      },
     },
-  });
+    variables,
+  );
 
 /** The ID of the copy that stands for an entry that a snapshot has replaced. It conflicts with no entry. */
 export const SNAPSHOT = 'snapshot';

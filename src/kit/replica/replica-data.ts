@@ -2,16 +2,44 @@ import type { Operation } from '../../sim/clients/operation.ts';
 import { operationIdOf, type RequestId } from '../../sim/data/identifiers.ts';
 import type {
   ReplicaData,
+  ReplicaDecisions,
   ReplicaEntry,
   ReplicaLog,
   ReplicaVersions,
 } from '../../sim/protocol/replica-data.ts';
+import type { NodeState } from '../../sim/run/record.ts';
+
+/** Builds `replicas.data` from a function of a server's variables. */
+export const defineReplica =
+  <Server>(
+    node: { readonly of: (state: NodeState) => Server },
+    read: (server: Server) => ReplicaData | readonly ReplicaData[],
+  ) =>
+  (state: NodeState): readonly ReplicaData[] => {
+    const data = read(node.of(state));
+    return 'kind' in data ? [data] : data;
+  };
 
 /** Returns a replica's log, for `replicas.data`. */
 export const logData = <Entry>(log: Omit<ReplicaLog<Entry>, 'kind'>): ReplicaLog => ({
   kind: 'log',
   ...log,
 });
+
+/** Returns a log that is a plain list. By default all of it is committed. */
+export const listData = <Entry>(
+  list: { readonly length: number; at(index: number): Entry | undefined },
+  describe: (entry: Entry) => ReplicaEntry,
+  committedLength = list.length,
+  axis = 'position',
+): ReplicaLog =>
+  logData({
+    axis,
+    length: list.length,
+    committedLength,
+    entryAt: (index) => list.at(index - 1),
+    describe,
+  });
 
 /** Returns a replica's versions of its keys, for `replicas.data`. */
 export const versionData = <Version>(
@@ -29,7 +57,7 @@ export const decisionData = (subject: string, value: string | null, round = 0): 
 /** Returns the messages that a server has delivered, by name. */
 export const deliveryData = (
   delivered: readonly (readonly [name: string, value: string | null])[],
-): ReplicaData => ({
+): ReplicaDecisions => ({
   kind: 'decisions',
   subject: 'the delivered messages',
   verb: 'deliver',

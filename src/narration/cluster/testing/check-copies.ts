@@ -50,10 +50,16 @@ function* checkState(protocol: Protocol, state: NodeState): Generator<string> {
   if (expected === undefined) return;
   const lineOf = (copy: Copy): string => [nameOf(copy.place), copy.state, copy.value].join(' ');
   const lines = new Set(copies.map(lineOf));
+  // Where the raw state gives a variable's value, its slot may show no other.
+  const variables = new Set(
+    copies.flatMap((copy) =>
+      copy.isVariable && expected.includes(lineOf(copy)) ? nameOf(copy.place) : [],
+    ),
+  );
   for (const line of expected) if (!lines.has(line)) yield `no chip for ${line}`;
   for (const copy of copies)
     if (
-      !copy.isVariable &&
+      (!copy.isVariable || (copy.place.kind === 'slot' && variables.has(copy.place.name))) &&
       copy.id !== SNAPSHOT &&
       !UNORDERED.includes(nameOf(copy.place)) &&
       !expected.includes(lineOf(copy))

@@ -1,7 +1,7 @@
 import {
   colouredByValue,
+  describeItems,
   formatCount,
-  formatPreview,
   inKeyOrder,
   majorityOf,
   messageDescriber,
@@ -25,7 +25,6 @@ export const describeNode = (state: NodeState) => {
   const { copies, operations, self } = server;
   const kept = inKeyOrder(copies);
   const servers = [self.id, ...self.peers];
-  const items = kept.map(([key, { value }]) => `${key}=${value ?? '–'}`);
   const open = [...operations.values()];
   return nodeDescription({
     role: open.length > 0 ? 'Coordinator' : 'Replica',
@@ -41,8 +40,7 @@ export const describeNode = (state: NodeState) => {
       value: `${key}=${value ?? 'none'}`,
       committed: true,
     })),
-    items,
-    value: formatPreview(items),
+    ...describeItems(kept.map(([key, { value }]) => `${key}=${value ?? '–'}`)),
     replica: kept.map(([key, { stamp, value }]) => [key, value, formatTimestamp(stamp)]),
     quorums: open.map(
       (operation): QuorumMeter => ({

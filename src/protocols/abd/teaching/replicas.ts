@@ -1,29 +1,25 @@
 import {
   type Copy,
   defineCopies,
+  defineReplica,
   keyCopy,
-  type NodeState,
-  type ReplicaData,
-  storeHoldings,
+  keyHoldings,
   versionData,
 } from '../../../kit/internal.ts';
 import { abdNode, copyOf } from '../algorithm/abd.ts';
 import { formatTimestamp, isLater } from '../algorithm/timestamps.ts';
 
 /** Replicas are compared by their timestamps, which are totally ordered. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const server = abdNode.of(state);
-  return [
-    versionData({
-      versions: new Map([...server.copies].map(([key, copy]) => [key, [copy]])),
-      hasSeen: ({ stamp }, key) => !isLater(stamp, copyOf(server, key).stamp),
-      describe: ({ stamp, value }, key) => ({
-        id: `${formatTimestamp(stamp)} ${value}`,
-        label: `${key}=${value ?? 'none'}`,
-      }),
+export const replicaData = defineReplica(abdNode, (server) =>
+  versionData({
+    versions: new Map([...server.copies].map(([key, copy]) => [key, [copy]])),
+    hasSeen: ({ stamp }, key) => !isLater(stamp, copyOf(server, key).stamp),
+    describe: ({ stamp, value }, key) => ({
+      id: `${formatTimestamp(stamp)} ${value}`,
+      label: `${key}=${value ?? 'none'}`,
     }),
-  ];
-};
+  }),
+);
 
 const stampedCopies = (
   key: string,
@@ -39,14 +35,11 @@ const stampedCopies = (
 export const copyPresentation = defineCopies(abdNode, {
   contactRole: 'Coordinator',
   held: ({ copies, operations }) =>
-    storeHoldings(
-      [],
-      [
-        ...[...copies].flatMap(([key, copy]) => stampedCopies(key, copy)),
-        ...[...operations.values()].flatMap(({ key, phase, write }) =>
-          phase === 'query' && write !== undefined ? keyCopy(key, write, 'held') : [],
-        ),
-      ],
+    keyHoldings(
+      [...copies].flatMap(([key, copy]) => stampedCopies(key, copy)),
+      [...operations.values()].flatMap(({ key, phase, write }) =>
+        phase === 'query' && write !== undefined ? keyCopy(key, write, 'held') : [],
+      ),
     ),
   carried: (message, operation) => {
     if (message.type === 'record') return stampedCopies(message.key, message.copy);

@@ -1,4 +1,4 @@
-import { type Copy, defineCopies, plainHoldings, variableCopy } from '../../../kit/internal.ts';
+import { type Copy, defineCopies, plainHoldings, statusCopy } from '../../../kit/internal.ts';
 import { formatAmount } from '../algorithm/mass.ts';
 import { type Aggregator, aggregationNode, estimateOf } from '../algorithm/node.ts';
 
@@ -11,7 +11,7 @@ export const estimateCopy = (node: Aggregator): Copy => {
     estimate === null
       ? '?'
       : formatAmount(estimate, node.self.peers.length >= MAX_NODES_WITH_DECIMALS ? 0 : 1);
-  return variableCopy('estimate', label, { label });
+  return statusCopy('estimate', label);
 };
 
 /** A node shows its estimate. */

@@ -4,6 +4,7 @@ import {
   formatCount,
   formatPreview,
   formatTruncatedList,
+  lastItems,
   messageDescriber,
   type NodeState,
   narrator,
@@ -39,8 +40,7 @@ const describeNode = (state: NodeState) => {
     ...(outputs.length > 0 && { tone: 'done' }),
     ...(buffer.length > 0 && { tone: 'active' }),
     belief: `buffers ${formatCount(buffer.length, 'message')}`,
-    value: outputs
-      .slice(Math.max(0, outputs.length - SHOWN_OUTPUTS))
+    value: lastItems(outputs, SHOWN_OUTPUTS)
       .map(({ value }) => value ?? '(gap)')
       .join(' '),
     replica: undefined,

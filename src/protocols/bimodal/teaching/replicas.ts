@@ -2,11 +2,10 @@ import {
   type Copy,
   type CopyState,
   defineCopies,
+  defineReplica,
   deliveryData,
   deliveryHoldings,
   lastItems,
-  type NodeState,
-  type ReplicaData,
   slotPlace,
   valueCopy,
   variableCopy,
@@ -15,16 +14,9 @@ import { type Buffered, formatId } from '../algorithm/member.ts';
 import { bimodalNode } from '../algorithm/node.ts';
 
 /** Members are compared by the messages that they have delivered. A gap counts as missing. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [
-    deliveryData(
-      bimodalNode
-        .of(state)
-        .outputs.slice(0)
-        .map(({ id, value }) => [`message ${formatId(id)}`, value]),
-    ),
-  ];
-};
+export const replicaData = defineReplica(bimodalNode, ({ outputs }) =>
+  deliveryData([...outputs].map(({ id, value }) => [`message ${formatId(id)}`, value])),
+);
 
 const multicastCopy = ({ id, value }: Pick<Buffered, 'id' | 'value'>, state: CopyState): Copy =>
   valueCopy(value, state, { place: slotPlace(formatId(id)) });

@@ -1,15 +1,16 @@
 import {
   carrierDescriber,
   defineWhyNot,
+  describeLog,
   describeObstacles,
   explainWait,
   formatList,
-  lastCells,
   type NodeDescription,
   type NodeState,
   narrator,
   nodeDescription,
   type QuorumMeter,
+  valueCell,
 } from '../../../kit/internal.ts';
 import { durableLinks } from '../../families/agreement/durable-links.ts';
 import { type Votes, votersFor } from '../../families/agreement/votes.ts';
@@ -74,9 +75,7 @@ export const describeNode = (state: NodeState): NodeDescription => {
     value: status,
     valueColour: value === undefined ? undefined : { value },
     replica: undefined,
-    log: lastCells(delivered, ({ value }) => ({ epoch: 0, label: value, value, committed: true })),
-    logLength: delivered.length,
-    committedLength: delivered.length,
+    ...describeLog(delivered, ({ value }) => valueCell(0, value)),
     quorums: metersOf(server),
     fields: {
       broadcast: latest && formatBroadcast(latest),

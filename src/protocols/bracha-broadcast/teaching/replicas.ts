@@ -2,11 +2,10 @@ import {
   type Copy,
   type CopyState,
   defineCopies,
+  defineReplica,
   deliveryData,
   deliveryHoldings,
   lastItems,
-  type NodeState,
-  type ReplicaData,
   slotPlace,
   valueCopy,
 } from '../../../kit/internal.ts';
@@ -14,16 +13,9 @@ import { brachaNode } from '../algorithm/node.ts';
 import { type Broadcast, formatBroadcast, senderOfPage } from '../algorithm/state.ts';
 
 /** Servers are compared by the value that they have delivered for each broadcast. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [
-    deliveryData(
-      brachaNode
-        .of(state)
-        .delivered.slice(0)
-        .map((each) => [formatBroadcast(each), each.value]),
-    ),
-  ];
-};
+export const replicaData = defineReplica(brachaNode, ({ delivered }) =>
+  deliveryData([...delivered].map((each) => [formatBroadcast(each), each.value])),
+);
 
 const broadcastCopy = ({ sender, sequence, value }: Broadcast, state: CopyState): Copy =>
   valueCopy(value, state, { place: slotPlace(`${sender}:${sequence}`) });

@@ -2,24 +2,20 @@ import {
   decisionData,
   decisionHoldings,
   defineCopies,
-  type NodeState,
+  defineReplica,
   proposedCopies,
-  type ReplicaData,
   valueCopy,
 } from '../../../kit/internal.ts';
 import { generalsNode } from '../algorithm/byzantine-generals.ts';
 
 /** Generals are compared by their decisions in the latest battle. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { battle, decision, role } = generalsNode.of(state);
-  return [
-    decisionData(
-      'the order to obey',
-      role === 'deliberating' ? null : decision,
-      battle?.begunAt ?? 0,
-    ),
-  ];
-};
+export const replicaData = defineReplica(generalsNode, ({ battle, decision, role }) =>
+  decisionData(
+    'the order to obey',
+    role === 'deliberating' ? null : decision,
+    battle?.begunAt ?? 0,
+  ),
+);
 
 /** A general holds each different order that it has received, until it decides. */
 export const copyPresentation = defineCopies(generalsNode, {

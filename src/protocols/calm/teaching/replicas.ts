@@ -1,10 +1,10 @@
 import {
   type Copy,
   defineCopies,
+  defineReplica,
+  deliveryData,
   deliveryHoldings,
   lastItems,
-  type NodeState,
-  type ReplicaData,
   slotPlace,
   valueCopy,
 } from '../../../kit/internal.ts';
@@ -12,20 +12,13 @@ import { formatInput, type Input } from '../algorithm/programs.ts';
 import { calmNode } from '../algorithm/server.ts';
 
 /** Servers are compared by the set of inputs that they have received. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const inputs = calmNode
-    .of(state)
-    .inputs.slice(0)
-    .map((input) => [`${input.origin}’s input ${input.sequence}`, formatInput(input)] as const);
-  return [
-    {
-      kind: 'decisions',
-      subject: 'the set of inputs',
-      verb: 'receive',
-      decisions: new Map(inputs),
-    },
-  ];
-};
+export const replicaData = defineReplica(calmNode, ({ inputs }) => ({
+  ...deliveryData(
+    [...inputs].map((input) => [`${input.origin}’s input ${input.sequence}`, formatInput(input)]),
+  ),
+  subject: 'the set of inputs',
+  verb: 'receive',
+}));
 
 const inputCopy = (input: Input): Copy =>
   valueCopy(formatInput(input), 'applied', {

@@ -1,12 +1,11 @@
 import {
   defineCopies,
+  defineReplica,
   entryCopy,
   indexPlace,
   isSameRequest,
   lazy,
   logData,
-  type NodeState,
-  type ReplicaData,
   type ReplicaEntry,
   replicaHoldings,
   withUnordered,
@@ -25,8 +24,7 @@ const describeEntry = ({ id, transactions }: Block): ReplicaEntry => ({
 });
 
 /** Validators are compared by the chains that end in their heads. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { finalised, head, tree } = validatorNode.of(state);
+export const replicaData = defineReplica(validatorNode, ({ finalised, head, tree }) => {
   const blocks = lazy(() => chainAbove(tree, head, 0));
   const chain = logData({
     length: head.height,
@@ -34,8 +32,8 @@ export const replicaData = (state: NodeState): readonly ReplicaData[] => {
     entryAt: (height) => blocks()[height - 1],
     describe: describeEntry,
   });
-  return [{ ...chain, kind: 'chain' }];
-};
+  return { ...chain, kind: 'chain' };
+});
 
 /** A block is filled once it is finalised. The mempool shows the transactions that are not on the chain. */
 export const copyPresentation = defineCopies(validatorNode, {

@@ -2,44 +2,37 @@ import {
   type Copy,
   type CopyState,
   defineCopies,
+  defineReplica,
   deliveryData,
-  type NodeState,
   queueHoldings,
-  type ReplicaData,
+  statusCopy,
   valueCopy,
-  variableCopy,
 } from '../../../kit/internal.ts';
 import { formatVector } from '../../families/causal/vectors.ts';
 import { broadcastNode } from '../algorithm/delivery.ts';
 import type { Broadcast } from '../algorithm/state.ts';
 
 /** Processes are compared by the set of messages that they have delivered. Concurrent ones may be in any order. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [
-    deliveryData(
-      broadcastNode
-        .of(state)
-        .log.slice(0)
-        .map(({ sender, sequence, value }) => [`${sender}’s message ${sequence}`, value]),
-    ),
-  ];
-};
+export const replicaData = defineReplica(broadcastNode, ({ log }) =>
+  deliveryData(
+    [...log].map(({ sender, sequence, value }) => [`${sender}’s message ${sequence}`, value]),
+  ),
+);
 
 const broadcastCopy = ({ id, value }: Broadcast, state: CopyState): Copy =>
   valueCopy(value, state, { version: id });
 
 /** A process shows its messages in its own order of delivery, those that it holds back, and its vector clock. */
 export const copyPresentation = defineCopies(broadcastNode, {
-  held: ({ clock, holdBack, log }) => {
-    const holdings = queueHoldings(log, holdBack, (message, state) => ({
-      ...broadcastCopy(message, state),
-      note: state === 'held' ? 'held back' : undefined,
-    }));
-    const vector = formatVector(clock);
-    return {
-      ...holdings,
-      copies: [...holdings.copies, variableCopy('vector', vector, { label: vector })],
-    };
-  },
+  held: ({ clock, holdBack, log }) =>
+    queueHoldings(
+      log,
+      holdBack,
+      (message, state) => ({
+        ...broadcastCopy(message, state),
+        note: state === 'held' ? 'held back' : undefined,
+      }),
+      statusCopy('vector', formatVector(clock)),
+    ),
   carried: (message) => (message.type === 'broadcast' ? broadcastCopy(message, 'held') : null),
 });

@@ -1,25 +1,16 @@
-import {
-  defineCopies,
-  keyCopy,
-  type NodeState,
-  operationCopies,
-  type ReplicaData,
-} from '../../../kit/internal.ts';
+import { defineCopies, defineReplica, keyCopy, operationCopies } from '../../../kit/internal.ts';
 import { globalReplicas, layoutOf } from '../../families/causal/data-centres.ts';
 import { carriedWrite, causalHoldings, storeData } from '../../families/causal/replicas.ts';
 import { serverNode } from '../algorithm/server.ts';
 import { isStable } from '../algorithm/state.ts';
 
 /** The replicas of a key are compared by their newest writes. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const server = serverNode.of(state);
+export const replicaData = defineReplica(serverNode, (server) => {
   const { self } = server;
-  return [
-    storeData(server, (key) =>
-      globalReplicas(layoutOf(self), key, self.parameters.chainLength).includes(self.id),
-    ),
-  ];
-};
+  return storeData(server, (key) =>
+    globalReplicas(layoutOf(self), key, self.parameters.chainLength).includes(self.id),
+  );
+});
 
 /** A stored write can be read at once, and is marked until the server knows that it is stable. */
 export const copyPresentation = defineCopies(serverNode, {

@@ -1,7 +1,7 @@
 import {
   channelAckStyle,
   commandText,
-  formatPreview,
+  describeItems,
   formatTruncatedList,
   inKeyOrder,
   messageDescriber,
@@ -71,7 +71,6 @@ export const describeNode = (state: NodeState) => {
     });
   const keys = inKeyOrder(copy.versions).map(([key]) => key);
   const newest = keys.map((key) => [key, newestVersion(copy, key).value] as const);
-  const items = newest.map(([key, value]) => `${key}=${value ?? '–'}`);
   const sent = sentList(server);
   return nodeDescription({
     epoch,
@@ -89,8 +88,7 @@ export const describeNode = (state: NodeState) => {
     })),
     logLength: lastSequenceNumber(copy),
     committedLength: committed,
-    items,
-    value: formatPreview(items),
+    ...describeItems(newest.map(([key, value]) => `${key}=${value ?? '–'}`)),
     replica: newest,
     fields: {
       predecessor: neighbourText(predecessor),

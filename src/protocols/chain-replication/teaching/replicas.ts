@@ -2,10 +2,9 @@ import {
   commandEntry,
   commandText,
   defineCopies,
+  defineReplica,
   logData,
-  type NodeState,
   plainHoldings,
-  type ReplicaData,
   type ReplicaEntry,
   replicaHoldings,
   suffixCopies,
@@ -20,22 +19,19 @@ const describeEntry = (update: Update): ReplicaEntry => ({
 });
 
 /** Servers are compared by their histories of updates. The master has none. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { committed, copy, role } = chainNode.of(state);
+export const replicaData = defineReplica(chainNode, ({ committed, copy, role }) => {
   if (role === 'master') return [];
   const length = lastSequenceNumber(copy);
   const compactedLength = length - copy.history.length;
-  return [
-    logData({
-      axis: 'update',
-      length,
-      committedLength: Math.min(committed, length),
-      compactedLength,
-      entryAt: (sn) => copy.history[sn - compactedLength - 1],
-      describe: describeEntry,
-    }),
-  ];
-};
+  return logData({
+    axis: 'update',
+    length,
+    committedLength: Math.min(committed, length),
+    compactedLength,
+    entryAt: (sn) => copy.history[sn - compactedLength - 1],
+    describe: describeEntry,
+  });
+});
 
 /** An update stays outlined until the tail’s ACK comes back. The master shows the chain. */
 export const copyPresentation = defineCopies(chainNode, {

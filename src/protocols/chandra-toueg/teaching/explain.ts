@@ -1,6 +1,7 @@
 import {
   colouredByValue,
   defineWhyNot,
+  describeLog,
   describeMissing,
   describeObstacles,
   describeValues,
@@ -8,7 +9,6 @@ import {
   formatDuration,
   inKeyOrder,
   inNodeOrder,
-  lastCells,
   lazyNodeDescription,
   majorityOf,
   messageDescriber,
@@ -17,6 +17,7 @@ import {
   narrator,
   type Protocol,
   type QuorumMeter,
+  valueCell,
 } from '../../../kit/internal.ts';
 import { durableLinks } from '../../families/agreement/durable-links.ts';
 import { chandraTouegNode } from '../algorithm/node.ts';
@@ -81,12 +82,7 @@ export const describeNode = (state: NodeState): NodeDescription => {
           chosen === null
             ? stored.replica
             : inKeyOrder(new Map(store.values).set('the decision', chosen)),
-        log: lastCells(delivered, (command) => {
-          const label = formatBatch([command]);
-          return { epoch: command.instance, label, value: label, committed: true };
-        }),
-        logLength: delivered.length,
-        committedLength: delivered.length,
+        ...describeLog(delivered, (each) => valueCell(each.instance, formatBatch([each]))),
         quorums: isCoordinating(server) ? [meterOf(server)] : [],
         fields: {
           instance,

@@ -3,13 +3,12 @@ import {
   type CopyState,
   commandEntry,
   defineCopies,
+  defineReplica,
   entryCopy,
   isSameRequest,
-  logData,
-  type NodeState,
+  listData,
   operationIdOf,
   queueHoldings,
-  type ReplicaData,
   type ReplicaEntry,
   slotPlace,
   unorderedCopies,
@@ -22,18 +21,9 @@ const describeEntry = (command: Command): ReplicaEntry =>
   commandEntry(formatBatch([command]), command);
 
 /** Servers are compared by the order in which they have delivered commands. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { delivered } = chandraTouegNode.of(state);
-  return [
-    logData({
-      axis: 'position',
-      length: delivered.length,
-      committedLength: delivered.length,
-      entryAt: (index) => delivered.at(index - 1),
-      describe: describeEntry,
-    }),
-  ];
-};
+export const replicaData = defineReplica(chandraTouegNode, ({ delivered }) =>
+  listData(delivered, describeEntry),
+);
 
 const commandCopy = (command: Command, state: CopyState): Copy =>
   entryCopy(describeEntry(command), slotPlace('waiting'), state);

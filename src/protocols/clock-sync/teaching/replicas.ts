@@ -1,4 +1,4 @@
-import { type Copy, defineCopies, plainHoldings, variableCopy } from '../../../kit/internal.ts';
+import { type Copy, defineCopies, plainHoldings, statusCopy } from '../../../kit/internal.ts';
 import { formatOffset } from '../algorithm/clock.ts';
 import { clockNode } from '../algorithm/node.ts';
 import { isTimeServer, type Server } from '../algorithm/state.ts';
@@ -8,7 +8,7 @@ export const clockCopy = ({ lastCorrectionMicros, self }: Server): Copy => {
   const correction =
     lastCorrectionMicros === null ? 'uncorrected' : `moved ${formatOffset(lastCorrectionMicros)}`;
   const label = isTimeServer(self.id, self.parameters) ? 'reference' : correction;
-  return variableCopy('clock', label, { label });
+  return statusCopy('clock', label);
 };
 
 /** A server cannot know its error, so it shows its last correction. */

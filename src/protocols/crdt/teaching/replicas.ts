@@ -3,11 +3,10 @@ import {
   type Copy,
   commandText,
   defineCopies,
+  defineReplica,
   keyCopy,
-  type NodeState,
+  keyHoldings,
   operationCopies,
-  type ReplicaData,
-  storeHoldings,
   versionData,
 } from '../../../kit/internal.ts';
 import {
@@ -29,8 +28,7 @@ interface Version extends ReplicatedObject {
 }
 
 /** Replicas are compared by their objects. One has seen another’s state if merging it changes nothing. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { objects, self, vector } = replicaNode.of(state);
+export const replicaData = defineReplica(replicaNode, ({ objects, self, vector }) => {
   const { parameters } = self;
   const site = { now: 0, parameters, ruleEnabled: () => true };
   const isLastWriterWins = ({ family }: ReplicatedObject): boolean =>
@@ -60,25 +58,23 @@ export const replicaData = (state: NodeState): readonly ReplicaData[] => {
       ...(versions.get(object.key) ?? []),
       { ...object, objectId, vector, isAlone: objects.size === 1 },
     ]);
-  return [
-    versionData({
-      versions,
-      hasSeen,
-      describe: (object) => ({
-        id: idOf(object),
-        label: `${object.key}=${formatObject(object, parameters)}`,
-        // Concurrent counters can have the same total.
-        ...(object.family === 'Counter' && {
-          detail: typeOf(object.family, parameters)
-            .entries(object.payload)
-            .map(({ id, value }) => `${value} at ${id}`)
-            .join(', '),
-        }),
-        isMerged: !isLastWriterWins(object),
+  return versionData({
+    versions,
+    hasSeen,
+    describe: (object) => ({
+      id: idOf(object),
+      label: `${object.key}=${formatObject(object, parameters)}`,
+      // Concurrent counters can have the same total.
+      ...(object.family === 'Counter' && {
+        detail: typeOf(object.family, parameters)
+          .entries(object.payload)
+          .map(({ id, value }) => `${value} at ${id}`)
+          .join(', '),
       }),
+      isMerged: !isLastWriterWins(object),
     }),
-  ];
-};
+  });
+});
 
 const objectCopies = (object: ReplicatedObject): readonly Copy[] => {
   const { family, key, payload } = object;
@@ -108,14 +104,11 @@ const objectCopies = (object: ReplicatedObject): readonly Copy[] => {
 /** A replica shows each object’s merged state, and the operations that wait for their causal predecessors. */
 export const copyPresentation = defineCopies(replicaNode, {
   held: ({ heldBack, objects }) =>
-    storeHoldings(
-      [],
-      [
-        ...[...objects.values()].flatMap(objectCopies),
-        ...heldBack.flatMap(({ edit }) =>
-          operationCopies({ operation: edit }, 'held', { note: 'held back' }),
-        ),
-      ],
+    keyHoldings(
+      [...objects.values()].flatMap(objectCopies),
+      heldBack.flatMap(({ edit }) =>
+        operationCopies({ operation: edit }, 'held', { note: 'held back' }),
+      ),
     ),
   carried: (message) => {
     if (message.type === 'state') return [...message.objects.values()].flatMap(objectCopies);

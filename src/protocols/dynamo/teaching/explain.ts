@@ -1,8 +1,8 @@
 import {
   colouredByValue,
+  describeItems,
   formatCount,
   formatList,
-  formatPreview,
   inKeyOrder,
   messageDescriber,
   type NodeId,
@@ -115,8 +115,7 @@ export const describeNode = (state: NodeState) => {
     ...(requests.size > 0 ? { tone: 'active' } : {}),
     belief: beliefOf(server),
     log: cells.map((cell, place) => ({ ...cell, index: place + 1, committed: true })),
-    items: shown,
-    value: formatPreview(shown),
+    ...describeItems(shown),
     // With more than N nodes, the nodes store different keys and cannot be compared whole.
     replica:
       servers > self.parameters.N

@@ -1,10 +1,9 @@
 import {
   type Copy,
   defineCopies,
+  defineReplica,
   keyCopy,
-  type NodeState,
   operationCopies,
-  type ReplicaData,
   replicaHoldings,
   versionData,
 } from '../../../kit/internal.ts';
@@ -13,23 +12,20 @@ import { replicasOf } from '../algorithm/replica.ts';
 import { formatDot, type Item, includes } from '../algorithm/versions.ts';
 
 /** The replicas of a key are compared by their versions and vector clocks. A hint is not a replica. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const server = dynamoNode.of(state);
+export const replicaData = defineReplica(dynamoNode, (server) => {
   const { items, self } = server;
-  return [
-    versionData({
-      versions: new Map([...items].map(([key, { versions }]) => [key, versions])),
-      hasSeen: ({ dot }, key) => includes(items.get(key)?.known ?? {}, dot),
-      describe: ({ dot, value }, key) => ({
-        id: formatDot(dot),
-        label: `${key}=${value ?? 'deleted'}`,
-        value,
-        detail: formatDot(dot),
-      }),
-      isReplicaOf: (key) => replicasOf(server, self.parameters, key).includes(self.id),
+  return versionData({
+    versions: new Map([...items].map(([key, { versions }]) => [key, versions])),
+    hasSeen: ({ dot }, key) => includes(items.get(key)?.known ?? {}, dot),
+    describe: ({ dot, value }, key) => ({
+      id: formatDot(dot),
+      label: `${key}=${value ?? 'deleted'}`,
+      value,
+      detail: formatDot(dot),
     }),
-  ];
-};
+    isReplicaOf: (key) => replicasOf(server, self.parameters, key).includes(self.id),
+  });
+});
 
 const itemCopies = (key: string, { versions }: Item): readonly Copy[] =>
   versions.map(({ dot, value }) => keyCopy(key, value, 'applied', { version: formatDot(dot) }));

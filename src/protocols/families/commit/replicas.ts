@@ -1,9 +1,12 @@
 import {
   type Copy,
   type CopyState,
+  describeValues,
+  formatPreview,
   formatWithVerb,
   type Holdings,
   keyCopy,
+  type NodeDescription,
   type NodeId,
   type Operation,
   operationCopies,
@@ -101,3 +104,22 @@ export const lockCopies = (
         state: 'locked',
       });
     });
+
+/** Describes a shard's data. Its summary lists the `locked` keys, or else its values. */
+export const describeShard = (
+  { log, self }: { readonly log: SharedList<CommitRecord>; readonly self: { readonly id: NodeId } },
+  values: ReadonlyMap<string, string>,
+  locked: readonly string[],
+  leads: boolean,
+): Pick<NodeDescription, 'detail' | 'leads' | 'logLength' | 'replica' | 'stores' | 'value'> => {
+  const last = log.last?.transaction;
+  const hasCoordinated = !leads && last !== undefined && coordinatorOf(last) === self.id;
+  return {
+    leads,
+    detail: hasCoordinated ? `coordinated ${operationOf(last)}` : undefined,
+    logLength: log.length,
+    value: locked.length > 0 ? formatPreview(locked) : describeValues(values).value,
+    replica: undefined,
+    stores: Object.fromEntries(values),
+  };
+};

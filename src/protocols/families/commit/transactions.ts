@@ -46,15 +46,6 @@ export const coordinatorOf = (transaction: TransactionId): NodeId => {
   return coordinator;
 };
 
-/** Says that a server was the first coordinator of a transaction, for the label below it: `coordinated c1#1`. */
-export const formatCoordinated = (
-  id: NodeId,
-  transaction: TransactionId | undefined,
-): string | undefined =>
-  transaction !== undefined && coordinatorOf(transaction) === id
-    ? `coordinated ${operationOf(transaction)}`
-    : undefined;
-
 /** Returns the writes of a transaction or put, or null for other operations. */
 export const writesOf = (operation: Operation): readonly Write[] | null => {
   if (operation.kind === 'transaction') return operation.writes;

@@ -2,17 +2,16 @@ import {
   decisionData,
   decisionHoldings,
   defineCopies,
-  type NodeState,
+  defineReplica,
   proposedCopies,
-  type ReplicaData,
   valueCopy,
 } from '../../../kit/internal.ts';
 import { fastPaxosNode } from '../algorithm/node.ts';
 
 /** Servers are compared by the value that they have learned. Their votes may differ without harm. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [decisionData('the chosen value', fastPaxosNode.of(state).learned?.value ?? null)];
-};
+export const replicaData = defineReplica(fastPaxosNode, ({ learned }) =>
+  decisionData('the chosen value', learned?.value ?? null),
+);
 
 /** An acceptor holds its last vote, and fills the value that it has learned. */
 export const copyPresentation = defineCopies(fastPaxosNode, {

@@ -1,18 +1,16 @@
 import {
   type Copy,
   defineCopies,
+  defineReplica,
   formatCount,
-  type NodeState,
   operationCopies,
-  type ReplicaData,
   storeHoldings,
 } from '../../../kit/internal.ts';
 import { formatCommand, type History } from '../algorithm/history.ts';
 import { generalizedPaxosNode } from '../algorithm/node.ts';
 
 /** Learners are compared by each command’s place among those that conflict with it. Commuting commands may be in any order. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { instance, learned } = generalizedPaxosNode.of(state);
+export const replicaData = defineReplica(generalizedPaxosNode, ({ instance, learned }) => {
   const places = learned.map(
     ({ command, depth }) =>
       [
@@ -20,15 +18,13 @@ export const replicaData = (state: NodeState): readonly ReplicaData[] => {
         `${formatCommand(command)}${depth === 0 ? '' : ` after ${formatCount(depth, 'conflicting command')}`}`,
       ] as const,
   );
-  return [
-    {
-      kind: 'decisions',
-      subject: 'the learned history',
-      round: instance,
-      decisions: new Map([[`that instance ${instance} has begun`, ''], ...places]),
-    },
-  ];
-};
+  return {
+    kind: 'decisions',
+    subject: 'the learned history',
+    round: instance,
+    decisions: new Map([[`that instance ${instance} has begun`, ''], ...places]),
+  };
+});
 
 const historyCopies = (history: History): readonly Copy[] =>
   history.flatMap(({ command }) => (command.operation === null ? [] : operationCopies(command)));

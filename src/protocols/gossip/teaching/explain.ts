@@ -1,11 +1,11 @@
 import {
   colouredByValue,
   defineWhyNot,
+  describeItems,
   describeObstacles,
   explainWait,
   formatCount,
   formatList,
-  formatPreview,
   formatTruncatedList,
   type MessageStyle,
   messageDescriber,
@@ -113,8 +113,7 @@ export const describeNode = (state: NodeState) => {
   return nodeDescription({
     ...roles[role],
     belief: beliefOf(site),
-    items,
-    value: formatPreview(items),
+    ...describeItems(items),
     replica: entries.map(({ key, value, timestamp, site }) => [key, value, timestamp, site]),
     fields: {
       cycle,

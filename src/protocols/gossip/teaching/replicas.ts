@@ -1,34 +1,25 @@
-import {
-  defineCopies,
-  keyCopy,
-  type NodeState,
-  type ReplicaData,
-  versionData,
-} from '../../../kit/internal.ts';
+import { defineCopies, defineReplica, keyCopy, versionData } from '../../../kit/internal.ts';
 import { formatShortEntry, hadSeen } from '../algorithm/database.ts';
 import { gossipNode } from '../algorithm/gossip.ts';
 import { updatesIn } from '../algorithm/site.ts';
 
 /** Sites are compared by their entries. Two entries are concurrent if neither writer had seen the other’s. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { entries } = gossipNode.of(state).database;
-  return [
-    versionData({
-      versions: new Map([...entries].map(([key, entry]) => [key, [entry]])),
-      hasSeen: (entry, key) => {
-        const own = entries.get(key);
-        return own !== undefined && hadSeen(own, entry);
-      },
-      describe: (entry) => ({
-        id: `${entry.site} ${entry.timestamp}`,
-        label: formatShortEntry(entry),
-        detail: `written at ${entry.site}`,
-        value: entry.value,
-        isDeletion: entry.value === null,
-      }),
+export const replicaData = defineReplica(gossipNode, ({ database: { entries } }) =>
+  versionData({
+    versions: new Map([...entries].map(([key, entry]) => [key, [entry]])),
+    hasSeen: (entry, key) => {
+      const own = entries.get(key);
+      return own !== undefined && hadSeen(own, entry);
+    },
+    describe: (entry) => ({
+      id: `${entry.site} ${entry.timestamp}`,
+      label: formatShortEntry(entry),
+      detail: `written at ${entry.site}`,
+      value: entry.value,
+      isDeletion: entry.value === null,
     }),
-  ];
-};
+  }),
+);
 
 /** Rumours and anti-entropy carry whole entries. */
 export const copyPresentation = defineCopies(gossipNode, {

@@ -2,18 +2,17 @@ import {
   type Copy,
   decisionData,
   defineCopies,
+  defineReplica,
   type NodeId,
-  type NodeState,
   plainHoldings,
-  type ReplicaData,
   variableCopy,
 } from '../../../kit/internal.ts';
 import { electionNode } from '../algorithm/node.ts';
 
 /** Servers are compared by the leader that they believe in. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [decisionData('the leader', electionNode.of(state).leader)];
-};
+export const replicaData = defineReplica(electionNode, ({ leader }) =>
+  decisionData('the leader', leader),
+);
 
 /** Returns a server's belief about the leader. */
 export const leaderCopy = (leader: NodeId | null): Copy =>

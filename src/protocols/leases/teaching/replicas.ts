@@ -3,6 +3,7 @@ import {
   keyCopy,
   operationCopies,
   plainHoldings,
+  statusCopy,
   storeHoldings,
   variableCopy,
 } from '../../../kit/internal.ts';
@@ -24,9 +25,7 @@ export const copyPresentation = defineCopies(leaseNode, {
     const writes = jobs.flatMap((job, index) =>
       operationCopies(job, 'held', { note: index === 0 ? role : undefined }),
     );
-    return writes.length > 0
-      ? plainHoldings(...writes)
-      : plainHoldings(variableCopy('worker', role, { label: role }));
+    return writes.length > 0 ? plainHoldings(...writes) : plainHoldings(statusCopy('worker', role));
   },
   carried: (message) =>
     'value' in message && message.value !== null

@@ -1,10 +1,10 @@
 import {
   colouredByValue,
   defineWhyNot,
+  describeItems,
   describeObstacles,
   explainWait,
   formatCount,
-  formatPreview,
   formatWithVerb,
   inKeyOrder,
   messageDescriber,
@@ -46,7 +46,6 @@ export const describeNode = (state: NodeState) => {
   const { clock, nearestMaster } = server;
   const items = inKeyOrder(server.items);
   const values = valuesOf(server);
-  const shown = values.map(([key, each]) => `${key}=${each.join('|')}`);
   const conflicts = items.filter(([, { versions }]) => versions.length > 1).length;
   const some = conflicts === 1 ? 'a conflict' : formatCount(conflicts, 'conflict');
   const held = conflicts === 0 ? '' : ` and has ${some} to resolve`;
@@ -56,8 +55,7 @@ export const describeNode = (state: NodeState) => {
       nearestMaster === null
         ? `accepts writes${held}`
         : `serves reads and redirects writes to ${nearestMaster}`,
-    items: shown,
-    value: formatPreview(shown),
+    ...describeItems(values.map(([key, each]) => `${key}=${each.join('|')}`)),
     // Reads omit a tombstone, but one that is a sibling of a value still records its delete.
     replica: values.map(([key, each]) => [
       key,

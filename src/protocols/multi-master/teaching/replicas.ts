@@ -1,32 +1,28 @@
 import {
   type Copy,
   defineCopies,
+  defineReplica,
   keyCopy,
-  type NodeState,
+  keyHoldings,
   operationIdOf,
-  type ReplicaData,
-  storeHoldings,
   versionData,
 } from '../../../kit/internal.ts';
 import { multiMasterNode } from '../algorithm/multi-master.ts';
 import { dominates, type Item } from '../algorithm/versions.ts';
 
 /** Servers are compared by their versions and version vectors. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { items } = multiMasterNode.of(state);
-  return [
-    versionData({
-      versions: new Map([...items].map(([key, { versions }]) => [key, versions])),
-      hasSeen: ({ vector }, key) => dominates(items.get(key)?.known ?? [], vector),
-      describe: ({ request, stamp, value, vector }, key) => ({
-        id: `${stamp.node} ${vector.join()}`,
-        label: `${key}=${value ?? 'deleted'}`,
-        detail: `written at ${stamp.node}`,
-        operation: operationIdOf(request),
-      }),
+export const replicaData = defineReplica(multiMasterNode, ({ items }) =>
+  versionData({
+    versions: new Map([...items].map(([key, { versions }]) => [key, versions])),
+    hasSeen: ({ vector }, key) => dominates(items.get(key)?.known ?? [], vector),
+    describe: ({ request, stamp, value, vector }, key) => ({
+      id: `${stamp.node} ${vector.join()}`,
+      label: `${key}=${value ?? 'deleted'}`,
+      detail: `written at ${stamp.node}`,
+      operation: operationIdOf(request),
     }),
-  ];
-};
+  }),
+);
 
 const itemCopies = ([key, { versions }]: readonly [
   string,
@@ -41,7 +37,7 @@ const itemCopies = ([key, { versions }]: readonly [
 
 /** Concurrent versions share their key’s slot. */
 export const copyPresentation = defineCopies(multiMasterNode, {
-  held: ({ items }) => storeHoldings([], [...items].flatMap(itemCopies)),
+  held: ({ items }) => keyHoldings([...items].flatMap(itemCopies)),
   carried: (message) =>
     message.type === 'update'
       ? itemCopies([message.key, { versions: [message.version] }])

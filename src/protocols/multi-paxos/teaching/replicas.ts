@@ -3,12 +3,11 @@ import {
   type CopyState,
   commandEntry,
   defineCopies,
+  defineReplica,
   entryCopy,
   indexPlace,
   lastItems,
   logData,
-  type NodeState,
-  type ReplicaData,
   type ReplicaEntry,
   replicaHoldings,
   snapshotCopy,
@@ -29,30 +28,27 @@ const describeEntry = ({ ballot, command }: Pvalue): ReplicaEntry => ({
 });
 
 /** Servers are compared by the command in each slot. The same command in another ballot is the same entry. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const server = multiPaxosNode.of(state);
+export const replicaData = defineReplica(multiPaxosNode, (server) => {
   const { accepted, decisions, log } = server;
   const executed = slotOutOf(server) - 1;
   const dropped = droppedSlots(log);
-  return [
-    logData({
-      axis: 'slot',
-      length: lastSlotOf(server),
-      committedLength: executed,
-      compactedLength: dropped,
-      entryAt: (slot) =>
-        slot <= executed
-          ? slot > dropped
-            ? log.slice(slot - 1, slot)[0]
-            : undefined
-          : (decisions.get(slot) ?? accepted.get(slot)),
-      describe: (pvalue) => ({
-        ...describeEntry(pvalue),
-        isCommitted: pvalue.slot <= executed || decisions.has(pvalue.slot),
-      }),
+  return logData({
+    axis: 'slot',
+    length: lastSlotOf(server),
+    committedLength: executed,
+    compactedLength: dropped,
+    entryAt: (slot) =>
+      slot <= executed
+        ? slot > dropped
+          ? log.slice(slot - 1, slot)[0]
+          : undefined
+        : (decisions.get(slot) ?? accepted.get(slot)),
+    describe: (pvalue) => ({
+      ...describeEntry(pvalue),
+      isCommitted: pvalue.slot <= executed || decisions.has(pvalue.slot),
     }),
-  ];
-};
+  });
+});
 
 const slotCopies = (pvalues: readonly Pvalue[], state: CopyState): readonly Copy[] =>
   lastItems(pvalues).map((pvalue) =>

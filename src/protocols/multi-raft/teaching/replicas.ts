@@ -2,12 +2,11 @@ import {
   type Copy,
   commandEntry,
   defineCopies,
+  defineReplica,
   keyCopy,
   lastItems,
   logData,
-  type NodeState,
   operationCopies,
-  type ReplicaData,
   storeHoldings,
 } from '../../../kit/internal.ts';
 import { multiRaftNode } from '../algorithm/multi-raft.ts';
@@ -15,8 +14,8 @@ import { contains, positionOf } from '../algorithm/ranges.ts';
 import { type Entry, formatProposal, type Proposal } from '../algorithm/state.ts';
 
 /** Servers are compared by the log of each group that they belong to. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [...multiRaftNode.of(state).rafts].map(([name, { commitIndex, log }]) =>
+export const replicaData = defineReplica(multiRaftNode, ({ rafts }) =>
+  [...rafts].map(([name, { commitIndex, log }]) =>
     logData({
       name,
       length: log.length,
@@ -31,8 +30,8 @@ export const replicaData = (state: NodeState): readonly ReplicaData[] => {
         return commandEntry(formatProposal(proposal), command, `term ${term}`);
       },
     }),
-  );
-};
+  ),
+);
 
 const proposalCopies = ({ proposal }: { readonly proposal?: Proposal }): readonly Copy[] =>
   proposal === undefined || proposal.operation.kind === 'split'

@@ -1,4 +1,4 @@
-import { defineCopies, plainHoldings, variableCopy } from '../../../kit/internal.ts';
+import { defineCopies, plainHoldings, statusCopy, variableCopy } from '../../../kit/internal.ts';
 import { COORDINATOR } from '../algorithm/central.ts';
 import { mutexNode } from '../algorithm/node.ts';
 import type { Server } from '../algorithm/state.ts';
@@ -32,7 +32,7 @@ export const copyPresentation = defineCopies(mutexNode, {
     const label = summaryOf(server);
     if (server.self.parameters.algorithm === 'ring')
       return { copies: server.hasToken ? [TOKEN] : [], places: [TOKEN.place] };
-    return plainHoldings(label === '' ? null : variableCopy('lock', label, { label }));
+    return plainHoldings(label === '' ? null : statusCopy('lock', label));
   },
   carried: ({ type }) => (type === 'token' ? TOKEN : null),
 });

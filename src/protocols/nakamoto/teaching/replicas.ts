@@ -1,12 +1,11 @@
 import {
   defineCopies,
+  defineReplica,
   entryCopy,
   indexPlace,
   lastItems,
   lazy,
   logData,
-  type NodeState,
-  type ReplicaData,
   type ReplicaEntry,
   replicaHoldings,
   withUnordered,
@@ -27,8 +26,7 @@ const describeEntry = (block: Block): ReplicaEntry => ({
 });
 
 /** Miners are compared by the chains that end in their tips. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { self, tip, tree } = nakamotoNode.of(state);
+export const replicaData = defineReplica(nakamotoNode, ({ self, tip, tree }) => {
   const { height } = blockOf(tree, tip);
   const newestFirst = lazy(() => ancestry(tree, tip));
   const chain = logData({
@@ -37,8 +35,8 @@ export const replicaData = (state: NodeState): readonly ReplicaData[] => {
     entryAt: (index) => newestFirst()[height - index],
     describe: describeEntry,
   });
-  return [{ ...chain, kind: 'chain' }];
-};
+  return { ...chain, kind: 'chain' };
+});
 
 /** A block has its miner’s colour, and is filled once it has enough confirmations. */
 export const copyPresentation = defineCopies(nakamotoNode, {

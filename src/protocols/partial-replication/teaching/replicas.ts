@@ -1,16 +1,15 @@
-import { defineCopies, type NodeState, type ReplicaData } from '../../../kit/internal.ts';
+import { defineCopies, defineReplica } from '../../../kit/internal.ts';
 import { carriedWrite, causalHoldings, storeData } from '../../families/causal/replicas.ts';
 import { siteNode } from '../algorithm/site.ts';
 import { replicasOf } from '../algorithm/state.ts';
 
 /** The replicas of a key are compared by their newest writes. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const site = siteNode.of(state);
-  return [storeData(site, (key) => replicasOf(site.self, key).includes(site.self.id))];
-};
+export const replicaData = defineReplica(siteNode, (site) =>
+  storeData(site, (key) => replicasOf(site.self, key).includes(site.self.id)),
+);
 
 /** A replicated write stays outlined until its dependencies have arrived. */
 export const copyPresentation = defineCopies(siteNode, {
   held: ({ waiting }, state) => causalHoldings(replicaData(state), waiting),
-  carried: (message) => carriedWrite(message),
+  carried: carriedWrite,
 });

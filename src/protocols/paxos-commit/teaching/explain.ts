@@ -1,7 +1,5 @@
 import {
   formatList,
-  formatPreview,
-  inKeyOrder,
   majorityOf,
   messageDescriber,
   type NodeState,
@@ -11,8 +9,8 @@ import {
 } from '../../../kit/internal.ts';
 import { cellsOfLog } from '../../families/commit/log.ts';
 import { type Read, readStyle } from '../../families/commit/reads.ts';
+import { describeShard } from '../../families/commit/replicas.ts';
 import {
-  formatCoordinated,
   formatTransactionOutcome,
   operationOf,
   requestOf,
@@ -64,7 +62,7 @@ const loggedStateOf = ({ log }: Server): string => {
 /** Describes a server for the stage and inspector. Servers are shards, not replicas. */
 export const describeNode = (state: NodeState) => {
   const server = paxosCommitNode.of(state);
-  const { configuration, log, open, registers, self, values } = server;
+  const { configuration, open, registers, self, values } = server;
   const entries = [...open.values()];
   const locked = entries.flatMap(({ isPrepared, writes }) =>
     isPrepared ? writes.map(({ key }) => `${key} locked`) : [],
@@ -73,17 +71,10 @@ export const describeNode = (state: NodeState) => {
   const led = ledBy(server);
   return nodeDescription({
     role: roleOf(server),
-    leads: led.length > 0,
-    detail: led.length > 0 ? undefined : formatCoordinated(self.id, log.last?.transaction),
+    ...describeShard(server, values, locked, led.length > 0),
     ...(entries.length === 0 && led.length === 0 ? {} : { tone: 'active' as const }),
     belief: beliefOf(server),
     log: cellsOfLog(server),
-    logLength: log.length,
-    value: formatPreview(
-      locked.length > 0 ? locked : inKeyOrder(values).map(([key, value]) => `${key}=${value}`),
-    ),
-    replica: undefined,
-    stores: Object.fromEntries(values),
     quorums: led.map((ballot) => meterOf(server, ballot)),
     fields: {
       'holds keys': configuration.managers.includes(self.id)
@@ -157,7 +148,7 @@ export const describePart: Protocol['describePart'] = (size, total, live = []) =
   return ends
     ? {
         text: 'has a majority of acceptors',
-        brief: 'own shards',
+        brief: 'some shards',
         able: 'partly',
       }
     : { text: 'no quorum of acceptors', brief: 'no quorum', able: false };

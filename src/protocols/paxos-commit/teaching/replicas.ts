@@ -1,4 +1,4 @@
-import { defineCopies, type NodeState, type ReplicaData } from '../../../kit/internal.ts';
+import { defineCopies, defineReplica } from '../../../kit/internal.ts';
 import {
   commitMessages,
   outcomeData,
@@ -8,9 +8,9 @@ import {
 import { paxosCommitNode } from '../algorithm/paxos-commit.ts';
 
 /** Servers store different keys, so they are compared by the outcomes of the transactions that they share. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [outcomeData(paxosCommitNode.of(state).log, 'prepared')];
-};
+export const replicaData = defineReplica(paxosCommitNode, ({ log }) =>
+  outcomeData(log, 'prepared'),
+);
 
 /** A resource manager shows its own keys, and an idle acceptor its role. */
 export const copyPresentation = defineCopies(paxosCommitNode, {

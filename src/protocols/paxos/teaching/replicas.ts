@@ -2,20 +2,16 @@ import {
   decisionData,
   decisionHoldings,
   defineCopies,
-  type NodeState,
+  defineReplica,
   proposedCopies,
-  type ReplicaData,
   valueCopy,
 } from '../../../kit/internal.ts';
 import { paxosNode } from '../algorithm/paxos.ts';
 
 /** Learners are compared by the value that they know to be chosen. Acceptors may accept different values without harm. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { chosen, learners, self } = paxosNode.of(state);
-  return learners.includes(self.id)
-    ? [decisionData('the chosen value', chosen?.value ?? null)]
-    : [];
-};
+export const replicaData = defineReplica(paxosNode, ({ chosen, learners, self }) =>
+  learners.includes(self.id) ? [decisionData('the chosen value', chosen?.value ?? null)] : [],
+);
 
 /** An acceptor holds the value that it accepted last. Only a server that has learned the choice fills it. */
 export const copyPresentation = defineCopies(paxosNode, {

@@ -3,13 +3,12 @@ import {
   commandEntry,
   commandText,
   defineCopies,
+  defineReplica,
   entryCopy,
   indexPlace,
   logData,
   logHoldings,
-  type NodeState,
   operationCopies,
-  type ReplicaData,
   type ReplicaEntry,
   replicaHoldings,
   snapshotCopy,
@@ -25,29 +24,26 @@ const describeEntry = ({ request }: Pick<Executed, 'request'>): ReplicaEntry =>
   commandEntry(request === null ? 'null' : commandText(request.operation), request);
 
 /** Replicas are compared by the request at each sequence number, whatever its view. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { done, executed, log } = pbftNode.of(state);
+export const replicaData = defineReplica(pbftNode, ({ done, executed, log }) => {
   // A state transfer skips sequence numbers.
   const gap = done.findLastIndex(
     ({ number }, index) => done.length - index !== executed - number + 1,
   );
   const compactedLength = executed - (done.length - 1 - gap);
-  return [
-    logData({
-      axis: 'sequence number',
-      length: Math.max(executed, ...log.keys()),
-      committedLength: executed,
-      compactedLength,
-      entryAt: (number): Pick<(typeof done)[number], 'request'> | undefined =>
-        number > executed
-          ? log.get(number)
-          : number > compactedLength
-            ? done.at(number - executed - 1)
-            : undefined,
-      describe: describeEntry,
-    }),
-  ];
-};
+  return logData({
+    axis: 'sequence number',
+    length: Math.max(executed, ...log.keys()),
+    committedLength: executed,
+    compactedLength,
+    entryAt: (number): Pick<(typeof done)[number], 'request'> | undefined =>
+      number > executed
+        ? log.get(number)
+        : number > compactedLength
+          ? done.at(number - executed - 1)
+          : undefined,
+    describe: describeEntry,
+  });
+});
 
 const orderCopy = (entry: PrePrepare): Copy =>
   entryCopy(describeEntry(entry), indexPlace(entry.order.of.number), 'held');

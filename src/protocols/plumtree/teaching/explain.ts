@@ -4,8 +4,8 @@ import {
   explainWait,
   formatCount,
   formatList,
-  formatPreview,
   inNodeOrder,
+  lastItems,
   messageDescriber,
   type NodeId,
   type NodeState,
@@ -29,10 +29,9 @@ const describeNode = (state: NodeState) => {
     epoch: delivered.last?.id.number ?? null,
     ...(delivered.length > 0 && missing.length === 0 && { tone: 'done' }),
     belief: `has delivered ${formatCount(delivered.length, 'message')} and pushes to ${formatList(eagerPeers(peer)) || 'nobody'}`,
-    value: formatPreview(
-      delivered.slice(Math.max(0, delivered.length - SHOWN_VALUES)).map(({ value }) => value),
-      SHOWN_VALUES,
-    ),
+    value: lastItems(delivered, SHOWN_VALUES)
+      .map(({ value }) => value)
+      .join(' '),
     replica: undefined,
     fields: {
       eagerPushPeers: formatList(eagerPeers(peer)) || 'none',

@@ -2,11 +2,10 @@ import {
   type Copy,
   type CopyState,
   defineCopies,
+  defineReplica,
   deliveryData,
   deliveryHoldings,
   lastItems,
-  type NodeState,
-  type ReplicaData,
   slotPlace,
   valueCopy,
 } from '../../../kit/internal.ts';
@@ -14,19 +13,14 @@ import { plumtreeNode } from '../algorithm/node.ts';
 import type { Delivery } from '../algorithm/peer.ts';
 
 /** Peers are compared by the set of messages that they have delivered. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [
-    deliveryData(
-      plumtreeNode
-        .of(state)
-        .delivered.slice(0)
-        .map(({ id, value }) => [
-          `${id.origin}’s message ${id.number}${id.generation > 0 ? ` since restart ${id.generation}` : ''}`,
-          value,
-        ]),
-    ),
-  ];
-};
+export const replicaData = defineReplica(plumtreeNode, ({ delivered }) =>
+  deliveryData(
+    [...delivered].map(({ id, value }) => [
+      `${id.origin}’s message ${id.number}${id.generation > 0 ? ` since restart ${id.generation}` : ''}`,
+      value,
+    ]),
+  ),
+);
 
 const payloadCopy = (
   { id: { generation, number, origin }, value }: Pick<Delivery, 'id' | 'value'>,

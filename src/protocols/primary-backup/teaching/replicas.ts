@@ -1,11 +1,10 @@
 import {
   commandEntry,
   defineCopies,
+  defineReplica,
   indexPlace,
   logData,
-  type NodeState,
   plainHoldings,
-  type ReplicaData,
   type ReplicaEntry,
   replicaHoldings,
   snapshotCopy,
@@ -35,19 +34,16 @@ const describeEntry = (entry: Pick<Entry, 'changes' | 'command' | 'epoch'>): Rep
 };
 
 /** Servers are compared by their logs. The controller has none. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { controller, log, self, stable } = primaryBackupNode.of(state);
+export const replicaData = defineReplica(primaryBackupNode, ({ controller, log, self, stable }) => {
   if (controller === self.id) return [];
-  return [
-    logData({
-      length: log.length,
-      committedLength: Math.min(stable, log.length),
-      compactedLength: log.base,
-      entryAt: (index) => log.at(index),
-      describe: describeEntry,
-    }),
-  ];
-};
+  return logData({
+    length: log.length,
+    committedLength: Math.min(stable, log.length),
+    compactedLength: log.base,
+    entryAt: (index) => log.at(index),
+    describe: describeEntry,
+  });
+});
 
 /** Replicas show their logs, and a controller the in-sync replicas. */
 export const copyPresentation = defineCopies(primaryBackupNode, {

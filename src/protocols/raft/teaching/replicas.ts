@@ -1,11 +1,10 @@
 import {
   commandEntry,
   defineCopies,
+  defineReplica,
   indexPlace,
   logData,
-  type NodeState,
   operationCopies,
-  type ReplicaData,
   type ReplicaEntry,
   snapshotCopy,
   suffixCopies,
@@ -21,18 +20,15 @@ const describeEntry = (entry: Entry): ReplicaEntry => ({
 });
 
 /** Servers are compared by their logs. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { commitIndex, log } = raftNode.of(state);
-  return [
-    logData({
-      length: log.length,
-      committedLength: Math.min(commitIndex, log.length),
-      compactedLength: startOf(log),
-      entryAt: (index) => log.at(index - 1),
-      describe: describeEntry,
-    }),
-  ];
-};
+export const replicaData = defineReplica(raftNode, ({ commitIndex, log }) =>
+  logData({
+    length: log.length,
+    committedLength: Math.min(commitIndex, log.length),
+    compactedLength: startOf(log),
+    entryAt: (index) => log.at(index - 1),
+    describe: describeEntry,
+  }),
+);
 
 /** Entries travel in AppendEntries, and have the colour of their term. */
 export const copyPresentation = defineCopies(raftNode, {

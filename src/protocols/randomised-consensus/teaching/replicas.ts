@@ -2,9 +2,8 @@ import {
   decisionData,
   decisionHoldings,
   defineCopies,
-  type NodeState,
+  defineReplica,
   proposedCopies,
-  type ReplicaData,
   valueCopy,
 } from '../../../kit/internal.ts';
 import { randomisedNode } from '../algorithm/node.ts';
@@ -12,9 +11,9 @@ import { phasesOf, roundOf } from '../algorithm/rounds.ts';
 import { ABSTAIN, type Server } from '../algorithm/state.ts';
 
 /** Servers are compared by their decisions. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [decisionData('the decision', randomisedNode.of(state).decision)];
-};
+export const replicaData = defineReplica(randomisedNode, ({ decision }) =>
+  decisionData('the decision', decision),
+);
 
 /** Returns a server's decision, or else the value with which it began this round. */
 export const estimateOf = (server: Server, input: string): string => {

@@ -2,15 +2,16 @@ import {
   carrierDescriber,
   commandText,
   defineWhyNot,
+  describeLog,
   describeObstacles,
   describeValues,
   explainWait,
   formatCount,
-  lastCells,
   type NodeState,
   narrator,
   nodeDescription,
   operationIdOf,
+  valueCell,
   type WireMessage,
 } from '../../../kit/internal.ts';
 import { type Executed, type Relay, sendToAllNode } from '../algorithm/send-to-all.ts';
@@ -24,14 +25,9 @@ export const describeNode = (state: NodeState) => {
   return nodeDescription({
     role: 'Replica',
     belief: `has executed ${formatCount(length, 'write')} in order of arrival`,
-    log: lastCells(executed, ({ first, operation }) => ({
-      epoch: Number(first.slice(1)),
-      label: commandText(operation),
-      value: commandText(operation),
-      committed: true,
-    })),
-    logLength: length,
-    committedLength: length,
+    ...describeLog(executed, ({ first, operation }) =>
+      valueCell(Number(first.slice(1)), commandText(operation)),
+    ),
     ...describeValues(values),
     fields: {
       'writes executed': length,

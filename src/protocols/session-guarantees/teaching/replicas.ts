@@ -1,17 +1,14 @@
 import {
   defineCopies,
-  type NodeState,
+  defineReplica,
   operationCopies,
-  type ReplicaData,
   replicaHoldings,
 } from '../../../kit/internal.ts';
 import { storeData, versionedCopy } from '../../families/causal/replicas.ts';
 import { replicaNode } from '../algorithm/replica.ts';
 
 /** The replicas of a key are compared by their newest writes. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [storeData(replicaNode.of(state))];
-};
+export const replicaData = defineReplica(replicaNode, (server) => storeData(server));
 
 /** A client’s write waits until anti-entropy has brought the writes that its session has seen. */
 export const copyPresentation = defineCopies(replicaNode, {

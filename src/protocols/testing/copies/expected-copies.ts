@@ -1,10 +1,14 @@
 import type { CopyState, NodeState, Operation } from '../../../kit/internal.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
 import type { abdNode as abd } from '../../abd/algorithm/abd.ts';
+import type { aggregationNode as aggregation } from '../../aggregation/algorithm/node.ts';
+import { estimateOf } from '../../aggregation/algorithm/node.ts';
 import type { bimodalNode as bimodal } from '../../bimodal/algorithm/node.ts';
 import type { brachaNode as brachaBroadcast } from '../../bracha-broadcast/algorithm/node.ts';
 import type { generalsNode as byzantineGenerals } from '../../byzantine-generals/algorithm/byzantine-generals.ts';
 import type { hostNode as cacheConsistency } from '../../cache-consistency/algorithm/machine.ts';
+import { formatInput } from '../../calm/algorithm/programs.ts';
+import type { calmNode as calm } from '../../calm/algorithm/server.ts';
 import { chainAbove } from '../../casper/algorithm/checkpoints.ts';
 import type { validatorNode as casper } from '../../casper/algorithm/validator.ts';
 import type { broadcastNode as causalBroadcast } from '../../causal-broadcast/algorithm/delivery.ts';
@@ -12,6 +16,9 @@ import type { serverNode as chainReaction } from '../../chain-reaction/algorithm
 import type { chainNode as chainReplication } from '../../chain-replication/algorithm/chain-replication.ts';
 import type { chandraTouegNode as chandraToueg } from '../../chandra-toueg/algorithm/node.ts';
 import type { chordNode as chord } from '../../chord/algorithm/node.ts';
+import { formatOffset } from '../../clock-sync/algorithm/clock.ts';
+import type { clockNode as clockSync } from '../../clock-sync/algorithm/node.ts';
+import type { databaseNode as concurrencyControl } from '../../concurrency-control/algorithm/node.ts';
 import type { copsNode as cops } from '../../cops/algorithm/server.ts';
 import { valuesOf } from '../../crdt/algorithm/objects.ts';
 import type { replicaNode as crdt } from '../../crdt/algorithm/replica.ts';
@@ -21,6 +28,8 @@ import type { fastPaxosNode as fastPaxos } from '../../fast-paxos/algorithm/node
 import type { generalizedPaxosNode as generalizedPaxos } from '../../generalized-paxos/algorithm/node.ts';
 import type { gossipNode as gossip } from '../../gossip/algorithm/gossip.ts';
 import type { electionNode as leaderElection } from '../../leader-election/algorithm/node.ts';
+import type { leaseNode as leases } from '../../leases/algorithm/node.ts';
+import { LOCK_SERVICE } from '../../leases/algorithm/state.ts';
 import type { processNode as messages } from '../../messages/algorithm/process.ts';
 import type { dataCentreNode as mixedConsistency } from '../../mixed-consistency/algorithm/data-centre.ts';
 import type { multiMasterNode as multiMaster } from '../../multi-master/algorithm/multi-master.ts';
@@ -34,6 +43,7 @@ import type { siteNode as partialReplication } from '../../partial-replication/a
 import type { paxosNode as paxos } from '../../paxos/algorithm/paxos.ts';
 import type { paxosCommitNode as paxosCommit } from '../../paxos-commit/algorithm/paxos-commit.ts';
 import type { pbftNode as pbft } from '../../pbft/algorithm/pbft.ts';
+import type { plumtreeNode as plumtree } from '../../plumtree/algorithm/node.ts';
 import type { primaryBackupNode as primaryBackup } from '../../primary-backup/algorithm/primary-backup.ts';
 import type { raftNode as raft } from '../../raft/algorithm/raft.ts';
 import type { randomisedNode as randomisedConsensus } from '../../randomised-consensus/algorithm/node.ts';
@@ -41,12 +51,14 @@ import type { sendToAllNode as sendToAll } from '../../send-to-all/algorithm/sen
 import type { replicaNode as sessionGuarantees } from '../../session-guarantees/algorithm/replica.ts';
 import type { snapshotNode as snapshot } from '../../snapshot/algorithm/snapshot.ts';
 import type { spannerNode as spanner } from '../../spanner/algorithm/node.ts';
+import type { swimNode as swim } from '../../swim/algorithm/node.ts';
 import type { threePhaseNode as threePhaseCommit } from '../../three-phase-commit/algorithm/three-phase-commit.ts';
 import type { memberNode as totalOrderMulticast } from '../../total-order-multicast/algorithm/node.ts';
 import type { databaseNode as transactionalReplication } from '../../transactional-replication/algorithm/node.ts';
 import type { twoGeneralsNode as twoGenerals } from '../../two-generals/algorithm/two-generals.ts';
 import type { twoPhaseNode as twoPhaseCommit } from '../../two-phase-commit/algorithm/two-phase-commit.ts';
 import type { vrNode as viewstampedReplication } from '../../viewstamped-replication/algorithm/viewstamped-replication.ts';
+import type { groupNode as virtualSynchrony } from '../../virtual-synchrony/algorithm/node.ts';
 import type { zabNode as zab } from '../../zab/algorithm/zab.ts';
 
 type Expected = readonly [place: string | number, state: CopyState, value: string | null];
@@ -364,5 +376,73 @@ export const EXPECTED_COPIES: Readonly<Record<string, Oracle>> = {
           : [];
       }),
     ),
+  ),
+  aggregation: oracle<typeof aggregation>((node) => {
+    const rounded = estimateOf(node)?.toFixed(node.self.peers.length < 25 ? 1 : 0);
+    return stored([['estimate', rounded === undefined ? '?' : `${Number(rounded)}`]]);
+  }),
+  'clock-sync': oracle<typeof clockSync>(({ lastCorrectionMicros: micros, self }) => {
+    if (self.id === 'n1' && self.parameters.algorithm !== 'berkeley')
+      return stored([['clock', 'reference']]);
+    return stored([['clock', micros === null ? 'uncorrected' : `moved ${formatOffset(micros)}`]]);
+  }),
+  swim: oracle<typeof swim>(({ entries, role }) => {
+    if (role === 'expelled') return [];
+    const lists = ['suspect', 'failed'].flatMap(
+      (wanted) =>
+        [...entries.values()]
+          .flatMap(({ member, status }) => (status === wanted ? member : []))
+          .sort()
+          .join(' ') || [],
+    );
+    return stored((lists.length > 0 ? lists : ['']).map((list) => ['suspects', list]));
+  }),
+  calm: oracle<typeof calm>(({ inputs }) =>
+    stored([...inputs].map((each) => [`${each.origin}:${each.sequence}`, formatInput(each)])),
+  ),
+  plumtree: oracle<typeof plumtree>(({ delivered }) =>
+    stored(
+      [...delivered].map(({ id, value }) => [
+        `${id.origin}${id.generation ? `.${id.generation}` : ''}:${id.number}`,
+        value,
+      ]),
+    ),
+  ),
+  leases: oracle<typeof leases>(({ holder, jobs, role, self, values }) => {
+    if (self.id !== LOCK_SERVICE) return [...stored(values), ...requested(jobs)];
+    const status = holder ? `held by ${holder.worker}` : 'free';
+    return stored([['lock', role === 'recovering' ? role : status]]);
+  }),
+  'concurrency-control': oracle<typeof concurrencyControl>(({ locks, queue, versions }) => [
+    ...stored(
+      new Map(versions.filter((each) => each.committedAt !== null).map((each) => [each.key, each])),
+    ),
+    ...versions
+      .filter((each) => each.committedAt === null)
+      .map(({ key, value, writer }): Expected => {
+        const own = locks.filter(({ transaction }) => transaction.name === writer?.name);
+        return [
+          key,
+          own.some((lock) => lock.isExclusive && lock.key === key) ? 'locked' : 'held',
+          value,
+        ];
+      }),
+    ...writes(
+      'held',
+      queue.filter((access) => access.type === 'write'),
+    ),
+  ]),
+  'virtual-synchrony': oracle<typeof virtualSynchrony>(
+    ({ inbox, outbox, replica, topicHistory }) => {
+      const published = topicHistory.findLast(({ topicView }) => !topicView);
+      return [
+        ...stored(replica.entries),
+        ...stored(published ? [['topics', published.label]] : []),
+        ...[...outbox, ...inbox.held].flatMap(({ update: { action, key, value } }): Expected[] => {
+          if (action === undefined) return [[key, 'held', value]];
+          return action === 'publish' ? [['topics', 'held', `${key}: ${value}`]] : [];
+        }),
+      ];
+    },
   ),
 };

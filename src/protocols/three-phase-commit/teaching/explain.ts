@@ -1,7 +1,5 @@
 import {
   formatList,
-  formatPreview,
-  inKeyOrder,
   majorityOf,
   messageDescriber,
   type NodeState,
@@ -11,8 +9,8 @@ import {
 } from '../../../kit/internal.ts';
 import { cellsOfLog } from '../../families/commit/log.ts';
 import { type Read, readStyle } from '../../families/commit/reads.ts';
+import { describeShard } from '../../families/commit/replicas.ts';
 import {
-  formatCoordinated,
   formatTransactionOutcome,
   operationOf,
   requestOf,
@@ -80,17 +78,10 @@ export const describeNode = (state: NodeState) => {
   const coordinated = entries.filter(({ round }) => round !== null);
   return nodeDescription({
     role: roleOf(site),
-    leads: entries.some(isLeading),
-    detail: entries.some(isLeading) ? undefined : formatCoordinated(self.id, log.last?.transaction),
+    ...describeShard(site, values, locked, entries.some(isLeading)),
     ...(entries.length === 0 ? {} : { tone: 'active' as const }),
     belief: beliefOf(site),
     log: cellsOfLog(site),
-    logLength: log.length,
-    value: formatPreview(
-      locked.length > 0 ? locked : inKeyOrder(values).map(([key, value]) => `${key}=${value}`),
-    ),
-    replica: undefined,
-    stores: Object.fromEntries(values),
     quorums: coordinated.map((entry) => ({
       label: `${meterLabels[entry.round?.phase ?? 'asking']} ${operationOf(entry.transaction)}`,
       have: repliesReceived(entry),
@@ -144,7 +135,7 @@ export const describePart: Protocol['describePart'] = (size, total, live = []) =
   const ends = isCrashOnly || size >= majorityOf(total);
   return {
     text: ends ? 'cannot reach every shard' : 'no quorum; own shards only',
-    brief: ends ? 'local keys' : 'no quorum',
+    brief: ends ? 'some shards' : 'no quorum',
     able: 'partly',
   };
 };

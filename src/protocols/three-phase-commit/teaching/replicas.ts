@@ -1,4 +1,4 @@
-import { defineCopies, type NodeState, type ReplicaData } from '../../../kit/internal.ts';
+import { defineCopies, defineReplica } from '../../../kit/internal.ts';
 import {
   commitMessages,
   lastRole,
@@ -9,9 +9,7 @@ import {
 import { threePhaseNode } from '../algorithm/three-phase-commit.ts';
 
 /** Servers store different keys, so they are compared by the outcomes of the transactions that they share. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [outcomeData(threePhaseNode.of(state).log, 'yes')];
-};
+export const replicaData = defineReplica(threePhaseNode, ({ log }) => outcomeData(log, 'yes'));
 
 /** A site shows its own keys. A write is locked from its Yes vote until the decision. */
 export const copyPresentation = defineCopies(threePhaseNode, {

@@ -2,11 +2,10 @@ import {
   type Copy,
   type CopyState,
   defineCopies,
-  logData,
-  type NodeState,
+  defineReplica,
+  listData,
   operationIdOf,
   queueHoldings,
-  type ReplicaData,
   valueCopy,
   variableCopy,
 } from '../../../kit/internal.ts';
@@ -15,18 +14,13 @@ import { memberNode } from '../algorithm/node.ts';
 import { formatPriority, type Update } from '../algorithm/state.ts';
 
 /** Members are compared by their delivery order. Their queues may differ without harm. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { delivered } = memberNode.of(state);
-  return [
-    logData({
-      axis: 'position',
-      length: delivered.length,
-      committedLength: delivered.length,
-      entryAt: (index) => delivered.at(index - 1)?.update,
-      describe: ({ id, label, sender }) => ({ id, label, detail: `from ${sender}` }),
-    }),
-  ];
-};
+export const replicaData = defineReplica(memberNode, ({ delivered }) =>
+  listData(delivered, ({ update: { id, label, sender } }) => ({
+    id,
+    label,
+    detail: `from ${sender}`,
+  })),
+);
 
 const updateCopy = ({ id, label, request }: Update, state: CopyState): Copy =>
   valueCopy(label, state, { version: id, request: operationIdOf(request) });
@@ -37,15 +31,15 @@ export const copyPresentation = defineCopies(memberNode, {
     ['deposit()', 'interest()', 'multicast(value)'].includes(operation.kind)
       ? [valueCopy(contentOf(operation).label, 'held')]
       : [],
-  held: ({ balance, delivered, queue }) => {
-    const holdings = queueHoldings(delivered, queue, ({ priority, update }, state) => ({
-      ...updateCopy(update, state),
-      note: state === 'held' ? formatPriority(priority) : undefined,
-    }));
-    return {
-      ...holdings,
-      copies: [...holdings.copies, variableCopy('balance', balance, { label: `$${balance}` })],
-    };
-  },
+  held: ({ balance, delivered, queue }) =>
+    queueHoldings(
+      delivered,
+      queue,
+      ({ priority, update }, state) => ({
+        ...updateCopy(update, state),
+        note: state === 'held' ? formatPriority(priority) : undefined,
+      }),
+      variableCopy('balance', balance, { label: `$${balance}` }),
+    ),
   carried: (message) => ('update' in message ? updateCopy(message.update, 'held') : null),
 });

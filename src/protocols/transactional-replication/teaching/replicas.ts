@@ -1,8 +1,7 @@
 import {
   defineCopies,
-  type NodeState,
+  defineReplica,
   operationIdOf,
-  type ReplicaData,
   storeHoldings,
   versionData,
 } from '../../../kit/internal.ts';
@@ -11,16 +10,13 @@ import { databaseNode } from '../algorithm/node.ts';
 import type { Transaction } from '../algorithm/state.ts';
 
 /** Servers are compared by the version numbers of their copies. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { copies } = databaseNode.of(state);
-  return [
-    versionData({
-      versions: new Map([...copies].map(([key, copy]) => [key, [copy]])),
-      hasSeen: ({ version }, key) => version <= (copies.get(key)?.version ?? 0),
-      describe: ({ value, writer }, key) => ({ id: writer, label: `${key}=${value}` }),
-    }),
-  ];
-};
+export const replicaData = defineReplica(databaseNode, ({ copies }) =>
+  versionData({
+    versions: new Map([...copies].map(([key, copy]) => [key, [copy]])),
+    hasSeen: ({ version }, key) => version <= (copies.get(key)?.version ?? 0),
+    describe: ({ value, writer }, key) => ({ id: writer, label: `${key}=${value}` }),
+  }),
+);
 
 /** A write is locked at its coordinator, and at each replica that has prepared it. A lock may come before its value. */
 export const copyPresentation = defineCopies(databaseNode, {

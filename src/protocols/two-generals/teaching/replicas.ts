@@ -2,17 +2,15 @@ import {
   decisionData,
   decisionHoldings,
   defineCopies,
-  type NodeState,
-  type ReplicaData,
+  defineReplica,
   valueCopy,
 } from '../../../kit/internal.ts';
 import { messagesNeeded, messagesReceived, twoGeneralsNode } from '../algorithm/two-generals.ts';
 
 /** Generals are compared by what they did at the latest dawn. One who has heard of no plan stays in camp. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { begunAt, decision, role } = twoGeneralsNode.of(state);
-  return [decisionData('the plan', role === 'preparing' ? null : decision, begunAt ?? 0)];
-};
+export const replicaData = defineReplica(twoGeneralsNode, ({ begunAt, decision, role }) =>
+  decisionData('the plan', role === 'preparing' ? null : decision, begunAt ?? 0),
+);
 
 /** A general who knows the plan holds it until dawn, and then shows what it did. */
 export const copyPresentation = defineCopies(twoGeneralsNode, {

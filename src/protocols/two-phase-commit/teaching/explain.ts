@@ -4,7 +4,6 @@ import {
   describeObstacles,
   explainClientWait,
   formatList,
-  formatPreview,
   formatWithVerb,
   inKeyOrder,
   type Micros,
@@ -19,9 +18,9 @@ import {
 } from '../../../kit/internal.ts';
 import { cellsOfLog } from '../../families/commit/log.ts';
 import { explainRead, type Read, readStyle } from '../../families/commit/reads.ts';
+import { describeShard } from '../../families/commit/replicas.ts';
 import {
   coordinatorOf,
-  formatCoordinated,
   formatTransactionOutcome,
   operationOf,
   requestOf,
@@ -100,7 +99,7 @@ export const describeNode = (state: NodeState) => {
   const node = twoPhaseNode.of(state);
   const { blockedMicros, forcedLength, log, self, servers } = node;
   const locks = inKeyOrder(node.locks);
-  const values = inKeyOrder(node.values).map(([key, { value }]) => `${key}=${value}`);
+  const values = new Map([...node.values].map(([key, { value }]) => [key, value]));
   const prepared = [...node.prepared.values()];
   const coordinated = [...node.coordinated.values()];
   const locked = locks.map(([key]) => `${key} locked`);
@@ -109,15 +108,10 @@ export const describeNode = (state: NodeState) => {
   const progress = current === undefined ? 'initial' : stateIn(node, current);
   return nodeDescription({
     role: roleOf(node),
-    leads: coordinated.length > 0,
-    detail: coordinated.length > 0 ? undefined : formatCoordinated(self.id, log.last?.transaction),
+    ...describeShard(node, values, locked, coordinated.length > 0),
     ...(activeRole(node) === 'idle' ? {} : { tone: 'active' as const }),
     belief: beliefOf(node),
     log: cellsOfLog(node),
-    logLength: log.length,
-    value: formatPreview(locked.length > 0 ? locked : values),
-    replica: undefined,
-    stores: Object.fromEntries([...node.values].map(([key, { value }]) => [key, value])),
     quorums: coordinated.map(quorumOf),
     fields: {
       'holds keys': `${shardLabel(self.id, servers)} (first letter)`,
@@ -170,7 +164,7 @@ export const describeMessage = messageDescriber<Message | Read>(
 export const describePart: Protocol['describePart'] = (size, total) =>
   size === total
     ? { text: 'can commit', brief: 'can commit', able: true }
-    : { text: 'cannot reach every shard', brief: 'own shards', able: 'partly' };
+    : { text: 'cannot reach every shard', brief: 'some shards', able: 'partly' };
 
 /** Narrates events. The recovery handler narrates restarts. */
 export const narrate = narrator(rules, cite, { onRestart: () => null, joinsNotes: true });

@@ -1,4 +1,4 @@
-import { defineCopies, type NodeState, type ReplicaData } from '../../../kit/internal.ts';
+import { defineCopies, defineReplica } from '../../../kit/internal.ts';
 import {
   commitMessages,
   lastRole,
@@ -9,9 +9,7 @@ import {
 import { twoPhaseNode } from '../algorithm/two-phase-commit.ts';
 
 /** Servers store different keys, so they are compared by the outcomes of the transactions that they share. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  return [outcomeData(twoPhaseNode.of(state).log, 'prepare')];
-};
+export const replicaData = defineReplica(twoPhaseNode, ({ log }) => outcomeData(log, 'prepare'));
 
 /** A server shows its own keys. A write is locked from its Yes vote until the decision. */
 export const copyPresentation = defineCopies(twoPhaseNode, {

@@ -1,12 +1,12 @@
 import {
   defineWhyNot,
+  describeLog,
   describeMissing,
   describeObstacles,
   describeValues,
   explainWait,
   formatCount,
   formatWithVerb,
-  lastCells,
   lazyNodeDescription,
   majorityOf,
   messageDescriber,
@@ -109,13 +109,14 @@ export const describeNode: Protocol['describeNode'] = (state) => {
     },
     () => ({
       ...describeValues(store.values),
-      log: lastCells(log, (entry, index) => ({
-        epoch: entry.view,
-        label: 'members' in entry ? 'config' : formatEntry(entry),
-        committed: index <= commitNumber,
-      })),
-      logLength: log.length,
-      committedLength: commitNumber,
+      ...describeLog(
+        log,
+        (entry) => ({
+          epoch: entry.view,
+          label: 'members' in entry ? 'config' : formatEntry(entry),
+        }),
+        commitNumber,
+      ),
       quorums: [pendingQuorum(replica) ?? []].flat(),
       fields: {
         'view-number': view,

@@ -1,9 +1,8 @@
 import {
   commandEntry,
   defineCopies,
-  logData,
-  type NodeState,
-  type ReplicaData,
+  defineReplica,
+  listData,
   type ReplicaEntry,
   suffixCopies,
 } from '../../../kit/internal.ts';
@@ -17,18 +16,9 @@ const describeEntry = (entry: Entry): ReplicaEntry => ({
 });
 
 /** Replicas are compared by their logs. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { commitNumber, log } = vrNode.of(state);
-  return [
-    logData({
-      axis: 'op-number',
-      length: log.length,
-      committedLength: Math.min(commitNumber, log.length),
-      entryAt: (index) => log.at(index - 1),
-      describe: describeEntry,
-    }),
-  ];
-};
+export const replicaData = defineReplica(vrNode, ({ commitNumber, log }) =>
+  listData(log, describeEntry, Math.min(commitNumber, log.length), 'op-number'),
+);
 
 /** PREPARE carries one operation. A view change and a recovery carry the whole log. */
 export const copyPresentation = defineCopies(vrNode, {

@@ -1,6 +1,7 @@
 import {
   colouredByValue,
   defineWhyNot,
+  describeItems,
   describeMissing,
   describeObstacles,
   describeValues,
@@ -74,7 +75,6 @@ export const describeNode: Protocol['describeNode'] = (state) => {
   const trusted = trustedMembers(server);
   const topics = subscriptionsOf(server).map(({ topic }) => `#${topic}`);
   const values = describeValues(new Map(replica.entries));
-  const items = [...topics, ...(values.items ?? [])];
   return nodeDescription({
     role: roleName(server),
     leads: isSequencer(server) && hasQuorum(server),
@@ -83,8 +83,7 @@ export const describeNode: Protocol['describeNode'] = (state) => {
       ? `is in view ${view.id}, whose members are ${formatList(view.members)}`
       : 'is not a member',
     ...values,
-    items,
-    value: formatPreview(items),
+    ...describeItems([...topics, ...(values.items ?? [])]),
     ...(isMember ? {} : { replica: undefined }),
     suspects: view.members.filter((id) => !trusted.includes(id)),
     quorums: change === null ? [] : [meterOf(server, change)],

@@ -1,10 +1,9 @@
 import {
   type Copy,
   defineCopies,
+  defineReplica,
   keyCopy,
-  type NodeState,
   operationCopies,
-  type ReplicaData,
   type ReplicaLog,
   slotPlace,
   storeHoldings,
@@ -40,8 +39,7 @@ const sequenceOf = ({ history, replica, self, view }: Server): ReplicaLog<Histor
 };
 
 /** Members are compared by their view and the multicasts that they have delivered in it. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const server = groupNode.of(state);
+export const replicaData = defineReplica(groupNode, (server) => {
   const { inbox, self, view } = server;
   if (!view.members.includes(self.id)) return [];
   if (self.parameters.order === 'total') return [sequenceOf(server)];
@@ -51,16 +49,14 @@ export const replicaData = (state: NodeState): readonly ReplicaData[] => {
       (_, index) => [`${sender}’s multicast ${index + 1}`, ''] as const,
     ),
   );
-  return [
-    {
-      kind: 'decisions',
-      subject: 'the view and the multicasts delivered in it',
-      verb: 'deliver',
-      round: view.id,
-      decisions: new Map([[`view ${view.id}`, view.members.join(' ')], ...delivered]),
-    },
-  ];
-};
+  return {
+    kind: 'decisions',
+    subject: 'the view and the multicasts delivered in it',
+    verb: 'deliver',
+    round: view.id,
+    decisions: new Map([[`view ${view.id}`, view.members.join(' ')], ...delivered]),
+  };
+});
 
 const TOPICS = slotPlace('topics');
 

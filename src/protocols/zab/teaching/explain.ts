@@ -1,6 +1,7 @@
 import {
   commandText,
   defineWhyNot,
+  describeLog,
   describeMissing,
   describeObstacles,
   describeValues,
@@ -8,7 +9,6 @@ import {
   explainWait,
   formatPreview,
   inNodeOrder,
-  lastCells,
   lazyNodeDescription,
   majorityOf,
   messageDescriber,
@@ -90,13 +90,11 @@ export const describeNode: Protocol['describeNode'] = (state) => {
       ...describeValues(store.values),
       // A restarted server has delivered nothing, but its history still holds the writes.
       stores: Object.fromEntries(history.slice(delivered).reduce(applyTransaction, store).values),
-      log: lastCells(history, (each, index) => ({
-        epoch: each.zxid.epoch,
-        label: formatChange(each),
-        committed: index <= delivered,
-      })),
-      logLength: history.length,
-      committedLength: delivered,
+      ...describeLog(
+        history,
+        (each) => ({ epoch: each.zxid.epoch, label: formatChange(each) }),
+        delivered,
+      ),
       quorums: [pendingQuorum(server) ?? []].flat(),
       fields: {
         phase: phaseName(server),

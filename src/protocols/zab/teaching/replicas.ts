@@ -1,10 +1,9 @@
 import {
   commandEntry,
   defineCopies,
-  logData,
-  type NodeState,
+  defineReplica,
+  listData,
   operationCopies,
-  type ReplicaData,
   type ReplicaEntry,
   suffixCopies,
 } from '../../../kit/internal.ts';
@@ -17,18 +16,9 @@ const describeEntry = (entry: Transaction): ReplicaEntry => ({
 });
 
 /** Servers are compared by their histories. */
-export const replicaData = (state: NodeState): readonly ReplicaData[] => {
-  const { delivered, history } = zabNode.of(state);
-  return [
-    logData({
-      axis: 'position',
-      length: history.length,
-      committedLength: delivered,
-      entryAt: (index) => history.at(index - 1),
-      describe: describeEntry,
-    }),
-  ];
-};
+export const replicaData = defineReplica(zabNode, ({ delivered, history }) =>
+  listData(history, describeEntry, delivered),
+);
 
 /** Transactions travel in proposals and in the histories of discovery and synchronisation. */
 export const copyPresentation = defineCopies(zabNode, {
