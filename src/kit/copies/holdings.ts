@@ -7,6 +7,7 @@ import type {
   ReplicaLog,
   ReplicaVersions,
 } from '../../sim/protocol/replica-data.ts';
+import { entryColour } from '../figures/colours.ts';
 import {
   DECISION,
   indexPlace,
@@ -77,11 +78,8 @@ export const unorderedCopies = (
   );
 
 /** Returns the copy of a log entry or block. */
-export const entryCopy = (
-  { id, label, shortLabel = label, detail, version = detail, epoch, commands = [] }: ReplicaEntry,
-  place: Place,
-  state: CopyState,
-): Copy => {
+export const entryCopy = (entry: ReplicaEntry, place: Place, state: CopyState): Copy => {
+  const { id, label, shortLabel = label, detail, version = detail, epoch, commands = [] } = entry;
   const writes = commands.flatMap((command) => operationCopies(command));
   const write = writes.length === 1 ? writes[0] : undefined;
   const request = commands.length === 1 ? commands[0]?.request : undefined;
@@ -91,11 +89,13 @@ export const entryCopy = (
     key: write?.key,
     value: write?.value ?? null,
     label: shortLabel,
+    longLabel: entry.longLabel ?? label,
+    epoch,
     version,
     request: request && operationIdOf(request),
     contains: writes.length > 1 ? writes.map((each) => each.id) : undefined,
     state,
-    colour: epoch === undefined ? { value: label } : { epoch },
+    colour: epoch === undefined || entry.isColouredByLabel ? { value: label } : entryColour(epoch),
   };
 };
 
@@ -136,6 +136,7 @@ export const queueHoldings = <Item>(
   logHoldings(
     {
       length: delivered.length + queue.length,
+      queued: queue.length,
       copyAt: (index) => {
         const isDelivered = index >= 1 && index <= delivered.length;
         const item = isDelivered ? delivered.at(index - 1) : queue[index - delivered.length - 1];

@@ -9,14 +9,10 @@ const MAX_COLUMNS = 12;
 /** The grid widens in steps, so that its cells keep their size as most entries arrive. */
 const COLUMN_STEPS = [5, 8, MAX_COLUMNS];
 
-/**
- * Returns the servers' logs, aligned by index: their last few indices, or every index that some server
- * describes. Every view of the logs draws this grid.
- */
-export const alignLogs = (
+/** Returns the ends of the servers' logs, aligned by index. `customise` overrides parts of a cell. */
+export const logGrid = (
   input: FigureInput,
-  extent: 'end' | 'whole',
-  customise: (cell: LogCell) => Partial<FigureBox>,
+  customise: (cell: LogCell) => Partial<FigureBox> = () => ({}),
 ): GridDiagram => {
   const { nodes, protocol } = input;
   const logs = nodes.map(({ id, state }) => {
@@ -24,9 +20,8 @@ export const alignLogs = (
     return { id, log, length: log.at(-1)?.index ?? logLength };
   });
   const longest = Math.max(0, ...logs.map(({ length }) => length));
-  const last = (extent === 'end' && COLUMN_STEPS.find((step) => step >= longest)) || longest;
-  const first = Math.min(last + 1, ...logs.flatMap(({ log }) => log[0]?.index ?? []));
-  const count = extent === 'end' ? Math.min(last, MAX_COLUMNS) : last - first + 1;
+  const last = COLUMN_STEPS.find((step) => step >= longest) ?? longest;
+  const count = Math.min(last, MAX_COLUMNS);
   const indices = Array.from({ length: count }, (_, column) => last - count + 1 + column);
   return {
     kind: 'grid',
@@ -53,9 +48,3 @@ export const alignLogs = (
     legend: { filled: 'committed', outlined: 'not known to be committed', tinted: 'compacted' },
   };
 };
-
-/** Returns the ends of the servers' logs, aligned by index. `customise` overrides parts of a cell. */
-export const logGrid = (
-  input: FigureInput,
-  customise: (cell: LogCell) => Partial<FigureBox> = () => ({}),
-): GridDiagram => alignLogs(input, 'end', customise);

@@ -1,5 +1,6 @@
 import { compareReplicas, type ReplicaClaim } from '../../check/replicas/comparison.ts';
 import type { Position } from '../../check/replicas/difference.ts';
+import { describedValue } from '../../kit/copies/described.ts';
 import { describeClient } from '../../sim/clients/client.ts';
 import { type NodeId, type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -84,8 +85,8 @@ export const abilityOf = (
 /** Returns the `key=value` that all of the servers show, or null. */
 const sharedValue = ({ protocol, world }: Cluster, nodes: readonly NodeId[], key: string) => {
   const values = nodes.map((id) => {
-    const { items, value } = protocol.describeNode(world.node(id).state);
-    return (items ?? value.split(' ')).find((item) => item.startsWith(`${key}=`));
+    const value = describedValue(protocol.describeNode(world.node(id).state), key);
+    return value === null ? null : `${key}=${value}`;
   });
   return new Set(values).size === 1 ? (values[0] ?? null) : null;
 };

@@ -1,45 +1,44 @@
-import { COMPARED_ENTRIES, describeEntryAt } from '../../check/replicas/compare-logs.ts';
-import { describeVersions } from '../../check/replicas/compare-versions.ts';
+import { COMPARED_ENTRIES } from '../../check/replicas/compare-logs.ts';
+import { replicaHoldings, SNAPSHOT } from '../../kit/copies/holdings.ts';
+import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import type { ReplicaData } from '../../sim/protocol/replica-data.ts';
 import type { NodeState } from '../../sim/run/record.ts';
+import { holdingsOf } from '../cluster/copies.ts';
 
-/** An entry, version or decision that a replica has, or its knowledge that an entry is committed. */
+/** A copy that a server has, its knowledge that an entry is committed, or a write that it has locked. */
 export interface Holding {
   /** Equal at two servers that hold the same. */
   readonly id: string;
-  readonly kind: 'item' | 'commit' | 'awaited';
+  readonly kind: 'item' | 'commit' | 'lock';
   readonly label: string;
 }
 
-const listHoldings = (data: ReplicaData): readonly Holding[] => {
-  if (data.kind === 'decisions')
-    return [...data.decisions].map(([id, value]) => ({
-      id,
-      kind: value === null ? 'awaited' : 'item',
-      label: value ? `${id} (${value})` : id,
-    }));
-  if (data.kind === 'versions')
-    return [...data.versions.keys()].flatMap((key) =>
-      describeVersions(data, key).map(({ id, label }) => ({
-        id: `${key} ${id}`,
-        kind: 'item' as const,
-        label,
-      })),
-    );
-  const holdings: Holding[] = [];
-  for (let index = Math.max(1, data.length - COMPARED_ENTRIES); index <= data.length; index++) {
-    const entry = describeEntryAt(data, index);
-    const label = entry?.label ?? 'a snapshot';
-    holdings.push({ id: `${data.name} ${index} ${entry?.id}`, kind: 'item', label });
-    if (index <= data.committedLength)
-      holdings.push({ id: `${data.name} ${index}`, kind: 'commit', label });
-  }
-  return holdings;
+const copiesOf = (protocol: Protocol, state: NodeState): readonly Copy[] => {
+  const { copies, logs = [] } = holdingsOf(protocol, state);
+  const data = copies.filter(({ isVariable, place }) => !isVariable && place.kind !== 'index');
+  for (const { copyAt, length, queued = 0 } of logs)
+    for (let index = Math.max(1, length - COMPARED_ENTRIES); index <= length - queued; index++) {
+      const copy = copyAt(index);
+      if (copy) data.push(copy);
+    }
+  // Servers that show only variables may still agree on something, such as their leader.
+  return data.length === 0 && copies.length > 0
+    ? replicaHoldings(protocol.replicaData?.(state) ?? []).copies
+    : data;
 };
 
-/** Lists a server's replicated data. Of a long log, only the end is listed. */
-export const replicatedItemsOf = (
-  { replicaData }: Protocol,
-  state: NodeState,
-): readonly Holding[] => (replicaData?.(state) ?? []).flatMap(listHoldings);
+/** Lists what a server's copies show that it knows. Of a long log, only the end is listed. */
+export const replicatedItemsOf = (protocol: Protocol, server: NodeState): readonly Holding[] =>
+  copiesOf(protocol, server).flatMap((copy): Holding | Holding[] => {
+    const { place, request, state, version } = copy;
+    const id = `${copy.id} ${version} ${request}`;
+    const label = copy.id === SNAPSHOT ? 'a snapshot' : (copy.longLabel ?? copy.label);
+    if (place.kind === 'index' && protocol.logs !== 'own') {
+      const position = `${place.log} ${place.index}`;
+      const item: Holding = { id: `${position} ${id}`, kind: 'item', label };
+      return state === 'applied' ? [item, { id: position, kind: 'commit', label }] : item;
+    }
+    if (state === 'held') return [];
+    const kind = state === 'locked' ? 'lock' : 'item';
+    return { id: `${kind} ${place.kind === 'slot' ? place.name : ''} ${id}`, kind, label };
+  });

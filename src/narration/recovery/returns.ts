@@ -13,6 +13,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import type { Claim } from '../model/claim.ts';
 import { formatPosition } from '../outcomes/replica-sentences.ts';
+import { replicatedItemsOf } from './holdings.ts';
 
 type Standings = ReadonlyMap<NodeId, ReplicaStanding>;
 
@@ -42,6 +43,13 @@ const restarts = ({ entry: { intervention: action } }: InterventionRecord, id: N
 const reconnects = ({ entry: { intervention: action } }: InterventionRecord): boolean =>
   action.kind === 'mend' ? [action.from, action.to].every(isServerId) : action.kind === 'heal';
 
+/** Finds the servers that lack another's copy, for a protocol whose replicas cannot be compared. */
+const findLacking = (protocol: Protocol, servers: readonly NodeView[]): readonly NodeView[] => {
+  const held = servers.map(({ state }) => replicatedItemsOf(protocol, state).map(({ id }) => id));
+  const { size } = new Set(held.flat());
+  return servers.filter((_, index) => new Set(held[index]).size < size);
+};
+
 /** Finds the servers that the last action has brought back, and those that are still outdated after the action before it. */
 export const recoveryOf = (
   { interventions, protocol }: Run,
@@ -55,10 +63,14 @@ export const recoveryOf = (
   const standings: Standings = comparisonOf(protocol, world)?.standings ?? new Map();
   const epochOf = ({ state }: NodeView): number => descriptionOf(protocol, state).epoch ?? 0;
   const latestEpoch = Math.max(...running.map(epochOf));
+  const lacking =
+    protocol.replicaData || !recent.some(reconnects) ? [] : findLacking(protocol, running);
   const outdated = running
     .filter(
       (server) =>
-        (standings.get(server.id) ?? 'current') !== 'current' || epochOf(server) < latestEpoch,
+        (standings.get(server.id) ?? 'current') !== 'current' ||
+        lacking.includes(server) ||
+        epochOf(server) < latestEpoch,
     )
     .map(({ id }) => id);
   const restarted = running

@@ -30,15 +30,17 @@ interface RecoveryStep {
   readonly gained: readonly Holding[];
 }
 
-/** Finds the events in which a server first learns of a later epoch, of missed data and of a missed commit. */
+/** Finds the events in which a server first learns of a later epoch, of missed data, and of a missed commit or abort. */
 const followServer = (
   { id: node, state }: NodeView,
   { log: { protocol }, records }: Forecast,
   cluster: { readonly epoch: number; readonly holdings: readonly Holding[] },
 ): readonly RecoveryStep[] => {
-  const isHeld = ({ kind }: Holding): boolean => kind !== 'awaited';
-  const missing = new Set(cluster.holdings.map(({ id }) => id));
-  for (const { id } of replicatedItemsOf(protocol, state).filter(isHeld)) missing.delete(id);
+  const own = replicatedItemsOf(protocol, state);
+  const locks = own.filter(({ kind }) => kind === 'lock');
+  const missing = new Set(cluster.holdings.flatMap(({ id, kind }) => (kind === 'lock' ? [] : id)));
+  for (const { id } of own) missing.delete(id);
+  for (const { id } of locks) missing.add(id);
   const oldEpoch = descriptionOf(protocol, state).epoch ?? 0;
   let lacksEpoch = oldEpoch < cluster.epoch;
   const steps: RecoveryStep[] = [];
@@ -49,8 +51,10 @@ const followServer = (
     const now = lacksEpoch && kind === 'deliver' ? (descriptionOf(protocol, after).epoch ?? 0) : 0;
     const epoch =
       now > oldEpoch && before && now !== descriptionOf(protocol, before).epoch ? now : null;
-    const gained = replicatedItemsOf(protocol, after).filter(
-      (each) => isHeld(each) && missing.delete(each.id),
+    const held = missing.size > 0 ? replicatedItemsOf(protocol, after) : [];
+    const released = locks.filter(({ id }) => held.every((each) => each.id !== id));
+    const gained = [...held.filter((each) => each.kind !== 'lock'), ...released].filter(({ id }) =>
+      missing.delete(id),
     );
     if (epoch !== null) lacksEpoch = false;
     const isFirstGain =
@@ -72,10 +76,12 @@ const describeChange = (
 ): readonly string[] => {
   const items = gained.filter(({ kind }) => kind === 'item');
   const labels = formatTruncatedList([...new Set(items.map(({ label }) => label))], MAX_LABELS);
-  const data =
-    items.length > 0
-      ? `obtains ${labels}, which it lacked`
-      : `learns that the entries up to ${gained.at(-1)?.label} are committed`;
+  const last = gained.at(-1);
+  const news =
+    last?.kind === 'lock'
+      ? `releases its lock for ${last.label}`
+      : `learns that the entries up to ${last?.label} are committed`;
+  const data = items.length > 0 ? `obtains ${labels}, which it lacked` : news;
   return [
     ...(epoch === null ? [] : [`moves to ${epochWord} ${epoch}`]),
     ...(gained.length > 0 ? [data] : []),
@@ -119,7 +125,11 @@ export const findRecoveryStops = (
     .filter(({ record }) => !narrated.has(record.index))
     .sort((one, other) => one.record.index - other.record.index);
   return groupBy(steps, ({ epoch, gained, record }) =>
-    JSON.stringify([epoch, gained, notesOf(record).map(({ id }) => id)]),
+    JSON.stringify([
+      epoch,
+      gained.filter(({ kind }) => kind !== 'lock'),
+      notesOf(record).map(({ id }) => id),
+    ]),
   )
     .flatMap(([first, ...later]): Stop | [] => {
       if (first === undefined) return [];

@@ -23,6 +23,10 @@ export interface Copy {
   readonly value: string | null;
   /** The chip's text: `x=1`, `no-op`. */
   readonly label: string;
+  /** Replaces `label` in tables, which have more room. */
+  readonly longLabel?: string | undefined;
+  /** The term, ballot or view of a log entry. */
+  readonly epoch?: number | undefined;
   /** Tells different copies with one ID and place apart: `n1:1`, `term 3`. */
   readonly version?: string | undefined;
   /** A remark that is true only at this server: `accepted in 3`, `hint for n2`. */
@@ -41,6 +45,8 @@ export interface Copy {
 export interface HeldLog {
   readonly name?: string | undefined;
   readonly length: number;
+  /** The number of entries at its end that wait in a queue, and may still change places. */
+  readonly queued?: number;
   /** Returns the copy at an index, counted from 1; undefined for a hole. */
   readonly copyAt: (index: number) => Copy | undefined;
 }
@@ -55,6 +61,8 @@ export interface Holdings {
   /** Set if the server should get every message that has a slot elsewhere. With none anywhere, it shows one empty slot. */
   readonly ownsEverySlot?: boolean;
   readonly logs?: readonly HeldLog[] | undefined;
+  /** Set if the description's `log` only lists these copies again, so that tables leave it out. */
+  readonly replacesLog?: boolean;
   /** Replaces the description's role on the stage, and is always written: `Wants B`. */
   readonly role?: string | undefined;
 }

@@ -19,6 +19,10 @@ export interface ReplicaEntry extends ReplicaItem {
   readonly version?: string;
   /** The term, ballot or view that colours its chip. By default its label does. */
   readonly epoch?: number;
+  /** Set if its label colours it although it has an epoch. */
+  readonly isColouredByLabel?: boolean;
+  /** Replaces the label in tables. */
+  readonly longLabel?: string;
   /** Decides whether its chip is filled, where entries are committed out of order. */
   readonly isCommitted?: boolean;
   readonly commands?: readonly { readonly request: RequestId; readonly operation: Operation }[];

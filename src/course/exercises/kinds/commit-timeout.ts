@@ -15,7 +15,7 @@ const OUTCOMES = {
 const outcomeAt = (run: Run, id: string): keyof typeof OUTCOMES => {
   const { state } = run.world.node(id);
   if (state.value === 'blocked') return 'Wait';
-  return run.protocol.describeNode(state).value?.includes('=1') ? 'Commit' : 'Abort';
+  return Object.keys(run.protocol.describeNode(state).stores ?? {}).length > 0 ? 'Commit' : 'Abort';
 };
 
 /** Asks for the result of cooperative termination on each side of a partition. */

@@ -34,13 +34,15 @@ const stampedCopies = (
 /** A replica shows each value with its timestamp. A coordinator holds a write until it has chosen one. */
 export const copyPresentation = defineCopies(abdNode, {
   contactRole: 'Coordinator',
-  held: ({ copies, operations }) =>
-    keyHoldings(
+  held: ({ copies, operations }) => ({
+    ...keyHoldings(
       [...copies].flatMap(([key, copy]) => stampedCopies(key, copy)),
       [...operations.values()].flatMap(({ key, phase, write }) =>
         phase === 'query' && write !== undefined ? keyCopy(key, write, 'held') : [],
       ),
     ),
+    replacesLog: true,
+  }),
   carried: (message, operation) => {
     if (message.type === 'record') return stampedCopies(message.key, message.copy);
     return message.type === 'queryReply' && operation && 'key' in operation

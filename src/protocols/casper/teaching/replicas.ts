@@ -15,11 +15,13 @@ import { type Block, chainAbove } from '../algorithm/checkpoints.ts';
 import { validatorNode } from '../algorithm/validator.ts';
 import { blockName } from '../algorithm/votes.ts';
 
-const describeEntry = ({ id, transactions }: Block): ReplicaEntry => ({
+const describeEntry = ({ id, slot, transactions }: Block): ReplicaEntry => ({
   id,
   label: blockName(id),
   shortLabel: `${blockName(id)} ${blockLabel('', transactions)}`.trimEnd(),
   version: blockName(id),
+  epoch: slot,
+  isColouredByLabel: true,
   commands: transactions,
 });
 

@@ -19,8 +19,8 @@ export const replicaData = defineReplica(broadcastNode, ({ log }) =>
   ),
 );
 
-const broadcastCopy = ({ id, value }: Broadcast, state: CopyState): Copy =>
-  valueCopy(value, state, { version: id });
+const broadcastCopy = ({ id, sequence, value }: Broadcast, state: CopyState): Copy =>
+  valueCopy(value, state, { epoch: sequence, version: id });
 
 /** A process shows its messages in its own order of delivery, those that it holds back, and its vector clock. */
 export const copyPresentation = defineCopies(broadcastNode, {

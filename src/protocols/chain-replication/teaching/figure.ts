@@ -4,10 +4,12 @@ import {
   type GraphDiagram,
   type GraphVertex,
   logGrid,
+  replicaHoldings,
   sequenceDiagram,
 } from '../../../kit/internal.ts';
 import type { Message } from '../algorithm/state.ts';
 import { chainPicture, type Link } from './chain-picture.ts';
+import { replicaData } from './replicas.ts';
 
 const MAX_KEYS = 3;
 
@@ -42,10 +44,11 @@ export const figures: Figures = (input) => {
     vertices: links.map(vertexOf),
     edges: links.slice(1).map(({ id }, index) => ({ from: links[index]?.id ?? id, to: id })),
   };
+  const copies = input.nodes.flatMap(({ state }) => replicaHoldings(replicaData(state)).copies);
   // The usual short text, `c1` for configuration 1, would read as a client's name.
   const histories = logGrid(input, ({ label }) => ({
     details: [],
-    shortText: label.slice(label.indexOf('=') + 1),
+    shortText: copies.find((copy) => copy.label === label)?.value ?? label,
   }));
   // A removed server's pending updates may conflict with the chain's.
   const outside = histories.rows.filter(

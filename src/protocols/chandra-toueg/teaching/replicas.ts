@@ -30,12 +30,17 @@ const commandCopy = (command: Command, state: CopyState): Copy =>
 
 /** A server’s estimate follows its delivered commands, in the positions that a decision would give it. */
 export const copyPresentation = defineCopies(chandraTouegNode, {
-  held: ({ awaiting, decisions, delivered, estimate, pending }) => {
+  held: ({ awaiting, decisions, delivered, estimate, instance, pending }) => {
     const batch = awaiting === 'input' ? [] : estimate.batch;
-    const holdings = queueHoldings<Command>(delivered, batch, (command, state) => ({
-      ...commandCopy(command, state),
-      note: state === 'held' ? `estimate, ts ${estimate.timestamp}` : undefined,
-    }));
+    const holdings = queueHoldings<Command & { instance?: number }>(
+      delivered,
+      batch,
+      (command, state) => ({
+        ...commandCopy(command, state),
+        epoch: command.instance ?? instance,
+        note: state === 'held' ? `estimate, ts ${estimate.timestamp}` : undefined,
+      }),
+    );
     const known = new Map(
       [pending, ...decisions.values()].flat().map((each) => [operationIdOf(each.request), each]),
     );

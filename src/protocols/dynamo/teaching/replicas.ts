@@ -46,7 +46,7 @@ export const copyPresentation = defineCopies(dynamoNode, {
           note: `${known?.note ?? 'hint for'} ${home}`,
         });
       }
-    return { ...holdings, copies: [...copies.values()] };
+    return { ...holdings, copies: [...copies.values()], replacesLog: true };
   },
   carried: (message, operation) => {
     if (message.type === 'forward') return operationCopies(message);

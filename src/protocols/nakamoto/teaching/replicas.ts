@@ -1,4 +1,5 @@
 import {
+  commandText,
   defineCopies,
   defineReplica,
   entryCopy,
@@ -18,6 +19,9 @@ const describeEntry = (block: Block): ReplicaEntry => ({
   id: block.name,
   label: formatBlock(block),
   shortLabel: blockLabel(`#${block.height} ${block.miner}`, block.commands),
+  longLabel:
+    block.commands.map(({ operation }) => commandText(operation)).join(', ') ||
+    `block #${block.height}`,
   version: block.name,
   epoch: Number(block.miner.slice(1)),
   commands: block.commands.flatMap(({ operation, request }) =>

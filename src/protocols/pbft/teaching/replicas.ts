@@ -20,8 +20,14 @@ import { pbftNode } from '../algorithm/pbft.ts';
 import type { Executed } from '../algorithm/replica.ts';
 import { phaseAt } from './request-state.ts';
 
-const describeEntry = ({ request }: Pick<Executed, 'request'>): ReplicaEntry =>
-  commandEntry(request === null ? 'null' : commandText(request.operation), request);
+const describeEntry = (entry: Executed | PrePrepare): ReplicaEntry => ({
+  ...commandEntry(
+    entry.request === null ? 'null' : commandText(entry.request.operation),
+    entry.request,
+  ),
+  epoch: 'order' in entry ? entry.order.of.view : entry.view,
+  isColouredByLabel: true,
+});
 
 /** Replicas are compared by the request at each sequence number, whatever its view. */
 export const replicaData = defineReplica(pbftNode, ({ done, executed, log }) => {
@@ -35,7 +41,7 @@ export const replicaData = defineReplica(pbftNode, ({ done, executed, log }) => 
     length: Math.max(executed, ...log.keys()),
     committedLength: executed,
     compactedLength,
-    entryAt: (number): Pick<(typeof done)[number], 'request'> | undefined =>
+    entryAt: (number) =>
       number > executed
         ? log.get(number)
         : number > compactedLength

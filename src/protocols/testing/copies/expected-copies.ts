@@ -409,7 +409,15 @@ export const EXPECTED_COPIES: Readonly<Record<string, Oracle>> = {
     ),
   ),
   leases: oracle<typeof leases>(({ holder, jobs, role, self, values }) => {
-    if (self.id !== LOCK_SERVICE) return [...stored(values), ...requested(jobs)];
+    if (self.id !== LOCK_SERVICE)
+      return [
+        ...stored(values),
+        ...jobs.flatMap((job): Expected[] =>
+          'key' in job.operation && job.operation.kind !== 'get'
+            ? [[job.operation.key, 'held', writtenBy(job)]]
+            : [],
+        ),
+      ];
     const status = holder ? `held by ${holder.worker}` : 'free';
     return stored([['lock', role === 'recovering' ? role : status]]);
   }),

@@ -37,6 +37,7 @@ export const copyPresentation = defineCopies(memberNode, {
       queue,
       ({ priority, update }, state) => ({
         ...updateCopy(update, state),
+        epoch: priority.number,
         note: state === 'held' ? formatPriority(priority) : undefined,
       }),
       variableCopy('balance', balance, { label: `$${balance}` }),

@@ -1,4 +1,5 @@
 import {
+  entryColour,
   type FigureBox,
   type FigureInput,
   type Figures,
@@ -44,7 +45,7 @@ const viewsOf = (input: FigureInput): GridDiagram => ({
     const replica = vrNode.of(state);
     const viewBox = (view: number): FigureBox => ({
       text: `view ${view}`,
-      colour: { epoch: view },
+      colour: entryColour(view),
       style: 'tinted',
     });
     const cells: readonly FigureBox[] = [

@@ -54,11 +54,12 @@ interface CellProps {
 }
 
 const Cell = memo(({ box, legend, isNarrow, subject }: CellProps) => {
-  const { text, shortText, style = 'outlined', isMarked = false } = box;
+  const { text, shortText, details = [], style = 'outlined', isMarked = false } = box;
   const asks = subject !== null && style === 'outlined';
   const Tag = asks ? 'button' : 'span';
   const tip = [
     style === 'tinted' ? legend.tinted : isNarrow && text,
+    details.join(', '),
     asks && 'Why is it not committed?',
   ];
   return (
@@ -94,13 +95,21 @@ const Cell = memo(({ box, legend, isNarrow, subject }: CellProps) => {
 interface GridTableProps {
   /** A grid with a row for each server. Columns that belong to a node follow those of its axis. */
   readonly grid: GridDiagram;
+  readonly title: string;
+  readonly showsTitle: boolean;
   readonly caption: string;
   /** Whether the inspector can explain why an entry is uncommitted. */
   readonly explainsEntries: boolean;
 }
 
 /** Draws a grid figure as a table, which scrolls and which a keyboard or screen reader can traverse. */
-export const GridTable = ({ grid, caption, explainsEntries }: GridTableProps) => {
+export const GridTable = ({
+  grid,
+  title,
+  showsTitle,
+  caption,
+  explainsEntries,
+}: GridTableProps) => {
   const { axis, columns, rows, legend } = grid;
   const indices = axis === undefined ? [] : columns.filter(({ node }) => node === undefined);
   const { scroller, firstWhole, onScroll } = useFittedColumns(indices.at(-1)?.label);
@@ -109,11 +118,12 @@ export const GridTable = ({ grid, caption, explainsEntries }: GridTableProps) =>
       ref={scroller}
       className={styles['scroller']}
       role="region"
-      aria-label="Logs"
+      aria-label={title}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which the keyboard must be able to do
       tabIndex={0}
       onScroll={onScroll}
     >
+      {showsTitle && <p className={styles['title']}>{title}</p>}
       <table className={styles['table']} data-close={rows.length > MAX_WIDE_ROWS}>
         <caption className="unseen">{caption}</caption>
         <thead>

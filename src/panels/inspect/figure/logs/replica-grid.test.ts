@@ -3,19 +3,41 @@ import { figureInput } from '../../../../kit/figures/input.ts';
 import { logGrid } from '../../../../kit/figures/log-grid.ts';
 import { multiMaster } from '../../../../protocols/multi-master/index.ts';
 import { raft } from '../../../../protocols/raft/index.ts';
+import { twoPhaseCommit } from '../../../../protocols/two-phase-commit/index.ts';
+import { viewstampedReplication } from '../../../../protocols/viewstamped-replication/index.ts';
 import type { GridDiagram } from '../../../../sim/protocol/figure.ts';
-import type { FigureInput } from '../../../../sim/protocol/parts/presentation.ts';
 import type { Protocol } from '../../../../sim/protocol/protocol.ts';
 import { Run } from '../../../../sim/run/run.ts';
-import { replicaGrid } from './replica-grid.ts';
+import { defineStories } from '../../../../story/parse-story.ts';
+import { failureDetector } from '../../../../tools/protocol-template/index.ts';
+import { cssColour } from '../../../../ui/epoch.ts';
+import { replicaGrids } from './replica-grid.ts';
 
-const inputAt = (protocol: Protocol, scenario: string, atMicros: number): FigureInput => {
+const runAt = (protocol: Protocol, scenario: string, atMicros: number): Run => {
   const found = protocol.scenarios.find(({ id }) => id === scenario);
   if (found === undefined) throw new Error(`There is no scenario ${scenario}.`);
   const run = Run.start(protocol, found.scenario);
   run.advanceTo(atMicros);
-  return figureInput(run);
+  return run;
 };
+
+const replicaGrid = (run: Run) => replicaGrids(run)[0] as GridDiagram;
+
+const texts = (grid?: GridDiagram) =>
+  grid?.rows.map(({ cells }) => cells.map((cell) => cell?.text).join());
+
+const play = (protocol: Protocol, script: string, atMillis: number): Run =>
+  runAt(
+    {
+      ...protocol,
+      scenarios: defineStories(
+        `# test: Test (ends 1 s)\nA test.\nwith nodes 3, clients 1\n${script}`,
+        protocol,
+      ).scenarios,
+    },
+    'test',
+    atMillis * 1000,
+  );
 
 /** Formats a row as each entry's epoch, in brackets if it is uncommitted, or `.` if it is missing. */
 const signs = ({ rows }: GridDiagram, id: string): string | undefined =>
@@ -34,10 +56,10 @@ const marked = ({ columns, rows }: GridDiagram): readonly string[] =>
   );
 
 describe('the grid of logs', () => {
-  const partitioned = replicaGrid(inputAt(raft, 'wrong-side', 1_284_000), raft);
+  const partitioned = replicaGrid(runAt(raft, 'wrong-side', 1_284_000));
 
   it('holds the seven logs of Figure 7, aligned by index', () => {
-    const grid = replicaGrid(inputAt(raft, 'figure-7', 0));
+    const grid = replicaGrid(runAt(raft, 'figure-7', 0));
     expect(grid.columns.map(({ label }) => label).join(' ')).toBe('1 2 3 4 5 6 7 8 9 10 11 12');
     expect(grid.rows.map(({ label }) => label).join(' ')).toBe('n1 n2 n3 n4 n5 n6 n7');
     expect(signs(grid, 'n1')).toBe('(1) (1) (1) (4) (4) (5) (5) (6) (6) (6) . .');
@@ -46,9 +68,9 @@ describe('the grid of logs', () => {
   });
 
   it('reaches further back than the figure', () => {
-    const input = inputAt(raft, 'playground', 10_000_000);
-    const indices = replicaGrid(input).columns.filter(({ node }) => node === undefined);
-    const { columns } = logGrid(input);
+    const run = runAt(raft, 'playground', 10_000_000);
+    const indices = replicaGrid(run).columns.filter(({ node }) => node === undefined);
+    const { columns } = logGrid(figureInput(run));
     expect(indices.length).toBeGreaterThan(columns.length);
     expect(indices.slice(-columns.length)).toEqual(columns);
   });
@@ -85,22 +107,37 @@ describe('servers without logs', () => {
   it('are compared by their values, key by key', () => {
     const [first] = multiMaster.scenarios;
     if (first === undefined) throw new Error('There is no scenario.');
-    const grid = replicaGrid(inputAt(multiMaster, first.id, first.opensAtMicros ?? 1_000_000));
+    const grid = replicaGrid(runAt(multiMaster, first.id, first.opensAtMicros ?? 1_000_000));
     expect(grid.axis).toBeUndefined();
     expect(grid.columns.length).toBeGreaterThan(0);
     expect(grid.rows).toHaveLength(first.scenario.nodes);
     for (const { cells } of grid.rows) expect(cells).toHaveLength(grid.columns.length);
   });
 
-  it('are marked if they differ from the most common value', () => {
-    const replicas = [[['x', ['1', '2']]], [['x', ['1']]], [['x', ['1']]], []];
-    const stub = {
-      protocol: { describeNode: (replica: unknown) => ({ replica, log: [], logLength: 0 }) },
-      nodes: replicas.map((state, index) => ({ id: `n${index + 1}`, status: 'down', state })),
-    };
-    // Only what the grid reads is there.
-    const grid = replicaGrid(stub as never);
-    expect(grid.rows.map(({ cells }) => cells[0]?.text)).toEqual(['1 | 2', '1', '1', '']);
-    expect(marked(grid)).toEqual(['n1 x', 'n4 x']);
+  it('are marked if they lack a value', () => {
+    const grid = replicaGrid(play(multiMaster, '1 ms isolate n3\n10 ms c1 put x=a to n1', 500));
+    expect(texts(grid)).toEqual(['a', 'a', '']);
+    expect(marked(grid)).toEqual(['n3 x']);
   });
+
+  it('show a locked write at its shard alone, above the write-ahead logs', () => {
+    const [values, records] = replicaGrids(
+      play(twoPhaseCommit, '1 ms crash n3\n10 ms c1 transaction b=1 c=1 to n1', 80),
+    );
+    expect(texts(values)).toEqual(['', 'b=1 (locked)', '']);
+    expect(values && marked(values)).toEqual([]);
+    expect(texts(records)?.[1]).toMatch(/prepare/i);
+  });
+
+  it('show the variables of the template, which a crash erases', () => {
+    const grid = replicaGrid(runAt(failureDetector, 'crash', 800_000));
+    expect(grid.columns.map(({ label }) => label)).toEqual(['missed', 'suspects']);
+    expect(grid.rows.map(({ cells }) => cells[1]?.text)).toEqual(['[n3]', '[n3]', '']);
+  });
+});
+
+it('colours the entries of view 0', () => {
+  const { rows } = replicaGrid(play(viewstampedReplication, '10 ms c1 put x=1 to n1', 500));
+  expect(rows[0]?.cells[0]).toMatchObject({ shortText: '0', text: 'x=1' });
+  expect(cssColour(rows[0]?.cells[0]?.colour)).not.toBe(cssColour('neutral'));
 });

@@ -1,12 +1,17 @@
 import { compareReplicas, type ReplicaComparison } from '../../../../check/replicas/comparison.ts';
-import { nodeHeading } from '../../../../kit/figures/input.ts';
-import { alignLogs } from '../../../../kit/figures/log-grid.ts';
-import type { FigureBox, GridDiagram } from '../../../../sim/protocol/figure.ts';
+import { SNAPSHOT } from '../../../../kit/copies/holdings.ts';
+import { figureInput, nodeHeading } from '../../../../kit/figures/input.ts';
+import { holdingsOf } from '../../../../narration/cluster/copies.ts';
+import { stateOnDisk } from '../../../../narration/cluster/state-on-disk.ts';
+import { lastEntries, logsOf, valuesOf } from '../../../../narration/cluster/stored-data.ts';
+import type { Copy, HeldLog } from '../../../../sim/protocol/copies.ts';
+import type { FigureBox, FigureHeading, GridDiagram } from '../../../../sim/protocol/figure.ts';
 import type { FigureInput } from '../../../../sim/protocol/parts/presentation.ts';
-import type { Protocol } from '../../../../sim/protocol/protocol.ts';
+import type { Run } from '../../../../sim/run/run.ts';
 import { conflictIn } from '../mark-replicas.ts';
 
-const nameOf = ({ text, details = [] }: FigureBox): string => [text, ...details].join(' ');
+const nameOf = ({ text, shortText, details = [] }: FigureBox): string =>
+  [text, shortText, ...details].join(' ');
 
 /** Returns the most frequent box's name. The first wins a tie. */
 const mostFrequent = (boxes: readonly FigureBox[]): string | undefined => {
@@ -18,7 +23,7 @@ const mostFrequent = (boxes: readonly FigureBox[]): string | undefined => {
 /** Marks the cells that differ from the committed one in their column, or else from the most common one. */
 const markDifferences = (grid: GridDiagram): GridDiagram => {
   const isKnown = (cell: FigureBox | null | undefined): cell is FigureBox =>
-    cell != null && cell.style !== 'tinted';
+    cell != null && cell.style !== 'tinted' && cell.style !== 'plain';
   const usual = grid.columns.map((_, index) => {
     const boxes = grid.rows.map(({ cells }) => cells[index]).filter(isKnown);
     return mostFrequent(boxes.filter(({ style }) => style === 'filled')) ?? mostFrequent(boxes);
@@ -89,60 +94,132 @@ const withProgress = (grid: GridDiagram, { nodes, protocol }: FigureInput): Grid
   };
 };
 
-const textOf = (value: unknown): string => {
-  if (Array.isArray(value)) return value.map(textOf).join(' | ');
-  return typeof value === 'string' ? value : JSON.stringify(value);
-};
+/** One server's row in every table. */
+interface Server {
+  readonly heading: FigureHeading;
+  readonly logs: readonly HeldLog[];
+  readonly values: ReadonlyMap<string, readonly Copy[]>;
+  /** Returns whether it should have a copy in the place of another server's. */
+  readonly shares: (copy: Copy) => boolean;
+}
 
-/** Reads key-value pairs from a replica that is a list of pairs or an object. */
-const pairsOf = (replica: unknown): ReadonlyMap<string, string> => {
-  if (Array.isArray(replica)) {
-    return new Map(
-      replica.map((item: unknown, index) =>
-        Array.isArray(item) ? [textOf(item[0]), textOf(item[1])] : [`${index + 1}`, textOf(item)],
-      ),
-    );
-  }
-  if (typeof replica === 'object' && replica !== null) {
-    return new Map(Object.entries(replica).map(([key, value]) => [key, textOf(value)]));
-  }
-  return new Map();
-};
-
-const valueGrid = (input: FigureInput): GridDiagram => {
-  const servers = input.nodes.map(({ id, state }) => {
-    const { columns, replica } = input.protocol.describeNode(state);
-    return { id, pairs: pairsOf(columns ?? replica) };
+/** A crashed server has only what is on its disk, as on the stage. */
+const serversOf = (run: Run, input: FigureInput): readonly Server[] =>
+  input.nodes.map(({ id, state: last, status }) => {
+    const { protocol } = run;
+    const state = status === 'down' ? stateOnDisk(run, id) : last;
+    const heading = nodeHeading(input, id);
+    const { colour, detail } = heading;
+    return {
+      heading:
+        typeof colour === 'object' && 'epoch' in colour
+          ? { ...heading, detail: `${detail}, ${protocol.epochWord} ${colour.epoch}` }
+          : heading,
+      logs: state ? logsOf(protocol, state) : [],
+      values: state ? valuesOf(protocol, state) : new Map(),
+      shares: ({ isVariable, place }) =>
+        place.kind === 'key'
+          ? holdingsOf(protocol, last).ownsKey?.(place.key) === true
+          : !isVariable,
+    };
   });
-  const keys = [...new Set(servers.flatMap(({ pairs }) => [...pairs.keys()]))].sort();
+
+const entryBox = (log: HeldLog | undefined, index: number): FigureBox | null => {
+  if (log === undefined || index > log.length) return null;
+  const copy = log.copyAt(index);
+  if (copy === undefined || copy.id === SNAPSHOT) return { text: '…', style: 'tinted' };
+  const { colour, epoch, label, longLabel = label, state } = copy;
+  return {
+    text: longLabel,
+    ...(epoch !== undefined && { shortText: `${epoch}` }),
+    colour,
+    style: state === 'applied' ? 'filled' : 'outlined',
+  };
+};
+
+/** Aligns the logs with one name. Every server's last entries have columns, however far it lags. */
+const entryGrid = (servers: readonly Server[], name: string): GridDiagram => {
+  const logs = servers.map((server) => server.logs.find((log) => (log.name ?? '') === name));
+  const indices = [
+    ...new Set(
+      logs.flatMap((log) => [...lastEntries(log).map(({ index }) => index), log?.length ?? 0]),
+    ),
+  ]
+    .filter((index) => index > 0)
+    .sort((a, b) => a - b);
   return {
     kind: 'grid',
-    columns: keys.map((label) => ({ label })),
-    rows: servers.map(({ id, pairs }) => ({
-      ...nodeHeading(input, id),
-      cells: keys.map((key) => ({
-        text: pairs.get(key) ?? '',
-        style: pairs.has(key) ? 'outlined' : 'dashed',
-      })),
+    axis: 'index',
+    log: name,
+    columns: indices.map((index) => ({ label: `${index}` })),
+    rows: servers.map(({ heading }, row) => ({
+      ...heading,
+      cells: indices.map((index) => entryBox(logs[row], index)),
+    })),
+    legend: {
+      filled: 'committed',
+      outlined: 'not known to be committed',
+      tinted: 'compacted or not known',
+    },
+  };
+};
+
+const valueText = ({ isVariable, label, note, place, state, value }: Copy): string => {
+  if (isVariable) return label;
+  // A pending operation keeps its label, because its value need not be the key's next one.
+  if (state !== 'applied') return `${label} (${note ?? state})`;
+  return place.kind === 'key' ? value || label : label;
+};
+
+const valueBox = (copies: readonly Copy[]): FigureBox => {
+  const text = copies.map(valueText).sort().join(' | ');
+  const data = copies.filter(({ isVariable }) => !isVariable);
+  if (data.length === 0) return { text, style: 'plain' };
+  return {
+    text,
+    details: data.flatMap(({ version }) => version ?? []).sort(),
+    colour: (data.length === 1 && data[0]?.colour) || 'neutral',
+    style: data.every(({ state }) => state === 'applied') ? 'filled' : 'outlined',
+  };
+};
+
+const valueGrid = (servers: readonly Server[]): GridDiagram => {
+  const samples = [...new Map(servers.flatMap(({ values }) => [...values]))].sort(([a], [b]) =>
+    a.localeCompare(b, 'en', { numeric: true }),
+  );
+  return {
+    kind: 'grid',
+    columns: samples.map(([label]) => ({ label })),
+    rows: servers.map(({ heading, shares, values }) => ({
+      ...heading,
+      cells: samples.map(([name, sample]): FigureBox => {
+        const copies = values.get(name);
+        return copies
+          ? valueBox(copies)
+          : { text: '', style: sample.some(shares) ? 'dashed' : 'plain' };
+      }),
     })),
     legend: { dashed: 'nothing' },
   };
 };
 
-/** Returns the log figure's grid at full length with the leaders' progress or, without logs, the values by key. */
-export const replicaGrid = (
-  input: FigureInput,
-  { logs: kind, ...protocol }: Pick<Protocol, 'logs' | 'replicaData' | 'replicaMembers'> = {},
-): GridDiagram => {
-  const logs = alignLogs(input, 'whole', ({ epoch }) => ({ shortText: `${epoch}` }));
-  if (logs.columns.length === 0) return markDifferences(valueGrid(input));
-  const rows = logs.rows.map((row) =>
-    typeof row.colour === 'object' && 'epoch' in row.colour
-      ? { ...row, detail: `${row.detail}, ${input.protocol.epochWord} ${row.colour.epoch}` }
-      : row,
+/** Returns the tables of a run's copies: each log by index with the leaders' progress, and the values by key or slot. */
+export const replicaGrids = (run: Run): readonly GridDiagram[] => {
+  const { protocol } = run;
+  const input = figureInput(run);
+  const servers = serversOf(run, input);
+  const isOwn = protocol.logs === 'own';
+  const mark = (grid: GridDiagram): GridDiagram => {
+    if (protocol.replicaData) return markConflict(grid, compareReplicas(protocol, input.nodes));
+    return isOwn ? grid : markDifferences(grid);
+  };
+  const names = new Set(
+    servers.flatMap(({ logs }) =>
+      logs.flatMap(({ length, name = '' }) => (length > 0 ? name : [])),
+    ),
   );
-  const grid = { ...logs, rows, legend: { ...logs.legend, tinted: 'too old to be shown' } };
-  if (protocol.replicaData !== undefined)
-    return withProgress(markConflict(grid, compareReplicas(protocol, input.nodes)), input);
-  return withProgress(kind === 'own' ? grid : markDifferences(grid), input);
+  const logs = [...names].map((name) => withProgress(mark(entryGrid(servers, name)), input));
+  const values = markDifferences(valueGrid(servers));
+  if (values.columns.length === 0 && logs.length > 0) return logs;
+  return isOwn ? [values, ...logs] : [...logs, values];
 };

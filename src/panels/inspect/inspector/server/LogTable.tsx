@@ -1,8 +1,10 @@
 import { type CSSProperties, useState } from 'react';
-import type { LogCell, NodeDescription } from '../../../../sim/protocol/descriptions.ts';
+import { entryColour } from '../../../../kit/figures/colours.ts';
+import type { LogEntry } from '../../../../narration/cluster/stored-data.ts';
+import type { NodeDescription } from '../../../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../../../sim/protocol/protocol.ts';
 import { Button, tipAttributes } from '../../../../ui/Button.tsx';
-import { epochColour } from '../../../../ui/epoch.ts';
+import { cssColour } from '../../../../ui/epoch.ts';
 import { Section } from '../Section.tsx';
 import styles from './LogTable.module.css';
 import { type LogHolder, replicationOf } from './replication.ts';
@@ -11,6 +13,7 @@ interface LogTableProps {
   /** Asks why the entry at an index is not committed. */
   readonly onAsk: (index: number) => void;
   readonly description: NodeDescription;
+  readonly log: readonly LogEntry[];
   readonly holders: readonly LogHolder[];
   readonly protocol: Pick<Protocol, 'describePart' | 'epochWord' | 'logs'>;
 }
@@ -19,9 +22,10 @@ interface LogTableProps {
 const FEW_ENTRIES = 8;
 
 /** A node's log, with each entry's replication status. */
-export const LogTable = ({ description, holders, protocol, onAsk }: LogTableProps) => {
+export const LogTable = ({ description, log, holders, protocol, onAsk }: LogTableProps) => {
   const [showsAll, setShowsAll] = useState(false);
-  const { log, logLength, committedLength } = description;
+  const { committedLength } = description;
+  const logLength = Math.max(description.logLength, log.at(-1)?.index ?? 0);
   const shown = showsAll ? log : log.slice(-FEW_ENTRIES);
   const hidden = log.length - shown.length;
   const isOwn = protocol.logs === 'own';
@@ -64,24 +68,31 @@ export const LogTable = ({ description, holders, protocol, onAsk }: LogTableProp
 };
 
 interface EntryProps extends Pick<LogTableProps, 'holders' | 'onAsk' | 'protocol'> {
-  readonly cell: LogCell;
+  readonly cell: LogEntry;
 }
 
 const Entry = ({ cell, holders, protocol, onAsk }: EntryProps) => {
   // React's style type does not include custom properties.
-  const style = { '--colour': epochColour(cell.epoch) } as CSSProperties;
+  const style = { '--colour': cssColour(entryColour(cell.epoch ?? 0)) } as CSSProperties;
   return (
     <tr>
       <td className={styles['index']}>{cell.index}</td>
       <td className={styles['epoch']}>
-        <span className={cell.committed ? styles['committed'] : styles['open']} style={style}>
+        <span
+          className={cell.state === 'applied' ? styles['committed'] : styles['open']}
+          style={style}
+        >
           {cell.epoch}
         </span>
       </td>
-      <td className={styles['label']}>{cell.label}</td>
+      <td className={styles['label']}>{cell.longLabel ?? cell.label}</td>
       {protocol.logs !== 'own' && (
         <td className={styles['fate']}>
-          {cell.committed ? 'committed' : <Progress {...{ cell, holders, protocol, onAsk }} />}
+          {cell.state === 'applied' ? (
+            'committed'
+          ) : (
+            <Progress {...{ cell, holders, protocol, onAsk }} />
+          )}
         </td>
       )}
     </tr>

@@ -1,4 +1,6 @@
+import { describedLog } from '../../../../kit/copies/described.ts';
 import { formatList } from '../../../../kit/presentation/words.ts';
+import { lastEntries, logsOf } from '../../../../narration/cluster/stored-data.ts';
 import {
   isolate,
   killOrRestart,
@@ -48,6 +50,7 @@ export const ServerInspector = ({
 }) => {
   const { protocol, world } = run;
   const description = protocol.describeNode(node.state);
+  const [log = describedLog(description)] = logsOf(protocol, node.state);
   const { epoch, fields, quorums } = description;
   return (
     <Panel title={node.id} about={aboutText(node, description)}>
@@ -60,8 +63,9 @@ export const ServerInspector = ({
         <LogTable
           key={node.id}
           description={description}
+          log={lastEntries(log)}
           onAsk={(index) => session.select({ kind: 'node', id: node.id, entry: index })}
-          holders={logHolders(world, protocol.describeNode, node.id)}
+          holders={logHolders(world, protocol, node.id)}
           protocol={{ ...protocol, ...underRules(protocol, run.scenario.rulesOff) }}
         />
       )}

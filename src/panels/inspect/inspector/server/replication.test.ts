@@ -15,7 +15,7 @@ const holder = (
   id,
   isLive: true,
   isReached: true,
-  log: epochs.map((epoch, place) => ({ index: place + 1, epoch, label: '', committed: false })),
+  log: epochs.map((epoch, place) => ({ index: place + 1, epoch })),
   ...more,
 });
 

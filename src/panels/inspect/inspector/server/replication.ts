@@ -1,7 +1,10 @@
+import { type LogEntry, lastEntries, logsOf } from '../../../../narration/cluster/stored-data.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
-import type { LogCell } from '../../../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../../../sim/protocol/protocol.ts';
 import type { WorldView } from '../../../../sim/protocol/world-view.ts';
+
+/** A Byzantine primary can put different writes at one index in one epoch. */
+type Identity = Pick<LogEntry, 'epoch' | 'index'> & { readonly id?: string };
 
 /** A server's log and reachability, used to count an entry's replicas. */
 export interface LogHolder {
@@ -10,7 +13,7 @@ export interface LogHolder {
   readonly isLive: boolean;
   /** Whether its link to the inspected node works in both directions. */
   readonly isReached: boolean;
-  readonly log: readonly LogCell[];
+  readonly log: readonly Identity[];
 }
 
 /** An uncommitted entry's replica count, and whether it can reach a quorum. */
@@ -23,7 +26,7 @@ export interface Replication {
 /** Returns every server's log and its reachability from one node. */
 export const logHolders = (
   world: WorldView,
-  describeNode: Protocol['describeNode'],
+  protocol: Protocol,
   from: NodeId,
 ): readonly LogHolder[] =>
   world.nodeIds
@@ -34,7 +37,7 @@ export const logHolders = (
       isLive: status !== 'down',
       isReached:
         status === 'up' && (id === from || !(world.isCut(from, id) || world.isCut(id, from))),
-      log: describeNode(state).log,
+      log: lastEntries(logsOf(protocol, state)[0]),
     }));
 
 /**
@@ -42,13 +45,16 @@ export const logHolders = (
  * servers form a quorum.
  */
 export const replicationOf = (
-  cell: Pick<LogCell, 'index' | 'epoch'>,
+  cell: Identity,
   holders: readonly LogHolder[],
   describePart: Protocol['describePart'],
 ): Replication => {
   const total = holders.length;
   const holds = ({ isLive, log }: LogHolder) =>
-    isLive && log.some(({ index, epoch }) => index === cell.index && epoch === cell.epoch);
+    isLive &&
+    log.some(
+      ({ id, index, epoch }) => id === cell.id && index === cell.index && epoch === cell.epoch,
+    );
   const count = holders.filter(holds).length;
   const reached = holders.filter(({ isReached }) => isReached).length;
   return {

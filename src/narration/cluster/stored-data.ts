@@ -1,0 +1,59 @@
+import { describedColumns } from '../../deprecated/described-columns.ts';
+import { describedLog } from '../../kit/copies/described.ts';
+import { SNAPSHOT } from '../../kit/copies/holdings.ts';
+import type { Copy, HeldLog } from '../../sim/protocol/copies.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { NodeState } from '../../sim/run/record.ts';
+import { holdingsOf } from './copies.ts';
+import { descriptionOf } from './descriptions.ts';
+
+/** The number of entries that a table lists from the end of a log. */
+const LISTED_ENTRIES = 32;
+
+/** A copy in a log. */
+export type LogEntry = Copy & { readonly index: number };
+
+/** Returns the last entries of a log, without those that a snapshot has replaced. */
+export const lastEntries = (log: HeldLog | undefined): readonly LogEntry[] => {
+  if (log === undefined) return [];
+  const count = Math.min(log.length, LISTED_ENTRIES);
+  return Array.from({ length: count }, (_, offset) => log.length - count + offset + 1).flatMap(
+    (index) => {
+      const copy = log.copyAt(index);
+      return copy && copy.id !== SNAPSHOT ? { ...copy, index } : [];
+    },
+  );
+};
+
+/** Returns a server's logs of copies, or else its own records, such as a write-ahead log. */
+export const logsOf = (protocol: Protocol, state: NodeState): readonly HeldLog[] => {
+  const { copies, logs = [], replacesLog } = holdingsOf(protocol, state);
+  // A released protocol states its entries' epochs only in its description.
+  if (replacesLog || copies.some(({ epoch }) => epoch !== undefined)) return logs;
+  const records = describedLog(descriptionOf(protocol, state));
+  return records.length > 0 && logs.every(({ name }) => !name) ? [records] : logs;
+};
+
+/** Returns a server's copies outside its logs by key or slot, with any further columns that a user's protocol describes. */
+export const valuesOf = (
+  protocol: Protocol,
+  state: NodeState,
+): ReadonlyMap<string, readonly Copy[]> => {
+  const { copies, logs = [] } = holdingsOf(protocol, state);
+  const values = new Map<string, readonly Copy[]>();
+  for (const copy of copies) {
+    const { place } = copy;
+    if (place.kind === 'index') continue;
+    const name = place.kind === 'key' ? place.key : place.name;
+    values.set(name, [...(values.get(name) ?? []), copy]);
+  }
+  if (logs.length > 0) return values;
+  const { columns, replica } = descriptionOf(protocol, state);
+  for (const [name, column] of describedColumns(columns ?? (protocol.holdings ? null : replica))) {
+    const isShown = values
+      .get(name)
+      ?.some(({ isVariable, value }) => !isVariable && (!columns || value === column.value));
+    if (!isShown) values.set(name, [column]);
+  }
+  return values;
+};
