@@ -1,6 +1,6 @@
 import { compareReplicas, type ReplicaClaim } from '../../check/replicas/comparison.ts';
 import type { Position } from '../../check/replicas/difference.ts';
-import { describedValue } from '../../kit/copies/described.ts';
+import { describedValue } from '../../deprecated/described-value.ts';
 import { describeClient } from '../../sim/clients/client.ts';
 import { type NodeId, type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
