@@ -50,7 +50,7 @@ test('two transactions are interleaved by hand', async ({ page }) => {
   await choose(page, 'Step of c2', /^Read x/);
   await nextMomentsUntil(page, shown(page, /delays T2’s read of x, because T1 holds a write lock/));
   await choose(page, 'Step of c1', 'Commit');
-  await nextMomentsUntil(page, shown(page, /read x returned 1/));
+  await nextMomentsUntil(page, shown(page, /T2’s read of x returned 1/));
 });
 
 test('a table gets a verdict once every column has a role', async ({ page }) => {
