@@ -1,4 +1,5 @@
 import { isRead } from '../../sim/clients/operation.ts';
+import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { ReplicaEntry, ReplicaLog } from '../../sim/protocol/replica-data.ts';
 import { type Difference, groupBy, type Held, idsOf, type Position } from './difference.ts';
 
@@ -97,11 +98,13 @@ export const compareLogs = (logs: readonly Held<ReplicaLog>[]): Difference => {
             sides: groupBy(holders, ({ data }) => describeEntryAt(data, index)?.id ?? '').map(
               (side) => {
                 const entry = side[0] && describeEntryAt(side[0].data, index);
+                const request = entry?.commands?.[0]?.request;
                 return {
                   nodes: idsOf(side),
                   labels: [entry?.label ?? ''],
                   id: entry?.id,
-                  detail: entry?.detail,
+                  // Two clients can send the same command.
+                  detail: entry?.detail ?? (request && `request ${operationIdOf(request)}`),
                 };
               },
             ),

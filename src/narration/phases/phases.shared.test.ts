@@ -33,6 +33,8 @@ const drawnRegressions = {
   casper: [7_421_032],
   'chain-replication': [3_310_007, 7_420_003],
   chord: [7_420_010],
+  dynamo: [8_290_021],
+  'multi-paxos': [8_290_023],
   'mutual-exclusion': [7_420_010],
   paxos: [3_310_007],
   'paxos-commit': [7_421_009],

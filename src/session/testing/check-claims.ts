@@ -5,6 +5,7 @@
 import { expect } from 'vitest';
 import type { ReplicaClaim } from '../../check/replicas/comparison.ts';
 import type { Position } from '../../check/replicas/difference.ts';
+import { holdingsAt } from '../../narration/cluster/copies.ts';
 import type { Claim } from '../../narration/model/claim.ts';
 import type { Discard } from '../../narration/model/evidence.ts';
 import type { Proof } from '../../narration/model/proof.ts';
@@ -88,6 +89,10 @@ const conflictingIndices = (run: Run, name: string): number[] => {
     .sort((one, other) => one - other);
 };
 
+const requestAt = (run: Run, id: NodeId, index: number): string | undefined =>
+  holdingsAt(run, id).copies.find(({ place }) => place.kind === 'index' && place.index === index)
+    ?.request;
+
 const checkLogs = (run: Run, claim: ReplicaClaim): void => {
   if (claim.kind === 'equal') {
     const groups = claim.nodes.flatMap((id) => [
@@ -114,8 +119,14 @@ const checkLogs = (run: Run, claim: ReplicaClaim): void => {
       expect(conflictingIndices(run, name)[0]).toBeGreaterThanOrEqual(index);
     else {
       expect(cells.flat()).toHaveLength(cells.length);
-      expect(new Set(cells.flat()).size).toBe(cells.length);
-      expect(conflictingIndices(run, name)[0]).toBe(index);
+      // Equal commands of different requests are different entries, although their cells look the same.
+      const entries = claim.sides.map(
+        ({ nodes: [id = ''] }, side) => `${cells[side]} ${requestAt(run, id, index)}`,
+      );
+      if (new Set(cells.flat()).size < cells.length)
+        expect(entries.join()).not.toContain('undefined');
+      expect(new Set(entries).size).toBe(cells.length);
+      expect(conflictingIndices(run, name).filter((each) => each < index)).toEqual([]);
     }
     return;
   }

@@ -201,9 +201,9 @@ export const checks: SentenceChecks<Server, Message> = {
           own !== undefined &&
           own !== digestOf(repaired[0]?.item ?? localCopy(after, key, 'dotted')) &&
           (after.items.has(key) || after.self.parameters.readRepair === 'before');
-        return {
-          states: { key, stale: [...recipientsOf(repaired), ...(isOwnStale ? [node] : [])] },
-        };
+        const stale = [...recipientsOf(repaired), ...(isOwnStale ? [node] : [])];
+        // A concurrent read that found no stale copy cannot be the one that repairs.
+        return stale.length > 0 ? { states: { key, stale } } : [];
       });
     },
     'anti-entropy'(event) {
