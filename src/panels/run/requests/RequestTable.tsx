@@ -1,5 +1,5 @@
 import { useEffect, useId, useState } from 'react';
-import type { RequestRow } from '../../../narration/endings/rows.ts';
+import { formatRow, type RequestRow } from '../../../narration/endings/rows.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
@@ -17,10 +17,19 @@ import styles from './Requests.module.css';
 const MAX_COLUMNS = 7;
 const WORD_COLUMNS = 3;
 
+const HOLDER_WORDS = {
+  held: 'holds it',
+  applied: 'has committed or applied it',
+  lost: 'had it only in memory',
+  none: 'does not hold it',
+} as const;
+
 interface RowProps {
   readonly run: Run;
   readonly row: RequestRow;
 }
+
+const isWrite = ({ copies, result }: RequestRow): boolean => Boolean(result.holders ?? copies[0]);
 
 const reveal = (element: HTMLElement | null): void =>
   void element?.scrollIntoView({ block: 'nearest' });
@@ -28,7 +37,7 @@ const reveal = (element: HTMLElement | null): void =>
 const Explanation = ({ row: { request, text }, run }: RowProps) => {
   const target = resultsOf(run, useVerdicts()).find((each) => each.request === request.id);
   return (
-    <p ref={reveal}>
+    <p ref={reveal} data-spoken>
       {text} {target && <WhyButton target={target.result.id} />}
     </p>
   );
@@ -37,7 +46,7 @@ const Explanation = ({ row: { request, text }, run }: RowProps) => {
 const Holder = ({ id, row, run }: RowProps & { readonly id: NodeId }) => {
   const state = holderStateOf(run, row, id);
   const isDown = run.world.node(id).status === 'down';
-  const words = `${{ held: 'holds it', applied: 'has committed or applied it', none: 'does not hold it' }[state ?? 'none']}${isDown ? ', and is down' : ''}`;
+  const words = `${HOLDER_WORDS[state ?? 'none']}${isDown ? ', and is down' : ''}`;
   return (
     <td className={styles['holder']}>
       {row.result.holders && (
@@ -76,6 +85,7 @@ const Row = ({ row, run, servers }: RowProps & { readonly servers: readonly Node
     return () => session.setHoveredText(null);
   }, [session, pointed]);
   const isCounted = servers.length > MAX_COLUMNS;
+  const holderColumns = isCounted ? 1 : servers.length;
   return (
     <>
       <tr
@@ -88,6 +98,7 @@ const Row = ({ row, run, servers }: RowProps & { readonly servers: readonly Node
           <button
             type="button"
             aria-label={`Explain ${name}`}
+            aria-description={formatRow(row)}
             aria-expanded={isOpen}
             aria-controls={isOpen ? detailsId : undefined}
             onClick={() => setIsOpen(!isOpen)}
@@ -108,11 +119,12 @@ const Row = ({ row, run, servers }: RowProps & { readonly servers: readonly Node
         </td>
         <td
           className={styles['reply']}
+          colSpan={isWrite(row) ? undefined : 1 + holderColumns}
           data-tone={result.reply === 'unknown' ? 'caution' : 'neutral'}
         >
           {reply}
         </td>
-        {isCounted ? (
+        {!isWrite(row) ? null : isCounted ? (
           <td className={styles['reply']}>
             {result.holders &&
               `${result.holders.running.length + result.holders.crashed.length} of ${servers.length}`}
@@ -123,7 +135,7 @@ const Row = ({ row, run, servers }: RowProps & { readonly servers: readonly Node
       </tr>
       {isOpen && (
         <tr id={detailsId} className={styles['details']}>
-          <td colSpan={WORD_COLUMNS + (isCounted ? 1 : servers.length)}>
+          <td colSpan={WORD_COLUMNS + holderColumns}>
             <Explanation row={row} run={run} />
           </td>
         </tr>
@@ -141,7 +153,7 @@ export const RequestTable = ({
   readonly rows: readonly RequestRow[];
 }) => {
   const { world } = run;
-  const servers = rows.some(({ copies, result }) => result.holders ?? copies[0])
+  const servers = rows.some(isWrite)
     ? world.nodeIds.filter((id) => isServerId(id) && world.node(id).status !== 'removed')
     : [];
   return (

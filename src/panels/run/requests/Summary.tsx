@@ -53,7 +53,7 @@ export const Summary = () => {
           large={isPresenting}
           onClose={() => setAnchor(null)}
         >
-          {stop && <p>{stop.text}</p>}
+          {stop && (omitted.length > 0 || rows.length === 0) && <p data-spoken>{stop.text}</p>}
           {rows.length > 0 && <RequestTable run={run} rows={rows} />}
         </Popover>
       )}

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, it } from 'vitest';
 import { session } from '../../../session/store.ts';
+import { messageIdOf } from '../../../sim/run/record.ts';
 import { readPage } from '../../shell/assistance/read-page.ts';
 import { all, expectText, find, openPage } from '../../testing/open-page.tsx';
 
@@ -32,4 +33,33 @@ it('speaks every row at an ending, after its headline', async () => {
       /is aborted.* b=1 c=1 d=1: Committed; reply ok; held by .*n3; held by n4 before crashing\. b=2 c=2 d=2: Aborted; reply refused\./,
     );
   expect(spoken()).not.toContain('Summary');
+});
+
+it('tells a screen reader of a message’s fate, a chip’s server and a row’s result', async () => {
+  const spoken = () => readPage(session.store.getState()).parts.map(({ text }) => text);
+  const page = await openPage('#/raft/free-play?t=1');
+  await page.press(/^Write/, /^Next/);
+  const [id = ''] = session.store.getState().run?.world.messages().map(messageIdOf).slice(-1) ?? [];
+  session.select({ kind: 'message', id });
+  await find('button', 'Drop', await find('group', /^Selected message: AppendEntries x=1 from n3/));
+  expect(spoken()).toContainEqual(expect.stringMatching(/stores index 2.*It replies/));
+  session.select(null);
+  await page.press('Result');
+  await find('img', 'n1: x=1, index 2, term 1, committed here');
+  await expectText('table', 'Requests').toContain('Committed');
+  const row = await find('button', 'Explain x=1');
+  expect(row.getAttribute('aria-description')).toMatch(/Committed; reply ok; held by/);
+  await page.press('Explain x=1');
+  await expect
+    .poll(() => spoken().filter((text) => text.includes('x=1 is committed')))
+    .toHaveLength(2);
+});
+
+it('marks the servers that have a chip: before delivery, and not after a crash wipes it', async () => {
+  const page = await openPage('#/total-order-multicast/free-play?t=1');
+  await page.press(/^(Broadcast|Multicast)/, /^Next/, /^Next/);
+  await expect.poll(() => all('img', 'holds it').length).toBeGreaterThan(0);
+  await page.press('Result');
+  session.intervene({ kind: 'kill', node: 'n2' });
+  await find('img', 'had it only in memory, and is down');
 });
