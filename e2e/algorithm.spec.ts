@@ -75,9 +75,9 @@ test('a message’s card has its fields and its fate, and leads to its handler',
   await page.locator('[data-message^="n3>n2"]').last().click();
   const card = page.getByRole('group', { name: 'Selected message' });
   await expect(card).toContainText('prevLogIndex');
-  await expect(card.getByRole('status')).toContainText(/^n2 .*x=1.*It replies/);
+  await expect(card.locator('[data-spoken]')).toContainText(/^n2 .*x=1.*It replies/);
   await card.getByRole('button', { name: 'Delay 100 ms' }).click();
-  await expect(card.getByRole('status')).toContainText('it keeps x=1');
+  await expect(card.locator('[data-spoken]')).toContainText('it keeps x=1');
   await expect(card).toBeInViewport({ ratio: 1 });
   expect(await seriousAxeViolations(page)).toEqual([]);
   await card.getByRole('button', { name: 'Show in Algorithm' }).press('Enter');

@@ -17,7 +17,6 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Status } from '../../ui/Status.tsx';
 import styles from './MessageCard.module.css';
 
 interface Action {
@@ -109,7 +108,7 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
           ))}
         </dl>
         <p className={styles['when']}>When it arrives, at {formatTime(message.arrivesAtMicros)}</p>
-        <Status>{reaction}</Status>
+        <p data-spoken>{reaction}</p>
         {handler && (
           <p className={styles['handler']}>
             <code>{handler.text}</code>
