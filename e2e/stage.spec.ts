@@ -16,7 +16,12 @@ test('an equivocation is visible on the messages and in the logs', async ({ page
     ['n2', 'x=2'],
     ['n3', 'x=3'],
   ]) {
-    await expect(stageOf(page).locator(`[data-label^="${node}>"]`)).toContainText(value);
+    await expect(
+      stageOf(page)
+        .locator(`[data-label^="${node}>"], [data-message^="${node}>"]`)
+        .filter({ hasText: value })
+        .first(),
+    ).toBeVisible();
     await expect(nodeOf(page, node)).toContainText(value);
   }
 });

@@ -23,6 +23,8 @@ export interface Copy {
   readonly value: string | null;
   /** The chip's text: `x=1`, `no-op`. */
   readonly label: string;
+  /** The text of a chip that is too small for the label. Defaults to the value. */
+  readonly shortLabel?: string;
   /** Replaces `label` in tables, which have more room. */
   readonly longLabel?: string | undefined;
   /** The term, ballot or view of a log entry. */

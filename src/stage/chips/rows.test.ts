@@ -20,14 +20,14 @@ const store = (...copies: Copy[]): Holdings => ({ copies, places: [], ownsKey: (
 const applied = (key: string, value: string): Copy =>
   keyCopy(key, value, 'applied', { version: value });
 
-const rowsFor = (all: Holdings[], priorities = {}, discarded: Copy[] = []) => {
+const rowsFor = (all: Holdings[], priorities = {}, discarded: Copy[] = [], pitch = 170) => {
   const holders = all.map((holdings, index) => ({
     id: `n${index + 1}`,
     holdings,
     discarded: index === 0 ? discarded : [],
   }));
   const columns = rankColumns(holders, { named: [], pointed: [], keys: [], ...priorities });
-  const points = new Map(holders.map(({ id }, index) => [id, { x: 80 + 170 * index, y: 80 }]));
+  const points = new Map(holders.map(({ id }, index) => [id, { x: 80 + pitch * index, y: 80 }]));
   const layout = {
     size: { width: 900, height: 300 },
     metrics: nodeMetrics('full', 34),
@@ -44,6 +44,14 @@ const texts = (...input: Parameters<typeof rowsFor>) =>
 describe('a row', () => {
   it('shows the end of the longest log, with gaps where a server lags', () => {
     expect(texts([log('abcdef'), log('abcde')])).toEqual(['d e f', 'd e _']);
+  });
+
+  it('gives up the mark for earlier entries before its second slot', () => {
+    expect(texts([log('abcd'), log('abcd'), log('abc')], {}, [], 86)).toEqual([
+      'c d',
+      'c d',
+      'c _',
+    ]);
   });
 
   it('includes the index at which logs fork, however long ago', () => {

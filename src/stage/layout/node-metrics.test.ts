@@ -13,3 +13,8 @@ it('shows only the number if the label would overlap the ring', () => {
   expect(formatEpoch('epoch', 1, 33, 16)).toBe('1');
   expect(formatEpoch('term', 3, 10, 16)).toBe('3');
 });
+
+it('abbreviates a word that fits no disc', () => {
+  expect(formatEpoch('configuration', 2, 38, 18)).toBe('config 2');
+  expect(formatEpoch('configuration', 2, 30, 16)).toBe('conf 2');
+});

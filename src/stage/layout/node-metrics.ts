@@ -118,10 +118,15 @@ const widthOf = (words: string): number =>
 /** The part of the ring that labels must not touch. */
 const RING_PIXELS = 3;
 
-/** Returns `term 12`, or only the number if that does not fit in the disc `y` pixels below its centre. */
+/** A longer word for an epoch fits no disc, so it is abbreviated. */
+const MAX_WORD_LENGTH = 10;
+
+/** Returns `term 12` or `config 2`, or only the number if that does not fit in the disc `y` pixels below its centre. */
 export const formatEpoch = (word: string, epoch: number, radius: number, y: number): string => {
-  const words = `${word} ${epoch}`;
+  const names = word.length > MAX_WORD_LENGTH ? [word.slice(0, 6), word.slice(0, 4)] : [word];
   const inner = radius - RING_PIXELS;
   const chord = inner > y ? 2 * Math.sqrt(inner * inner - y * y) : 0;
-  return widthOf(words) <= chord ? words : `${epoch}`;
+  return (
+    names.map((name) => `${name} ${epoch}`).find((text) => widthOf(text) <= chord) ?? `${epoch}`
+  );
 };

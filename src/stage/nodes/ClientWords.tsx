@@ -15,10 +15,9 @@ import {
 import { CLIENT_CARD, type ClientPlacement } from '../layout/client-placement.ts';
 import { useDrawing } from '../use-stage.ts';
 import styles from './ClientGlyph.module.css';
+import { LINE_PIXELS, lineWidth, statusOf } from './client-text.ts';
 
-const LINE_PIXELS = 17;
 const BESIDE_PIXELS = CLIENT_CARD.width / 2 + 6;
-const NO_REPLY = 'no reply';
 
 const ReadChip = ({
   copy,
@@ -39,13 +38,6 @@ const ReadChip = ({
   );
 };
 
-/** Returns the reply in a word, unless it has a result that no chip shows. */
-const statusOf = ({ ending, read }: ClientAppearance, isOverdue: boolean): string => {
-  if (ending === null) return isOverdue ? NO_REPLY : 'waiting';
-  if (ending.outcome === 'ok') return read ? '' : ending.text;
-  return ending.outcome === 'fail' ? 'failed' : 'gave up';
-};
-
 interface ClientWordsProps {
   readonly look: ClientAppearance;
   readonly place: ClientPlacement;
@@ -63,8 +55,7 @@ export const ClientWords = ({ look, place, span, longMicros }: ClientWordsProps)
   const room = span.right - (isBelow ? span.left : BESIDE_PIXELS);
   const status = statusOf(look, isOverdue);
   const reserved = isBelow ? place.width : place.width - CLIENT_CARD.width;
-  const isOneLine =
-    !read && textWidth(`${brief} ${ending ? status : NO_REPLY}`) <= Math.min(room, reserved);
+  const isOneLine = !read && lineWidth(look) <= Math.min(room, reserved);
   const top = isBelow ? CLIENT_CARD.height / 2 + 18 : isOneLine ? 5 : -6;
   const wrap = (text: string, maxLines: number): readonly string[] => {
     const { isCut, lines } = wrapText(text, room, maxLines);

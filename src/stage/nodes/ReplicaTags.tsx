@@ -4,6 +4,7 @@ import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
 import { textWidth } from '../labels/text-fit.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { useStageView } from '../use-stage.ts';
+import { tagCentre } from './glyph-geometry.ts';
 import { type MarkedReplicas, markedReplicas } from './marked-replicas.ts';
 import styles from './ReplicaTags.module.css';
 
@@ -40,7 +41,7 @@ export const ReplicaTags = memo(({ layout }: { readonly layout: StageLayout }) =
       return (
         <g
           key={id}
-          transform={`translate(${x - aside} ${y - layout.metrics.radius + 1})`}
+          transform={`translate(${x - aside} ${y + tagCentre(layout.metrics)})`}
           data-tagged={id}
         >
           <ReplicaTag standing={standing} />

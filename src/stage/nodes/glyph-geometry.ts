@@ -28,7 +28,10 @@ export const baselines = (radius: number): { readonly name: number; readonly epo
 
 /** Returns the baseline of the role label above a disc. */
 export const roleAbove = ({ detail, radius }: NodeMetrics): number =>
-  -radius - (detail === 'full' || detail === 'compact' ? 13 : 10);
+  -radius - (detail === 'full' || detail === 'compact' ? 13 : 12);
+
+/** Returns the centre of a tag on a disc's upper edge: as far from the role as the name allows. */
+export const tagCentre = ({ radius }: NodeMetrics): number => -radius + (radius >= 28 ? 4 : 2);
 
 /** Returns the top of the tray of chips below a disc. */
 export const rowTop = ({ detail, radius }: NodeMetrics): number =>

@@ -47,7 +47,7 @@ it('groups the quorums of one decision, and keeps decisions separate', () => {
   expect(
     groupByDecision([meter, ...joint, { ...meter, label: 'y=1' }]).map((each) => each.length),
   ).toEqual([1, 2, 1]);
-  expect(joint.map(quorumText)).toEqual(['x=7 (old): 2 of 3 ✓', 'x=7 (new): has 1, needs 2']);
+  expect(joint.map(quorumText)).toEqual(['x=7 (old): 2 is enough ✓', 'x=7 (new): has 1, needs 2']);
 });
 
 it('reports each server’s quorums and in which it has replied', () => {

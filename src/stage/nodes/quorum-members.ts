@@ -28,10 +28,10 @@ export const quorumMembers = (
 export const isMet = ({ have, needed, note }: QuorumMeter): boolean =>
   have.length >= needed && note === undefined;
 
-/** Formats a quorum's progress: `has 2, needs 3`, and then `3 of 5 ✓`. */
+/** Formats a quorum's progress: `has 2, needs 3`, and then `3 is enough ✓`. */
 export const progressText = (meter: QuorumMeter): string =>
   isMet(meter)
-    ? `${meter.have.length} of ${meter.total} ✓`
+    ? `${meter.have.length} is enough ✓`
     : `has ${meter.have.length}, needs ${meter.needed}`;
 
 /** Says what a meter counts, and for which decision: `ACKs for x=7`. */

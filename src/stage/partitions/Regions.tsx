@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { createPortal } from 'react-dom';
 import { type Cuts, linkKey, linksOf, type Members } from '../../narration/cluster/partitions.ts';
 import { partitionNodes, withTheirClients } from '../../session/network/create-partition.ts';
 import { useOwnSession, useSession } from '../../session/store.ts';
@@ -15,6 +16,8 @@ interface RegionsProps {
   readonly cuts: Cuts;
   /** The areas of the stage that other content covers. */
   readonly covered: readonly Box[];
+  /** Where the outlines go: under the nodes and all text. */
+  readonly lineLayer: SVGGElement;
 }
 
 /** Lists the links that leave a side, including those of clients. */
@@ -22,7 +25,7 @@ const linksOutOf = (members: Members, side: ReadonlySet<NodeId>) =>
   linksOf(members).filter(([from, to]) => side.has(from) !== side.has(to));
 
 /** Outlines each region. Clicking its name isolates or reconnects it. */
-export const Regions = memo(({ layout, members, cuts, covered }: RegionsProps) => {
+export const Regions = memo(({ layout, members, cuts, covered, lineLayer }: RegionsProps) => {
   const session = useOwnSession();
   const healLinks = useHealLinks();
   const regions = useSession(({ run }) => run?.scenario.regions?.names);
@@ -40,8 +43,11 @@ export const Regions = memo(({ layout, members, cuts, covered }: RegionsProps) =
     const { left, top, right, bottom } = shown.name;
     const action = isOff ? `Reconnect ${name}` : `Isolate ${name}`;
     return (
-      <g key={name} className={styles['region']} data-region={name}>
-        <path d={pathThrough(shown.outline, true)} />
+      <g key={name} data-region={name}>
+        {createPortal(
+          <path className={styles['outline']} d={pathThrough(shown.outline, true)} />,
+          lineLayer,
+        )}
         <g
           className={styles['name']}
           role="button"

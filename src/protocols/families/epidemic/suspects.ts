@@ -18,6 +18,7 @@ export const suspectHoldings = (
       : variableCopy(name, ids.join(' '), {
           place: slotPlace('suspects'),
           label: `${name} ${ids.length > 2 ? `${ids.length} peers` : ids.join(' ')}`,
+          shortLabel: `${ids.join(' ')}${colour === 'bad' ? '×' : '?'}`,
           colour,
         });
   return suspects.length + failed.length === 0
