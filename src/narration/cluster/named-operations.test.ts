@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { calm } from '../../protocols/calm/index.ts';
 import { causalBroadcast } from '../../protocols/causal-broadcast/index.ts';
+import { concurrencyControl } from '../../protocols/concurrency-control/index.ts';
 import { crdt } from '../../protocols/crdt/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { snapshot } from '../../protocols/snapshot/index.ts';
@@ -84,4 +85,10 @@ it('moves long operations to the menu of a narrow toolbar, but keeps Write and R
     'Read',
   ]);
   expect(labelsIn(runOf(raft, 'playground'), true)).toEqual(['Write', 'Read']);
+});
+
+it('reads and writes one key after a range read', () => {
+  const run = runOf(concurrencyControl, 'phantom', 90_000);
+  expect(sentBy(run, 'Range read')).toContain('x..z');
+  for (const label of ['Read', 'Write']) expect(sentBy(run, label)).toMatch(/\bx\b(?!\.)/);
 });

@@ -46,7 +46,9 @@ export const usualWorkloads = ({
 /** Returns the keys of the last manual operation, or else the keys of the clients' workload. */
 const lastKeys = (run: OperationRun): readonly string[] => {
   const keys = byHand(run).findLast((each) => keysOf(each).length > 0);
-  if (keys !== undefined) return keysOf(keys);
+  // After a read of the range x..z, the next operation uses x.
+  if (keys !== undefined)
+    return keysOf(keys).flatMap((key) => (isCustomKind(keys.kind) ? key.split('..', 1) : key));
   return usualWorkloads(run)[0]?.keys ?? [];
 };
 
