@@ -9,6 +9,13 @@ import { holdingsAt } from './copies.ts';
 import { keysInPlay } from './keys-in-play.ts';
 import { findCopyErrors } from './testing/check-copies.ts';
 
+const regressions = {
+  'multi-paxos': [277769367],
+  'concurrency-control': [277769379],
+  'chandra-toueg': [277769386],
+  pbft: [277769370, 277769376],
+};
+
 export const appliesTo = isRegistered;
 
 export const tests: SharedTests = (protocol) => {
@@ -28,7 +35,7 @@ export const tests: SharedTests = (protocol) => {
 
   randomSearch(
     'draws each value where it is, and nowhere else',
-    { count: 3, cost: 2 },
+    { count: 3, cost: 2, regressions: regressions[protocol.id] },
     async (seeds) => {
       const figures = (await protocol.loadFigure?.())?.figures;
       for (const seed of seeds)

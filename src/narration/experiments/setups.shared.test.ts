@@ -115,7 +115,7 @@ export const tests: SharedTests = async (protocol) => {
 
   randomSearch(
     'replays actions exactly in their own setup, and loses none in silence in another',
-    { count: 1, cost: 60 },
+    { count: 1, cost: 60, regressions: { bimodal: [277769367] }[protocol.id] },
     async (seeds) => {
       for (const seed of seeds) {
         const run = (await walkAtRandom(protocol, seed, () => {})).run();

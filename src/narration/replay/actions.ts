@@ -1,4 +1,7 @@
+import { type InterventionRecord, scriptEntryOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
+import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
+import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
 import { complete, type Task } from '../forecast/task.ts';
 import { isSetupEntry } from '../setup/setup.ts';
 import { prepareEpisodeAt } from '../stops/guide.ts';
@@ -14,6 +17,13 @@ export interface Action extends RoleSteps {
 /** Finding an action's phase costs a forecast, so actions beyond this many keep only their delays and roles. */
 export const MAX_ANCHORED_ACTIONS = 30;
 
+const hasPattern = ({ intervention }: ScriptEntry): boolean =>
+  'message' in intervention && parseMessagePattern(intervention.message) !== null;
+
+/** Whether an earlier step, such as "drop the next vote", has found its message. Replaying that step repeats this. */
+const isMatch = (record: InterventionRecord): boolean =>
+  hasPattern(scriptEntryOf(record)) && !hasPattern(record.entry);
+
 /** Reads back the actions that a run has reached, after its first `skipped` interventions. The protocol's guide must be loaded. */
 export const readActions = (run: Run, skipped = 0): readonly Action[] =>
   complete(readActionsInSteps(run, skipped));
@@ -22,7 +32,7 @@ export const readActions = (run: Run, skipped = 0): readonly Action[] =>
 export function* readActionsInSteps(run: Run, skipped = 0): Task<readonly Action[]> {
   const records = run.interventions
     .slice(skipped)
-    .filter((each) => !isSetupEntry(each.entry) && each.skipped === undefined);
+    .filter((each) => !isSetupEntry(each.entry) && each.skipped === undefined && !isMatch(each));
   const actions: Action[] = [];
   for (const [index, micros] of [...new Set(records.map(({ atMicros }) => atMicros))].entries()) {
     const group = records.filter(({ atMicros }) => atMicros === micros);

@@ -117,6 +117,7 @@ export const tests: SharedTests = (protocol) => {
       ...tables.questions.flatMap(({ id, theory }) => (theory ? id : [])),
       ...Object.keys(tables.theories ?? {}).map((fault) => `${fault}.nothing`),
     ].map(decodeQuestion);
+    if (questions.length === 0) return;
     for (const seed of seeds) {
       let draws = 0;
       const next = () => draw(seed, draws++);

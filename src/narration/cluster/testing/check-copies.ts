@@ -36,10 +36,11 @@ function* checkValues(
   where: string,
 ): Generator<string> {
   const drawn = marksIn(copies);
+  const hasSnapshot = copies.some((copy) => copy.id === SNAPSHOT);
   if (drawn.some((mark) => !marksIn(parts).includes(mark)))
     yield `a chip has a value that is not in the ${where}`;
   for (const [name, part] of Object.entries(parts))
-    if (!isUndrawn(id, name) && marksIn(part).some((mark) => !drawn.includes(mark)))
+    if (!isUndrawn(id, name, hasSnapshot) && marksIn(part).some((mark) => !drawn.includes(mark)))
       yield `${name} in the ${where} has a value without a chip`;
 }
 

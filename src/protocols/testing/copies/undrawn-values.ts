@@ -8,7 +8,7 @@ const UNDRAWN_VALUES: Readonly<Record<string, Readonly<Record<string, readonly s
     'three-phase-commit': ['log'],
     'paxos-commit': ['log'],
     spanner: ['versions', 'decided'],
-    'concurrency-control': ['schedule', 'ended'],
+    'concurrency-control': ['schedule', 'ended', 'versions'],
     cops: ['log'],
     'chain-reaction': ['log'],
     'partial-replication': ['log'],
@@ -19,6 +19,7 @@ const UNDRAWN_VALUES: Readonly<Record<string, Readonly<Record<string, readonly s
     'multi-raft': ['rafts', 'disks'],
     'generalized-paxos': ['vote', 'learned', 'checkpoint'],
     paxos: ['answers'],
+    'chandra-toueg': ['estimate'],
     'multi-paxos': ['accepted'],
     'virtual-synchrony': ['history', 'topicHistory', 'view'],
     'byzantine-generals': ['received', 'decision'],
@@ -26,10 +27,6 @@ const UNDRAWN_VALUES: Readonly<Record<string, Readonly<Record<string, readonly s
     nakamoto: ['tree'],
     abd: ['ended'],
     dynamo: ['ended'],
-  },
-  'One chip stands for all the values in a snapshot': {
-    raft: ['snapshot', 'store', 'installSnapshot message'],
-    pbft: ['stable', 'store', 'state message'],
   },
   'The server relays or coordinates the request, and does not store its value': {
     paxos: ['ownValue', 'proposal'],
@@ -53,7 +50,7 @@ const UNDRAWN_VALUES: Readonly<Record<string, Readonly<Record<string, readonly s
     'multi-paxos': ['reported'],
     zab: ['epochAcks'],
     'viewstamped-replication': ['doViewChanges', 'recoveryResponses'],
-    pbft: ['votes', 'changes', 'executionReports', 'newView'],
+    pbft: ['votes', 'changes', 'executionReports', 'newView', 'newView message'],
     'bracha-broadcast': ['instances', 'latest'],
     'virtual-synchrony': ['change', 'accepted'],
   },
@@ -99,6 +96,15 @@ const UNDRAWN_VALUES: Readonly<Record<string, Readonly<Record<string, readonly s
   },
 };
 
+/** While a snapshot is drawn, its one chip stands for all the values that it has taken from these. */
+const IN_SNAPSHOT: Readonly<Record<string, readonly string[]>> = {
+  raft: ['snapshot', 'store', 'installSnapshot message'],
+  pbft: ['stable', 'snapshots', 'store', 'state message'],
+  'multi-paxos': ['log', 'machine', 'decision message', 'promise message'],
+};
+
 /** Returns whether a protocol's variable or message is a listed exception. */
-export const isUndrawn = (protocol: string, name: string): boolean =>
-  Object.values(UNDRAWN_VALUES).some((names) => names[protocol]?.includes(name));
+export const isUndrawn = (protocol: string, name: string, hasSnapshot: boolean): boolean =>
+  [...Object.values(UNDRAWN_VALUES), hasSnapshot ? IN_SNAPSHOT : {}].some((names) =>
+    names[protocol]?.includes(name),
+  );

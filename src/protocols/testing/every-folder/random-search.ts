@@ -5,11 +5,13 @@ interface SearchOptions {
   readonly count: number;
   /** The cost of one seed, in plain random runs. `soak --seeds` is divided by it. */
   readonly cost?: number;
+  /** Seeds that once failed, which are tried first. */
+  readonly regressions?: readonly number[] | undefined;
 }
 
 /** Yields consecutive seeds: a fixed number or, under `soak --minutes`, as many as fit the search's time. */
 export function* drawSeeds(
-  { count, cost = 1 }: SearchOptions,
+  { count, cost = 1, regressions = [] }: SearchOptions,
   env: Readonly<Record<string, string | undefined>>,
   elapsedMillis: () => number,
 ): Generator<number, void> {
@@ -19,6 +21,7 @@ export function* drawSeeds(
     QUORATE_SEARCH_MILLIS: millis,
   } = env;
   const limit = asked === undefined ? count : Math.ceil(Number(asked) / cost);
+  yield* regressions;
   let drawn = 0;
   do yield Number(first) + drawn++;
   while (millis === undefined ? drawn < limit : elapsedMillis() < Number(millis));
