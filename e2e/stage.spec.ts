@@ -184,7 +184,7 @@ test('a write travels as a chip, fills when it commits, and empties again on the
   await toldOf(page, 'n1').focus();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
-  await expect(nodeOf(page, 'n1').getByRole('img', { name: /^x=1, index 2/ })).toBeFocused();
+  await expect(nodeOf(page, 'n1').getByRole('img', { name: /^n1: x=1, index 2/ })).toBeFocused();
   await expect(stage.locator('[data-node] [data-lit="true"]')).toHaveText(Array(5).fill('x=1'));
   await expect(page.locator('[data-subject][data-highlighted="true"]')).toHaveText(
     Array(5).fill(/x=1/),
