@@ -70,8 +70,15 @@ export const listWriteStatuses = async (
     if (latest === null) statuses.push(statuses.at(-1) ?? null);
     else {
       const { fate, isSettled, ...summary } = latest;
+      // The result alone would hide how long the participants had to wait for it.
+      const wasBlocked =
+        blocking !== null &&
+        blocking.atMicros >= fate.request.invokedAtMicros &&
+        atMicros >= blocking.atMicros + blocking.value &&
+        summary.tone !== 'caution';
       statuses.push({
         ...summary,
+        detail: summary.detail || (wasBlocked ? 'after blocking' : ''),
         result: isSettled ? fate.result : null,
         cost: describeCost(run, fate.request, blocking),
       });

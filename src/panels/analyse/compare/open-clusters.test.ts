@@ -62,7 +62,7 @@ describe('four ways to replicate', () => {
     expect(statuses[player.difference].map(formatInSentence)).toEqual(fates);
     // After the repair, the write that timed out commits after all.
     expect(formatInSentence(statuses.at(-1)[1])).toBe('committed (no reply)');
-    expect(statuses.at(-1)[2].cost.includes('locks held for')).toBe(story === 'leader-dies');
+    expect(statuses.at(-1)[2].detail === 'after blocking').toBe(story === 'leader-dies');
     const isBlocked = runsOf(clusters)[2].seen.some(({ monitor }) =>
       monitor.id.endsWith('/blocked'),
     );
