@@ -11,7 +11,6 @@ import { runSeeds } from './seeds.ts';
 import { summaryText } from './summary.ts';
 import { reportText } from './text.ts';
 import { writeTrace } from './trace.ts';
-import { explainRun } from './why.ts';
 
 /** Formats one seed's report or error for `--json`. */
 const jsonLine = (result: SeedResult): string =>
@@ -89,7 +88,7 @@ export const simCommand = defineCommand(async (args, { write, writeError, progre
       writeError('--why cannot explain a run that stopped early.\n');
     const why =
       options.why && report.stopped === null
-        ? await explainRun(
+        ? await (await import('./why.ts')).explainRun(
             { protocol, scenario, untilMicros, seed: range.first },
             report,
             options.json,
