@@ -9,6 +9,7 @@ import type { ScenarioReport } from '../schema/report.ts';
 import { sameData } from '../schema/same-data.ts';
 import { parseScenario } from '../schema/schema.ts';
 import { CURRENT_VERSION, OLDEST_DIFFERENCE_VERSION, upgrade } from '../schema/versions.ts';
+import { withoutCopiedId } from '../stories/story-titles.ts';
 import { uncapitalised } from '../wording.ts';
 import { parseTree, plainTree, type SharedTree } from './branch-tree.ts';
 import { type Difference, differenceBetween, parseDifference } from './difference.ts';
@@ -116,7 +117,7 @@ export const encodeLink = (
     };
   }
 
-  const parsed = parseScenario(scenario);
+  const parsed = parseScenario(withoutCopiedId(library, scenario));
   if (parsed.kind === 'problem') return linkFailure('invalid', parsed.report.sentence);
   const text = payloadText(parsed.scenario, revision);
   const whole = fitsPayload(text) ? packText(text) : null;

@@ -31,3 +31,10 @@ export const renameStory = (
   title === scenario.title
     ? scenario
     : identifyStory(library, { ...withoutStoryId(scenario), title });
+
+/** Removes the ID from a copy of a library story to which a program has given its own title. */
+export const withoutCopiedId = (library: readonly LibraryScenario[], given: Scenario): Scenario => {
+  const original = library.find(({ id }) => id === given.story)?.scenario;
+  const own = withoutStoryId(given);
+  return original && !releasedNamesOf(original).includes(storyName(own)) ? own : given;
+};

@@ -77,3 +77,7 @@ it('tells apart the entries of a library that is built in code', async () => {
   });
   for (const each of scenarios) expect(findStory(scenarios, each.scenario)).toBe(each);
 });
+
+it('links to a copy that a program has retitled as a story of its own', async () => {
+  expect(await reopen({ ...changed, title: 'Mine' }, raft.scenarios)).not.toHaveProperty('story');
+});
