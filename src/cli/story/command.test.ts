@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
+import { withoutStoryId } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parseStories, parseStory } from '../../story/parse-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
@@ -20,11 +21,17 @@ const story = async (...words: readonly string[]) => {
   return { status, out, complaint };
 };
 
+/** In text, a story's ID is in its heading. */
+const written = raft.scenarios.map((entry) => ({
+  ...entry,
+  scenario: withoutStoryId(entry.scenario),
+}));
+
 describe('the story command', () => {
   it('prints a library scenario that parses back to the same', async () => {
     const { status, out } = await story('raft/figure-7');
     expect(status).toBe(0);
-    const figure7 = raft.scenarios.find(({ id }) => id === 'figure-7');
+    const figure7 = written.find(({ id }) => id === 'figure-7');
     expect(parseStory(out, vocabularyOf(raft))).toMatchObject({
       kind: 'story',
       story: { ...figure7, rule: null },
@@ -34,7 +41,7 @@ describe('the story command', () => {
   it('prints a whole library, including each rule’s counterexample', async () => {
     const { out } = await story('raft');
     const parsed = parseStories(out, vocabularyOf(raft));
-    expect(parsed).toMatchObject({ kind: 'stories', scenarios: raft.scenarios });
+    expect(parsed).toMatchObject({ kind: 'stories', scenarios: written });
     const rules = parsed.kind === 'stories' ? parsed.ruleScenarios.map(({ rule }) => rule) : [];
     expect(new Set(rules)).toEqual(new Set(raft.rules.map(({ id }) => id)));
   });
