@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { type Cuts, linkKey } from '../narration/cluster/partitions.ts';
+import { type Cuts, linkKey } from '../narration/cluster.ts';
 import { useSession } from '../session/store.ts';
 import { pointersAt } from '../session/story/pointers.ts';
 import { endsOfMessage } from '../sim/data/identifiers.ts';

@@ -1,4 +1,4 @@
-import { type LinkKey, linkKey } from '../narration/cluster/partitions.ts';
+import { type LinkKey, linkKey } from '../narration/cluster.ts';
 import type { CausalHighlight } from '../session/view/causal-highlight.ts';
 import { endsOfMessage, type MessageId, type NodeId } from '../sim/data/identifiers.ts';
 import { type MessageInFlight, messageIdOf } from '../sim/run/record.ts';

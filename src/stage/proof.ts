@@ -1,6 +1,4 @@
-import { currentOutcome } from '../narration/index.ts';
-import type { Proof } from '../narration/model/proof.ts';
-import type { Stop } from '../narration/model/stop.ts';
+import { currentOutcome, type Proof, type Stop } from '../narration/index.ts';
 import type { SessionState } from '../session/state.ts';
 import { isSameValue } from '../sim/data/same-value.ts';
 

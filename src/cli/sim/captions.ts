@@ -1,12 +1,15 @@
-import { headlineOf } from '../../narration/endings/headline.ts';
-import { fatesAt, formatRow, toRow } from '../../narration/endings/rows.ts';
-import { listRunStops, loadGuide } from '../../narration/index.ts';
-import { harmOf } from '../../narration/model/harm.ts';
-import { judge } from '../../narration/model/result.ts';
-import { type Stop, stepOf, withQuestion } from '../../narration/model/stop.ts';
-import { hasWorkload } from '../../narration/outcomes/run-outcomes.ts';
-import { episodeAt, followsPhases } from '../../narration/stops/guide.ts';
-import { stopsSince } from '../../narration/stops/stops.ts';
+import {
+  episodeAt,
+  followsPhases,
+  hasWorkload,
+  listRunStops,
+  loadGuide,
+  type Stop,
+  stepOf,
+  stopsSince,
+  withQuestion,
+} from '../../narration/index.ts';
+import { fatesAt, formatRow, harmOf, headlineOf, judge, toRow } from '../../narration/results.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';

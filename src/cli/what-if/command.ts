@@ -1,8 +1,9 @@
 import { Option } from 'commander';
 import { formatAlternatives } from '../../kit/presentation/words.ts';
-import { changeSetup, setupOf } from '../../narration/setup/setup.ts';
-import { fillTable } from '../../narration/what-if/fill-table.ts';
+import { fillTable } from '../../narration/run-cases.ts';
+import { changeSetup, setupOf } from '../../narration/setup.ts';
 import {
+  cellsOf,
   DEFAULT_QUESTION,
   FAULT_IDS,
   type Fault,
@@ -15,8 +16,8 @@ import {
   SEQUEL_IDS,
   type Sequel,
   sequelsOf,
-} from '../../narration/what-if/question.ts';
-import { cellsOf, tableRequestOf } from '../../narration/what-if/table.ts';
+  tableRequestOf,
+} from '../../narration/what-if.ts';
 import { FREE_PLAY } from '../../protocols/free-play.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';

@@ -1,15 +1,20 @@
 import { formatCount, formatList } from '../../kit/presentation/words.ts';
-import { holdingsOf } from '../../narration/cluster/copies.ts';
-import { gravityOf, harmOf } from '../../narration/model/harm.ts';
-import type { Stop } from '../../narration/model/stop.ts';
-import { readActions } from '../../narration/replay/actions.ts';
-import { resolve } from '../../narration/replay/resolve.ts';
-import { differencesOf, settingsOf } from '../../narration/setup/differences.ts';
-import { sizesOf, variantsOf } from '../../narration/setup/modes.ts';
-import type { ScenarioChanges } from '../../narration/setup/rebase.ts';
-import { canChange, changeSetup, setupOf } from '../../narration/setup/setup.ts';
-import type { Guide } from '../../narration/stops/guide.ts';
-import { quoteEnding } from '../../narration/text/quote.ts';
+import { holdingsOf } from '../../narration/cluster.ts';
+import type { Guide, Stop } from '../../narration/index.ts';
+import { gravityOf, harmOf } from '../../narration/results.ts';
+import {
+  canChange,
+  changeSetup,
+  differencesOf,
+  readActions,
+  resolve,
+  type ScenarioChanges,
+  settingsOf,
+  setupOf,
+  sizesOf,
+  variantsOf,
+} from '../../narration/setup.ts';
+import { quoteEnding } from '../../narration/text.ts';
 import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
 import { keysOf } from '../../sim/clients/operation.ts';
 import { type Micros, seconds } from '../../sim/data/time.ts';

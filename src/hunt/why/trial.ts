@@ -1,7 +1,6 @@
 import { isBlocked } from '../../check/blocked-requests.ts';
 import { RunObserver } from '../../check/run-observer.ts';
-import type { Stop } from '../../narration/model/stop.ts';
-import type { Guide } from '../../narration/stops/guide.ts';
+import type { Guide, Stop } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { scriptEntryOf } from '../../sim/run/record.ts';

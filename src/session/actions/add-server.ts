@@ -1,4 +1,4 @@
-import { changeSetup, setParameters } from '../../narration/setup/setup.ts';
+import { changeSetup, setParameters } from '../../narration/setup.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';

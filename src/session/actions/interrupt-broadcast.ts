@@ -3,7 +3,7 @@ import {
   dropOutgoing,
   outgoingMessages,
   receiversOf,
-} from '../../narration/cluster/broadcast.ts';
+} from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Session } from '../store.ts';
 

@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand';
-import { describeIntervention } from '../../narration/text/interventions.ts';
+import { describeIntervention } from '../../narration/text.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { isAwaitedDone, isPartOfAwaited } from '../../scenario/stories/awaited-action.ts';
 import { Run } from '../../sim/run/run.ts';

@@ -1,4 +1,4 @@
-import { currentLeader } from '../../narration/cluster/leader.ts';
+import { currentLeader } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Selection } from '../view/selection.ts';

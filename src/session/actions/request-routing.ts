@@ -1,14 +1,15 @@
 import { formatList } from '../../kit/presentation/words.ts';
-import { currentLeader, currentReader } from '../../narration/cluster/leader.ts';
 import {
   connectedComponents,
+  currentLeader,
+  currentReader,
   cutsOf,
+  existingLinks,
   membersOf,
   type NetworkComponent,
   planLinkChanges,
   withLinks,
-} from '../../narration/cluster/partitions.ts';
-import { existingLinks } from '../../narration/cluster/topology.ts';
+} from '../../narration/cluster.ts';
 import { describeClient } from '../../sim/clients/client.ts';
 import { isRead, type OperationKind } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';

@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand';
-import { shortText } from '../../narration/text/interventions.ts';
+import { shortText } from '../../narration/text.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';

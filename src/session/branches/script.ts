@@ -1,4 +1,4 @@
-import { shortText } from '../../narration/text/interventions.ts';
+import { shortText } from '../../narration/text.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';

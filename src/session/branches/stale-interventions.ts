@@ -1,5 +1,5 @@
-import { complete, type Task } from '../../narration/forecast/task.ts';
-import { interventionText } from '../../narration/text/interventions.ts';
+import { complete, type Task } from '../../narration/index.ts';
+import { interventionText } from '../../narration/text.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';

@@ -1,7 +1,7 @@
 import type { FigurePart } from '../../course/chapters/chapter.ts';
 import type { FigureRun } from '../../course/chapters/embeds.ts';
 import { CourseError } from '../../course/course.ts';
-import { outcomesOf } from '../../narration/outcomes/run-outcomes.ts';
+import { outcomesOf } from '../../narration/index.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';

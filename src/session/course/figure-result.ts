@@ -1,11 +1,9 @@
 import { judgeRun } from '../../check/judge-run.ts';
 import type { PropertyVerdict } from '../../check/property-verdict.ts';
 import { formatDuration } from '../../kit/presentation/words.ts';
-import { observeReplicas } from '../../narration/model/evidence.ts';
-import { describeReplicas } from '../../narration/outcomes/replica-sentences.ts';
-import { outcomeLogOf } from '../../narration/outcomes/run-outcomes.ts';
-import { describeCompletion } from '../../narration/outcomes/sentences.ts';
-import { taskText } from '../../narration/text/operations.ts';
+import { outcomeLogOf } from '../../narration/index.ts';
+import { observeReplicas } from '../../narration/results.ts';
+import { describeCompletion, describeReplicas, taskText } from '../../narration/text.ts';
 import { matchAnswer } from '../../scenario/stories/run-question.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';

@@ -1,6 +1,5 @@
 import { loadListing } from '../../kit/algorithm/parse.ts';
-import { loadExperiments } from '../../narration/experiments/experiment.ts';
-import { setUpExperiment } from '../../narration/experiments/set-up.ts';
+import { loadExperiments, setUpExperiment } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { experimentId } from '../../scenario/free-play-label.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';

@@ -1,4 +1,4 @@
-import type { LifelineStatus } from '../../narration/cluster/node-status.ts';
+import type { LifelineStatus } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { NodeDescription } from '../../sim/protocol/descriptions.ts';
 

@@ -1,5 +1,4 @@
-import { type Narrator, narration } from '../../narration/text/events.ts';
-import { linkGroupText } from '../../narration/text/link-group.ts';
+import { linkGroupText, type Narrator, narration } from '../../narration/text.ts';
 import type { Narration } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type EventRecord, isKeyEvent } from '../../sim/run/record.ts';

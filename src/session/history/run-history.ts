@@ -1,5 +1,5 @@
-import { statusAfter } from '../../narration/cluster/node-status.ts';
-import { narration } from '../../narration/text/events.ts';
+import { statusAfter } from '../../narration/cluster.ts';
+import { narration } from '../../narration/text.ts';
 import { isServerId, type MessageId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, MessageInFlight, NodeState } from '../../sim/run/record.ts';

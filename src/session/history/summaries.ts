@@ -1,5 +1,5 @@
 import { overdueMicrosOf } from '../../check/metrics/availability.ts';
-import { type LifelineStatus, statusAfter } from '../../narration/cluster/node-status.ts';
+import { type LifelineStatus, statusAfter } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';

@@ -2,7 +2,7 @@ import { type NamedField, nameFields } from '../../kit/algorithm/fields.ts';
 import { executionOf, handlerOf } from '../../kit/algorithm/follow.ts';
 import type { Block, Line, Listing } from '../../kit/algorithm/listing.ts';
 import { wordsOf } from '../../kit/presentation/words.ts';
-import { type Foresight, foreseeMessage } from '../../narration/messages/foresee.ts';
+import { type Foresight, foreseeMessage } from '../../narration/text.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';

@@ -6,7 +6,7 @@ import {
   membersOf,
   planLinkChanges,
   withLinks,
-} from '../../narration/cluster/partitions.ts';
+} from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Session, type SessionState, session } from '../store.ts';

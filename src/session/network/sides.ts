@@ -1,6 +1,10 @@
-import { currentLeader } from '../../narration/cluster/leader.ts';
-import { connectedComponents, cutsOf, membersOf } from '../../narration/cluster/partitions.ts';
-import { cachedLinks } from '../../narration/cluster/topology.ts';
+import {
+  cachedLinks,
+  connectedComponents,
+  currentLeader,
+  cutsOf,
+  membersOf,
+} from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 

@@ -1,4 +1,4 @@
-import { hasTakenEffect } from '../../narration/model/result.ts';
+import { hasTakenEffect } from '../../narration/results.ts';
 import { isRead } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';

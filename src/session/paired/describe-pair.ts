@@ -1,6 +1,6 @@
 import { formatList, formatTruncatedList, momentText } from '../../kit/presentation/words.ts';
-import { differencesOf } from '../../narration/setup/differences.ts';
-import { describeIntervention } from '../../narration/text/interventions.ts';
+import { differencesOf } from '../../narration/setup.ts';
+import { describeIntervention } from '../../narration/text.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RunPair } from '../state.ts';

@@ -1,10 +1,14 @@
 /* Released links name a comparison's step by number. This file counts steps as their release did. */
 
 import { lostWritesOf } from '../../check/run-lost-writes.ts';
-import { loadGuide } from '../../narration/index.ts';
-import type { Stop } from '../../narration/model/stop.ts';
-import { outcomesOf, violationsOf } from '../../narration/outcomes/run-outcomes.ts';
-import { episodeAt, followsPhases } from '../../narration/stops/guide.ts';
+import {
+  episodeAt,
+  followsPhases,
+  loadGuide,
+  outcomesOf,
+  type Stop,
+  violationsOf,
+} from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { syncTimesOf } from './cluster-steps.ts';

@@ -1,9 +1,7 @@
 import { judgeRun } from '../../check/judge-run.ts';
 import { formatList, formatTruncatedList } from '../../kit/presentation/words.ts';
-import { endingOf, listRunStops } from '../../narration/index.ts';
-import type { Stop } from '../../narration/model/stop.ts';
-import { hasWorkload } from '../../narration/outcomes/run-outcomes.ts';
-import { quoteEnding } from '../../narration/text/quote.ts';
+import { endingOf, hasWorkload, listRunStops, type Stop } from '../../narration/index.ts';
+import { quoteEnding } from '../../narration/text.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { RunPair } from '../state.ts';

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand';
-import { outcomeLogOf } from '../../narration/outcomes/run-outcomes.ts';
+import { outcomeLogOf } from '../../narration/index.ts';
 import { readingMillis } from '../../scenario/stories/story-stops.ts';
 import { clamp } from '../../sim/data/arithmetic.ts';
 import { seconds } from '../../sim/data/time.ts';

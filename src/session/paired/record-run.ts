@@ -1,4 +1,4 @@
-import { outcomeLogOf } from '../../narration/outcomes/run-outcomes.ts';
+import { outcomeLogOf } from '../../narration/index.ts';
 import { withoutExperiment } from '../../scenario/free-play-label.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import type { Micros } from '../../sim/data/time.ts';

@@ -1,11 +1,15 @@
 import { groupBy } from '../../check/replicas/difference.ts';
-import { listRunStops, loadGuide } from '../../narration/index.ts';
-import type { Claim } from '../../narration/model/claim.ts';
-import type { OutcomeKind } from '../../narration/model/outcome.ts';
-import { type Stop, withQuestion } from '../../narration/model/stop.ts';
-import { episodeAt } from '../../narration/stops/guide.ts';
-import { momentOf } from '../../narration/stops/stops.ts';
-import { quote, quoteAll } from '../../narration/text/quote.ts';
+import {
+  episodeAt,
+  listRunStops,
+  loadGuide,
+  momentOf,
+  type OutcomeKind,
+  type Stop,
+  withQuestion,
+} from '../../narration/index.ts';
+import type { Claim } from '../../narration/results.ts';
+import { quote, quoteAll } from '../../narration/text.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { RunStop } from './steps.ts';

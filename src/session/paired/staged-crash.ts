@@ -1,4 +1,4 @@
-import { outcomesOf } from '../../narration/outcomes/run-outcomes.ts';
+import { outcomesOf } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { RunStop } from './steps.ts';
 

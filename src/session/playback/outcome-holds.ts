@@ -1,8 +1,11 @@
-import { headlineOf } from '../../narration/endings/headline.ts';
-import { harmOf } from '../../narration/model/harm.ts';
-import type { OutcomeKind } from '../../narration/model/outcome.ts';
-import type { Stop } from '../../narration/model/stop.ts';
-import { momentOf, type Position, stopsSince } from '../../narration/stops/stops.ts';
+import {
+  momentOf,
+  type OutcomeKind,
+  type Position,
+  type Stop,
+  stopsSince,
+} from '../../narration/index.ts';
+import { harmOf, headlineOf } from '../../narration/results.ts';
 import { clamp } from '../../sim/data/arithmetic.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';

@@ -1,6 +1,5 @@
-import { withAllActions } from '../../narration/experiments/ask-again.ts';
-import { advanceInSteps, type Task } from '../../narration/forecast/task.ts';
-import { episodeAt, prepareEpisodeAt } from '../../narration/stops/guide.ts';
+import { advanceInSteps, episodeAt, prepareEpisodeAt, type Task } from '../../narration/index.ts';
+import { withAllActions } from '../../narration/setup.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { ShownEnding } from '../state.ts';
 

@@ -1,6 +1,5 @@
-import { complete } from '../../narration/forecast/task.ts';
-import { loadGuide } from '../../narration/index.ts';
-import { recapActions } from '../../narration/replay/recap.ts';
+import { complete, loadGuide } from '../../narration/index.ts';
+import { recapActions } from '../../narration/setup.ts';
 import { readEarlierRun } from '../../scenario/links/earlier-run.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';

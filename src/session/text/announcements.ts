@@ -1,6 +1,4 @@
-import { currentOutcome, stopsOf } from '../../narration/index.ts';
-import { hasHappened } from '../../narration/model/outcome.ts';
-import { withQuestion } from '../../narration/model/stop.ts';
+import { currentOutcome, hasHappened, stopsOf, withQuestion } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { modifiedText } from './disabled-rules.ts';

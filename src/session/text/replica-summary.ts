@@ -1,6 +1,6 @@
 import type { ReplicaComparison, ReplicaStanding } from '../../check/replicas/comparison.ts';
 import { formatList, formatTruncatedList } from '../../kit/presentation/words.ts';
-import { describeReplicas } from '../../narration/outcomes/replica-sentences.ts';
+import { describeReplicas } from '../../narration/text.ts';
 
 /** A longer list is tiresome to listen to. */
 const MOST_NAMES = 9;

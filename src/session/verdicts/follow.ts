@@ -1,5 +1,5 @@
 import { convergenceOf } from '../../check/run-convergence.ts';
-import { isForecasting } from '../../narration/stops/guide.ts';
+import { isForecasting } from '../../narration/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { readForFrame } from '../history/recent-history.ts';
 import { eventOfMessage } from '../history/run-history.ts';

@@ -1,5 +1,5 @@
 import { ReplicaHistory } from '../../check/replica-history.ts';
-import { cachedLinks } from '../../narration/cluster/topology.ts';
+import { cachedLinks } from '../../narration/cluster.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { type IndexContext, readerOf } from '../history/run-reader.ts';

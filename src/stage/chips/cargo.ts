@@ -1,5 +1,4 @@
-import { copiesInFlight } from '../../narration/cluster/copies.ts';
-import { linkKey } from '../../narration/cluster/partitions.ts';
+import { copiesInFlight, linkKey } from '../../narration/cluster.ts';
 import { isLargeCluster } from '../../session/view/cluster-summary.ts';
 import { hasWrite } from '../../session/view/columns.ts';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';

@@ -1,6 +1,5 @@
 import { formatCount } from '../../kit/presentation/words.ts';
-import { linkKey } from '../../narration/cluster/partitions.ts';
-import { compareForTags } from '../../narration/cluster/standings.ts';
+import { compareForTags, linkKey } from '../../narration/cluster.ts';
 import { formatNames, summariseReplicas } from '../../session/text/replica-summary.ts';
 import { MAX_SLOTS } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';

@@ -5,9 +5,9 @@ import {
   linksOf,
   type Members,
   planLinkChanges,
+  type ServerLink,
   withoutLinks,
-} from '../../narration/cluster/partitions.ts';
-import type { ServerLink } from '../../narration/cluster/topology.ts';
+} from '../../narration/cluster.ts';
 import { type Selection, useOwnSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { distance, distanceToSegment, type Point, type Segment } from '../layout/geometry.ts';

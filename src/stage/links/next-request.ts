@@ -1,4 +1,4 @@
-import { arrangeOperations } from '../../narration/cluster/named-operations.ts';
+import { arrangeOperations } from '../../narration/cluster.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { routeRequest } from '../../session/actions/request-routing.ts';
 import type { SessionState } from '../../session/state.ts';

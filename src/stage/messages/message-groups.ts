@@ -1,4 +1,4 @@
-import { type LinkKey, linkKey } from '../../narration/cluster/partitions.ts';
+import { type LinkKey, linkKey } from '../../narration/cluster.ts';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';

@@ -1,5 +1,5 @@
 import { compareReplicas } from '../../check/replicas/comparison.ts';
-import { compareForTags, MAX_TAGGED_SERVERS } from '../../narration/cluster/standings.ts';
+import { compareForTags, MAX_TAGGED_SERVERS } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { StageView } from '../stage-view.ts';

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type RefObject, useCallback, useState } from 'react';
-import type { Members } from '../../narration/cluster/partitions.ts';
+import type { Members } from '../../narration/cluster.ts';
 import { useOwnSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';

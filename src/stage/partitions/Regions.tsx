@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { createPortal } from 'react-dom';
-import { type Cuts, linkKey, linksOf, type Members } from '../../narration/cluster/partitions.ts';
+import { type Cuts, linkKey, linksOf, type Members } from '../../narration/cluster.ts';
 import { partitionNodes, withTheirClients } from '../../session/network/create-partition.ts';
 import { useOwnSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';

@@ -1,4 +1,4 @@
-import { linkKey, linksOf, type Members } from '../../narration/cluster/partitions.ts';
+import { linkKey, linksOf, type Members } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { firstIntersection, pathThrough } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';

@@ -1,4 +1,4 @@
-import type { NetworkComponent } from '../../narration/cluster/partitions.ts';
+import type { NetworkComponent } from '../../narration/cluster.ts';
 import type { HomeServers } from '../../session/network/home-servers.ts';
 import { CLIENT_CARD } from '../layout/client-placement.ts';
 import { type Box, boxAround, type Point } from '../layout/geometry.ts';

@@ -1,8 +1,4 @@
-import {
-  type LinkKey,
-  linkKey,
-  type NetworkComponent,
-} from '../../narration/cluster/partitions.ts';
+import { type LinkKey, linkKey, type NetworkComponent } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { boxAround, distance, interpolate, type Lane, type Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';

@@ -1,4 +1,4 @@
-import type { NetworkComponent } from '../../narration/cluster/partitions.ts';
+import type { NetworkComponent } from '../../narration/cluster.ts';
 import {
   distance,
   distanceToSegment,

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { linkKey } from '../../narration/cluster/partitions.ts';
+import { linkKey } from '../../narration/cluster.ts';
 import type { GraphTopology, RingTopology } from '../../sim/protocol/topology.ts';
 import { Arrow, Pill } from '../labels/Marks.tsx';
 import type { Box } from '../layout/geometry.ts';

@@ -1,4 +1,4 @@
-import { descriptionOf } from '../../narration/cluster/descriptions.ts';
+import { descriptionOf } from '../../narration/cluster.ts';
 import type { Operation, OperationRecord } from '../../sim/clients/operation.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import { milliseconds } from '../../sim/data/time.ts';

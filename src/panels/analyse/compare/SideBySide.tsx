@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { storyOf } from '../../../compare/runs/setup.ts';
 import type { ComparisonView as Shown } from '../../../compare/table/address.ts';
 import { sceneOf } from '../../../compare/table/replication.ts';
-import { formatInSentence } from '../../../narration/endings/fate-summary.ts';
+import { formatInSentence } from '../../../narration/results.ts';
 import { useSlideIndex } from '../../../session/course/lecture.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { Button } from '../../../ui/Button.tsx';

@@ -1,4 +1,4 @@
-import { followsPhases } from '../../../narration/stops/guide.ts';
+import { followsPhases } from '../../../narration/index.ts';
 import { useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { openForm } from './open-form.ts';

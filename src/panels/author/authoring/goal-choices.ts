@@ -1,6 +1,6 @@
 import { describeCondition } from '../../../course/challenges/conditions.ts';
 import { serversOf } from '../../../course/challenges/moves.ts';
-import { nextRead, nextWrite } from '../../../narration/cluster/next-operation.ts';
+import { nextRead, nextWrite } from '../../../narration/cluster.ts';
 import { propertyIds } from '../../../scenario/files/find-problems.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { operationText } from '../../../sim/clients/operation.ts';

@@ -1,6 +1,6 @@
 import { Trash2 } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { interventionText } from '../../../narration/text/interventions.ts';
+import { interventionText } from '../../../narration/text.ts';
 import { sameData } from '../../../scenario/schema/same-data.ts';
 import { type Script, switchEntry } from '../../../session/branches/script.ts';
 import {

@@ -1,4 +1,4 @@
-import { formatScript } from '../../../narration/text/interventions.ts';
+import { formatScript } from '../../../narration/text.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { momentText } from '../../../session/text/format.ts';
 import styles from './ActionList.module.css';

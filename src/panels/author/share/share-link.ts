@@ -1,6 +1,6 @@
 import { withoutSolution } from '../../../course/challenges/without-solution.ts';
 import { CourseError, courseLimits, type ItemBlock } from '../../../course/course.ts';
-import { formatScript } from '../../../narration/text/interventions.ts';
+import { formatScript } from '../../../narration/text.ts';
 import {
   FREE_PLAY_TITLE,
   hasFreeActions,

@@ -1,4 +1,4 @@
-import { sidesOf } from '../../../narration/text/link-group.ts';
+import { sidesOf } from '../../../narration/text.ts';
 import { bisectLast } from '../../../session/history/lifelines.ts';
 import { momentNarration } from '../../../session/history/moment-narration.ts';
 import type { NotableEvent, RunHistory } from '../../../session/history/run-history.ts';

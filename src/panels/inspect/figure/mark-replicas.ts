@@ -1,10 +1,9 @@
 import type { ReplicaComparison } from '../../../check/replicas/comparison.ts';
 import type { Conflict } from '../../../check/replicas/difference.ts';
-import { compareForTags } from '../../../narration/cluster/standings.ts';
-import type { Discard } from '../../../narration/model/evidence.ts';
-import { hasHappened } from '../../../narration/model/outcome.ts';
-import { formatPosition } from '../../../narration/outcomes/replica-sentences.ts';
-import { outcomesOf } from '../../../narration/outcomes/run-outcomes.ts';
+import { compareForTags } from '../../../narration/cluster.ts';
+import { hasHappened, outcomesOf } from '../../../narration/index.ts';
+import type { Discard } from '../../../narration/results.ts';
+import { formatPosition } from '../../../narration/text.ts';
 import type {
   Diagram,
   Figure,

@@ -1,5 +1,5 @@
 import { useReducedMotion } from 'framer-motion';
-import type { Token } from '../../../narration/phases/tokens.ts';
+import type { Token } from '../../../narration/index.ts';
 import { useSession } from '../../../session/store.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { activeStates, type ChartEdge, edgeText } from './chart-graph.ts';

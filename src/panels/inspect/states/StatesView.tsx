@@ -1,6 +1,5 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import { descriptionOf } from '../../../narration/cluster/descriptions.ts';
-import { membersOf } from '../../../narration/cluster/partitions.ts';
+import { descriptionOf, membersOf } from '../../../narration/cluster.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { session } from '../../../session/store.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { Point } from '../../../figures/shapes.ts';
-import type { Token } from '../../../narration/phases/tokens.ts';
+import type { Token } from '../../../narration/index.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { edgeBetween, stateText } from './chart-graph.ts';
 import type { ChartLayout } from './chart-layout.ts';

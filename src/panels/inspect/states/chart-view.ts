@@ -1,6 +1,6 @@
 import { formatList } from '../../../kit/presentation/words.ts';
-import { membersOf } from '../../../narration/cluster/partitions.ts';
-import { subjectsAt, type Token, tokensAt } from '../../../narration/phases/tokens.ts';
+import { membersOf } from '../../../narration/cluster.ts';
+import { subjectsAt, type Token, tokensAt } from '../../../narration/index.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
 import { stateValueOf } from '../../../sim/machine/statechart.ts';
 import type { Run } from '../../../sim/run/run.ts';

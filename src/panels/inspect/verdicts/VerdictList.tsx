@@ -1,6 +1,6 @@
 import { type ComponentProps, useRef } from 'react';
 import { skippedStepsOf } from '../../../check/skipped-steps.ts';
-import { explainUnreached } from '../../../narration/text/why-not.ts';
+import { explainUnreached } from '../../../narration/text.ts';
 import { session } from '../../../session/store.ts';
 import { momentText } from '../../../session/text/format.ts';
 import type { Wait } from '../../../sim/protocol/descriptions.ts';

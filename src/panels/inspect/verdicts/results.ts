@@ -1,6 +1,6 @@
 import { blockedRequests } from '../../../check/blocked-requests.ts';
 import { listResults } from '../../../hunt/why/results.ts';
-import { shownEpisode } from '../../../narration/stops/guide.ts';
+import { shownEpisode } from '../../../narration/index.ts';
 import type { VerdictState } from '../../../session/verdicts/verdict-store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { unresolvedTimeouts } from './timeouts.ts';

@@ -1,5 +1,5 @@
 import { formatCount, formatTruncatedList } from '../../../kit/presentation/words.ts';
-import { taskText } from '../../../narration/text/operations.ts';
+import { taskText } from '../../../narration/text.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { momentText } from '../../../session/text/format.ts';
 import type { OperationRecord } from '../../../sim/clients/operation.ts';

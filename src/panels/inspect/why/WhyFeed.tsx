@@ -1,5 +1,5 @@
 import { type CSSProperties, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
-import { describeEvent } from '../../../narration/text/events.ts';
+import { describeEvent } from '../../../narration/text.ts';
 import { isEmphasised, momentNarration } from '../../../session/history/moment-narration.ts';
 import { historyOf } from '../../../session/history/run-history.ts';
 import { session, useSession } from '../../../session/store.ts';

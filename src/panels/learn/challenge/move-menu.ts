@@ -1,7 +1,7 @@
 import type { Game } from '../../../course/challenges/game.ts';
 import { formatMove, isApplicable, listActions } from '../../../course/challenges/moves.ts';
 import { formatAlternatives } from '../../../kit/presentation/words.ts';
-import { interventionText } from '../../../narration/text/interventions.ts';
+import { interventionText } from '../../../narration/text.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { wordsOf } from '../../../session/text/format.ts';
 import { operationText } from '../../../sim/clients/operation.ts';

@@ -11,7 +11,7 @@ import {
   Split,
   X,
 } from 'lucide-react';
-import { messageDirection, smallestSide } from '../../../narration/text/interventions.ts';
+import { messageDirection, smallestSide } from '../../../narration/text.ts';
 import { spanText, wordsOf } from '../../../session/text/format.ts';
 import { operationText } from '../../../sim/clients/operation.ts';
 import type {

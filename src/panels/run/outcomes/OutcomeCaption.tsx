@@ -1,5 +1,4 @@
-import { captionOf, currentOutcome } from '../../../narration/index.ts';
-import { awaitsGuide, isForecasting } from '../../../narration/stops/guide.ts';
+import { awaitsGuide, captionOf, currentOutcome, isForecasting } from '../../../narration/index.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { useShownRun } from '../../common/use-shown-run.ts';
 import { LinkedText } from '../caption/LinkedText.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useId, useState } from 'react';
-import { formatRow, type RequestRow } from '../../../narration/endings/rows.ts';
+import { formatRow, type RequestRow } from '../../../narration/results.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';

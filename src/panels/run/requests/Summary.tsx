@@ -1,7 +1,6 @@
 import { useState } from 'react';
-import { omittedFrom } from '../../../narration/endings/headline.ts';
-import { fatesAt, formatRow, toRow } from '../../../narration/endings/rows.ts';
 import { currentOutcome } from '../../../narration/index.ts';
+import { fatesAt, formatRow, omittedFrom, toRow } from '../../../narration/results.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { useSession } from '../../../session/store.ts';
 import { requestRowsOf } from '../../../session/view/request-rows.ts';

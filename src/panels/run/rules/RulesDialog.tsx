@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import { applicableRulesOf } from '../../../narration/setup/modes.ts';
+import { applicableRulesOf } from '../../../narration/setup.ts';
 import { switchRule } from '../../../session/setup/apply-setup.ts';
 import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
 import { session, useSession } from '../../../session/store.ts';

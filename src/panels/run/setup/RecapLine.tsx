@@ -1,5 +1,5 @@
-import { isSetupEntry } from '../../../narration/setup/setup.ts';
-import { formatQuestion, questionOf } from '../../../narration/what-if/question.ts';
+import { isSetupEntry } from '../../../narration/setup.ts';
+import { formatQuestion, questionOf } from '../../../narration/what-if.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import styles from './SetupChangeLine.module.css';

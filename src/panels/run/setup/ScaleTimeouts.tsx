@@ -1,5 +1,4 @@
-import type { ScenarioChanges } from '../../../narration/setup/rebase.ts';
-import { needsScaling, scaleTimeouts } from '../../../narration/setup/timeouts.ts';
+import { needsScaling, type ScenarioChanges, scaleTimeouts } from '../../../narration/setup.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
 import { session, useSession } from '../../../session/store.ts';

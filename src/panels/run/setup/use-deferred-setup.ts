@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { ScenarioChanges } from '../../../narration/setup/rebase.ts';
+import type { ScenarioChanges } from '../../../narration/setup.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { useOwnSession } from '../../../session/store.ts';
 

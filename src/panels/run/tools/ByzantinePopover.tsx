@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { membersOf } from '../../../narration/cluster/partitions.ts';
+import { membersOf } from '../../../narration/cluster.ts';
 import { session, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Field } from '../../../ui/Field.tsx';

@@ -1,6 +1,5 @@
 import { useRef, useState } from 'react';
-import { arrangeOperations, operationFor } from '../../../narration/cluster/named-operations.ts';
-import { nextWrite } from '../../../narration/cluster/next-operation.ts';
+import { arrangeOperations, nextWrite, operationFor } from '../../../narration/cluster.ts';
 import { isFreePlay, isPrepared } from '../../../protocols/free-play.ts';
 import {
   healAll,

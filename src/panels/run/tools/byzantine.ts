@@ -1,6 +1,5 @@
 import { formatCount } from '../../../kit/presentation/words.ts';
-import { currentLeader } from '../../../narration/cluster/leader.ts';
-import { membersOf } from '../../../narration/cluster/partitions.ts';
+import { currentLeader, membersOf } from '../../../narration/cluster.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import type { Selection } from '../../../session/store.ts';
 import { toSentence, wordsOf } from '../../../session/text/format.ts';

@@ -1,5 +1,4 @@
-import { namedOperationsOf } from '../../../narration/cluster/named-operations.ts';
-import { nextOperation, usualWorkloads } from '../../../narration/cluster/next-operation.ts';
+import { namedOperationsOf, nextOperation, usualWorkloads } from '../../../narration/cluster.ts';
 import { sendOperation } from '../../../session/actions/commands.ts';
 import { session } from '../../../session/store.ts';
 import { argumentsOf, isCustomOperation } from '../../../sim/clients/custom-operation.ts';

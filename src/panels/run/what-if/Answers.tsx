@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
-import { linkToTrial } from '../../../narration/what-if/link.ts';
 import {
   type CaseResult,
   type CaseTable,
   cellsOf,
   commonResult,
   explainNoCases,
+  linkToTrial,
   scenarioOf,
-} from '../../../narration/what-if/table.ts';
+} from '../../../narration/what-if.ts';
 import { chooseCase } from '../../../session/free-play/play-case.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { CaseReason } from './CaseReason.tsx';

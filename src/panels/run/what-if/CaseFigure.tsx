@@ -1,5 +1,5 @@
 import { type ComponentType, useCallback, useState } from 'react';
-import { DEFAULT_QUESTION, decodeQuestion } from '../../../narration/what-if/question.ts';
+import { DEFAULT_QUESTION, decodeQuestion } from '../../../narration/what-if.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { useAsync } from '../../common/use-async.ts';

@@ -4,7 +4,7 @@ import {
   formatSummary,
   type StepRequest,
   type WhatIfApi,
-} from '../../../narration/what-if/table.ts';
+} from '../../../narration/what-if.ts';
 import type { ChosenCase } from '../../../session/free-play/play-case.ts';
 import { createJob, type Work } from '../../../workers/job.ts';
 import { useKeptJob } from '../../common/use-job.ts';

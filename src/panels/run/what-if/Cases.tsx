@@ -1,19 +1,17 @@
 import { type ReactNode, useCallback, useState } from 'react';
-import { hasManualTimeouts } from '../../../narration/setup/timeouts.ts';
+import { hasManualTimeouts } from '../../../narration/setup.ts';
 import {
+  AUTOMATIC_CASES,
+  type CaseTable,
   DEFAULT_QUESTION,
+  describeTrials,
   findQuestion,
   loadTables,
   type Question,
   SEQUELS,
   sequelsOf,
-} from '../../../narration/what-if/question.ts';
-import {
-  AUTOMATIC_CASES,
-  type CaseTable,
-  describeTrials,
   tableRequestOf,
-} from '../../../narration/what-if/table.ts';
+} from '../../../narration/what-if.ts';
 import type { Tables } from '../../../sim/protocol/tables.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Stale } from '../../../ui/Stale.tsx';

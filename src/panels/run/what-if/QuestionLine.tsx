@@ -6,7 +6,7 @@ import {
   formatOwnQuestion,
   formatQuestion,
   type Question,
-} from '../../../narration/what-if/question.ts';
+} from '../../../narration/what-if.ts';
 import type { Tables } from '../../../sim/protocol/tables.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import styles from './Cases.module.css';

@@ -1,5 +1,5 @@
 import { useLayoutEffect } from 'react';
-import { type CaseTable, cellsOf } from '../../../narration/what-if/table.ts';
+import { type CaseTable, cellsOf } from '../../../narration/what-if.ts';
 import { controls } from '../../../session/page/controls.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';

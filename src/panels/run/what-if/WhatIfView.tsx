@@ -5,7 +5,7 @@ import {
   openingQuestion,
   type Question,
   questionOf,
-} from '../../../narration/what-if/question.ts';
+} from '../../../narration/what-if.ts';
 import { playCase } from '../../../session/free-play/play-case.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
 import { revealedCells } from '../../../session/routing/shown-view.ts';

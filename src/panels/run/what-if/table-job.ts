@@ -1,4 +1,4 @@
-import type { CaseTable, TableRequest, WhatIfApi } from '../../../narration/what-if/table.ts';
+import type { CaseTable, TableRequest, WhatIfApi } from '../../../narration/what-if.ts';
 import { createJob, type Job } from '../../../workers/job.ts';
 
 export type TableJob = Job<TableRequest, CaseTable, CaseTable>;

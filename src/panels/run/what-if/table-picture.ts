@@ -1,12 +1,7 @@
 import type { FigureLayout } from '../../../figures/layout.ts';
 import { box, boxWidth, INK, label, type Shape } from '../../../figures/shapes.ts';
 import { FONT, textWidth, wrapText } from '../../../figures/text.ts';
-import {
-  type CaseTable,
-  type Cell,
-  cellsOf,
-  formatSummary,
-} from '../../../narration/what-if/table.ts';
+import { type CaseTable, type Cell, cellsOf, formatSummary } from '../../../narration/what-if.ts';
 import type { FigureBox } from '../../../sim/protocol/figure.ts';
 import type { Picture } from '../../inspect/picture/export-figure.tsx';
 

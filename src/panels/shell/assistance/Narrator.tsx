@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { isForecasting } from '../../../narration/stops/guide.ts';
+import { isForecasting } from '../../../narration/index.ts';
 import { session } from '../../../session/store.ts';
 import { readPage } from './read-page.ts';
 import { EMPTY_PAGE, type PageText, speechFor } from './speech.ts';

@@ -1,5 +1,5 @@
 import { type FormEvent, type RefObject, useRef, useState } from 'react';
-import { nextRead, nextWrite } from '../../../narration/cluster/next-operation.ts';
+import { nextRead, nextWrite } from '../../../narration/cluster.ts';
 import { sendOperation } from '../../../session/actions/commands.ts';
 import { defaultServerText, routeRequest } from '../../../session/actions/request-routing.ts';
 import { type Draft, session, useSession } from '../../../session/store.ts';

@@ -1,4 +1,4 @@
-import { describeEvent } from '../../../../narration/text/events.ts';
+import { describeEvent } from '../../../../narration/text.ts';
 import { jsonLines } from '../../../../scenario/files/run-lines.ts';
 import { withRevision } from '../../../../scenario/revisions.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';

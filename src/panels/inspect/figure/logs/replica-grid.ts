@@ -1,9 +1,13 @@
 import { compareReplicas, type ReplicaComparison } from '../../../../check/replicas/comparison.ts';
 import { SNAPSHOT } from '../../../../kit/copies/holdings.ts';
 import { figureInput, nodeHeading } from '../../../../kit/figures/input.ts';
-import { holdingsOf } from '../../../../narration/cluster/copies.ts';
-import { stateOnDisk } from '../../../../narration/cluster/state-on-disk.ts';
-import { lastEntries, logsOf, valuesOf } from '../../../../narration/cluster/stored-data.ts';
+import {
+  holdingsOf,
+  lastEntries,
+  logsOf,
+  stateOnDisk,
+  valuesOf,
+} from '../../../../narration/cluster.ts';
 import type { Copy, HeldLog } from '../../../../sim/protocol/copies.ts';
 import type { FigureBox, FigureHeading, GridDiagram } from '../../../../sim/protocol/figure.ts';
 import type { FigureInput } from '../../../../sim/protocol/parts/presentation.ts';

@@ -1,4 +1,4 @@
-import { describeEvent } from '../../../../narration/text/events.ts';
+import { describeEvent } from '../../../../narration/text.ts';
 import { session } from '../../../../session/store.ts';
 import { momentText } from '../../../../session/text/format.ts';
 import { consoleLinesOf, isConsoleNote } from '../../../../sim/machine/console-notes.ts';

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react';
 import { loadListing } from '../../../../kit/algorithm/parse.ts';
-import { lossText } from '../../../../narration/text/events.ts';
+import { lossText } from '../../../../narration/text.ts';
 import { sentMessage } from '../../../../session/history/message-table.ts';
 import { fieldsOfMessage } from '../../../../session/messages/explain-message.ts';
 import { session } from '../../../../session/store.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { diskText } from '../../../../narration/text/interventions.ts';
+import { diskText } from '../../../../narration/text.ts';
 import { session } from '../../../../session/store.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { NodeView } from '../../../../sim/protocol/world-view.ts';

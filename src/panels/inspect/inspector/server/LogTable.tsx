@@ -1,6 +1,6 @@
 import { type CSSProperties, useState } from 'react';
 import { entryColour } from '../../../../kit/figures/colours.ts';
-import type { LogEntry } from '../../../../narration/cluster/stored-data.ts';
+import type { LogEntry } from '../../../../narration/cluster.ts';
 import type { NodeDescription } from '../../../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../../../sim/protocol/protocol.ts';
 import { Button, tipAttributes } from '../../../../ui/Button.tsx';

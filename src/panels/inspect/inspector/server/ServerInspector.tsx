@@ -1,6 +1,6 @@
 import { describedLog } from '../../../../kit/copies/described.ts';
 import { formatList } from '../../../../kit/presentation/words.ts';
-import { lastEntries, logsOf } from '../../../../narration/cluster/stored-data.ts';
+import { lastEntries, logsOf } from '../../../../narration/cluster.ts';
 import {
   isolate,
   killOrRestart,

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { explainUncommitted, waitsOf } from '../../../../narration/text/why-not.ts';
+import { explainUncommitted, waitsOf } from '../../../../narration/text.ts';
 import { useSession } from '../../../../session/store.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { Run } from '../../../../sim/run/run.ts';

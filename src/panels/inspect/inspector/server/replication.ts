@@ -1,4 +1,4 @@
-import { type LogEntry, lastEntries, logsOf } from '../../../../narration/cluster/stored-data.ts';
+import { type LogEntry, lastEntries, logsOf } from '../../../../narration/cluster.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { Protocol } from '../../../../sim/protocol/protocol.ts';
 import type { WorldView } from '../../../../sim/protocol/world-view.ts';

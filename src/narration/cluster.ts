@@ -1,0 +1,44 @@
+/** Leaders, links, requests and copies at one moment. */
+
+export { broadcastName, dropOutgoing, outgoingMessages, receiversOf } from './cluster/broadcast.ts';
+export {
+  copiesIn,
+  copiesInFlight,
+  holdingsAt,
+  holdingsOf,
+  requestCopies,
+} from './cluster/copies.ts';
+export { delayOf } from './cluster/delay.ts';
+export { descriptionOf } from './cluster/descriptions.ts';
+export { keysInPlay } from './cluster/keys-in-play.ts';
+export { currentLeader, currentReader } from './cluster/leader.ts';
+export { arrangeOperations, namedOperationsOf, operationFor } from './cluster/named-operations.ts';
+export {
+  nextOperation,
+  nextRead,
+  nextWrite,
+  usualWorkloads,
+  withUnusedValue,
+} from './cluster/next-operation.ts';
+export { type LifelineStatus, statusAfter } from './cluster/node-status.ts';
+export {
+  type Cuts,
+  connectedComponents,
+  cutsOf,
+  type LinkKey,
+  linkCount,
+  linkKey,
+  linksAcross,
+  linksOf,
+  type Members,
+  membersOf,
+  type NetworkComponent,
+  planLinkChanges,
+  withLinks,
+  withoutLinks,
+} from './cluster/partitions.ts';
+export { roleIdOf } from './cluster/role-id.ts';
+export { compareForTags, MAX_TAGGED_SERVERS } from './cluster/standings.ts';
+export { stateOnDisk } from './cluster/state-on-disk.ts';
+export { type LogEntry, lastEntries, logsOf, valuesOf } from './cluster/stored-data.ts';
+export { cachedLinks, existingLinks, type ServerLink } from './cluster/topology.ts';

@@ -1,0 +1,12 @@
+/** What became of each request, how good that is, and the ending that reports it. */
+
+export { compareEndings, type EndingFacts } from './endings/compare-endings.ts';
+export { currentFates } from './endings/current-fates.ts';
+export { formatInSentence, type Summary } from './endings/fate-summary.ts';
+export { HEADLINE_CHARACTERS, headlineOf, omittedFrom } from './endings/headline.ts';
+export { summariseLatestWrite } from './endings/latest-write.ts';
+export { fatesAt, formatRow, isUnderWay, type RequestRow, toRow } from './endings/rows.ts';
+export type { Claim } from './model/claim.ts';
+export { type Discard, observeReplicas } from './model/evidence.ts';
+export { gravityOf, harmOf, worstClaim } from './model/harm.ts';
+export { hasTakenEffect, judge, type RequestResult } from './model/result.ts';

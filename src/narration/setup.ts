@@ -1,0 +1,45 @@
+/** A run's settings, and the same actions or an experiment in another setup. */
+
+export { askAgainInSteps, type Replay, withAllActions } from './experiments/ask-again.ts';
+export { loadExperiments, parseActions } from './experiments/experiment.ts';
+export { planExperiment } from './experiments/plan.ts';
+export { setUpExperiment } from './experiments/set-up.ts';
+export { readActions } from './replay/actions.ts';
+export { recapActions } from './replay/recap.ts';
+export { resolve } from './replay/resolve.ts';
+export {
+  type Difference,
+  differencesOf,
+  formatTimeoutScale,
+  type Setting,
+  settingsOf,
+} from './setup/differences.ts';
+export { evenRegions, MAX_REGIONS } from './setup/even-regions.ts';
+export {
+  applicableRulesOf,
+  mainModesOf,
+  modesOf,
+  sizesOf,
+  valuesOf,
+  variantsOf,
+} from './setup/modes.ts';
+export { formatParameterValue } from './setup/parameter-text.ts';
+export { rebaseScenario, type ScenarioChanges } from './setup/rebase.ts';
+export {
+  canChange,
+  changeSetup,
+  DEFAULT_FAR_MICROS,
+  isSetupEntry,
+  setParameters,
+  setRule,
+  setupOf,
+  spreadClients,
+} from './setup/setup.ts';
+export {
+  hasManualTimeouts,
+  manualValuesOf,
+  needsScaling,
+  scaleTimeouts,
+  setManualTimeouts,
+  timeoutScaleOf,
+} from './setup/timeouts.ts';

@@ -1,0 +1,19 @@
+/** Sentences about actions, events and waits. */
+
+export { type Foresight, foreseeMessage } from './messages/foresee.ts';
+export { describeReplicas, formatPosition } from './outcomes/replica-sentences.ts';
+export { describeCompletion } from './outcomes/sentences.ts';
+export { describeEvent, lossText, type Narrator, narration } from './text/events.ts';
+export {
+  describeIntervention,
+  diskText,
+  formatScript,
+  interventionText,
+  messageDirection,
+  shortText,
+  smallestSide,
+} from './text/interventions.ts';
+export { linkGroupText, sidesOf } from './text/link-group.ts';
+export { isQuery, requestLabel, taskText } from './text/operations.ts';
+export { quote, quoteAll, quoteEnding } from './text/quote.ts';
+export { explainUncommitted, explainUnreached, waitsOf } from './text/why-not.ts';
