@@ -9,9 +9,11 @@ import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.
 import { counterexampleOf } from '../scenario/stories/counterexample.ts';
 import { optionOrder } from '../scenario/stories/option-order.ts';
 import { timeoutNotices } from '../scenario/timeout-notices.ts';
+import { writeNow } from '../session/actions/commands.ts';
 import { shownSetupOf } from '../session/setup/shown-setup.ts';
 import { storyAfter } from '../session/story/story-state.ts';
 import { garbleProtocol, withGarbledNotes } from '../session/testing/garble.ts';
+import { openFreePlay } from '../session/testing/open-free-play.ts';
 import { walkAtRandom } from '../session/testing/walks.ts';
 import { requestRowsOf } from '../session/view/request-rows.ts';
 import { messageIdOf } from '../sim/run/record.ts';
@@ -63,10 +65,18 @@ const identityOf = (protocol, scenario) => ({
   warnings: timeoutNotices(protocol, scenario).length,
 });
 
-const walk = async (protocol, seed) => {
+/** A random walk can miss the normal case. */
+const walkOneWrite = async (protocol, onStop) => {
+  const play = await openFreePlay(protocol, onStop);
+  writeNow(undefined, play.session);
+  play.follow();
+  return play;
+};
+
+const record = async (protocol, walk) => {
   const [meanings, texts] = [[], []];
   const { figures } = (await protocol.loadFigure?.()) ?? {};
-  const { run } = await walkAtRandom(protocol, seed, (stop, shown) => {
+  const { run } = await walk(protocol, (stop, shown) => {
     meanings.push(meaningOf(stop, shown));
     if (stop.ending) meanings.push(tabsOf(figures, shown));
     texts.push(stop.text);
@@ -92,6 +102,18 @@ export const tests: SharedTests = (protocol) => {
       expect(counterexampleOf(garbled, story)).toEqual(counterexampleOf(protocol, story));
   });
 
+  const expectSameMeaning = async (walk) => {
+    const plain = await record(protocol, walk);
+    const nonsense = await withGarbledNotes(() => record(garbled, walk));
+    expect(nonsense.texts).not.toEqual(plain.texts);
+    expect(nonsense.meanings).toEqual(plain.meanings);
+  };
+
+  it.runIf(protocol.operations.length > 0)(
+    'follows a write in the same way when its words are nonsense',
+    () => expectSameMeaning(walkOneWrite),
+  );
+
   randomSearch(
     'has the same stops, results, tones, emphasis and figure when its words are nonsense',
     { count: 1, cost: 20 },
@@ -99,12 +121,7 @@ export const tests: SharedTests = (protocol) => {
       for (const seed of seeds) {
         // The kind of walk depends on the seed, and should differ between protocols.
         const own = seed + protocol.id.length;
-        const [plain, nonsense] = [
-          await walk(protocol, own),
-          await withGarbledNotes(() => walk(garbled, own)),
-        ];
-        expect(nonsense.texts).not.toEqual(plain.texts);
-        expect(nonsense.meanings).toEqual(plain.meanings);
+        await expectSameMeaning((each, onStop) => walkAtRandom(each, own, onStop));
       }
     },
   );
