@@ -72,7 +72,7 @@ export const listWriteStatuses = async (
         blocking !== null &&
         blocking.atMicros >= fate.request.invokedAtMicros &&
         atMicros >= blocking.atMicros + blocking.value &&
-        summary.tone !== 'caution';
+        summary.tone === 'good';
       statuses.push({
         ...summary,
         detail: summary.detail || (wasBlocked ? 'after blocking' : ''),
