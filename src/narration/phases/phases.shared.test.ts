@@ -34,6 +34,7 @@ const drawnRegressions = {
   'chain-replication': [3_310_007, 7_420_003],
   chord: [7_420_010],
   dynamo: [8_290_021],
+  'leader-election': [8_290_033],
   'multi-paxos': [8_290_023],
   'mutual-exclusion': [7_420_010],
   paxos: [3_310_007],
@@ -42,7 +43,7 @@ const drawnRegressions = {
   swim: [3_310_007],
   pbft: [851_619_303],
   raft: [90_003],
-  'total-order-multicast': [851_619_302, 8_290_005],
+  'total-order-multicast': [851_619_302, 8_290_005, 8_290_039],
   'viewstamped-replication': [90_003],
   'virtual-synchrony': [7_420_004],
 };

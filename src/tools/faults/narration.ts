@@ -25,7 +25,7 @@ export const narrationFaults: readonly Fault[] = [
     "      harmOf(claim) === 'damage',\n",
     '      harmOf(claim) === null,\n',
   ),
-  rows('a request is blocked as soon as it is sent', '!isUnderWay ||', 'true ||'),
+  rows('a request is blocked as soon as it is sent', 'isEarly &&', 'false &&'),
   subjects('a step that sends nothing has no message', ', deliveredBy(records)]', ']'),
   anchor('a replay acts at the first occurrence of a phase', '    .at(-1);', '    .at(0);'),
   anchor(

@@ -1,6 +1,7 @@
 import {
   type ClusterView,
   type Condition,
+  type EmittedNote,
   type Fate,
   formatServers,
   type NodeId,
@@ -12,6 +13,10 @@ import {
 import type { Server } from '../algorithm/state.ts';
 
 type Step<Data> = PhaseStep<Server, Data>;
+
+/** An ID is not sent again while its last copy awaits an acknowledgement. */
+const hasSentHop = ({ before, server }: EmittedNote<Server>): boolean =>
+  server.hopsSent > before.hopsSent;
 
 const VICTORIES = {
   highest:
@@ -107,11 +112,13 @@ export const phases: TypedPhases<Server> = {
         `${formatServers(nodes, 'withdraws', 'withdraw')}, because an ANSWER shows that a higher server is running and will take over the election.`,
     },
     'send-own-id': {
+      when: hasSentHop,
       maxStops: 2,
       text: ({ nodes }) =>
         `${formatServers(nodes, 'sends its ID', 'send their IDs')} along the ring in ELECTION. A server wins if its ID comes back to it.`,
     },
     'forward-id': {
+      when: hasSentHop,
       maxStops: 1,
       text: ({ data, node }: Step<{ id: NodeId; isHigher: boolean }>) =>
         `${node} forwards the ID ${data.id}, ${data.isHigher ? 'because it is higher' : 'although it is lower'} than its own.`,
