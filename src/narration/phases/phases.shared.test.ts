@@ -30,7 +30,7 @@ const regressions = {
 
 /** Walks that have failed, in the mode and size that they draw. */
 const drawnRegressions = {
-  casper: [7_421_032],
+  casper: [7_421_032, 8_290_040],
   'chain-replication': [3_310_007, 7_420_003],
   chord: [7_420_010],
   dynamo: [8_290_021],

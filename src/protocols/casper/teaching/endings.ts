@@ -58,6 +58,10 @@ export const fate = (
       };
 };
 
+/** Whether a validator's head lacks its own finalised checkpoint, which only a wrong fork choice allows. */
+export const isOnRivalFork = ({ finalised, head, tree }: Validator): boolean =>
+  !descendsFrom(tree, head, finalised);
+
 /** Reports conflicting finality, stalled finality and slashed deposits. */
 export const condition = (cluster: ClusterView<Validator>): Condition | null => {
   const honest = cluster.running.filter(({ behaviour }) => behaviour === null);
@@ -71,6 +75,15 @@ export const condition = (cluster: ClusterView<Validator>): Condition | null => 
       label: 'Conflict',
       harm: 'damage',
       text: `${top.id} and ${rival.id} have finalised conflicting checkpoints. Neither will ever revert, so the split is permanent.`,
+    };
+  const astray = honest.filter(({ state }) => isOnRivalFork(state)).map(({ id }) => id);
+  if (astray.length > 0)
+    return {
+      kind: 'rival-fork',
+      label: 'Stalled',
+      harm: 'blocked',
+      nodes: astray,
+      text: `Finality has stalled at ${formatServers(astray)}: the longest chain does not contain the finalised checkpoint.`,
     };
   const stalled = honest
     .filter(({ state }) => state.head.height - state.justified.height >= STALL_BLOCKS)

@@ -14,7 +14,7 @@ import { proposerOf } from '../algorithm/proposer.ts';
 import type { Validator } from '../algorithm/state.ts';
 import { blockName, formatLink, offenceOf } from '../algorithm/votes.ts';
 import { charts } from './charts.ts';
-import { condition, fate } from './endings.ts';
+import { condition, fate, isOnRivalFork } from './endings.ts';
 import type { AboutBlock, Offenders, Stake, Votes } from './notes.ts';
 
 const once = { gapMicros: 0, maxStops: 1 };
@@ -97,6 +97,13 @@ export const phases: TypedPhases<Validator> = {
           data.block.height - before.finalised.height >= STALL_BLOCKS),
       text: ({ data, nodes, server }: PhaseStep<Validator, AboutBlock>) =>
         `${server.self.rules['casper/direct-child'] === false ? 'Without waiting for a second link,' : `A second round of votes links ${blockName(data.block.id)} to its direct child, so`} ${formatServers(nodes, 'finalises', 'finalise')} ${blockName(data.block.id)} and all blocks before it.`,
+    },
+    'rival-fork': {
+      ...once,
+      notes: ['finality-stalls'],
+      when: ({ server }) => isOnRivalFork(server),
+      text: ({ node, server }) =>
+        `${node} follows a fork without its finalised checkpoint ${blockName(server.finalised.id)}. It never reverts that checkpoint, so it can finalise nothing on this fork.`,
     },
     'finality-stalls': {
       ...once,

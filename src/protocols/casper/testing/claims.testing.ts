@@ -14,6 +14,8 @@ const hasExecuted = ({ store }: Validator, { request }: Claim): boolean =>
   (store.sessions.get(request?.client ?? '')?.sequence ?? 0) >= Number(request?.id.split('#')[1]);
 const areStalled = ({ each }: Claim): boolean =>
   each(({ head, tree }) => tree.get(head.parent)?.isJustified === false);
+const haveLeftFinality = ({ each }: Claim): boolean =>
+  each((state) => !finalChain({ ...state, finalised: state.head }).includes(state.finalised.id));
 
 export const checks: ClaimChecks<Validator> = {
   stops: {
@@ -31,6 +33,7 @@ export const checks: ClaimChecks<Validator> = {
         (state, id) =>
           received(id, 'history').length > 0 && finalChain(state).includes(String(value)),
       ),
+    'rival-fork': haveLeftFinality,
     'finality-stalls': areStalled,
     abstained: ({ each, text }) =>
       each(({ signed }) =>
@@ -53,6 +56,7 @@ export const checks: ClaimChecks<Validator> = {
               !finalChain(other).includes(one.finalised.id),
           ),
         ),
+    'rival-fork': haveLeftFinality,
     stalled: areStalled,
     'not-finalising'({ run, running, state, value }) {
       const sinceMicros = run.nowMicros - Number(value) * state('n1').self.parameters.slotLength;
