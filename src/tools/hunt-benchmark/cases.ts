@@ -54,6 +54,9 @@ const rulePlan = (
   const variant = Object.entries(story.parameters ?? {}).filter(([name]) =>
     protocol.parameters.some((each) => each.name === name && each.kind !== 'duration'),
   );
+  const isSized = protocol.parameters.some(
+    ({ kind, name }) => kind === 'perServer' && story.parameters?.[name] !== undefined,
+  );
   const kinds = story.script
     .flatMap(({ intervention }) =>
       intervention.kind === 'operation' ? [intervention.operation.kind] : [],
@@ -61,6 +64,7 @@ const rulePlan = (
     .filter((kind) => kind !== 'administer');
   const scenario: Scenario = {
     ...playground,
+    ...(isSized && { nodes: story.nodes }),
     rulesOff: [rule],
     parameters: { ...playground.parameters, ...Object.fromEntries(variant) },
     clients: playground.clients.map((client) => {

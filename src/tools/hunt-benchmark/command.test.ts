@@ -37,3 +37,7 @@ it('lists misses and exits 1', async () => {
 it.each(['nothing', '--seeds 0', '--unknown'])('rejects %s', async (line) => {
   expect((await run(line)).status).toBe(2);
 });
+
+it('takes the size from a story that gives each server a value', async () => {
+  expect((await run('chord/ --seeds 1')).output).toMatch(/Found \d+ of \d+/);
+});
