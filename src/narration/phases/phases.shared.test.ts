@@ -43,7 +43,9 @@ const drawnRegressions = {
   swim: [3_310_007],
   pbft: [851_619_303],
   raft: [90_003],
-  'total-order-multicast': [851_619_302, 8_290_005, 8_290_039],
+  'randomised-consensus': [8_290_046],
+  'total-order-multicast': [851_619_302, 8_290_005, 8_290_039, 8_290_049],
+  'transactional-replication': [8_290_049],
   'viewstamped-replication': [90_003],
   'virtual-synchrony': [7_420_004],
 };

@@ -40,8 +40,15 @@ export const phases: TypedPhases<Server> = {
     },
     conflict: {
       subject,
+      // A stop waits for its messages to leave, and the lock can be released meanwhile.
       text: (step: Step<Conflict>) =>
-        `${step.node} cannot lock ${step.data.key} for ${subject(step)}, because ${operationIdOf(step.data.blocker.request)} holds a conflicting lock there.`,
+        step.notes.every(({ data, node }) =>
+          step.cluster
+            .where(({ locks }) => locks.some(({ owner }) => owner.id === data.blocker.id))
+            .includes(node),
+        )
+          ? `${step.node} cannot lock ${step.data.key} for ${subject(step)}, because ${operationIdOf(step.data.blocker.request)} holds a conflicting lock there.`
+          : null,
     },
     die: {
       subject,
