@@ -12,7 +12,7 @@ const claims: Readonly<Record<string, readonly (readonly [millis: number, text: 
     [1_500, /x=4 \(\[n1: 2, n3: 1\], on n3, n4, n5\)/],
   ],
   'byzantine-generals': [[510, /to n3: [^;]*retreat \(received, a lie.*decision: attack/]],
-  'multi-master': [[800, /Concurrent versions: x=1, x=2/]],
+  'multi-master': [[800, /x=0 .*superseded\), points to x=1 and x=2/]],
   'multi-paxos': [[249, /n2: .*slot 2 \(open\): hole; slot 3 \(chosen\): y=3/]],
   nakamoto: [[800, /#3 .*points to #4 and #4/]],
   'two-phase-commit': [[700, /n2: prepared \(blocked\)/]],

@@ -53,7 +53,7 @@ export const versionGraph = <Version extends KeyVersion>(
       layer: layers.get(version) ?? 0,
       details: [clock, isStored(version) ? `on ${formatTruncatedList(holders, 5)}` : fate],
       colour: isStored(version) ? { value: text } : 'neutral',
-      style: isStored(version) ? 'outlined' : 'dashed',
+      style: isStored(version) ? 'filled' : 'dashed',
       isStruck: !isStored(version) && fate === 'discarded',
       nodes: holders,
     };
@@ -66,16 +66,6 @@ export const versionGraph = <Version extends KeyVersion>(
   const omitted = all.filter(isStored).length - MAX_VERSIONS;
   return {
     diagrams: [{ kind: 'graph', direction: 'down', isHistory: true, vertices, edges }],
-    notes: [
-      ...(leaves.length > 1
-        ? [
-            `Concurrent versions: ${formatTruncatedList(
-              leaves.map(({ text }) => text),
-              4,
-            )}.`,
-          ]
-        : []),
-      ...(omitted > 0 ? [`Stored versions not shown: ${omitted}.`] : []),
-    ],
+    notes: omitted > 0 ? [`Stored versions not shown: ${omitted}.`] : [],
   };
 };

@@ -11,6 +11,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { delayOf } from './delay.ts';
+import { descriptionOf } from './descriptions.ts';
 
 /** In a larger cluster, differences are the normal state, and the colours of the values show them. */
 export const MAX_TAGGED_SERVERS = 12;
@@ -47,7 +48,8 @@ export const compareForTags = (
   const { protocol, world } = run;
   const comparison = compareReplicas(protocol, servers);
   if (comparison === null || comparison.claim.kind === 'equal') return comparison;
-  const stores = ofKind(readReplicas(protocol, servers), 'versions');
+  const replicas = readReplicas(protocol, servers);
+  const stores = ofKind(replicas, 'versions');
   const conflicts = comparison.conflicts.filter(
     ({ position }) =>
       !stores.some(({ data }) =>
@@ -68,10 +70,31 @@ export const compareForTags = (
     const standing = compareReplicas(ignoringCommits(protocol), mixed)?.standings.get(server.id);
     return standing !== undefined && standing !== 'current';
   };
+  const epochOf = ({ state }: ComparedServer): number => descriptionOf(protocol, state).epoch ?? 0;
+  // A new leader and its followers are not waiting for what a deposed leader failed to commit.
+  const hasMovedOn = (server: ComparedServer): boolean => {
+    const { claim } = comparison;
+    if (claim.kind !== 'behind' || claim.lacks !== 'uncommitted item') return false;
+    const logs = ofKind(replicas, 'log');
+    const own = logs.find(({ id }) => id === server.id)?.data;
+    return (
+      own !== undefined &&
+      logs.every(
+        ({ data }) => data.name === own.name && data.committedLength <= own.committedLength,
+      ) &&
+      compared.every((other) => {
+        const length = logs.find(({ id }) => id === other.id)?.data.length ?? 0;
+        return length <= own.length
+          ? claim.nodes.includes(other.id)
+          : epochOf(other) < epochOf(server);
+      })
+    );
+  };
   const standings = compared.map((server): [NodeId, ReplicaStanding] => {
     const standing = comparison.standings.get(server.id);
     if (standing === 'conflict' && conflicts.length > 0) return [server.id, standing];
-    const isBehind = standing !== 'current' && (isCutOff(server) || isOverdue(server));
+    const isBehind =
+      standing !== 'current' && !hasMovedOn(server) && (isCutOff(server) || isOverdue(server));
     return [server.id, isBehind ? 'behind' : 'current'];
   });
   return { ...comparison, conflicts, standings: new Map(standings) };

@@ -80,12 +80,14 @@ export const openPair = async (pair: RunPair, signal?: AbortSignal): Promise<Ope
       partingMicros === null
         ? `Both runs are the same up to ${momentText(untilMicros)}, event for event.`
         : `The runs part at ${momentText(partingMicros)}.`;
+    const isRepeated = partingMicros !== null && about.includes(` ${momentText(partingMicros)}`);
+    const sentences = [about === '' && describePair(pair), !isRepeated && parting];
     return {
       player: createPairedPlayer({
         sides: [openSide(sides[0].label, one.run), openSide(sides[1].label, other.run)],
         ...stepped,
       }),
-      summary: about === '' ? `${describePair(pair)} ${parting}`.trim() : parting,
+      summary: sentences.filter(Boolean).join(' '),
     };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;

@@ -94,6 +94,7 @@ describe('a pair of runs', () => {
   const { scenario } = raft.ruleScenarios().find((each) => each.rule === rule);
   const pairWith = (change, label = 'Changed') => ({
     protocol: raft,
+    about: 'One run is changed.',
     sides: [
       { label: 'Original', scenario },
       { label, scenario: { ...scenario, ...change } },
@@ -118,6 +119,12 @@ describe('a pair of runs', () => {
       player.steps.slice(1).map((step) => step.map(({ atMicros }) => atMicros)),
     );
     expect(player.steps.at(-1).map(({ text }) => text.includes('violated'))).toEqual([false, true]);
+  });
+
+  it('does not repeat a time that its introduction gives', async () => {
+    const pair = withEntry({ kind: 'heal' });
+    const about = (await openPair(pair)).summary.replace('The runs part', 'The network heals');
+    expect((await openPair({ ...pair, about })).summary).toBe('');
   });
 
   it('parts at an extra final event, and never from itself', async () => {

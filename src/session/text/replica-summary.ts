@@ -13,7 +13,9 @@ export const formatNames = (names: readonly string[]): string =>
 export const summariseReplicas = ({ claim, standings }: ReplicaComparison): string => {
   if (claim.kind === 'equal') return 'No running replica is behind or in conflict.';
   if (standings.size > 0 && [...standings.values()].every((each) => each === 'current'))
-    return 'The running replicas differ only in updates that are on their way.';
+    return claim.kind === 'behind' && claim.lacks === 'uncommitted item'
+      ? 'The running replicas differ only in updates that are uncommitted or on their way.'
+      : 'The running replicas differ only in updates that are on their way.';
   const having = (standing: ReplicaStanding, label: string): readonly string[] => {
     const nodes = [...standings.keys()].filter((id) => standings.get(id) === standing);
     return nodes.length === 0 ? [] : [`${label}: ${formatNames(nodes)}.`];

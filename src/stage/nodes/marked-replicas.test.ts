@@ -68,3 +68,15 @@ it('marks a conflict where one entry has produced different values', async () =>
   const run = Run.start(protocol, scenarioOf(protocol, 'random-by-log'));
   expect(marksAt(run, 2_000).conflict).toEqual(['n2', 'n3']);
 });
+
+it.each(['zab', 'multi-paxos'])(
+  'does not mark a new quorum of %s as behind a write that the old leader could not commit',
+  async (id) => {
+    const run = storyRun(
+      await loadProtocol(id),
+      '# (ends 4 s)\nwith nodes 5\n1500 ms partition leader c1\n1501 ms c1 put x=1 to leader',
+    );
+    expect(marksAt(run, 1_560).behind).toHaveLength(4);
+    expect(marksAt(run, 3_900)).toEqual({ behind: [], conflict: [] });
+  },
+);

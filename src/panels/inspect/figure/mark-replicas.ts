@@ -38,7 +38,9 @@ export const replicaMarksOf = (run: Run, nodes: FigureInput['nodes']): ReplicaMa
 
 const STRUCK = { colour: 'caution', style: 'dashed', isStruck: true } as const;
 
-const isRival = (conflicts: readonly Conflict[], { id, text }: GraphVertex): boolean =>
+/** A dashed vertex stands for a copy that is not there, and so contradicts nothing. */
+const isRival = (conflicts: readonly Conflict[], { id, style, text }: GraphVertex): boolean =>
+  style !== 'dashed' &&
   conflicts.some(({ position, sides }) =>
     sides.some((side) =>
       position.kind === 'versions' ? side.labels.includes(text) : side.id === id,

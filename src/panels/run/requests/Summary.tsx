@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { currentOutcome } from '../../../narration/index.ts';
-import { fatesAt, formatRow, omittedFrom, toRow } from '../../../narration/results.ts';
+import { formatRow, omittedFrom } from '../../../narration/results.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { useSession } from '../../../session/store.ts';
-import { requestRowsOf } from '../../../session/view/request-rows.ts';
+import { requestRowsOf, rowsAt } from '../../../session/view/request-rows.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { useShownRun } from '../../common/use-shown-run.ts';
@@ -20,7 +20,7 @@ export const Summary = () => {
   if (run === null) return null;
   const stop = isSeeking ? null : currentOutcome(run);
   const omitted = stop ? omittedFrom(stop) : [];
-  const fates = stop ? fatesAt(stop) : [];
+  const spoken = stop ? rowsAt(run, stop) : [];
   const hasRequests = run.interventions.some(
     ({ entry, index }) => index < run.eventCount && entry.intervention.kind === 'operation',
   );
@@ -29,11 +29,7 @@ export const Summary = () => {
   return (
     <>
       <span className="unseen">
-        {[
-          '',
-          ...omitted,
-          ...(fates.length > 1 ? fates.map((fate) => formatRow(toRow(run.protocol, fate))) : []),
-        ].join(' ')}
+        {['', ...omitted, ...(spoken.length > 1 ? spoken.map(formatRow) : [])].join(' ')}
       </span>
       <Button
         look="link"

@@ -30,7 +30,7 @@ it('speaks every row at an ending, after its headline', async () => {
   await expect
     .poll(spoken, { timeout: 10_000 })
     .toMatch(
-      /is aborted.* b=1 c=1 d=1: Committed; reply ok; held by .*n3; held by n4 before crashing\. b=2 c=2 d=2: Aborted; reply refused\./,
+      /is aborted.* b=1 c=1 d=1: Committed; reply ok; held by n2 and n3; held by n4 before crashing\. b=2 c=2 d=2: Aborted; reply refused\./,
     );
   expect(spoken()).not.toContain('Summary');
 });

@@ -35,6 +35,7 @@ export const figures: Figures = (input) => {
           text,
           details: [`t = (${copy.stamp.count}, ${copy.stamp.writer})`],
           colour: { value: text },
+          style: 'filled',
         };
       }),
     })),

@@ -95,11 +95,12 @@ const objectDiagrams = (
         const entry = entries.find((each) => each.id === column);
         return entry === undefined ? { text: isVector ? '0' : '–', style: 'plain' } : boxOf(entry);
       });
+      const colour = replica.objects.has(id) ? { value: `${key}=${text}` } : 'neutral';
       const held = replica.heldBack.length;
       return {
         ...nodeHeading(input, replica.self.id),
         ...(held > 0 && { detail: `${held} held back` }),
-        cells: [{ text, style: 'filled', colour: { value: `${key}=${text}` } }, ...cells],
+        cells: [{ text, style: 'filled', colour }, ...cells],
       };
     }),
     legend: {

@@ -103,7 +103,8 @@ const replicaGrid = (
       return {
         text,
         details,
-        colour: { value: text },
+        // A hue of their own would make siblings look like another value.
+        colour: item.versions.length > 1 ? 'neutral' : { value: text },
         style: server.items.has(key) ? 'filled' : 'outlined',
       };
     }),

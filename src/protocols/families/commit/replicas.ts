@@ -51,7 +51,13 @@ export const writeCopies = (
 ): readonly Copy[] => writes.map(({ key, value }) => keyCopy(key, value, state, more));
 
 /** The writes of one transaction usually have the same value, and then share a colour. */
-const colourByValue = (copy: Copy): Copy => ({ ...copy, colour: { value: `=${copy.value}` } });
+export const transactionColour = (value: string | null): Copy['colour'] => ({ value: `=${value}` });
+
+/** Gives a copy the colour of its transaction. */
+export const colourByValue = (copy: Copy): Copy => ({
+  ...copy,
+  colour: transactionColour(copy.value),
+});
 
 interface Part {
   readonly transaction: TransactionId;

@@ -30,7 +30,7 @@ const itemCopies = ([key, { versions }]: readonly [
 ]): readonly Copy[] =>
   versions.map(({ request, stamp, value }) =>
     keyCopy(key, value, 'applied', {
-      version: `at ${stamp.node}`,
+      version: `written at ${stamp.node}`,
       request: operationIdOf(request),
     }),
   );

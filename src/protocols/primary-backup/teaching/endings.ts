@@ -109,7 +109,7 @@ export const fate: FateReader<Server> = (request, cluster) => {
           kind: 'dropped',
           mentionsReply: true,
           effect: 'discarded',
-          label: 'Discarded',
+          label: nodes.length > 0 ? 'Not committed' : 'Discarded',
           holders: nodes,
           nodes: lacking,
           value,

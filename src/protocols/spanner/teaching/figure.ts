@@ -9,6 +9,7 @@ import {
   type TimelineRow,
   type TimeSpan,
 } from '../../../kit/internal.ts';
+import { transactionColour } from '../../families/commit/replicas.ts';
 import { writesText } from '../../families/commit/transactions.ts';
 import { spannerNode } from '../algorithm/node.ts';
 import { isReadOnly, type Message, type Server } from '../algorithm/state.ts';
@@ -120,7 +121,7 @@ const versionSpans = ({ prepared, versions }: Server, key: string): readonly Tim
   const starts = [
     ...committed.map(({ timestamp, value }) => {
       const text = `${key}=${value}`;
-      return { text, from: timestamp, style: 'tinted', colour: { value: text } } as const;
+      return { text, from: timestamp, style: 'tinted', colour: transactionColour(value) } as const;
     }),
     ...prepared.flatMap(({ timestamp, writes }) =>
       writes

@@ -1,5 +1,5 @@
 import { type Copy, defineCopies, inNodeOrder, keyCopy } from '../../../kit/internal.ts';
-import { writeCopies } from '../../families/commit/replicas.ts';
+import { colourByValue, commitMessages, writeCopies } from '../../families/commit/replicas.ts';
 import { shardOf } from '../../families/commit/transactions.ts';
 import { spannerNode } from '../algorithm/node.ts';
 import type { Version } from '../algorithm/state.ts';
@@ -16,15 +16,18 @@ export const copyPresentation = defineCopies(spannerNode, {
       ...prepared.flatMap(({ attempt, writes }) =>
         writeCopies(writes, 'locked', { request: attempt.name }),
       ),
-    ],
+    ].map(colourByValue),
     places: [],
     ownsKey: (key) => shardOf(key, inNodeOrder([self.id, ...self.peers])) === self.id,
   }),
+  requestCopies: commitMessages.requestCopies,
   carried: (message) => {
     if (message.type === 'values')
-      return message.versions.flatMap(([key, version]) => versionCopies(key, version));
+      return message.versions
+        .flatMap(([key, version]) => versionCopies(key, version))
+        .map(colourByValue);
     return message.type === 'prepare'
-      ? writeCopies(message.writes, 'held', { request: message.attempt.name })
+      ? writeCopies(message.writes, 'held', { request: message.attempt.name }).map(colourByValue)
       : null;
   },
 });
