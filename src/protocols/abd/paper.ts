@@ -19,7 +19,7 @@ export const abdParameters = defineParameters({
     label: 'Writers',
     explanation:
       'With multiple writers, a write first queries a majority for the highest timestamp. A single writer already knows it.',
-    choices: { many: 'Multiple writers', one: 'Single writer (n1)' },
+    choices: { many: 'Multiple', one: 'Single (n1)' },
   }),
   shortReads: booleanParameter({
     label: 'Fast reads',
