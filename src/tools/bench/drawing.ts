@@ -6,6 +6,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { type Micros, milliseconds, seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { withoutStoryId } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import {
   CPU_SLOWDOWNS,
@@ -86,7 +87,7 @@ const hundredHash = async (id: string, atMicros: Micros): Promise<string> => {
   const protocol = await loadProtocol(id);
   const story = protocol?.scenarios.find((each) => each.id === 'hundred');
   if (!protocol || !story) throw new Error(`There is no story ${id}/hundred.`);
-  return linkHash(protocol, { ...story.scenario, captions: [] }, atMicros);
+  return linkHash(protocol, { ...withoutStoryId(story.scenario), captions: [] }, atMicros);
 };
 
 /** Returns a link to a busy period of each 100-node story. */
