@@ -68,6 +68,12 @@ const describeData = (id: NodeId, columns: readonly Column[]): string =>
     .flatMap(({ cells }) => cells.get(id)?.copies.slice(-MAX_SLOTS).map(copyText) ?? [])
     .join(', ');
 
+/** Returns the roles that a topology gives to servers. Labels depend on nothing else in it. */
+export const graphRolesOf = (
+  topology: Topology | null,
+): Readonly<Record<NodeId, string>> | undefined =>
+  topology?.kind === 'graph' ? topology.roles : undefined;
+
 /** Returns the labels of all servers. */
 export const labelNodes = (
   looks: readonly NodeAppearance[],
@@ -79,7 +85,7 @@ export const labelNodes = (
   const crowdRole = crowdRoleOf(looks);
   const suspecting = accusersOf(summary, 'suspects');
   const declaring = accusersOf(summary, 'declaredFailed');
-  const graphRoles = topology?.kind === 'graph' ? topology.roles : undefined;
+  const graphRoles = graphRolesOf(topology);
   const tinting = summary.columns.find(({ cells }) =>
     [...cells.values()].some(({ content }) => content !== ''),
   );
