@@ -12,7 +12,7 @@ it.each([
     story:
       'with nodes 2, setType twoPhase\n100 ms c1 insert cart=milk to n1\n300 ms c1 remove cart=milk to n1\n500 ms c1 insert cart=milk to n1',
     rows: ['good Overwritten', 'good Replicated', 'bad Discarded'],
-    headline: /a 2P-Set can never add/,
+    headline: /a two-phase set can never add/,
   },
   {
     name: 'concurrent versions are named as siblings',

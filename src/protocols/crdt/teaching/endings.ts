@@ -93,7 +93,7 @@ export const fate: FateReader<Replica> = (request, cluster) => {
         losers,
         serversWhere(cluster, stores),
         isInsert
-          ? 'a 2P-Set can never add an element again once it is removed'
+          ? 'a two-phase set can never add an element again once it is removed'
           : 'a last-writer-wins register keeps only one of two writes',
       )
     : spreadFate(request, cluster, { hasApplied, stores });
