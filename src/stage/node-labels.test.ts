@@ -16,6 +16,11 @@ it('marks a suspicion on the suspect, not on the accuser', async () => {
   expect(labels.map(({ suspicion }) => suspicion)).toEqual(['', '', '', 'suspected by n1', '']);
 });
 
+it('tints the servers that hold a suspicion, where the cluster stores no values', async () => {
+  const labels = await labelsAt('swim', 707);
+  expect(labels.map(({ tint }) => tint)).toEqual([expect.any(String), null, null, null, null]);
+});
+
 it('names only the ends of a chain', async () => {
   expect((await labelsAt('chain-reaction', 0)).map(({ role }) => role)).toEqual([
     'Head of x',

@@ -1,7 +1,8 @@
 import { formatList } from '../kit/presentation/words.ts';
 import type { ClusterSummary } from '../session/view/cluster-summary.ts';
-import { type Column, MAX_SLOTS } from '../session/view/columns.ts';
+import { type Cell, type Column, MAX_SLOTS } from '../session/view/columns.ts';
 import type { NodeId } from '../sim/data/identifiers.ts';
+import type { Copy } from '../sim/protocol/copies.ts';
 import type { Topology } from '../sim/protocol/topology.ts';
 import { cssColour, type Palette } from '../ui/epoch.ts';
 import type { NodeAppearance } from './appearance.ts';
@@ -13,7 +14,7 @@ export interface NodeLabels {
   readonly role: string;
   /** Its most important copies in words: `x=1, x=2 (not committed)`. */
   readonly data: string;
-  /** The CSS colour of its most important value. Null if it lacks that value, and undefined if the cluster has none. */
+  /** The CSS colour of its most important value, or else of a warning such as its suspects. Null if it lacks that, and undefined if the cluster has none. */
   readonly tint: string | null | undefined;
   /** What other servers think of it: `suspected by n1`. Empty if they trust it. */
   readonly suspicion: string;
@@ -68,6 +69,13 @@ const describeData = (id: NodeId, columns: readonly Column[]): string =>
     .flatMap(({ cells }) => cells.get(id)?.copies.slice(-MAX_SLOTS).map(copyText) ?? [])
     .join(', ');
 
+const findColumn = (
+  { columns }: ClusterSummary,
+  matches: (cell: Cell) => boolean,
+): Column | undefined => columns.find(({ cells }) => [...cells.values()].some(matches));
+
+const isWarning = ({ colour }: Copy): boolean => colour === 'caution' || colour === 'bad';
+
 /** Returns the roles that a topology gives to servers. Labels depend on nothing else in it. */
 export const graphRolesOf = (
   topology: Topology | null,
@@ -86,11 +94,12 @@ export const labelNodes = (
   const suspecting = accusersOf(summary, 'suspects');
   const declaring = accusersOf(summary, 'declaredFailed');
   const graphRoles = graphRolesOf(topology);
-  const tinting = summary.columns.find(({ cells }) =>
-    [...cells.values()].some(({ content }) => content !== ''),
-  );
+  const tinting =
+    findColumn(summary, ({ content }) => content !== '') ??
+    findColumn(summary, ({ copies }) => copies.some(isWarning));
   return looks.map(({ id, specialRole, status, role, traitor }, index) => {
-    const copy = tinting?.cells.get(id)?.copies.at(-1);
+    const cell = tinting?.cells.get(id);
+    const copy = cell?.content ? cell.copies.at(-1) : cell?.copies.findLast(isWarning);
     const isStanding =
       summary.servers[index]?.holdings.role !== undefined && status === 'up' && !traitor;
     return [

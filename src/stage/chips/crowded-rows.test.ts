@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { loadProtocol } from '../../protocols/index.ts';
+import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
+import { Run } from '../../sim/run/run.ts';
+import { StageViewBuilder } from '../stage-view.ts';
+import { layOut, SCREENS } from '../testing/screens.ts';
+import { rowsOf } from './rows.ts';
+
+it.each([
+  ['swim', 480, 'suspects n45'],
+  ['gossip', 900, 'x=1'],
+  ['bimodal', 880, 'm2'],
+])('draws a row at just the holders among 100 servers of %s', async (id, millis, label) => {
+  const protocol = await loadProtocol(id);
+  const run = Run.start(protocol, scenarioOf(protocol, 'hundred'), { monitors: false });
+  run.advanceTo(millis * 1_000);
+  const view = new StageViewBuilder().look(run);
+  const holders = view.summary.servers.filter(({ holdings }) =>
+    holdings.copies.some((copy) => copy.label === label),
+  );
+  expect(holders.length).toBeGreaterThan(10);
+  expect(holders.length).toBeLessThan(90);
+  const rows = rowsOf(view, layOut(run, view, SCREENS[0]).layout);
+  expect([...rows.keys()]).toEqual(holders.map((server) => server.id));
+});
