@@ -16,6 +16,9 @@ import { randomSearch } from './random-search.ts';
 import type { SharedTests } from './shared-runs.ts';
 
 const SHARED_SEEDS = 4;
+const MIN_COVERAGE_SEEDS = 50;
+/** Some coverage checks are reached in one run of thirty, so a hundred fresh seeds can miss one by chance. */
+const MAX_FRESH_COVERAGE_SEEDS = 500;
 
 export const tests: SharedTests = (protocol, runs) => {
   randomSearch('keeps its guarantees and reaches every coverage check', { count: 60 }, (seeds) => {
@@ -86,11 +89,21 @@ export const tests: SharedTests = (protocol, runs) => {
         failures.push(`seed ${seed}: ${verdict}: ${sentence} (${replayOf(protocol, seed)})`);
       }
     };
-    const seedCount = Array.from(seeds, trySeed).length;
+    const tried: number[] = [];
+    for (const seed of seeds) {
+      trySeed(seed);
+      tried.push(seed);
+    }
     regressionSeeds.forEach(trySeed);
+    const [first] = tried;
+    const checksCoverage = tried.length >= MIN_COVERAGE_SEEDS;
+    const unreached = () => coverageChecks.filter((id) => !seen.has(id));
+    const limit = checksCoverage && first !== 1 ? MAX_FRESH_COVERAGE_SEEDS : 0;
+    for (let count = tried.length; count < limit && unreached().length > 0; count++)
+      trySeed(first + count);
     expect(failures).toEqual([]);
-    if (seedCount < 50) return;
-    expect(coverageChecks.filter((id) => !seen.has(id))).toEqual([]);
+    if (!checksCoverage) return;
+    expect(unreached()).toEqual([]);
     // Every guarantee must have been checked in some run.
     expect([...checked].toSorted()).toEqual([...guaranteed].toSorted());
   });
