@@ -7,12 +7,14 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
 import { holdingsAt } from './copies.ts';
 import { keysInPlay } from './keys-in-play.ts';
+import { arrangeOperations, operationFor } from './named-operations.ts';
 import { findCopyErrors } from './testing/check-copies.ts';
 
 const regressions = {
   'multi-paxos': [277769367],
   'concurrency-control': [277769379],
   'chandra-toueg': [277769386],
+  'two-phase-commit': [132346980],
   pbft: [277769370, 277769376],
 };
 
@@ -31,6 +33,21 @@ export const tests: SharedTests = (protocol) => {
       );
     });
     expect(shown).not.toEqual([]);
+  });
+
+  it('keeps the first screen’s keys after a press of any button', () => {
+    const open = () => Run.start(protocol, freePlayOf(protocol).scenario, { monitors: false });
+    for (const button of arrangeOperations(open()).buttons) {
+      const run = open();
+      run.advanceTo(1);
+      const keys = keysInPlay(run);
+      run.intervene({
+        kind: 'operation',
+        client: 'c1',
+        operation: operationFor(run, button, null),
+      });
+      expect(keysInPlay(run), button.label).toEqual(expect.arrayContaining(keys));
+    }
   });
 
   randomSearch(

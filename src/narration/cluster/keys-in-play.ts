@@ -1,8 +1,22 @@
+import { isFreePlay, isPrepared } from '../../protocols/free-play.ts';
 import { keysOf } from '../../sim/clients/operation.ts';
 import { arrangeOperations, operationFor } from './named-operations.ts';
 import type { OperationRun } from './next-operation.ts';
 
-/** Returns the keys whose empty slots are worth showing: those that the scenario uses, or else those that the toolbar will. */
+/** Returns the keys that the toolbar's first button offers before anyone has acted. */
+const openingKeys = ({ protocol, scenario }: OperationRun): readonly string[] => {
+  const opening = {
+    protocol,
+    scenario: { ...scenario, script: [] },
+    operations: [],
+    eventCount: 0,
+    nowMicros: 0,
+  };
+  const [first] = arrangeOperations(opening).buttons;
+  return first ? keysOf(operationFor(opening, first, null)) : [];
+};
+
+/** Returns the keys whose empty slots are worth showing: those that the scenario uses and, unless an author chose them, the toolbar's. */
 export const keysInPlay = (run: OperationRun): readonly string[] => {
   const { script, clients } = run.scenario;
   const used = [
@@ -11,7 +25,6 @@ export const keysInPlay = (run: OperationRun): readonly string[] => {
     ),
     ...clients.flatMap(({ workload }) => workload?.keys ?? []),
   ];
-  if (used.length > 0) return [...new Set(used)];
-  const [first] = arrangeOperations(run).buttons;
-  return first ? keysOf(operationFor(run, first, null)) : [];
+  const isAuthored = used.length > 0 && (!isFreePlay(run.scenario) || isPrepared(run.scenario));
+  return [...new Set([...used, ...(isAuthored ? [] : openingKeys(run))])];
 };

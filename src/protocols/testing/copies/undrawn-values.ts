@@ -28,6 +28,9 @@ const UNDRAWN_VALUES: Readonly<Record<string, Readonly<Record<string, readonly s
     abd: ['ended'],
     dynamo: ['ended'],
   },
+  'A committed write may be overwritten while its coordinator awaits acknowledgements': {
+    'two-phase-commit': ['coordinated'],
+  },
   'The server relays or coordinates the request, and does not store its value': {
     paxos: ['ownValue', 'proposal'],
     'fast-paxos': ['proposal'],
