@@ -7,6 +7,11 @@ import { layOut, SCREENS } from '../testing/screens.ts';
 import { openWithServers, writeTwentyTimes } from '../testing/twenty-writes.ts';
 import { rowsOf } from './rows.ts';
 
+const cutTexts = (rows) =>
+  [...rows.values()]
+    .flatMap(({ chips }) => chips.map(({ text }) => text))
+    .filter((text) => /^…|…$/.test(text));
+
 export const appliesTo = isRegistered;
 
 export const tests: SharedTests = (protocol) => {
@@ -33,5 +38,13 @@ export const tests: SharedTests = (protocol) => {
       });
     });
     expect(faults).toEqual([]);
+  });
+
+  it('cuts off no chip on the first screen', () => {
+    for (const run of [3, 5, 7].flatMap((nodes) => openWithServers(protocol, nodes) ?? [])) {
+      const view = new StageViewBuilder().look(run);
+      for (const screen of SCREENS)
+        expect(cutTexts(rowsOf(view, layOut(run, view, screen).layout)), screen.name).toEqual([]);
+    }
   });
 };

@@ -5,10 +5,9 @@ import {
   defineReplica,
   deliveryData,
   queueHoldings,
-  statusCopy,
   valueCopy,
 } from '../../../kit/internal.ts';
-import { formatVector } from '../../families/causal/vectors.ts';
+import { vectorCopy } from '../../families/causal/vectors.ts';
 import { broadcastNode } from '../algorithm/delivery.ts';
 import type { Broadcast } from '../algorithm/state.ts';
 
@@ -32,7 +31,7 @@ export const copyPresentation = defineCopies(broadcastNode, {
         ...broadcastCopy(message, state),
         note: state === 'held' ? 'held back' : undefined,
       }),
-      statusCopy('vector', formatVector(clock)),
+      vectorCopy(clock),
     ),
   carried: (message) => (message.type === 'broadcast' ? broadcastCopy(message, 'held') : null),
 });

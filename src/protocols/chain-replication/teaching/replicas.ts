@@ -39,7 +39,10 @@ export const copyPresentation = defineCopies(chainNode, {
   held: ({ role, word: { chain } }, state) =>
     role === 'master'
       ? plainHoldings(
-          variableCopy('chain', chain.join('→'), { label: chain.join('→') || 'no chain' }),
+          variableCopy('chain', chain.join('→'), {
+            label: chain.join('→') || 'no chain',
+            ...(chain.length > 2 && { shortLabel: `${chain[0]}→…→${chain.at(-1)}` }),
+          }),
         )
       : replicaHoldings(replicaData(state)),
   carried: (message) => {

@@ -5,10 +5,10 @@ import { isTimeServer, type Server } from '../algorithm/state.ts';
 
 /** Returns what a server has done to its clock. */
 export const clockCopy = ({ lastCorrectionMicros, self }: Server): Copy => {
-  const correction =
-    lastCorrectionMicros === null ? 'uncorrected' : `moved ${formatOffset(lastCorrectionMicros)}`;
-  const label = isTimeServer(self.id, self.parameters) ? 'reference' : correction;
-  return statusCopy('clock', label);
+  if (isTimeServer(self.id, self.parameters)) return statusCopy('clock', 'reference');
+  if (lastCorrectionMicros === null) return statusCopy('clock', 'uncorrected');
+  const offset = formatOffset(lastCorrectionMicros);
+  return { ...statusCopy('clock', `moved ${offset}`), shortLabel: offset };
 };
 
 /** A server cannot know its error, so it shows its last correction. */

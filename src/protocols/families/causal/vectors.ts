@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kit/internal.ts';
+import { type Copy, type NodeId, statusCopy } from '../../../kit/internal.ts';
 
 /** One counter per server, in the order n1, n2, … */
 export type Vector = readonly number[];
@@ -26,3 +26,9 @@ export const mergeVectors = (a: Vector, b: Vector): Vector =>
 
 /** Formats a vector: `[1,0,2]`. */
 export const formatVector = (vector: Vector): string => `[${vector.join(',')}]`;
+
+/** Returns the chip of a vector clock. A narrow one omits the commas between single digits, or else the brackets. */
+export const vectorCopy = (vector: Vector): Copy => ({
+  ...statusCopy('vector', formatVector(vector)),
+  shortLabel: vector.every((count) => count < 10) ? `[${vector.join('')}]` : vector.join(),
+});

@@ -22,6 +22,6 @@ export const suspectHoldings = (
           colour,
         });
   return suspects.length + failed.length === 0
-    ? plainHoldings(variableCopy('suspects', '', { label: 'no suspects' }))
+    ? plainHoldings(variableCopy('suspects', '', { label: 'no suspects', shortLabel: 'none' }))
     : plainHoldings(listCopy('suspects', suspects, 'caution'), listCopy('failed', failed, 'bad'));
 };

@@ -1,5 +1,6 @@
-import { defineCopies, plainHoldings, statusCopy, variableCopy } from '../../../kit/internal.ts';
-import { formatVector, processNode } from '../algorithm/process.ts';
+import { defineCopies, plainHoldings, variableCopy } from '../../../kit/internal.ts';
+import { vectorCopy } from '../../families/causal/vectors.ts';
+import { processNode } from '../algorithm/process.ts';
 
 /** A process shows its Lamport clock and its vector clock. A message’s label already has its timestamps. */
 export const copyPresentation = defineCopies(processNode, {
@@ -7,6 +8,6 @@ export const copyPresentation = defineCopies(processNode, {
   held: ({ latest }) =>
     plainHoldings(
       variableCopy('Lamport', latest.lamport, { label: `L=${latest.lamport}` }),
-      statusCopy('vector', formatVector(latest.vector)),
+      vectorCopy(latest.vector),
     ),
 });
