@@ -20,6 +20,7 @@ const TRACED = ['put', 'insert', 'propose', 'broadcast(value)', 'transaction'];
 
 /** Walks that have failed. */
 const regressions = {
+  abd: [754155097, 9100049],
   'byzantine-generals': [12],
   'partial-replication': [7428],
   'virtual-synchrony': [7400],

@@ -67,9 +67,11 @@ export const fate: FateReader<Server> = (request, cluster) => {
   );
   const isComplete =
     outcome === 'ok' || cluster.servers.some(({ state }) => nodes.length >= quorumSize(state));
-  const successor = cluster.running.some(({ id }) => holders.includes(id))
+  // A write that nobody holds is replaced even if only crashed servers have its successor.
+  const witnesses = [...cluster.running, ...(holders.length === 0 ? cluster.servers : [])];
+  const successor = witnesses.some(({ id }) => holders.includes(id))
     ? undefined
-    : cluster.running
+    : witnesses
         .map(({ state }) => copyAt(state))
         .find(({ stamp }) => isLater(stamp, stamped.stamp));
   const stored = {
