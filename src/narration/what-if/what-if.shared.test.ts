@@ -26,6 +26,9 @@ import {
 } from './question.ts';
 import { tableRequestOf } from './table.ts';
 
+/** Seeds that have refuted a theory. */
+const regressions = { 'randomised-consensus': [754155098] };
+
 const cellsIn = ({ rows }) => rows.flatMap(({ cells }) => cells);
 
 /** Slows a random half of the links, by no more than the timeouts allow. */
@@ -110,7 +113,8 @@ export const tests: SharedTests = (protocol) => {
     }
   });
 
-  randomSearch('cannot refute a result that must be so', { count: 1, cost: 40 }, async (seeds) => {
+  const refutations = { count: 1, cost: 40, regressions: regressions[protocol.id] };
+  randomSearch('cannot refute a result that must be so', refutations, async (seeds) => {
     const tables = await loadTables(protocol);
     const { scenario: usual } = freePlayOf(protocol);
     const questions = [

@@ -27,8 +27,9 @@ export const planCrashes = ({
       const state = finalStateOf(run, phases);
       const played = { ...judgeEnding(state, crashed), faultAtMicros, scenario: run.scenario };
       if (played.outcome === 'damage') return played;
+      // Deciding a rival value serves a proposal too, even if its client has stopped waiting.
       const isAvailable = state.fates.some(
-        ({ result }) => result.reply === 'ok' || hasTakenEffect(result),
+        ({ result }) => result.reply === 'ok' || hasTakenEffect(result) || result.value !== null,
       );
       return isAvailable
         ? { ...played, outcome: 'done', label: 'Available', detail: '', tone: 'good' }
