@@ -3,8 +3,10 @@ import { calm } from '../../protocols/calm/index.ts';
 import { causalBroadcast } from '../../protocols/causal-broadcast/index.ts';
 import { concurrencyControl } from '../../protocols/concurrency-control/index.ts';
 import { crdt } from '../../protocols/crdt/index.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { snapshot } from '../../protocols/snapshot/index.ts';
+import { spanner } from '../../protocols/spanner/index.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { operationText } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -92,3 +94,15 @@ it('reads and writes one key after a range read', () => {
   expect(sentBy(run, 'Range read')).toContain('x..z');
   for (const label of ['Read', 'Write']) expect(sentBy(run, label)).toMatch(/\bx\b(?!\.)/);
 });
+
+it.each([spanner, twoPhaseCommit])(
+  'offers the same transaction after a read in $id',
+  (protocol) => {
+    const run = Run.start(protocol, freePlayOf(protocol).scenario);
+    const offered = (kind) => operationFor(run, { label: '', kind }, 'n1');
+    const before = offered('transaction');
+    run.intervene({ kind: 'operation', client: 'c1', operation: offered('get') });
+    run.advanceTo(1_000_000);
+    expect(offered('transaction')).toEqual(before);
+  },
+);

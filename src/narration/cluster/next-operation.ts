@@ -124,7 +124,11 @@ const lastInserted = ({ operations, eventCount }: OperationRun, key: string): st
 const keysFor = (run: OperationRun, kind: WorkloadKind): readonly string[] => {
   const named = run.protocol.namedOperations?.find((each) => each.kind === kind);
   if (named?.keys && isFreePlay(run.scenario)) return named.keys(run.scenario.nodes);
-  return [...new Set([...lastKeys(run), ...USUAL_KEYS])].slice(0, USUAL_KEYS.length);
+  const workloadKeys = usualWorkloads(run)[0]?.keys ?? [];
+  return [...new Set([...lastKeys(run), ...workloadKeys, ...USUAL_KEYS])].slice(
+    0,
+    USUAL_KEYS.length,
+  );
 };
 
 /** Returns the first unused value among those that the protocol offers for a kind. */
