@@ -32,6 +32,7 @@ const regressions = {
 const drawnRegressions = {
   casper: [7_421_032, 8_290_040],
   'chain-replication': [3_310_007, 7_420_003],
+  'chandra-toueg': [914_374_279],
   chord: [7_420_010],
   dynamo: [8_290_021],
   'leader-election': [8_290_033],

@@ -69,6 +69,19 @@ const followServer = (
   return steps;
 };
 
+/** Whether a server has already left a step's epoch, as when a decision ends the round that it has just entered. */
+const hasLeftEpoch = (
+  { epoch, node }: RecoveryStep,
+  { log, records }: Forecast,
+  atMicros: Micros,
+): boolean => {
+  if (epoch === null) return false;
+  const state = records.findLast(
+    (each) => each.node === node && each.after !== null && each.atMicros <= atMicros,
+  )?.after;
+  return state ? (descriptionOf(log.protocol, state).epoch ?? 0) < epoch : false;
+};
+
 /** Words a step from the change of state, for a protocol that emits no note about it. */
 const describeChange = (
   { epoch, gained }: RecoveryStep,
@@ -139,6 +152,7 @@ export const findRecoveryStops = (
       const names = inNodeOrder(others.map(({ node }) => node));
       const likewise = names.length > 0 ? ` ${formatServers(names, 'does', 'do')} likewise.` : '';
       const { atMicros, index } = (others.at(-1) ?? first).record;
+      if ([first, ...others].some((step) => hasLeftEpoch(step, forecast, atMicros))) return [];
       const records = [first, ...others].map(({ record }) => record);
       return {
         ...PLAIN_STOP,
