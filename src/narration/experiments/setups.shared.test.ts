@@ -115,12 +115,14 @@ export const tests: SharedTests = async (protocol) => {
 
   randomSearch(
     'replays actions exactly in their own setup, and loses none in silence in another',
-    { count: 1, cost: 60, regressions: { bimodal: [277769367] }[protocol.id] },
+    { count: 1, cost: 60, regressions: { bimodal: [277769367, 914374278] }[protocol.id] },
     async (seeds) => {
       for (const seed of seeds) {
         const run = (await walkAtRandom(protocol, seed, () => {})).run();
         const setup = setupOf(run.scenario);
         const same = askAgain(run, setup);
+        // A step such as "drop the next multicast" may find its message after the last action.
+        same.run.seekTo(same.atMicros);
         const actionsOf = ({ interventions }) =>
           interventions.map(({ atMicros, entry }) => [atMicros, entry.intervention]);
         expect([actionsOf(same.run), same.atMicros, same.gaps]).toEqual([
