@@ -11,6 +11,7 @@ import { arrangeOperations, operationFor } from './named-operations.ts';
 import { findCopyErrors } from './testing/check-copies.ts';
 
 const regressions = {
+  casper: [914374288],
   'multi-paxos': [277769367],
   'concurrency-control': [277769379],
   'chandra-toueg': [277769386],

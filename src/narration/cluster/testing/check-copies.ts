@@ -78,15 +78,20 @@ function* checkLanding(
   // A new leader proposes a reported value again, in the colour of its own ballot.
   if (sent.message.type === 'promise') return;
   const had = marksIn(before.context);
-  for (const copy of copiesInFlight(run, sent)) {
+  const carried = copiesInFlight(run, sent);
+  for (const copy of carried) {
     const [mark, other] = marksIn(copy);
     if (mark === undefined || other !== undefined || had.includes(mark)) continue;
     const landed = holdingsOf(run.protocol, after).copies.filter(({ value }) => value === mark);
+    // A message may bring one write in the blocks of two forks, of which the receiver follows one.
+    const forks = carried.filter(
+      (each) => each === copy || (each.id === copy.id && each.version !== copy.version),
+    );
     const matches = (own: Copy): boolean =>
       (own.id === copy.id || own.contains?.includes(copy.id) === true) &&
       (copy.place.kind !== 'index' ||
         own.place.kind !== 'index' ||
-        isSameValue([own.place, own.colour], [copy.place, copy.colour]));
+        forks.some(({ colour, place }) => isSameValue([own.place, own.colour], [place, colour])));
     if (landed.length > 0 && !landed.some(matches))
       yield `${copy.id} of ${sent.message.type} lands as another chip`;
   }
