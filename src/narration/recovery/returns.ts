@@ -99,11 +99,11 @@ const SENTENCES = {
     `${formatServers(nodes, 'now agrees with the other replicas', 'now agree')}.`,
   'up-to-date': (nodes) =>
     `${formatServers(nodes, 'is back, and lacks', 'are back, and lack')} no data that a running replica has.`,
-  'still-behind': (nodes, lacked) =>
-    `${formatServers(nodes, 'does', 'do')} not catch up, and still ${nodes.length > 1 ? 'lack' : 'lacks'} ${lacked}.`,
+  'still-behind': (nodes, lack) =>
+    `${formatServers(nodes, 'does', 'do')} not catch up, and ${lack}.`,
   'in-conflict': (nodes) =>
     `${formatServers(nodes, 'has a history that conflicts with another replica’s', 'each have a history that conflicts with another replica’s')}.`,
-} satisfies Record<string, (nodes: readonly NodeId[], lacked: string) => string>;
+} satisfies Record<string, (nodes: readonly NodeId[], lack: string) => string>;
 
 const kindOf = (
   id: NodeId,
@@ -121,14 +121,16 @@ const kindOf = (
 
 const describeLack = (claim: ReplicaClaim, nodes: readonly NodeId[]): string => {
   const unnamed = 'data that another replica has';
-  if (claim.kind !== 'behind' || nodes.some((id) => !claim.nodes.includes(id))) return unnamed;
-  if (claim.lacks === 'commit') return 'the news of a commit';
-  if (claim.position.kind === 'log')
-    return `the log from ${formatPosition(claim.position)} onwards`;
-  if (claim.position.kind !== 'decisions') return formatList(claim.labels) || unnamed;
-  const { name, verb } = claim.position;
+  const [lacks, has] = nodes.length > 1 ? ['still lack', 'have'] : ['still lacks', 'has'];
+  if (claim.kind !== 'behind' || nodes.some((id) => !claim.nodes.includes(id)))
+    return `${lacks} ${unnamed}`;
+  const { labels, position } = claim;
+  if (claim.lacks === 'commit') return `${has} not learned of a commit`;
+  if (position.kind === 'log') return `${lacks} the log from ${formatPosition(position)} onwards`;
+  if (position.kind !== 'decisions') return `${lacks} ${formatList(labels) || unnamed}`;
+  const { name, verb } = position;
   // A server can hold a value without knowing that it was decided.
-  return (name && verb === 'learn' ? `the news of ${name}` : name) || unnamed;
+  return name && verb === 'learn' ? `${has} not learned ${name}` : `${lacks} ${name || unnamed}`;
 };
 
 /** Whether a server that kept running now has a shorter log than it had committed at the repair. */
