@@ -2,8 +2,8 @@ import type { Claim } from '../model/claim.ts';
 import { gravityOf, harmOf, rankClaims } from '../model/harm.ts';
 import type { Stop } from '../model/stop.ts';
 
-/** Siblings harm nothing, but they are a conflict that a client has yet to resolve. */
-const gravityOfClaim = (claim: Claim): number =>
+/** Ranks a claim for Play. Siblings harm nothing, but they are a conflict that a client has yet to resolve. */
+export const gravityOfClaim = (claim: Claim): number =>
   gravityOf(claim.kind === 'siblings' && !claim.isImplied ? 'divergence' : harmOf(claim));
 
 /** Returns the claim of an ending that Play tells, and its gravity. Other stops have none. */

@@ -1,11 +1,13 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { copiesInFlight, holdingsAt } from '../../narration/cluster.ts';
-import { isForecasting, listRunStops } from '../../narration/index.ts';
+import { isForecasting, listRunStops, loadedExperiments } from '../../narration/index.ts';
 import { headlineOf, shortenHistory } from '../../narration/results.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { sendOperation, toggleCrash, writeNow } from '../actions/commands.ts';
-import { setTraffic } from '../free-play/actions.ts';
+import { setTraffic, startExperiment, takeTurn } from '../free-play/actions.ts';
+import { watchNews } from '../testing/check-news.ts';
 import { FRAME_MILLIS, playFrame, sendTyped } from '../testing/hasty-walk.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { createPick } from '../testing/walks.ts';
@@ -198,15 +200,102 @@ it.each(['dynamo', 'chain-reaction'])(
   },
 );
 
-it('tells a conflict and then siblings before any read, and does not date them while they last', async () => {
-  const play = await open('dynamo');
-  play.session.intervene({ kind: 'partition', groups: [['n1', 'n4', 'c1']] });
+/** Returns a function that plays for some seconds, checks the news, and returns the new captions. */
+const listen = (play) => {
+  const checkNews = watchNews();
+  let shown = null;
+  play.session.play();
+  return (seconds) => {
+    const captions = [];
+    for (let millis = 0; millis < seconds * 1_000; millis += FRAME_MILLIS) {
+      playFrame(play);
+      const caption = play.session.store.getState().playCaption;
+      checkNews(play.run(), caption);
+      if (caption !== shown) captions.push(caption);
+      shown = caption;
+    }
+    return captions;
+  };
+};
+
+const openInMode = async (id, mode) => {
+  const protocol = await loadProtocol(id);
+  const parameters = { ...freePlayOf(protocol).scenario.parameters, ...mode };
+  return openFreePlay(protocol, undefined, { parameters }, 1_000_000);
+};
+
+const matching = (captions, pattern) => captions.filter((each) => pattern.test(each));
+
+it.each(
+  [
+    ['dynamo', {}],
+    ['multi-master', { conflicts: 'keep-both' }],
+    ['crdt', { registerType: 'mv' }],
+  ].flatMap(([id, mode]) => [false, true].map((keepsWriting) => [id, keepsWriting, mode])),
+)(
+  'tells a conflict and then siblings as they arise in %s (Keep writing: %s)',
+  async (id, keepsWriting, mode) => {
+    const play = await openInMode(id, mode);
+    if (keepsWriting) setTraffic(play.session, true);
+    const hear = listen(play);
+    play.session.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
+    send(play, { kind: 'put', value: 'tea' }, 'n1');
+    const apart = hear(10);
+    send(play, { kind: 'put', value: 'milk' }, 'n2');
+    expect(matching([...apart, ...hear(15)], /^The replicas have diverged.* of x/)).toHaveLength(1);
+    play.session.intervene({ kind: 'heal' });
+    const healed = hear(60);
+    expect(matching(healed, /^n\d.*x=tea.* as siblings/)).not.toEqual([]);
+    if (!keepsWriting) expect(matching(healed, /siblings|^Earlier/)).toHaveLength(1);
+  },
+);
+
+it.each(['crdt', 'gossip'])('tells only the spread of an acknowledged write in %s', async (id) => {
+  const play = await open(id);
+  writeNow(undefined, play.session);
+  const captions = watch(play);
+  expect(captions.slice(1)).toEqual([
+    expect.stringMatching(/succeeds\.$/),
+    expect.stringMatching(/^Your [^,]* has now reached all \d+ running servers\.$/),
+  ]);
+  play.session.pause();
+  expect(playFor(play, 1)).toBe(captions.at(-1));
+});
+
+it.each([
+  ['multi-master', {}],
+  ['crdt', {}],
+  ['dynamo', { versions: 'lww' }],
+])('tells a discarded write once in %s', async (id, mode) => {
+  const play = await openInMode(id, mode);
   send(play, { kind: 'put', value: 'tea' }, 'n1');
-  watch(play);
   send(play, { kind: 'put', value: 'milk' }, 'n2');
-  expect(watch(play).join()).toContain('concurrent versions of x');
-  play.session.intervene({ kind: 'heal' });
-  expect(playFor(play, 60)).toMatch(/^The replicas keep the versions of x as siblings/);
+  expect(matching(listen(play)(20), /discarded/)).toHaveLength(1);
+});
+
+it.each(['leader-election', 'primary-backup'])('tells a split brain once in %s', async (id) => {
+  const play = await open(id);
+  const hear = listen(play);
+  play.session.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
+  const captions = hear(20);
+  if (id === 'primary-backup') send(play, { kind: 'put', value: 'milk' }, 'n2');
+  expect(matching([...captions, ...hear(15)], /split brain/i)).toHaveLength(1);
+});
+
+it('ends each turn of an experiment with its prompt, but does not repeat the siblings', async () => {
+  const play = await open('dynamo');
+  const experiments = loadedExperiments(play.run().protocol);
+  startExperiment(
+    play.session,
+    experiments.find(({ title }) => title.includes('both sides')),
+  );
+  play.settle();
+  const turns = [1, 2, 3].map(() => {
+    takeTurn(play.session, play.stop().turn);
+    return watch(play);
+  });
+  for (const captions of turns) expect(captions.at(-1)).toContain('Your turn: ');
+  expect(matching(turns.flat(), /siblings/)).toHaveLength(1);
 });
 
 it('tells an election and a read once each', async () => {

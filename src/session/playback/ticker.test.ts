@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { advanceTicker, readingMillisOf, startTicker } from './ticker.ts';
+import { advanceTicker, forgetEnded, readingMillisOf, startTicker } from './ticker.ts';
 
 const result = (text, gravity = 0) => ({ text, gravity, stop: {} });
 const action = (text) => ({ text, gravity: 0, stop: { action: {} } });
@@ -26,6 +26,24 @@ it('answers an action at once, and keeps only the grave results from before it',
 it('replaces a caption that has become false, and skips a false result', () => {
   const arrived = [result('true'), result('false', 4)];
   expect(textOf(advanceTicker(first, arrived, 1, ({ text }) => text === 'true'))).toBe('true');
+});
+
+it('leaves a reply out of its ending only if the reply was shown', () => {
+  const reply = { ...result('reply'), topics: ['reply'] };
+  const ending = { ...result('both'), topics: ['reply'], alternatives: [result('spread')] };
+  expect(textOf(advance(advance(first, [reply], READ), [ending], READ))).toBe('spread');
+  expect(textOf(advance(first, [reply, ending], READ))).toBe('both');
+});
+
+it('tells a conflict once while it lasts, and again if it returns', () => {
+  const conflicts = [{ ...result('conflict', 1), topics: ['x'] }];
+  const next = (ticker) => advanceTicker(ticker, [result('reply')], READ, () => true, conflicts);
+  const told = next(first);
+  expect([told, next(told), next(forgetEnded(told, conflicts, []))].map(textOf)).toEqual([
+    'conflict',
+    'reply',
+    'conflict',
+  ]);
 });
 
 it('replaces a request with its own result at once, but not with another’s', () => {

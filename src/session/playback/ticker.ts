@@ -1,4 +1,10 @@
-import { type Bulletin, isResultOf } from '../../narration/index.ts';
+import {
+  type Bulletin,
+  isResultOf,
+  type Topic,
+  topicsIn,
+  withoutRepetition,
+} from '../../narration/index.ts';
 import { clamp } from '../../sim/data/arithmetic.ts';
 
 const MILLIS_PER_WORD = 240;
@@ -17,25 +23,55 @@ interface Timed {
 export interface Ticker {
   readonly shown: Timed | null;
   readonly waiting: readonly Timed[];
+  /** The results that have been shown, which no later caption repeats. */
+  readonly told: ReadonlySet<Topic>;
 }
 
 /** Returns the real time for which a caption stays, unless the user acts, its result arrives or it stops being true. */
 export const readingMillisOf = (text: string): number =>
   clamp(text.split(' ').length * MILLIS_PER_WORD, MIN_READING_MILLIS, MAX_READING_MILLIS);
 
-/** Returns a ticker that begins with a bulletin, if there is one. */
-export const startTicker = (bulletin: Bulletin | undefined): Ticker => ({
+/** Returns a ticker that begins with a bulletin, if there is one, and takes some results as told. */
+export const startTicker = (
+  bulletin: Bulletin | undefined,
+  told: readonly Topic[] = [],
+): Ticker => ({
   shown: bulletin ? { bulletin, millis: 0 } : null,
   waiting: [],
+  told: new Set(told),
 });
 
-/** Advances a ticker by one frame. An action is shown at once, and the gravest result once the caption has been read. */
+/** Forgets the conflicts that have ended, so that another at the same place is news. */
+export const forgetEnded = (
+  ticker: Ticker,
+  before: readonly Bulletin[],
+  now: readonly Bulletin[],
+): Ticker => {
+  const open = now.flatMap(topicsIn);
+  const ended = before.flatMap(topicsIn).filter((topic) => !open.includes(topic));
+  return ended.length === 0
+    ? ticker
+    : { ...ticker, told: new Set([...ticker.told].filter((topic) => !ended.includes(topic))) };
+};
+
+/** An experiment's prompt or answer stays, and one election or repair comes before the conflict that it has caused. */
+const holdsBackConflict = (shown: Bulletin | undefined, next: Bulletin | undefined): boolean =>
+  next
+    ? ['elected', 'recovered'].includes(next.stop.kind) && next.stop.kind !== shown?.stop.kind
+    : Boolean(shown?.stop.turn ?? shown?.stop.question);
+
+/**
+ * Advances a ticker by one frame. An action is shown at once, and the gravest result once the caption has been read.
+ * `conflicts` are those that exist now: they do not queue, and so are never out of date or skipped.
+ */
 export const advanceTicker = (
   ticker: Ticker,
   arrived: readonly Bulletin[],
   elapsedMillis: number,
   isCurrent: (bulletin: Bulletin) => boolean,
+  conflicts: readonly Bulletin[] = [],
 ): Ticker => {
+  const { told } = ticker;
   const age = (each: Timed): Timed => ({ ...each, millis: each.millis + elapsedMillis });
   const all = [...ticker.waiting.map(age), ...arrived.map((bulletin) => ({ bulletin, millis: 0 }))];
   const actionIndex = all.findLastIndex(({ bulletin }) => bulletin.stop.action);
@@ -43,6 +79,7 @@ export const advanceTicker = (
   // An ordinary result from before an action would be mistaken for that action's.
   if (action !== undefined)
     return {
+      told,
       shown: action,
       waiting: all.filter(
         ({ bulletin: { gravity, stop } }, index) =>
@@ -54,14 +91,23 @@ export const advanceTicker = (
     millis < readingMillisOf(bulletin.text) &&
     isCurrent(bulletin) &&
     !all.some((each) => isResultOf(each.bulletin, bulletin));
-  if (shown && stays(shown)) return { shown, waiting: all };
-  // Nothing follows an ending, so it is told however late.
-  const news = all.filter(
-    ({ bulletin, millis }) =>
-      bulletin.stop.ending || (millis < MAX_WAIT_MILLIS && isCurrent(bulletin)),
-  );
+  if (shown && stays(shown)) return { shown, waiting: all, told };
+  const show = (bulletin: Bulletin, waiting: readonly Timed[]): Ticker => ({
+    shown: { bulletin, millis: 0 },
+    waiting,
+    told: new Set([...told, ...topicsIn(bulletin)]),
+  });
+  const news = all.flatMap(({ bulletin: whole, millis }) => {
+    // Nothing follows an ending, so it is told however late.
+    const isFresh = whole.stop.ending || (millis < MAX_WAIT_MILLIS && isCurrent(whole));
+    const bulletin = isFresh && withoutRepetition(whole, told);
+    return bulletin ? { bulletin, millis } : [];
+  });
   const gravest = Math.max(...news.map(({ bulletin }) => bulletin.gravity));
   const index = news.findLastIndex(({ bulletin }) => bulletin.gravity === gravest);
-  const next = news[index];
-  return { shown: next ? { ...next, millis: 0 } : shown, waiting: news.slice(index + 1) };
+  const next = news[index]?.bulletin;
+  const conflict = conflicts.findLast((each) => withoutRepetition(each, told));
+  if (conflict && conflict.gravity >= gravest && !holdsBackConflict(shown?.bulletin, next))
+    return show(conflict, news);
+  return next ? show(next, news.slice(index + 1)) : { shown, waiting: [], told };
 };

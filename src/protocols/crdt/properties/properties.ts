@@ -215,7 +215,9 @@ export const noLostUpdates = specificationMonitor(
   (specification, object, parameters) => {
     const written =
       object.family === 'Register' ? specification.check(object, parameters, false) : null;
-    return written && `no later write replaced any of these values: ${written}`;
+    const cause =
+      parameters.registerType === 'lww' ? 'last writer wins has discarded an update: ' : '';
+    return written && `${cause}no later write replaced any of the values ${written}`;
   },
   (before) => before?.family === 'Register',
 );

@@ -1,0 +1,123 @@
+import {
+  type ComparedServer,
+  comparedServers,
+  compareReplicas,
+  ofKind,
+  readReplicas,
+} from '../../check/replicas/comparison.ts';
+import { groupBy, type Position, type Side } from '../../check/replicas/difference.ts';
+import { formatList, formatServers } from '../../kit/presentation/words.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { holdingsOf } from '../cluster/copies.ts';
+import { delayOf } from '../cluster/delay.ts';
+import { gravityOf } from '../model/harm.ts';
+import { PLAIN_STOP } from '../model/stop.ts';
+import { describeReplicas } from '../outcomes/replica-sentences.ts';
+import { type Bulletin, type Topic, topicOf } from './topics.ts';
+
+/** A shorter conflict, in message delays, is ended by messages that are already in flight. Only its resolution is told. */
+const DELAYS_TO_LAST = 2;
+const MAX_NAMED_SIBLINGS = 4;
+
+/** Replicas that conflict at a position, or else siblings. */
+interface Divergence extends Pick<Bulletin, 'text' | 'implies'> {
+  readonly position?: Position;
+  readonly sides?: readonly Side[];
+  readonly topic: Topic;
+  readonly holdings: readonly string[];
+}
+
+const serversOf = ({ world }: Run): readonly ComparedServer[] =>
+  world.nodeIds.filter(isServerId).map((id) => world.node(id));
+
+/** Returns the conflicts between the running replicas at the moment shown. */
+export const findConflicts = (run: Run): readonly Divergence[] =>
+  (compareReplicas(run.protocol, serversOf(run))?.conflicts ?? []).map((conflict) => {
+    const { position, sides } = conflict;
+    // A server that is only behind soon joins a side, which would make the sentence false.
+    const replicas = { ...conflict, behind: [] };
+    return {
+      position,
+      sides,
+      topic: topicOf.conflict(position),
+      text: describeReplicas({ kind: 'replicas', replicas, key: null, value: null }).text,
+      holdings: sides.flatMap(({ detail, labels, nodes }) =>
+        nodes.map((id) => JSON.stringify([id, position, labels, detail])),
+      ),
+    };
+  });
+
+/** Finds the keys of which a running replica keeps several versions. It reads copies, since a CRDT has its siblings in one state. */
+const findSiblings = (run: Run): readonly Divergence[] => {
+  const { protocol } = run;
+  const servers = comparedServers(protocol, serversOf(run));
+  if (ofKind(readReplicas(protocol, servers.slice(0, 1)), 'versions').length === 0) return [];
+  const held = servers.flatMap(({ id, state }) => {
+    const versions = holdingsOf(protocol, state).copies.flatMap((copy) =>
+      copy.place.kind === 'key' && copy.state === 'applied' && copy.version !== undefined
+        ? { key: copy.place.key, label: copy.label }
+        : [],
+    );
+    return groupBy(versions, ({ key }) => key).flatMap(([first, ...others]) =>
+      first && others.length > 0
+        ? { id, key: first.key, labels: [first, ...others].map(({ label }) => label).sort() }
+        : [],
+    );
+  });
+  return groupBy(held, ({ key }) => key).map((holders) => {
+    const { key, labels } = holders.reduce((most, each) =>
+      each.labels.length > most.labels.length ? each : most,
+    );
+    const nodes = holders.flatMap((each) => (isSameValue(each.labels, labels) ? each.id : []));
+    const writes =
+      labels.length > MAX_NAMED_SIBLINGS
+        ? `${labels.length} concurrent versions of ${key}`
+        : `the concurrent writes ${formatList(labels)}`;
+    return {
+      topic: topicOf.siblings(key, labels.length),
+      implies: labels.slice(2).map((_, index) => topicOf.siblings(key, index + 2)),
+      text: `${formatServers(nodes, 'keeps', 'keep')} ${writes} as siblings, for a client to reconcile.`,
+      holdings: nodes.map((id) => JSON.stringify([id, key, labels])),
+    };
+  });
+};
+
+/** A conflict or siblings that exist at the moment shown. */
+export interface OpenConflict {
+  readonly bulletin: Bulletin;
+  /** The time from which it is news. */
+  readonly dueMicros: Micros;
+}
+
+/** Returns the conflicts and siblings at the moment shown, given those of the previous frame. */
+export const openConflictsAt = (
+  run: Run,
+  before: readonly OpenConflict[],
+): readonly OpenConflict[] =>
+  [...findConflicts(run), ...findSiblings(run)].map(
+    ({ position, sides: _, topic, ...wording }) => ({
+      bulletin: {
+        ...wording,
+        topics: [topic],
+        gravity: gravityOf('divergence'),
+        stop: {
+          ...PLAIN_STOP,
+          type: 'outcome',
+          kind: 'diverged',
+          text: wording.text,
+          event: run.eventCount - 1,
+          atMicros: run.nowMicros,
+        },
+      },
+      dueMicros:
+        before.find(({ bulletin }) => bulletin.topics?.includes(topic))?.dueMicros ??
+        run.nowMicros + (position ? DELAYS_TO_LAST * delayOf(run.scenario) : 0),
+    }),
+  );
+
+/** Whether the servers that a bulletin names still hold what it says. Others may have joined them. */
+export const isStillOpen = ({ holdings = [] }: Bulletin, open: readonly OpenConflict[]): boolean =>
+  open.some(({ bulletin }) => holdings.every((each) => bulletin.holdings?.includes(each)));

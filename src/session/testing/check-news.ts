@@ -1,0 +1,112 @@
+/** Checks Play's two rules from its sentences and the replicas, without the topics by which Play follows them. */
+import { expect } from 'vitest';
+import { comparedServers, compareReplicas } from '../../check/replicas/comparison.ts';
+import { holdingsAt } from '../../narration/cluster/copies.ts';
+import { delayOf } from '../../narration/cluster/delay.ts';
+import type { Bulletin } from '../../narration/index.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { FRAME_MILLIS } from './hasty-walk.ts';
+
+/** The longest caption, and a short one for the election or repair that comes first. */
+const MAX_LATE_MILLIS = 8_000;
+
+const WORDS = {
+  conflict: /have diverged|has forked|history that conflicts|^The value of /,
+  siblings: / as siblings/,
+};
+
+/** Names each conflict, and each sibling beyond the first of its key. */
+const listDivergences = (run: Run): Record<keyof typeof WORDS, readonly string[]> => {
+  const { protocol, world } = run;
+  const servers = world.nodeIds.filter(isServerId).map((id) => world.node(id));
+  const conflicts = compareReplicas(protocol, servers)?.conflicts ?? [];
+  return {
+    conflict: conflicts.map(({ position }) => `${position.kind} ${position.name}`),
+    siblings: comparedServers(protocol, servers).flatMap(({ id }) => {
+      const keys = holdingsAt(run, id).copies.flatMap(({ isVariable, place, state }) =>
+        place.kind === 'key' && state === 'applied' && !isVariable ? place.key : [],
+      );
+      return keys.flatMap((key, index) => {
+        const { length } = keys.slice(0, index).filter((each) => each === key);
+        return length > 0 ? `${key} ${length}` : [];
+      });
+    }),
+  };
+};
+
+/** Sees each frame's caption, which is null in a pause, and its bulletin if that is known. */
+type Check = (run: Run, caption: string | null, bulletin?: Bulletin) => void;
+
+const watchDivergences = (kind: keyof typeof WORDS): Check => {
+  let open: readonly string[] = [];
+  let untold: readonly { readonly name: string; readonly atMicros: number }[] = [];
+  let shown: string | null = null;
+  let [arisen, tellings, lateMillis] = [0, 0, 0];
+  return (run, caption, bulletin) => {
+    const now = [...new Set(listDivergences(run)[kind])];
+    const added = now.filter((name) => !open.includes(name));
+    arisen += added.length;
+    untold = [
+      ...untold.filter(({ name }) => now.includes(name)),
+      ...added.map((name) => ({ name, atMicros: run.nowMicros })),
+    ];
+    const isTelling = caption !== shown && WORDS[kind].test(caption ?? '');
+    // Values also differ while a replica is only behind.
+    if (isTelling && now.length > 0 && !/^(Earlier|The value of)/.test(caption ?? '')) tellings++;
+    expect(tellings, `${kind} told again`).toBeLessThanOrEqual(arisen);
+    const isGraver = (bulletin?.gravity ?? 0) > 1 || /split brain/i.test(caption ?? '');
+    if (isTelling || caption === null) untold = [];
+    // A violation of agreement is that conflict.
+    const implied = bulletin?.stop.kind === 'violated' ? /^(decisions|log) / : /^decisions /;
+    if (isGraver) untold = untold.filter(({ name }) => !implied.test(name));
+    const isDue = untold.some(
+      ({ atMicros }) => run.nowMicros > atMicros + 2 * delayOf(run.scenario),
+    );
+    const mayWait =
+      isGraver || (caption !== shown && (bulletin?.stop.action || bulletin?.holdings));
+    lateMillis = isDue && !mayWait ? lateMillis + FRAME_MILLIS : 0;
+    expect(lateMillis, `${kind} not told`).toBeLessThanOrEqual(MAX_LATE_MILLIS);
+    [open, shown] = [now, caption];
+  };
+};
+
+const watchResults = (): Check => {
+  const answered = new Set<string>();
+  let shown: string | null = null;
+  let hasToldLoss = false;
+  return (run, caption, bulletin) => {
+    if (caption === null || caption === shown) return;
+    shown = caption;
+    if (bulletin === undefined) return;
+    const { claim, gravity, request, stop } = bulletin;
+    if (stop.action) hasToldLoss = false;
+    hasToldLoss ||= run.broken.some(
+      ({ atEvent, monitor }) =>
+        monitor.id === stop.propertyId &&
+        monitor.about === 'acknowledged-writes' &&
+        atEvent >= (run.interventions.at(-1)?.index ?? 0) &&
+        !request,
+    );
+    const losses = stop.ending?.claims.filter(({ result }) =>
+      ['lost', 'discarded', 'inconsistent'].includes(result?.effect ?? ''),
+    );
+    if (hasToldLoss && losses?.length === 1 && gravity > 1 && claim?.result?.holders)
+      expect(losses, 'violation told again').not.toContain(claim);
+    if (!request || request.outcome === 'open') return;
+    // That a write was acknowledged is the point of a sentence about its loss.
+    if (answered.has(request.id) && gravity <= 1 && stop.ending)
+      expect(caption, 'reply told again').not.toMatch(
+        /was acknowledged|succeeded| returned |gave up/,
+      );
+    answered.add(request.id);
+  };
+};
+
+/** Returns a check for each frame: a conflict or siblings are told when they arise, and no result is told twice. */
+export const watchNews = (): Check => {
+  const checks = [watchDivergences('conflict'), watchDivergences('siblings'), watchResults()];
+  return (...frame) => {
+    for (const check of checks) check(...frame);
+  };
+};
