@@ -66,6 +66,35 @@ it('finds that gossip without retransmission does not converge', () => {
   expect(sighting.sentence).toMatch(/^c\d’s get x at n\d lacks \d+, which n\d acknowledged at /);
 });
 
+it.each([[['Hello, world']], [['a,b', 'a', 'b']]])(
+  'keeps the elements %j of a set whole',
+  (values) => {
+    const sentencesOf = (protocol) => {
+      const request = (operation) => ({ kind: 'operation', client: 'c1', to: 'n1', operation });
+      const steps = [
+        ...values.map((value) => request({ kind: 'insert', key: 'x', value })),
+        { kind: 'kill', node: 'n1' },
+        { kind: 'restart', node: 'n1' },
+        request({ kind: 'get', key: 'x' }),
+      ];
+      const run = Run.start(protocol, {
+        ...scenarioOf(protocol, 'playground'),
+        workload: undefined,
+        script: steps.map((intervention, index) => ({
+          atMicros: seconds(10 * index),
+          intervention,
+        })),
+      });
+      run.advanceTo(seconds(10 * steps.length));
+      return run.broken.map(({ violation }) => violation.sentence);
+    };
+    expect(sentencesOf(primaryService('set'))).toEqual([]);
+    expect(sentencesOf(primaryService('set', 'has no disk')).join()).toContain(
+      `lacks ${values[0]}, which`,
+    );
+  },
+);
+
 it('fails a silent server in the playground', () => {
   expect(playgroundVerdicts(primaryService('lock', 'is silent'))).toContainEqual(
     expect.objectContaining({ id: 'service/progress', status: 'violated', promised: true }),

@@ -1,22 +1,15 @@
-import { elementsOf } from '../../sim/clients/elements.ts';
+import { returnsElement } from '../../sim/clients/elements.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { formatTime } from '../presentation/words.ts';
 import { describeHealth, Health, reportMiss } from './health.ts';
-import { type Call, type Completion, formatCall, returnedText, watchHistory } from './history.ts';
-
-/** Returns the key and the elements that an operation inserts or has read. The specification defines a set as comma-separated text. */
-const elementsIn = (call: Call | Completion): readonly [key: string, elements: string[]] => {
-  const { operation } = call;
-  const split = (text: string | null): string[] => elementsOf({ value: text }).filter(Boolean);
-  if (operation.kind === 'insert') return [operation.key, split(operation.value)];
-  if (operation.kind !== 'get') return ['', []];
-  return [operation.key, 'result' in call ? split(returnedText(call)) : []];
-};
+import { type Call, formatCall, watchHistory } from './history.ts';
+import { createSetReader } from './set-reader.ts';
 
 /** Checks that reads return only elements whose insertion was requested and has not failed. */
 export const watchSetValidity = watchHistory({ noun: 'read' }, (tally) => {
   /** By key and element, the number of insertions that may have taken effect. */
   const insertions = new Map<string, number>();
+  const elementsIn = createSetReader();
   const readers = new Map<string, Call>();
   return {
     invoke(call) {
@@ -47,8 +40,10 @@ export const watchSetConvergence = (deadlineMicros: Micros) =>
     const health = new Health(setup, deadlineMicros);
     /** By key and element, oldest first: when a client first knew that it is in the set. */
     const known = new Map<string, Map<string, { atMicros: Micros; how: string }>>();
+    const elementsIn = createSetReader();
     return {
       observe: health.observe,
+      invoke: elementsIn,
       complete(completion, record) {
         const { answeredBy, client, invokedAtMicros, operation, outcome } = completion;
         if (outcome !== 'ok') return null;
@@ -62,7 +57,10 @@ export const watchSetConvergence = (deadlineMicros: Micros) =>
           const due = [...facts].filter(([, { atMicros }]) => atMicros <= cutoffMicros);
           if (due.length > 0) tally.count(record);
           const present = new Set(elements);
-          const [missing, fact] = due.find(([element]) => !present.has(element)) ?? [];
+          const [missing, fact] =
+            due.find(
+              ([element]) => !present.has(element) && !returnsElement(completion, element),
+            ) ?? [];
           if (fact !== undefined) {
             const sentence = `${formatCall(completion)} at ${answeredBy} lacks ${missing}, which ${fact.how} at ${formatTime(fact.atMicros)}, although ${describeHealth(period)}.`;
             if (reportMiss(tally, record, period, sentence) !== null) return sentence;

@@ -79,3 +79,11 @@ export const returnedElements = (
     .flatMap((write) => (key === undefined || write.key === key ? write.value : []));
   return elementsOf(found, new Set([TOMBSTONE, ...written]));
 };
+
+/** Whether a reply lists an element. Text such as `a,b` can have several readings, of which one is enough. */
+export const returnsElement = (
+  { result }: Pick<OperationRecord, 'result'>,
+  element: string,
+): boolean =>
+  result?.kind === 'value' &&
+  (result.elements?.includes(element) ?? `,${result.value ?? ''},`.includes(`,${element},`));

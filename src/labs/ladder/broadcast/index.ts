@@ -6,6 +6,7 @@ import {
   seconds,
 } from '../../../kit/internal.ts';
 import { formatTime } from '../../../kit/presentation/words.ts';
+import { returnsElement } from '../../../sim/clients/elements.ts';
 import { allSucceed, atMostMessages } from '../../grading/requirements.ts';
 import { type GuestTypes, guestNode } from '../../guest/node.ts';
 import type { Lab, LabCheck, Requirement } from '../../lab.ts';
@@ -94,7 +95,7 @@ with nodes 3, c1 prefers n1, c2 prefers n1, c3 prefers n2, latency 10 ms, c1 c2 
 /** Stricter than the specification, which waits for every server to be up and connected. */
 const readsAreComplete: Requirement = ({ operations }) => {
   for (const each of operations) {
-    const { answeredBy, completedAtMicros: atMicros, completedByEvent, operation, result } = each;
+    const { answeredBy, completedAtMicros: atMicros, completedByEvent, operation } = each;
     if (operation.kind !== 'get' || atMicros === null) continue;
     const inserted = operations.flatMap(({ completedAtMicros, operation: other }) =>
       other.kind === 'insert' &&
@@ -102,8 +103,7 @@ const readsAreComplete: Requirement = ({ operations }) => {
         ? other.value
         : [],
     );
-    const read = (result?.kind === 'value' && result.value?.split(',')) || [];
-    const missing = inserted.find((value) => !read.includes(value));
+    const missing = inserted.find((value) => !returnsElement(each, value));
     if (missing === undefined) continue;
     const sentence = `At ${formatTime(atMicros)}, ${answeredBy} still does not have the value “${missing}”.`;
     return { sentence, atMicros, atEvent: completedByEvent };

@@ -1,6 +1,8 @@
 import { citing, defineProperties, type Monitor } from '../../../kit/internal.ts';
 import { formatDuration, formatList, formatTime } from '../../../kit/presentation/words.ts';
-import { returnedText, watchHistory } from '../../../kit/specifications/history.ts';
+import { watchHistory } from '../../../kit/specifications/history.ts';
+import { createSetReader } from '../../../kit/specifications/set-reader.ts';
+import { returnsElement } from '../../../sim/clients/elements.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { type Micros, seconds } from '../../../sim/data/time.ts';
 import { Calm } from '../progress/calm.ts';
@@ -22,13 +24,15 @@ export const survivorsConverge = (id: string): Monitor => {
     const calm = new Calm(setup);
     /** By server, when it first acknowledged or returned each value. */
     const shown = new Map<NodeId, Map<string, Micros>>();
+    const elementsIn = createSetReader();
     return {
+      invoke: elementsIn,
       observe: (record) => void calm.observe(record),
       complete(completion, record) {
         const { answeredBy: server, invokedAtMicros, operation, outcome } = completion;
         if (outcome !== 'ok' || server === null) return null;
-        const text = operation.kind === 'insert' ? operation.value : returnedText(completion);
-        const values = new Set(text?.split(',').filter(Boolean));
+        const [, elements] = elementsIn(completion);
+        const values = new Set(elements);
         const own = shown.get(server) ?? new Map<string, Micros>();
         shown.set(server, own);
         for (const value of values) if (!own.has(value)) own.set(value, record.atMicros);
@@ -40,7 +44,11 @@ export const survivorsConverge = (id: string): Monitor => {
         tally.count(record);
         for (const holder of running)
           for (const [value, atMicros] of shown.get(holder) ?? [])
-            if (atMicros <= cutoffMicros && !values.has(value))
+            if (
+              atMicros <= cutoffMicros &&
+              !values.has(value) &&
+              !returnsElement(completion, value)
+            )
               return `${server} does not have the value “${value}”, although ${holder} had it at ${formatTime(atMicros)}, and ${formatList(running)} have been running and connected for ${within}.`;
         return null;
       },
