@@ -1,7 +1,8 @@
 import { loadProtocol } from '../src/protocols/index.ts';
 import { translateOnce } from '../src/ui/translation/testing/translator.ts';
-import { openLink, openPaused } from './cluster.ts';
+import { choose, nodeOf, openDockTab, openLink, openPanels, openPaused } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
+import { waitUntilSettled } from './settled.ts';
 
 const captionOf = (page) => page.getByRole('region', { name: 'Story' });
 const translate = (page, wraps) =>
@@ -66,3 +67,44 @@ for (const protocol of ['raft', 'dynamo'])
     expect(translated).toEqual([]);
     await expect(captionOf(page)).toContainText('RETURNED');
   });
+
+test('a value is marked in a message’s card, the panels, a tooltip, Share and Why?', async ({
+  page,
+}) => {
+  const press = (name) => page.getByRole('button', { name }).first().click();
+  const expectMarked = async (place) => {
+    await expect(place.getByText(/oolong/).first()).toBeAttached();
+    const unmarked = await page
+      .getByText(/oolong/)
+      .evaluateAll((all) =>
+        all.flatMap((each) => (each.closest('[translate="no"]') ? [] : each.outerHTML)),
+      );
+    expect(unmarked).toEqual([]);
+  };
+  await openPaused(page, '#/raft/free-play?t=1');
+  await page.getByLabel('Data to send').fill('oolong');
+  await press(/^Write/);
+  await press(/^Result/);
+  await choose(page, 'Partition', /^Isolate the leader/);
+  await press(/^Result/);
+  await page.getByLabel('Data to send').fill('y=oolong');
+  await nodeOf(page, 'c1').locator('[data-tool~="write"]').click();
+  await page.keyboard.press('m');
+  await expectMarked(page.locator('body'));
+  await page.keyboard.press('Escape');
+  await press(/^Result/);
+  await page.locator('svg [data-tip*="oolong"]').first().hover({ force: true });
+  await expectMarked(page.locator('.TooltipLayer-tip'));
+  await press(/^Explain y=oolong/);
+  for (const name of [/^Why\?/, /^Share/]) {
+    await press(name);
+    await waitUntilSettled(page);
+    await expectMarked(page.getByRole('dialog'));
+    await page.keyboard.press('Escape');
+  }
+  await openPanels(page);
+  for (const name of ['Space-time diagram', 'Clients', 'Replicas', 'Script']) {
+    await openDockTab(page, name);
+    await expectMarked(page.getByRole('region', { name: 'Whole run' }));
+  }
+});

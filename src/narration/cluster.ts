@@ -48,4 +48,3 @@ export { compareForTags, MAX_TAGGED_SERVERS, withoutMergeable } from './cluster/
 export { stateOnDisk } from './cluster/state-on-disk.ts';
 export { type LogEntry, lastEntries, logsOf, valuesOf } from './cluster/stored-data.ts';
 export { cachedLinks, existingLinks, type ServerLink } from './cluster/topology.ts';
-export { scriptedWrites } from './cluster/written-values.ts';

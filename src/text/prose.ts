@@ -67,3 +67,9 @@ export const reword = (
   segmentsOf(text, writes)
     .map((segment) => (segment.isValue ? segment.text : change(segment.text)))
     .join('');
+
+/** Returns a text up to the first of its author's words or marks that match a pattern. */
+export const textBefore = (text: string, writes: readonly Write[], pattern: RegExp): string => {
+  const last = segmentsOf(text, writes).find((each) => !each.isValue && pattern.test(each.text));
+  return last ? text.slice(0, last.start + last.text.search(pattern)) : text;
+};

@@ -1,3 +1,4 @@
+import { describedValue } from '../../deprecated/described-value.ts';
 import type { NodeDescription } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeState } from '../../sim/run/record.ts';
@@ -17,4 +18,14 @@ export const descriptionOf = (
   const description = known.get(state) ?? protocol.describeNode(state);
   known.set(state, description);
   return description;
+};
+
+/** Returns what a server stores under a key, as a read would return it. Only a user's protocol that states no data is read by its text. */
+export const storedValue = (description: NodeDescription, key: string): string | null => {
+  const { replica, stores } = description;
+  const pairs: readonly unknown[] = Array.isArray(replica) ? replica : Object.entries(stores ?? {});
+  const pair = pairs.find((each) => Array.isArray(each) && each[0] === key);
+  const [value, ...siblings]: readonly unknown[] = Array.isArray(pair) ? [pair[1]].flat() : [];
+  if (typeof value === 'string') return [value, ...siblings].join(',');
+  return describedValue(description, key);
 };

@@ -1,13 +1,6 @@
 import { type Written, writtenBy } from '../../sim/clients/operation.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 export { writtenBy };
-
-/** Returns the writes of a script, which hold every value that the user has typed. */
-export const scriptedWrites = ({ script }: Pick<Scenario, 'script'>): readonly Written[] =>
-  script.flatMap(({ intervention }) =>
-    intervention.kind === 'operation' ? writtenBy(intervention.operation) : [],
-  );
 
 /** Whether a note's data holds a write at any depth, as in a log entry or a batch. */
 export const containsWrite = (data: unknown, write: Written): boolean =>

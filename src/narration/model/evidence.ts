@@ -1,6 +1,5 @@
 import { compareReplicas, type ReplicaClaim } from '../../check/replicas/comparison.ts';
 import type { Position } from '../../check/replicas/difference.ts';
-import { describedValue } from '../../deprecated/described-value.ts';
 import { describeClient } from '../../sim/clients/client.ts';
 import {
   isServerId,
@@ -14,6 +13,7 @@ import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { ClusterModel } from '../cluster/cluster-model.ts';
+import { storedValue } from '../cluster/descriptions.ts';
 import { type Comparison, ReplicaComparer } from '../cluster/replica-difference.ts';
 
 /** What a client knows of its write. Unknown if the write began before the events that were read. */
@@ -96,7 +96,7 @@ export const abilityOf = (
 /** Returns the `key=value` that all of the servers show, or null. */
 const sharedValue = ({ protocol, world }: Cluster, nodes: readonly NodeId[], key: string) => {
   const values = nodes.map((id) => {
-    const value = describedValue(protocol.describeNode(world.node(id).state), key);
+    const value = storedValue(protocol.describeNode(world.node(id).state), key);
     return value === null ? null : `${key}=${value}`;
   });
   return new Set(values).size === 1 ? (values[0] ?? null) : null;

@@ -1,9 +1,8 @@
-import { describedValue } from '../../deprecated/described-value.ts';
 import { uncapitalised } from '../../scenario/wording.ts';
 import type { Operation } from '../../sim/clients/operation.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { descriptionOf } from '../cluster/descriptions.ts';
+import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
 import { hasTakenEffect, type Tone } from '../model/result.ts';
 import type { EventEntry, Placed, RequestEntry } from './history.ts';
 
@@ -59,7 +58,7 @@ const describeKey = (
   const [value, ...others] = new Set(
     world.nodeIds.filter(isServerId).flatMap((id) => {
       const { state, status } = world.node(id);
-      return (status === 'up' && describedValue(descriptionOf(protocol, state), key)) || [];
+      return (status === 'up' && storedValue(descriptionOf(protocol, state), key)) || [];
     }),
   );
   // A description may list siblings, or shorten the value.

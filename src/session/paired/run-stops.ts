@@ -1,5 +1,4 @@
 import { groupBy } from '../../check/replicas/difference.ts';
-import { scriptedWrites } from '../../narration/cluster.ts';
 import {
   episodeAt,
   listRunStops,
@@ -11,6 +10,7 @@ import {
 } from '../../narration/index.ts';
 import type { Claim } from '../../narration/results.ts';
 import { quote, quoteAll } from '../../narration/text.ts';
+import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { RunStop } from './steps.ts';

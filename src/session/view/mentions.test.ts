@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scriptedWrites } from '../../narration/cluster.ts';
+import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import { findMentions } from './mentions.ts';
 
 const known = { nodes: ['n1', 'n2', 'c1'], values: ['attack', 'a', '1'], epochWord: 'term' };
@@ -41,4 +41,12 @@ it('finds the whole of a typed value, and no name inside it', () => {
     'x=🍵',
     'x=hello',
   ]);
+});
+
+it('does not take a written value for the node of that name', () => {
+  const mentions = findMentions('n1 holds x=n2, so the read returned n2.', {
+    ...known,
+    writes: [{ key: 'x', value: 'n2' }],
+  });
+  expect(mentions.map(({ kind }) => kind)).toEqual(['node', 'value', 'verbatim']);
 });

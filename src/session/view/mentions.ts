@@ -24,7 +24,15 @@ export interface KnownNames {
 
 const findTokens = (caption: string, known: KnownNames): readonly Mention[] =>
   [...caption.matchAll(TOKEN)].flatMap(({ 0: text, index: start }): Mention[] => {
-    if (known.nodes.includes(text)) return [{ kind: 'node', start, text }];
+    // Once `n2` is also a written value, the word could mean either, so it points at neither.
+    if (known.nodes.includes(text))
+      return [
+        {
+          kind: known.writes?.some(({ value }) => value === text) ? 'verbatim' : 'node',
+          start,
+          text,
+        },
+      ];
     if (text.includes('=') || (known.values.includes(text) && !isAmbiguous(text)))
       return [{ kind: 'value', start, text }];
     if (text.toLowerCase() !== known.epochWord) return [];
@@ -50,7 +58,7 @@ export const findMentions = (caption: string, known: KnownNames): readonly Menti
     ({ isValue, start, text }): Mention | [] =>
       isValue ? { kind: isBare(text, known) ? 'verbatim' : 'value', start, text } : [],
   );
-  // A token can hold several values, as `x=1,2` does, and a bare `n2` is more often the node.
+  // A token can hold several values, as `x=1,2` does.
   const whole = tokens.filter((token) =>
     written.every(
       (value) =>

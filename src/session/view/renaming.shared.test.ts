@@ -1,11 +1,13 @@
 import { expect } from 'vitest';
 import { judgeRun } from '../../check/judge-run.ts';
+import { descriptionOf, storedValue } from '../../narration/cluster/descriptions.ts';
 import { holdingsAt, namedOperationsOf, operationFor } from '../../narration/cluster.ts';
 import { bulletinsSince } from '../../narration/index.ts';
 import { formatRow, headlineOf } from '../../narration/results.ts';
 import { quoteEnding } from '../../narration/text.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
+import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import { readNow, sendOperation } from '../actions/commands.ts';
@@ -14,14 +16,17 @@ import { createPick, drawSetup } from '../testing/walks.ts';
 import { historyEntriesOf } from './request-rows.ts';
 
 /** Plain words and their new names. Both sort alike, for ties, and are equally long, for a caption's limit. */
-const NAMES = {
-  Dqzqzq: 'Dr. No',
-  aqzq: 'a, b',
-  bqzq: 'best',
-  dqzqzqzqzqzq: 'do your best',
-  nq: 'n2',
-};
-const PLAIN = new RegExp(`\\b(${Object.keys(NAMES).join('|')})\\b`, 'g');
+const RENAMINGS = [
+  { Dqzqzq: 'Dr. No', aqzq: 'a, b', bqzq: 'best', dqzqzqzqzqzq: 'do your best', nq: 'n2' },
+  {
+    Wqzqzqz: 'Why? OK',
+    cq: 'c1',
+    dqzqz: 'done.',
+    iqzqzqzqzq: "it's 10:30",
+    sqzqzqzqzqzq: 'salt and oil',
+  },
+  { Cqz: 'C++', eqzqzqzqzqzq: 'eggs (a few)', lqzqzq: 'leader', nqzq: 'none', pqzqzq: 'pay $&' },
+];
 
 /**
  * The protocols whose runs depend on what a value says. Casper, gossip, PBFT and virtual synchrony hash values, but are
@@ -67,6 +72,10 @@ const tell = async (protocol, seed, values) => {
       `Quoted: ${quoteEnding(stop)}`,
       ...bulletinsSince(run, null).map(({ text }) => `Play: ${text}`),
       ...describeRows(run),
+      ...scriptedWrites(run.scenario).map(
+        ({ key }) =>
+          `Stored: ${storedValue(descriptionOf(protocol, run.world.node('n2').state), key)}`,
+      ),
       ...holdingsAt(run, 'n1').copies.map(({ label, state }) => `Chip: ${label} ${state}`),
     );
   };
@@ -111,16 +120,20 @@ const tell = async (protocol, seed, values) => {
 };
 
 export const tests: SharedTests = (protocol) => {
-  const rename = (word) => (protocol.id === 'calm' ? NAMES[word].replace(',', ';') : NAMES[word]);
   randomSearch(
     'changes nothing but the values when they are renamed',
-    { count: 1, cost: 20 },
+    { count: RENAMINGS.length, cost: 20 },
     async (seeds) => {
       for (const seed of seeds) {
-        const plain = await tell(protocol, seed, Object.keys(NAMES));
-        expect(plain.join().match(PLAIN)).not.toBeNull();
-        const expected = plain.map((line) => line.replace(PLAIN, rename));
-        expect(await tell(protocol, seed, Object.keys(NAMES).map(rename))).toEqual(expected);
+        const names = RENAMINGS[(seed + 2) % RENAMINGS.length];
+        const words = Object.keys(names);
+        const pattern = new RegExp(`\\b(${words.join('|')})\\b`, 'g');
+        const rename = (word) =>
+          protocol.id === 'calm' ? names[word].replace(',', ';') : names[word];
+        const plain = await tell(protocol, seed, words);
+        expect(plain.join().match(pattern)).not.toBeNull();
+        const expected = plain.map((line) => line.replace(pattern, rename));
+        expect(await tell(protocol, seed, words.map(rename))).toEqual(expected);
       }
     },
   );

@@ -17,6 +17,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isOnCutLink, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { Button } from '../../ui/Button.tsx';
+import { Prose } from '../description/Prose.tsx';
 import styles from './MessageCard.module.css';
 
 interface Action {
@@ -118,7 +119,9 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
           </details>
         )}
         <p className={styles['when']}>When it arrives, at {formatTime(message.arrivesAtMicros)}</p>
-        <p data-spoken>{reaction}</p>
+        <p data-spoken>
+          <Prose text={reaction ?? ''} />
+        </p>
         {handler && (
           <p className={styles['handler']}>
             <code translate="no">{handler.text}</code>

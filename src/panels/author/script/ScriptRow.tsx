@@ -14,6 +14,7 @@ import { momentText, secondsText } from '../../../session/text/format.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { Switch } from '../../../ui/Switch.tsx';
+import { Prose } from '../../common/Prose.tsx';
 import type { FormContext } from '../../run/interventions/intervention-form.ts';
 import { EntryForm } from '../authoring/EntryForm.tsx';
 import { closesOnEscape } from '../authoring/LineForm.tsx';
@@ -73,7 +74,9 @@ export const ScriptRow = ({
           <time translate="no" className={styles['time']}>
             {secondsText(entry.atMicros)}
           </time>{' '}
-          <span className={styles['what']}>{text}</span>
+          <span className={styles['what']}>
+            <Prose text={text} />
+          </span>
         </button>
         <IconButton
           look="bare"

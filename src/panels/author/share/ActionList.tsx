@@ -1,6 +1,7 @@
 import { formatScript } from '../../../narration/text.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { momentText } from '../../../session/text/format.ts';
+import { Prose } from '../../common/Prose.tsx';
 import styles from './ActionList.module.css';
 
 /** Lists the script's actions. Clicking one seeks to it. */
@@ -25,7 +26,9 @@ export const ActionList = () => {
             <time translate="no" className={styles['time']}>
               {momentText(atMicros)}
             </time>
-            {text}
+            <span>
+              <Prose text={text} />
+            </span>
           </button>
         </li>
       ))}

@@ -8,6 +8,7 @@ import { isChanged } from '../../../sim/changes/changes.ts';
 import type { DecidingStep } from '../../../sim/changes/deciding-step.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { Switch } from '../../../ui/Switch.tsx';
+import { Prose } from '../../common/Prose.tsx';
 import styles from './AlgorithmView.module.css';
 import { Code, Comment, indentBy } from './Code.tsx';
 import { EditableCode } from './EditableCode.tsx';
@@ -68,7 +69,11 @@ const Values = ({ context, line }: Pick<LineProps, 'context' | 'line'>) => {
   }
   const note = step?.lines.findLast((each) => each.line === line)?.note;
   const text = note?.values || (note?.text && `${step?.record.node} ${note.text}`);
-  return text ? <span className={styles['values']}>{text}</span> : null;
+  return text ? (
+    <span className={styles['values']}>
+      <Prose text={text} />
+    </span>
+  ) : null;
 };
 
 interface LineProps {

@@ -13,6 +13,7 @@ import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
 import { isSameValue } from '../../../sim/data/same-value.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
+import { Prose } from '../../common/Prose.tsx';
 import type { DiagramView } from '../diagram/diagram-view.ts';
 import type { Sheet } from '../diagram/painter.ts';
 import { Strip } from '../diagram/Strip.tsx';
@@ -147,7 +148,7 @@ const Head = ({ violation, isCrowded }: HeadProps) => {
         onClick={() => session.seekToEvent(atEvent + 1)}
       >
         <span aria-hidden="true">✗ </span>
-        {sentence}
+        <Prose text={sentence} />
         <span className="unseen"> Go to {momentText(atMicros)}.</span>
       </button>
     );

@@ -17,6 +17,7 @@ import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { epochColour } from '../../../ui/epoch.ts';
 import { createTextMeasurer } from '../../../ui/measure-text.ts';
+import { Prose } from '../../common/Prose.tsx';
 import { collectFlags } from './collect-flags.ts';
 import styles from './Flags.module.css';
 import { type Flag, type FlagTone, hiddenText, type PlacedFlag, placeFlags } from './flags.ts';
@@ -53,7 +54,13 @@ export const Flags = ({ run, history, sheet, known, eventCount, onReveal }: Flag
     void known;
     const { window, width } = sheet;
     const flags = collectFlags(
-      { protocol: run.protocol, records: run.records, broken: run.broken, history },
+      {
+        protocol: run.protocol,
+        scenario: run.scenario,
+        records: run.records,
+        broken: run.broken,
+        history,
+      },
       window,
     );
     const toX = (micros: number) => xOf(window, width, micros);
@@ -239,7 +246,7 @@ const FlagMark = memo(
             session.select({ kind: 'event', index: flag.event });
           }}
         >
-          {labelled ? flag.label : ''}
+          {labelled && <Prose text={flag.label} />}
         </button>
       </div>
     );

@@ -27,7 +27,10 @@ const flagsOf = (startMicros: number, spanMicros: number) => {
   const history = new RunHistory(raft);
   feedEvents(history, run.records);
   const { protocol, records, broken } = run;
-  return collectFlags({ protocol, records, broken, history }, { startMicros, spanMicros });
+  return collectFlags(
+    { protocol, scenario: run.scenario, records, broken, history },
+    { startMicros, spanMicros },
+  );
 };
 
 describe('the flags of a run', () => {

@@ -1,12 +1,15 @@
 import { sidesOf } from '../../../narration/text.ts';
+import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import { bisectLast } from '../../../session/history/lifelines.ts';
 import { momentNarration } from '../../../session/history/moment-narration.ts';
 import type { NotableEvent, RunHistory } from '../../../session/history/run-history.ts';
+import type { Written } from '../../../sim/clients/operation.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { scriptEntryOf } from '../../../sim/run/record.ts';
 import type { Records } from '../../../sim/run/records.ts';
 import type { Finding } from '../../../sim/run/run.ts';
 import { interventionFacts } from '../../../sim/scenario/intervention.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { interventionLabel } from '../../run/interventions/labels.ts';
 import { type Flag, momentLabel } from './flags.ts';
 import type { TimeWindow } from './time-scale.ts';
@@ -14,6 +17,7 @@ import type { TimeWindow } from './time-scale.ts';
 /** The run data that flags are built from. */
 export interface FlagSource {
   readonly protocol: Protocol;
+  readonly scenario: Scenario;
   readonly records: Records;
   readonly broken: readonly Finding[];
   readonly history: RunHistory;
@@ -24,7 +28,7 @@ const MAX_MOMENTS = 240;
 
 /** Collects flags for the violations, interventions and key events in a time window. */
 export const collectFlags = (
-  { protocol, records, broken, history }: FlagSource,
+  { protocol, scenario, records, broken, history }: FlagSource,
   { startMicros, spanMicros }: TimeWindow,
 ): readonly Flag[] => {
   const isBefore = (micros: number) => (moment: NotableEvent) => moment.atMicros < micros;
@@ -34,11 +38,12 @@ export const collectFlags = (
   const every = Math.ceil(moments.length / MAX_MOMENTS);
   const { momentRecords } = history;
   const known = momentRecords.of(records);
+  const writes = scriptedWrites(scenario);
   const flags = moments
     .filter((_, place) => place % every === 0)
     // When zoomed out, skip the few events that would need a replay.
     .filter(({ event }) => every === 1 || momentRecords.has(event))
-    .flatMap((moment) => momentFlag(protocol, known, history, moment) ?? []);
+    .flatMap((moment) => momentFlag(protocol, known, history, moment, writes) ?? []);
   const marks = broken
     .filter(({ atMicros }) => atMicros >= startMicros && atMicros < startMicros + spanMicros)
     .map(brokenFlag);
@@ -60,6 +65,7 @@ const momentFlag = (
   records: Pick<Records, 'at' | 'between'>,
   { lifelines, momentRecords }: RunHistory,
   moment: NotableEvent,
+  writes: readonly Written[],
 ): Flag | null => {
   const { event, atMicros, node, epoch } = moment;
   const text =
@@ -90,7 +96,7 @@ const momentFlag = (
     atMicros,
     epoch,
     tone: comesToLead ? 'elected' : 'moment',
-    label: momentLabel(node, text),
+    label: momentLabel(node, text, writes),
     sentence: `${node ?? ''} ${text}`.trim(),
     entries: [],
   };

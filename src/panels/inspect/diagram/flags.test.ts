@@ -101,6 +101,9 @@ describe('flags', () => {
     expect(momentLabel('n1', 'does something that takes a great many words to tell')).toBe(
       'n1 does something that takes a …',
     );
+    expect(
+      momentLabel('n1', 'commits x=salt and oil, at last', [{ key: 'x', value: 'salt and oil' }]),
+    ).toBe('n1 commits x=salt and oil');
     expect(momentLabel(null, 'everything stands still')).toBe('everything stands still');
   });
 });

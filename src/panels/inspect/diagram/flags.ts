@@ -1,5 +1,7 @@
+import type { Written } from '../../../sim/clients/operation.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
+import { textBefore } from '../../../text/prose.ts';
 
 /** A flag's category, which determines its colour. */
 export type FlagTone = 'harm' | 'repair' | 'other' | 'elected' | 'moment' | 'broken';
@@ -115,8 +117,12 @@ const overlap = (one: Extent, other: Extent): boolean =>
 const LONGEST_LABEL = 32;
 
 /** Shortens an event's narration to its first clause. */
-export const momentLabel = (node: NodeId | null, sentence: string): string => {
-  const short = sentence.split(/,|:|;| with | and | because | from /u, 1)[0] ?? sentence;
+export const momentLabel = (
+  node: NodeId | null,
+  sentence: string,
+  writes: readonly Written[] = [],
+): string => {
+  const short = textBefore(sentence, writes, /,|:|;| with | and | because | from /u);
   const words = `${node === null ? '' : `${node} `}${short}`.trim();
   if (words.length <= LONGEST_LABEL) return words;
   return `${words.slice(0, words.lastIndexOf(' ', LONGEST_LABEL))} …`;

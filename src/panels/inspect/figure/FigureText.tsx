@@ -65,7 +65,11 @@ interface FigureTextProps {
 /** A figure's text alternative: its conclusions, then a table for each grid and a list for any other diagram. */
 export const FigureText = ({ figure, summary, isVisible = false }: FigureTextProps) => (
   <div className={isVisible ? styles['text'] : 'unseen'}>
-    {summary !== undefined && <p>{summary}</p>}
+    {summary !== undefined && (
+      <p>
+        <Prose text={summary} />
+      </p>
+    )}
     <Lines lines={figure.notes ?? []} />
     {numbered(figure.diagrams).map(([index, diagram]) =>
       diagram.kind === 'grid' ? (

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { Prose } from '../../common/Prose.tsx';
 import styles from './Panel.module.css';
 
 interface PanelProps {
@@ -12,8 +13,14 @@ interface PanelProps {
 export const Panel = ({ title, about, children }: PanelProps) => (
   <section className={styles['panel']} aria-label={`Details: ${title}`}>
     <header className={styles['header']}>
-      <h2 className={styles['title']}>{title}</h2>
-      {about !== undefined && <p className={styles['about']}>{about}</p>}
+      <h2 className={styles['title']}>
+        <Prose text={title} />
+      </h2>
+      {about !== undefined && (
+        <p className={styles['about']}>
+          {typeof about === 'string' ? <Prose text={about} /> : about}
+        </p>
+      )}
     </header>
     {children}
   </section>

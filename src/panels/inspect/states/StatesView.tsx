@@ -9,6 +9,7 @@ import { nodeColour } from '../../../ui/epoch.ts';
 import { ChevronIcon, DotsIcon } from '../../../ui/icons.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { saveFile } from '../../../ui/save-file.ts';
+import { Prose } from '../../common/Prose.tsx';
 import { useArrangement } from '../../common/use-arrangement.ts';
 import { useContentSize } from '../../common/use-content-size.ts';
 import { ChartDrawing } from './ChartDrawing.tsx';
@@ -58,7 +59,9 @@ interface StatesViewProps {
 const Lines = ({ label, lines }: { readonly label: string; readonly lines: readonly string[] }) => (
   <ul aria-label={label}>
     {lines.map((line) => (
-      <li key={line}>{line}</li>
+      <li key={line}>
+        <Prose text={line} />
+      </li>
     ))}
   </ul>
 );
@@ -164,7 +167,9 @@ export const StatesView = (props: StatesViewProps) => {
   return (
     <InstanceView {...props} instance={instance}>
       {instances.length === 1 ? (
-        <b>{instance.title}</b>
+        <b>
+          <Prose text={instance.title} />
+        </b>
       ) : (
         <MenuButton
           look="bare"
@@ -174,7 +179,7 @@ export const StatesView = (props: StatesViewProps) => {
             instances.map((each) => itemOf(each.title, each)),
           ]}
         >
-          {instance.title}
+          <Prose text={instance.title} />
           <ChevronIcon />
         </MenuButton>
       )}

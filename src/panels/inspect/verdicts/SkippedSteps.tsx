@@ -2,6 +2,7 @@ import type { SkippedStep } from '../../../check/skipped-steps.ts';
 import { momentText } from '../../../session/text/format.ts';
 import { printActions } from '../../../story/action-words.ts';
 import { plainVocabulary } from '../../../story/vocabulary.ts';
+import { Prose } from '../../common/Prose.tsx';
 import styles from './VerdictList.module.css';
 
 /** Lists the script steps that had no effect, each with its reason. */
@@ -19,7 +20,9 @@ export const SkippedSteps = ({ steps }: { readonly steps: readonly SkippedStep[]
               <b>{printActions([intervention], plainVocabulary)}</b> was skipped at{' '}
               {momentText(atMicros)}
             </span>
-            <span className={styles['claim']}>{reason}</span>
+            <span className={styles['claim']}>
+              <Prose text={reason} />
+            </span>
           </p>
         </li>
       ))}

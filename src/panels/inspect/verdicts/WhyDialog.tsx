@@ -23,6 +23,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { Select } from '../../../ui/Select.tsx';
 import { Status } from '../../../ui/Status.tsx';
+import { Prose } from '../../common/Prose.tsx';
 import { useCommands } from '../../common/use-commands.ts';
 import { resultsOf } from './results.ts';
 import { useExplanation } from './use-explanation.ts';
@@ -67,7 +68,10 @@ const Finding = ({ label, pair, sentence }: FindingProps) => {
   return (
     <li className={styles['cause']}>
       <p>
-        <b>{capitalised(label)}.</b> {sentence}
+        <b>
+          <Prose text={capitalised(label)} />.
+        </b>{' '}
+        <Prose text={sentence} />
       </p>
       <Button aria-label={`${pair.title}: ${label}`} onClick={() => play(pair)}>
         {pair.title}
@@ -91,7 +95,9 @@ const Answer = ({ explanation, heading, protocol }: AnswerProps) => (
     {shownSets(explanation).map((set, index) => (
       <Fragment key={set.causes.map(({ label }) => label).join()}>
         <section>
-          <p>{describeSet(explanation, set)}</p>
+          <p>
+            <Prose text={describeSet(explanation, set)} />
+          </p>
           <ul>
             {shownCauses(explanation, set).map((cause) => (
               <Finding
@@ -104,7 +110,11 @@ const Answer = ({ explanation, heading, protocol }: AnswerProps) => (
           </ul>
         </section>
         {index === 0 &&
-          describeEnding(explanation, heading).map((text) => <p key={text}>{text}</p>)}
+          describeEnding(explanation, heading).map((text) => (
+            <p key={text}>
+              <Prose text={text} />
+            </p>
+          ))}
       </Fragment>
     ))}
     {explanation.alternatives.length > 0 && (
@@ -151,7 +161,9 @@ const Why = ({ run }: { readonly run: Run }) => {
             onChange={session.openWhy}
           />
         ) : (
-          <b>{chosen?.label}</b>
+          <b>
+            <Prose text={chosen?.label ?? ''} />
+          </b>
         )}
         {progress.kind === 'done' && (
           <Answer

@@ -1,4 +1,4 @@
-import { scriptedWrites } from '../../../narration/cluster.ts';
+import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import type { SessionState } from '../../../session/state.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
 import { findMentions, type Mention } from '../../../session/view/mentions.ts';

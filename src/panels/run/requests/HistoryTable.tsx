@@ -38,7 +38,10 @@ const EventRow = ({ entry, onStepThrough, servers }: RowProps<EventEntry>) => {
         <div className={styles['line']}>
           <span className={styles['mark']}>{ICONS[type]}</span>
           <span className={styles['words']}>
-            <b>{title}</b> <span>{detail}</span>
+            <b>{title}</b>{' '}
+            <span>
+              <Prose text={detail} />
+            </span>
           </span>
         </div>
       </th>

@@ -79,7 +79,11 @@ export const Summary = () => {
       </Button>
       {anchor?.isConnected && (
         <Popover title="Summary" anchor={anchor} align="end" large={isPresenting} onClose={close}>
-          {stop && (omitted.length > 0 || rows.length === 0) && <p data-spoken>{stop.text}</p>}
+          {stop && (omitted.length > 0 || rows.length === 0) && (
+            <p data-spoken>
+              <Prose text={stop.text} />
+            </p>
+          )}
           {rows.length > 0 && (
             <HistoryTable
               run={run}

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { describeChange } from '../../../session/setup/describe-change.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { comparedUntil } from '../../analyse/paired/compare-rule.ts';
+import { Prose } from '../../common/Prose.tsx';
 import styles from './SetupChangeLine.module.css';
 
 /** The line below the caption that says what a change of setup did, and how the run ended before. */
@@ -33,7 +34,7 @@ export const SetupChangeLine = () => {
     });
   return (
     <p className={styles['line']}>
-      {isAtEnding ? text.atEnding : text.meanwhile}{' '}
+      <Prose text={isAtEnding ? text.atEnding : text.meanwhile} />{' '}
       <span className={styles['actions']} data-unspoken>
         {text.isComparable && (
           <button type="button" onClick={playBoth}>

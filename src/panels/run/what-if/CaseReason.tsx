@@ -7,6 +7,7 @@ import {
 } from '../../../narration/what-if.ts';
 import type { ChosenCase } from '../../../session/free-play/play-case.ts';
 import { createJob, type Work } from '../../../workers/job.ts';
+import { Prose } from '../../common/Prose.tsx';
 import { useKeptJob } from '../../common/use-job.ts';
 import styles from './Cases.module.css';
 
@@ -30,11 +31,12 @@ export const CaseReason = ({
       </p>
       {reason !== null && (
         <p data-spoken>
-          <b>{formatCertainty(reason)}</b> {reason.text}
+          <b>{formatCertainty(reason)}</b> <Prose text={reason.text} />
         </p>
       )}
       <p>
-        <b>{hasStep ? 'Deciding step:' : 'Ending:'}</b> {hasStep ? (step ?? '…') : trial.text}
+        <b>{hasStep ? 'Deciding step:' : 'Ending:'}</b>{' '}
+        <Prose text={hasStep ? (step ?? '…') : trial.text} />
       </p>
       {link !== null && <a href={link}>Play this case</a>}
     </div>

@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { Prose } from '../../common/Prose.tsx';
 import '../../../ui/forced-colours.css';
 import { TooltipLayer } from '../../../ui/TooltipLayer.tsx';
 import { keepFocus } from './keep-focus.ts';
@@ -10,7 +11,7 @@ export const Assistance = () => {
   return (
     <>
       <Narrator />
-      <TooltipLayer />
+      <TooltipLayer renderText={(text) => <Prose text={text} />} />
     </>
   );
 };

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { isForecasting } from '../../../narration/index.ts';
 import { session } from '../../../session/store.ts';
+import { Prose } from '../../common/Prose.tsx';
 import { readPage } from './read-page.ts';
 import { EMPTY_PAGE, type PageText, speechFor } from './speech.ts';
 
@@ -60,7 +61,9 @@ export const Narrator = () => {
   return (
     <div role="status" aria-live="polite" className="unseen">
       {/* A new element makes a screen reader repeat the same text. */}
-      <p key={count}>{text}</p>
+      <p key={count}>
+        <Prose text={text} />
+      </p>
     </div>
   );
 };

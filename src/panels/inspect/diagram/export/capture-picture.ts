@@ -54,7 +54,10 @@ export const capturePicture = async (
     history,
     nowMicros: run.nowMicros,
     untilMicros: knownUntilMicros,
-    flags: collectFlags({ protocol, records, broken, history }, view.window),
+    flags: collectFlags(
+      { protocol, scenario: run.scenario, records, broken, history },
+      view.window,
+    ),
     epochWord: protocol.epochWord,
     roleAfter: (event) => {
       const after = records.at(event)?.after ?? null;

@@ -45,7 +45,7 @@ const pictureOf = (script: readonly ScriptEntry[], change: Partial<Picture> = {}
     nowMicros: 2_000_000,
     untilMicros: 2_000_000,
     flags: collectFlags(
-      { protocol: raft, records: run.records, broken: run.broken, history },
+      { protocol: raft, scenario: run.scenario, records: run.records, broken: run.broken, history },
       window,
     ),
     epochWord: 'term',

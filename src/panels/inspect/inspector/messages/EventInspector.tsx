@@ -6,6 +6,7 @@ import { consoleLinesOf, isConsoleNote } from '../../../../sim/machine/console-n
 import { type EventRecord, messageIdOf } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
+import { Prose } from '../../../common/Prose.tsx';
 import { CitationLink } from '../../why/CitationLink.tsx';
 import { citationOf } from '../../why/feed.ts';
 import { Actions, Panel } from '../Panel.tsx';
@@ -77,7 +78,7 @@ const Sentence = ({ run, told, text }: SentenceProps) => {
   return (
     <div className={styles['story']}>
       <p className={styles['sentence']}>
-        {text} {cited && <CitationLink cited={cited} />}
+        <Prose text={text} /> {cited && <CitationLink cited={cited} />}
       </p>
       {cited?.claim && <p className={styles['claim']}>{cited.claim}</p>}
     </div>
@@ -155,7 +156,8 @@ const Effects = ({ run, record }: RecordProps) => {
         {effects.map((effect, place) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list of a record never changes
           <li key={place}>
-            {describeEffect(run.protocol, effect)} <EffectCitation run={run} effect={effect} />
+            <Prose text={describeEffect(run.protocol, effect)} />{' '}
+            <EffectCitation run={run} effect={effect} />
           </li>
         ))}
       </ol>

@@ -1,6 +1,7 @@
 import { session } from '../../../../session/store.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
+import { Prose } from '../../../common/Prose.tsx';
 import styles from './EventLink.module.css';
 
 interface EventLinkProps {
@@ -19,6 +20,6 @@ export const EventLink = ({ run, index, text }: EventLinkProps) =>
       className={styles['wrapping'] ?? ''}
       onClick={() => session.select({ kind: 'event', index })}
     >
-      {text}
+      <Prose text={text} />
     </Button>
   );

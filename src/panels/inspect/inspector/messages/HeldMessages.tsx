@@ -3,6 +3,7 @@ import { session } from '../../../../session/store.ts';
 import { messageIdOf } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
+import { Prose } from '../../../common/Prose.tsx';
 import { Section } from '../Section.tsx';
 import styles from './HeldMessages.module.css';
 
@@ -35,7 +36,9 @@ export const HeldMessages = ({ run: { protocol, world } }: { readonly run: Run }
                 <b>
                   {message.from} → {message.to}
                 </b>
-                <span>{protocol.describeMessage(message.message).label}</span>
+                <span>
+                  <Prose text={protocol.describeMessage(message.message).label} />
+                </span>
               </Button>
             </li>
           );

@@ -3,6 +3,7 @@ import { explainUncommitted, waitsOf } from '../../../../narration/text.ts';
 import { useSession } from '../../../../session/store.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { Run } from '../../../../sim/run/run.ts';
+import { Prose } from '../../../common/Prose.tsx';
 import styles from './WhyNot.module.css';
 
 /** Later explanations usually follow from the first ones. */
@@ -35,7 +36,9 @@ export const WhyNot = ({ run, id, entry = null }: WhyNotProps) => {
       aria-label={question}
     >
       <h3 className={styles['question']}>{question}</h3>
-      <p className={styles['answer']}>{answer}</p>
+      <p className={styles['answer']}>
+        <Prose text={answer} />
+      </p>
     </div>
   ));
 };
