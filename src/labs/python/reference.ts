@@ -31,4 +31,4 @@ The output of \`print\` and \`logging\` is shown with a failing run. The stage w
 
 /** The Markdown reference for Python labs in which the student writes functions. */
 export const PYTHON_FUNCTIONS_REFERENCE =
-  'Arguments arrive as the starter’s dataclasses, so keep those as they are. `print` is shown with a failing run.';
+  'If the starter has dataclasses, keep them as they are, because arguments arrive in them. `print` is shown with a failing run.';
