@@ -1,4 +1,5 @@
 import { session, useSession } from '../../../session/store.ts';
+import { useIsNearQuestion } from '../../../session/story/use-is-asking.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { Status } from '../../../ui/Status.tsx';
@@ -14,11 +15,13 @@ export const Notices = () => {
   const isSeeking = useSession(
     (state) => state.pendingSeek?.kind === 'towards' || state.stoppedSeek !== null,
   );
+  const isNearQuestion = useIsNearQuestion();
   if (notices.length === 0) return null;
   return (
     <aside
       className={styles['notices']}
       data-seeking={isSeeking}
+      data-asking={isNearQuestion}
       aria-label="About this link or file"
     >
       <Status>{notices.join(' ')}</Status>
