@@ -26,7 +26,8 @@ const mentions = (data, texts, seen = new Set()) => {
   seen.add(data);
   const parts = data[Symbol.iterator]
     ? [...data]
-    : (data.slice?.(0) ?? data.after?.(data.base) ?? Object.values(data));
+    : (data.slice?.(0) ??
+      (typeof data.after === 'function' ? data.after(data.base) : Object.values(data)));
   return parts.some((part) => mentions(part, texts, seen));
 };
 
@@ -142,7 +143,7 @@ export const tests: SharedTests = async (protocol) => {
 
   randomSearch(
     'states effects and holders that agree with the servers’ states',
-    { count: 3 },
+    { count: 3, regressions: regressionSeedsOf(protocol, 'holders') },
     (seeds) => {
       for (const seed of seeds) checkWalk(seed);
     },

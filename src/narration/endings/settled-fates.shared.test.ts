@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -31,7 +32,7 @@ export const tests: SharedTests = async (protocol) => {
 
   randomSearch(
     'keeps a settled request’s fate only while it is true',
-    { count: 1, cost: 5 },
+    { count: 1, cost: 5, regressions: regressionSeedsOf(protocol, 'settledFates') },
     (seeds) => {
       for (const seed of seeds) {
         let draws = 0;

@@ -9,6 +9,8 @@ export type SeededSearch =
   | 'guarantees'
   | 'copies'
   | 'results'
+  | 'holders'
+  | 'settledFates'
   | 'usualWalks'
   | 'drawnWalks'
   | 'hastyWalks'

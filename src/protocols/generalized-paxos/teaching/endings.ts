@@ -7,14 +7,19 @@ import { firstUnlearned, quorumsOf, type Server, type Vote } from '../algorithm/
 export const fate = (request: OperationRecord, cluster: ClusterView<Server>): Fate | null => {
   const isOwn = ({ command }: Entry): boolean => command.id === request.id;
   const vote = cluster.notes<Vote>('vote').find(({ data }) => data.history.some(isOwn))?.data;
-  // A checkpoint does not say which commands it covers.
-  if (!vote || cluster.servers.some(({ state }) => state.instance > vote.instance)) return null;
+  // A checkpoint does not list its commands, but it covers all that were learned in its instance.
+  const learnedIn = cluster
+    .notes<{ readonly command: string; readonly instance: number }>('learned')
+    .find(({ data }) => data.command === request.id)?.data.instance;
+  const isOpen = vote && cluster.servers.every(({ state }) => state.instance <= vote.instance);
+  if (learnedIn === undefined && !isOpen) return null;
   return describeWrite(request, cluster, {
     label: 'Chosen',
     notes: ['vote', 'learned'],
     holds: (server) =>
       server.vote.history.some(isOwn) || server.proposed.some(({ id }) => id === request.id),
-    hasExecuted: ({ learned }) => learned.some(isOwn),
+    hasExecuted: ({ instance, learned }) =>
+      learned.some(isOwn) || instance > (learnedIn ?? instance),
   });
 };
 

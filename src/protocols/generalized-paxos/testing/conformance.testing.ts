@@ -6,6 +6,7 @@ import type { GeneralizedPaxos } from '../algorithm/state.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
+  regressionSeeds: { settledFates: [315_355_608] },
   witnesses: {
     'generalized-paxos/checkpoint-agreement': (protocol) =>
       storyRun(

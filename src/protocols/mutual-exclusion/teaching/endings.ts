@@ -22,12 +22,16 @@ const findOverlap = (cluster: Cluster): readonly NodeId[] => {
   return index < 0 ? [] : notes.slice(index, index + 2).map(({ node }) => node);
 };
 
-const hasReleased = (cluster: Cluster, id: NodeId): boolean =>
-  cluster.notes('enter', 'exit').findLast(({ node }) => node === id)?.id === 'exit';
+/** Whether a server has released the lock that it had got by a given time, even if it now holds it again. */
+const hasReleased = (cluster: Cluster, id: NodeId, byMicros: number): boolean =>
+  cluster
+    .notes('enter', 'exit')
+    .findLast((note) => note.node === id && (note.id === 'exit' || note.atMicros <= byMicros))
+    ?.id === 'exit';
 
 /** Says which server has entered the critical section for a request. */
 export const fate = (
-  { answeredBy, client, operation, outcome }: OperationRecord,
+  { answeredBy, client, completedAtMicros, operation, outcome }: OperationRecord,
   cluster: Cluster,
 ): Fate | null =>
   operation.kind === 'lock()' && outcome === 'ok' && answeredBy !== null
@@ -37,7 +41,7 @@ export const fate = (
         label: 'Granted',
         holders: null,
         nodes: [answeredBy],
-        text: `${answeredBy} got the lock for ${client}${hasReleased(cluster, answeredBy) ? ', and has since released it' : ''}.`,
+        text: `${answeredBy} got the lock for ${client}${hasReleased(cluster, answeredBy, completedAtMicros ?? Number.POSITIVE_INFINITY) ? ', and has since released it' : ''}.`,
       }
     : null;
 
