@@ -44,14 +44,17 @@ const hasSeen = (
 ): boolean => {
   const { operation } = request;
   if (operation.kind !== 'put') return false;
+  const known = server.items.get(operation.key)?.known ?? {};
+  // Two writes can have the same value, so only the coordinator's dot identifies one.
   return [...run.records.between(request.invokedByEvent, run.eventCount)].some(
-    ({ after, node }) =>
-      after !== null &&
-      servers.includes(node ?? '') &&
-      localCopy(dynamoNode.of(after), operation.key, 'dotted').versions.some(
-        ({ dot, value }) =>
-          value === operation.value && includes(server.items.get(operation.key)?.known ?? {}, dot),
-      ),
+    ({ after, node }) => {
+      if (after === null || !servers.includes(node ?? '')) return false;
+      const { ended, requests } = dynamoNode.of(after);
+      return [requests.get(request.id), ended].some(
+        (each) =>
+          each?.dot && operationIdOf(each.request) === request.id && includes(known, each.dot),
+      );
+    },
   );
 };
 

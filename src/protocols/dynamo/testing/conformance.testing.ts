@@ -2,7 +2,11 @@ import type { Conformance } from '../../testing/conformance.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { drawnWalks: [8_290_021], identity: [55_165, 470_347_671, 781_685_231] },
+  regressionSeeds: {
+    drawnWalks: [8_290_021],
+    hastyWalks: [2],
+    identity: [55_165, 470_347_671, 781_685_231],
+  },
   rareLines: [
     `# A read of R replicas times out and finds a stale copy (ends 500 ms)
     with nodes 3, latency 10 ms, readFrom justR, readRepair before, quorum strict
