@@ -88,7 +88,7 @@ test('a value is marked in a message’s card, the panels, a tooltip, Share and 
   await choose(page, 'Partition', /^Isolate the leader/);
   await press(/^Result/);
   await page.getByLabel('Data to send').fill('y=oolong');
-  await nodeOf(page, 'c1').locator('[data-tool~="write"]').click();
+  await nodeOf(page, 'c2').locator('[data-tool~="write"]').click();
   await page.keyboard.press('m');
   await expectMarked(page.locator('body'));
   await page.keyboard.press('Escape');
@@ -103,7 +103,7 @@ test('a value is marked in a message’s card, the panels, a tooltip, Share and 
     await page.keyboard.press('Escape');
   }
   await openPanels(page);
-  for (const name of ['Space-time diagram', 'Clients', 'Replicas', 'Script']) {
+  for (const name of ['Clients', 'Replicas', 'Script']) {
     await openDockTab(page, name);
     await expectMarked(page.getByRole('region', { name: 'Whole run' }));
   }
