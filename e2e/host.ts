@@ -23,10 +23,12 @@ const startHost = async () => {
     const path = join(buildFolder, name);
     if (statSync(path).isFile()) files.set(name.replaceAll('\\', '/'), readFileSync(path));
   }
-  const server = createServer((request, response) => {
+  let scriptsReleased = Promise.resolve();
+  const server = createServer(async (request, response) => {
     const asked = request.url!.replace(/^\/course\/|\?.*/g, '') || 'index.html';
     const isPage = request.headers.accept?.includes('text/html');
     const name = isPage && !files.has(asked) ? '404.html' : asked;
+    if (name.endsWith('.js')) await scriptsReleased;
     response.writeHead(files.has(asked) ? 200 : 404, {
       'content-type': TYPES[extname(name)] ?? 'application/octet-stream',
     });
@@ -38,6 +40,14 @@ const startHost = async () => {
     files,
     server,
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/`,
+    /** Holds back every script, in any browser. Returns the function that lets them load. */
+    holdScripts() {
+      let release = (): void => {};
+      scriptsReleased = new Promise((resolve) => {
+        release = resolve;
+      });
+      return release;
+    },
     /** Gives every hashed script a new name and deletes the old one, as a new build does. */
     redeploy() {
       const rename = (text) => text.replace(/(-[\w-]{8})\.js\b/g, '$1.v2.js');
@@ -57,8 +67,10 @@ const startHost = async () => {
   };
 };
 
+export type Host = Awaited<ReturnType<typeof startHost>>;
+
 /** Adds a static host whose files a test can change, with the build in a course's folder. */
-export const test = base.extend<{ host: Awaited<ReturnType<typeof startHost>> }>({
+export const test = base.extend<{ host: Host }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires the pattern
   host: async ({}, use) => {
     const host = await startHost();

@@ -2,13 +2,12 @@ import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { test } from '@playwright/test';
 import { openingOfRun } from '../src/course/export/openings.ts';
 import { exportHtml } from '../src/course/export/standalone-html.ts';
 import { loadProtocol } from '../src/protocols/index.ts';
-import { buildFolder } from './host.ts';
+import { buildFolder, test } from './host.ts';
 import { drivers, withBrowser } from './system-browsers.ts';
-import { sendTwoWords } from './typing.ts';
+import { sendTwoWords, typeWhileStarting } from './typing.ts';
 
 const END_OF_STORY = '#/primary-backup/stale-read?t=99';
 
@@ -49,4 +48,10 @@ for (const [name, driver] of Object.entries(drivers))
     withBrowser(driver, info.outputPath('profile'), async (tab) => {
       await tab.goto(`${baseURL}`);
       await sendTwoWords(tab);
+    }));
+
+for (const [name, driver] of Object.entries(drivers))
+  test(`${name} sends exactly what is typed while the application starts`, ({ host }, info) =>
+    withBrowser(driver, info.outputPath('profile'), (tab) => typeWhileStarting(tab, host), {
+      pageLoadStrategy: 'none',
     }));

@@ -16,14 +16,15 @@ const PATHS = {
   SetWindowRect: 'window/rect',
 };
 
-/** WebDriver's code for that key. */
+/** WebDriver's codes for those keys. */
 const ENTER = '\uE007';
+const LEFT = '\uE012';
 
 type Send = (name: keyof typeof PATHS, body: Record<string, unknown>) => Promise<unknown>;
 
 interface Driver {
   readonly command: (port: number, folder: string) => readonly [string, ...string[]];
-  readonly connect: (port: number) => Promise<Send>;
+  readonly connect: (port: number, capabilities: object) => Promise<Send>;
 }
 
 const retry = (attempt: () => Promise<unknown>) => expect(attempt).toPass({ timeout: 90_000 });
@@ -56,7 +57,7 @@ const Firefox: Driver = {
     );
     return ['firefox', '--headless', '--marionette', '--no-remote', '--profile', folder];
   },
-  connect: async (port) => {
+  connect: async (port, capabilities) => {
     const socket = connect(port, '127.0.0.1');
     await once(socket, 'connect');
     const replies = readReplies(socket);
@@ -68,7 +69,7 @@ const Firefox: Driver = {
       if (error) throw new Error(error.message);
       return result?.value;
     };
-    await send('NewSession', {});
+    await send('NewSession', capabilities);
     return (name, body) => send(name, { ...body, sandbox: null });
   },
 };
@@ -83,7 +84,7 @@ const WebKit: Driver = {
     '--host=127.0.0.1',
     `--port=${port}`,
   ],
-  connect: async (port) => {
+  connect: async (port, capabilities) => {
     const post = async (path: string, body: object) => {
       const response = await fetch(`http://127.0.0.1:${port}/${path}`, {
         method: 'POST',
@@ -93,7 +94,7 @@ const WebKit: Driver = {
       if (!response.ok) throw new Error(`${value.error}: ${value.message}`);
       return value;
     };
-    const { sessionId } = await post('session', { capabilities: {} });
+    const { sessionId } = await post('session', { capabilities: { alwaysMatch: capabilities } });
     return (name, body) =>
       post(`session/${sessionId}/${PATHS[name].replace('ID', String(body['id']))}`, body);
   },
@@ -112,28 +113,27 @@ const findFreePort = async (): Promise<number> => {
 const createTab = (send: Send) => {
   const evaluate = (expression: string) =>
     send('ExecuteScript', { script: `return ${expression}`, args: [] });
+  const moveMouse = (...actions: object[]) =>
+    send('PerformActions', {
+      actions: [{ type: 'pointer', id: 'mouse', parameters: { pointerType: 'mouse' }, actions }],
+    });
   return {
     evaluate,
     goto: (url: string) => send('Navigate', { url }),
     /** Waits until the page shows a text. */
     shows: (text: string | RegExp) =>
       retry(async () => expect(await evaluate('document.body.innerText')).toMatch(text)),
-    /** Presses and releases the mouse over an element, as a hand does. */
-    click: async (selector: string) => {
+    mouseDown: async (selector: string) => {
       const origin = await send('FindElement', { using: 'css selector', value: selector });
-      const actions = [
+      await moveMouse(
         { type: 'pointerMove', origin, x: 0, y: 0 },
         { type: 'pointerDown', button: 0 },
-        { type: 'pause', duration: 80 },
-        { type: 'pointerUp', button: 0 },
-      ];
-      await send('PerformActions', {
-        actions: [{ type: 'pointer', id: 'mouse', parameters: { pointerType: 'mouse' }, actions }],
-      });
+      );
     },
-    /** Presses a key for each character, and Enter for a line break. */
+    mouseUp: () => moveMouse({ type: 'pointerUp', button: 0 }),
+    /** Presses a key for each character: Enter for a line break, and the left arrow for ←. */
     type: (text: string) => {
-      const actions = [...text.replaceAll('\n', ENTER)].flatMap((value) => [
+      const actions = [...text.replaceAll('\n', ENTER).replaceAll('←', LEFT)].flatMap((value) => [
         { type: 'keyDown', value },
         { type: 'keyUp', value },
       ]);
@@ -156,6 +156,7 @@ export const withBrowser = async (
   driver: Driver,
   folder: string,
   visit: (tab: ReturnType<typeof createTab>) => Promise<void>,
+  capabilities: { readonly pageLoadStrategy?: 'none' } = {},
 ): Promise<void> => {
   mkdirSync(folder, { recursive: true });
   const port = await findFreePort();
@@ -169,7 +170,7 @@ export const withBrowser = async (
   try {
     let send!: Send;
     await retry(async () => {
-      send = await driver.connect(port);
+      send = await driver.connect(port, capabilities);
     });
     await send('SetWindowRect', { width: 1440, height: 900 });
     await visit(createTab(send));

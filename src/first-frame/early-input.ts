@@ -1,3 +1,5 @@
+import { isComposing } from '../ui/is-composing.ts';
+
 const FRAME = '[data-first-frame]';
 
 /** Selects the first frame or the placeholder, one of which is there until the live page renders. */
@@ -42,6 +44,7 @@ const isNative = ({ key, target, ctrlKey, metaKey }: KeyboardEvent): boolean =>
   (['Enter', ' '].includes(key) && target instanceof HTMLElement && target.matches('a, button'));
 
 const replay = async (root: Element, inputs: readonly Input[]): Promise<void> => {
+  const isTyping = document.activeElement instanceof HTMLInputElement;
   // Found beforehand, since an input can rename a control: selecting n2 makes it "Crash n2".
   const targets = inputs.map(({ control }) => findControl(root, control));
   for (const [index, { event, text }] of inputs.entries()) {
@@ -53,9 +56,21 @@ const replay = async (root: Element, inputs: readonly Input[]): Promise<void> =>
     } else if (event instanceof KeyboardEvent)
       (target ?? document.body).dispatchEvent(new KeyboardEvent('keydown', event));
     else target?.dispatchEvent(new MouseEvent('click', event));
-    // The next input must meet the page as this one leaves it.
-    await new Promise((resolve) => setTimeout(resolve));
+    // The next input must meet the page as this one leaves it. A typist's next key could overtake a timer.
+    await new Promise<void>((resolve) => (isTyping ? resolve() : setTimeout(resolve)));
   }
+};
+
+/** Gives the live field the caret or selection that the first frame's field had in its typed text. */
+const restoreCaret = ({
+  defaultValue,
+  selectionEnd,
+  selectionStart,
+  value,
+}: HTMLInputElement): void => {
+  const live = document.activeElement;
+  if (live instanceof HTMLInputElement && live.value === value && value !== defaultValue)
+    live.setSelectionRange(selectionStart, selectionEnd);
 };
 
 /** Records clicks, keys, typed text and the focus in the first frame, and hands them to the live page that replaces it. */
@@ -64,6 +79,7 @@ export const keepEarlyInput = (root: Element): void => {
   const recording = new AbortController();
   let focused: string | null = null;
   let pressed: string | null = null;
+  let edited: HTMLInputElement | undefined;
   const record = (control: string | null, event: Input['event']): void => {
     inputs.push({ control, event });
     root.querySelector(FRAME)?.setAttribute('data-first-frame', 'pending');
@@ -88,6 +104,7 @@ export const keepEarlyInput = (root: Element): void => {
   on('input', (event) => {
     const { target } = event;
     if (!(target instanceof HTMLInputElement)) return;
+    edited = target;
     if (inputs.at(-1)?.text !== undefined) inputs.pop();
     inputs.push({ control: controlAt(target), event, text: target.value });
   });
@@ -103,7 +120,14 @@ export const keepEarlyInput = (root: Element): void => {
     if (control !== null && !isLink) record(control, event);
   });
   on('keydown', (event) => {
-    if (root.querySelector(FRAME) && !isNative(event)) record(controlAt(event.target), event);
+    const { target } = event;
+    if (!root.querySelector(FRAME) || isNative(event) || isComposing({ nativeEvent: event }))
+      return;
+    record(controlAt(target), event);
+    if (!(target instanceof HTMLInputElement)) return;
+    // As on the live page, the next word replaces the one that Enter has sent.
+    target.value = target.defaultValue;
+    target.select();
   });
   // The input was meant for the home page, and the user has left it.
   on('hashchange', () => inputs.splice(0));
@@ -113,7 +137,7 @@ export const keepEarlyInput = (root: Element): void => {
     recording.abort();
     if (root.querySelector('.Stage-scene') === null) return;
     findControl(root, focused)?.focus();
-    void replay(root, inputs);
+    void replay(root, inputs).then(() => edited && restoreCaret(edited));
     // A mouse button that went down on the first frame makes no click on the live page. A finger does.
     const finishPress = (event: PointerEvent): void => {
       const released = event.target instanceof Element && event.target.closest(CONTROLS);
