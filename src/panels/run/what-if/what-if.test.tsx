@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { episodeAt } from '../../../narration/stops/guide.ts';
 import { findDecidingStep } from '../../../narration/what-if/deciding-step.ts';
 import { fillTable } from '../../../narration/what-if/fill-table.ts';
@@ -72,6 +72,20 @@ describe('What if', () => {
     expect(endingKinds(run())).toContain('blocked');
     session.undo();
     expect(run().scenario.script).toEqual([]);
+  });
+
+  it.each([
+    ['playing', false],
+    ['paused', true],
+  ])('opens a case %s if reduced motion is %s', async (mode, matches) => {
+    const { page, session } = await openTable();
+    const original = matchMedia;
+    vi.stubGlobal('matchMedia', (query: string) =>
+      query.includes('reduced-motion') ? { matches } : original(query),
+    );
+    onTestFinished(() => void vi.stubGlobal('matchMedia', original));
+    await page.user.click(page.getByRole('link', { name: /^Sending COMMIT, reaching no server/ }));
+    expect(session.store.getState().mode).toBe(mode);
   });
 
   it('reveals hidden answers one at a time, by keyboard', async () => {
