@@ -65,3 +65,26 @@ test('a card and a server’s menu on the second stage act on both clusters', as
   await press(page.getByRole('toolbar', { name: /^Actions for/ }), /^Crash/);
   await expect(page.getByRole('button', { name: /^n\d+, .*down/ })).toHaveCount(2);
 });
+
+for (const [width, height, query] of [
+  [1280, 720, '?present'],
+  [390, 844, ''],
+] as const)
+  test(`at ${width} × ${height} a pair shows each setting whole or leaves it to the popover`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(`./${query}#/pair/sloppy-quorum?t=1`);
+    const line = page.locator('[data-cluster=first]').getByRole('button', { name: /^Setup/ });
+    await line.hover();
+    const overflowing = await line.evaluate((button) =>
+      [...button.children].flatMap((item) => {
+        const { left, right, top, bottom } = item.getBoundingClientRect();
+        const isDrawn = item.contains(document.elementFromPoint(left + 6, (top + bottom) / 2));
+        return right > button.getBoundingClientRect().right ? [isDrawn] : [];
+      }),
+    );
+    expect(new Set(overflowing)).toEqual(new Set([false]));
+    await line.click();
+    await expect(page.getByRole('dialog')).toContainText('Client timeout');
+  });
