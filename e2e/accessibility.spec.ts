@@ -278,3 +278,42 @@ test('forced colours keep the selected tab, the executed line and the playhead',
     expect(left).toBeGreaterThanOrEqual((marks[index - 1]?.right ?? 0) - 0.1);
   }
 });
+
+test('a node says its side, and Shift+Tab returns to the chosen client', async ({ page }) => {
+  await openSpoken(page, '#/raft/free-play?t=1.5');
+  const client = page.getByRole('button', { name: /^client c2/ });
+  await expect(client).toHaveAccessibleDescription('');
+  await page.getByRole('button', { name: /^Partition/ }).press('Enter');
+  await page.getByRole('menuitem', { name: /^Isolate the leader/ }).press('Enter');
+  for (const node of [client, page.getByRole('button', { name: /^n3,/ })])
+    await expect(node).toHaveAccessibleDescription(/^On the side of n3 \(1 of 5: cannot/);
+  await client.press('Enter');
+  await expect(client).toHaveAttribute('aria-expanded', 'true');
+  await button(page, 'Move to the other side').press('Enter');
+  await expect(client).toHaveAccessibleDescription(/^On the side of n1, n2, n4, n5 \(4 of 5: can /);
+  await page.getByRole('button', { name: /^Write x/ }).press('Shift+Tab');
+  await expect(client).toBeFocused();
+});
+
+test('a pair names its clusters, and speaks a card’s tag and a verdict’s evidence', async ({
+  page,
+}) => {
+  await page.goto('./#/pair/who-answers?t=4.2');
+  await expect(page.getByRole('heading', { name: /^State of/ })).toHaveText([
+    'State of the cluster: Raft',
+    'State of the cluster: Multi-master',
+  ]);
+  const cards = page.getByRole('button', { name: /^client c1/ });
+  await expect(cards.first()).toHaveAccessibleDescription(/^On the side/);
+  await expect(cards.last()).toHaveAccessibleDescription(/^This is stale\./);
+  await button(page, 'No (allowed)').press('Enter');
+  await expect(page.getByRole('dialog')).toHaveAccessibleDescription(/does not guarantee/);
+});
+
+test('the clock is kept from a screen reader only while it runs', async ({ page }) => {
+  await openSpoken(page, '#/raft/free-play?t=1.5');
+  const clock = page.getByRole('region', { name: 'Time', exact: true }).getByRole('time');
+  await expect(clock).toHaveCount(1);
+  await page.keyboard.press('Space');
+  await expect(clock).toHaveCount(0);
+});

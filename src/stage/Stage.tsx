@@ -59,6 +59,8 @@ interface StageProps {
   readonly isPicture?: boolean;
   /** The servers clockwise from the top, if not in the order of their names. */
   readonly seating?: readonly NodeId[] | undefined;
+  /** Tells the cluster from another on the page, for screen readers. */
+  readonly name?: string;
 }
 
 /** The interactive drawing of the cluster. It fills its container. */
@@ -67,6 +69,7 @@ export const Stage = ({
   showsClients = true,
   isPicture = false,
   seating,
+  name,
 }: StageProps) => {
   const container = useRef<HTMLDivElement>(null);
   const headElement = useRef<HTMLDivElement>(null);
@@ -82,7 +85,7 @@ export const Stage = ({
       data-slicing={slicing}
       data-loading={size === null || undefined}
     >
-      <StageDescription hasHeading={!isPicture} />
+      <StageDescription hasHeading={!isPicture} name={name} />
       {size !== null && hasWorld && (
         <div inert={isPicture}>
           <Scene

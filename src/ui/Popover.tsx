@@ -12,6 +12,8 @@ interface PopoverProps {
   readonly initialFocus?: RefObject<HTMLElement | null>;
   /** Enlarges the content for a projector. */
   readonly large?: boolean;
+  /** The ID of the text that a screen reader speaks on opening. */
+  readonly describedBy?: string;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
@@ -24,6 +26,7 @@ export const Popover = ({
   align = 'center',
   initialFocus,
   large,
+  describedBy,
   onClose,
   children,
 }: PopoverProps) => (
@@ -41,6 +44,7 @@ export const Popover = ({
         <Base.Popup
           className={styles['popup']}
           data-large={large}
+          aria-describedby={describedBy}
           {...(initialFocus === undefined ? {} : { initialFocus })}
         >
           <Base.Title className={styles['title']}>{title}</Base.Title>

@@ -69,7 +69,7 @@ export const useNodeMenu = (
     setOpened(null);
     if (backToNode && menu !== null) focusNode(menu.id);
   };
-  const tabStop =
-    selected !== null && members.servers.includes(selected) ? selected : members.servers[0];
+  const { clients, servers } = members;
+  const tabStop = [...servers, ...clients].find((id) => id === selected) ?? servers[0];
   return { menu, tabStop, onKeyDown, onPress, close };
 };

@@ -6,6 +6,7 @@ import { isInZone } from '../layout/free-space.ts';
 import { type Box, boxesOverlap, segmentMeetsBox } from '../layout/geometry.ts';
 import { obstaclesOf } from '../layout/layout.ts';
 import { textBoxesOf, textWidthsOf } from '../layout/text-boxes.ts';
+import { neighbour } from '../nodes/neighbour.ts';
 import {
   bridgingClients,
   gatherClients,
@@ -112,7 +113,14 @@ const faultsOf = ({
         ...check(title, box, isEarlier ? members : [node]),
       ];
     });
-  return [...ofSides, ...ofQuorums].filter((fault) => typeof fault === 'string');
+  const reached = new Set(['n1']);
+  for (const id of reached)
+    for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'])
+      reached.add(neighbour(layout.points, id, key) ?? id);
+  const ofKeys = [...layout.points.keys()].map(
+    (id) => !reached.has(id) && `no arrow key reaches ${id}`,
+  );
+  return [...ofSides, ...ofQuorums, ...ofKeys].filter((fault) => typeof fault === 'string');
 };
 
 it.each([

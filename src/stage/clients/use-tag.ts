@@ -1,0 +1,42 @@
+import { useLayoutEffect, useState } from 'react';
+import type { ReplyTag } from '../../narration/results.ts';
+import { useOwnSession } from '../../session/store.ts';
+import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import type { OperationId } from '../../sim/data/identifiers.ts';
+import { stageViewOf } from '../use-stage.ts';
+import { shownTags } from './shown-tags.ts';
+
+/** Judging the requests on every frame would slow playback. */
+const PLAYING_INTERVAL_MILLIS = 250;
+
+/** Returns the judgement on an answered request. It is withheld where it could answer a question. */
+export const useTag = (request: OperationId | null): ReplyTag | undefined => {
+  const { store } = useOwnSession();
+  const [tag, setTag] = useState<ReplyTag>();
+  useLayoutEffect(() => {
+    if (request === null) return;
+    let timer = 0;
+    const update = (): void => {
+      window.clearTimeout(timer);
+      timer = 0;
+      const state = store.getState();
+      const view = state.pendingSeek === null ? stageViewOf(state) : null;
+      setTag(state.run && view ? shownTags(state.run, view).get(request) : undefined);
+    };
+    const schedule = (): void => {
+      if (store.getState().mode === 'paused') update();
+      else timer ||= window.setTimeout(update, PLAYING_INTERVAL_MILLIS);
+    };
+    const unsubscribe = store.subscribe((state, before) => {
+      const parts = ['run', 'revision', 'mode', 'pendingSeek'] as const;
+      if (parts.some((part) => state[part] !== before[part])) schedule();
+    });
+    schedule();
+    return () => {
+      unsubscribe();
+      setTag(undefined);
+      window.clearTimeout(timer);
+    };
+  }, [store, request]);
+  return useIsNearQuestion() ? undefined : tag;
+};

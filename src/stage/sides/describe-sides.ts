@@ -1,0 +1,21 @@
+import { formatTruncatedList } from '../../kit/presentation/words.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { SideStatus } from '../stage-view.ts';
+
+const MAX_LISTED = 5;
+
+/** Returns each node's side of a partition in words. What the side can do is hidden where it could answer a question. */
+export const describeSides = (
+  outlooks: readonly SideStatus[],
+  hidesConclusions: boolean,
+): ReadonlyMap<NodeId, string> =>
+  new Map(
+    (outlooks.length > 1 ? outlooks : []).flatMap(({ part: { clients, servers }, sentence }) => {
+      const status = hidesConclusions ? '' : ` (${sentence})`;
+      const text =
+        servers.length > 0
+          ? `On the side of ${formatTruncatedList(servers, MAX_LISTED)}${status}.`
+          : 'Cut off from every server.';
+      return [...servers, ...clients].map((id) => [id, text] as const);
+    }),
+  );
