@@ -1,5 +1,3 @@
-import { isComposing } from '../ui/is-composing.ts';
-
 const FRAME = '[data-first-frame]';
 
 /** Selects the first frame or the placeholder, one of which is there until the live page renders. */
@@ -35,9 +33,13 @@ interface Input {
   readonly text?: string;
 }
 
+/** The code of a key that belongs to an input method, such as the Enter that confirms a Japanese word. */
+const INPUT_METHOD_CODE = 229;
+
 /** Whether the browser acts on a key by itself, by moving the focus, typing or clicking. */
-const isNative = ({ key, target, ctrlKey, metaKey }: KeyboardEvent): boolean =>
+const isNative = ({ key, keyCode, target, ctrlKey, metaKey }: KeyboardEvent): boolean =>
   key === 'Tab' ||
+  keyCode === INPUT_METHOD_CODE ||
   ctrlKey ||
   metaKey ||
   (key !== 'Enter' && target instanceof HTMLInputElement) ||
@@ -121,8 +123,7 @@ export const keepEarlyInput = (root: Element): void => {
   });
   on('keydown', (event) => {
     const { target } = event;
-    if (!root.querySelector(FRAME) || isNative(event) || isComposing({ nativeEvent: event }))
-      return;
+    if (!root.querySelector(FRAME) || isNative(event)) return;
     record(controlAt(target), event);
     if (!(target instanceof HTMLInputElement)) return;
     // As on the live page, the next word replaces the one that Enter has sent.
