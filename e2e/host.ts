@@ -25,7 +25,7 @@ const startHost = async () => {
   }
   let scriptsReleased = Promise.resolve();
   const server = createServer(async (request, response) => {
-    const asked = request.url!.replace(/^\/course\/|\?.*/g, '') || 'index.html';
+    const asked = request.url!.replace(/^\/course\d*\/|\?.*/g, '') || 'index.html';
     const isPage = request.headers.accept?.includes('text/html');
     const name = isPage && !files.has(asked) ? '404.html' : asked;
     if (name.endsWith('.js')) await scriptsReleased;
@@ -69,7 +69,7 @@ const startHost = async () => {
 
 export type Host = Awaited<ReturnType<typeof startHost>>;
 
-/** Adds a static host whose files a test can change, with the build in a course's folder. */
+/** Adds a static host whose files a test can change, with the build in a course's folder, which may end in any number. */
 export const test = base.extend<{ host: Host }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires the pattern
   host: async ({}, use) => {

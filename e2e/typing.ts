@@ -82,7 +82,7 @@ const SENT = `[...document.querySelectorAll('button[aria-label^="Explain "]')].m
 
 /** Clicks the first frame's field while the scripts are held back, and types before, across and after their start. */
 export const typeWhileStarting = async (tab: Tab, host: Host): Promise<void> => {
-  // The offline copy would serve the scripts at once.
+  // Each visit would download an offline copy.
   host.files.set('sw.js', '');
   const waitFor = (condition: string) =>
     expect(async () => expect(await tab.evaluate(condition)).toBe(true)).toPass({
@@ -93,7 +93,8 @@ export const typeWhileStarting = async (tab: Tab, host: Host): Promise<void> => 
     EARLY_TYPING,
   ).entries()) {
     const release = host.holdScripts();
-    await tab.goto(`${host.url}?visit=${index}`);
+    // In the same folder, WebKit could take the scripts from its memory.
+    await tab.goto(new URL(`/course${index}/`, host.url).href);
     await waitFor(isEarly);
     await (holdsButton ? tab.mouseDown(FIELD) : click(tab, FIELD));
     await tab.type(keys[0]);
