@@ -1,5 +1,9 @@
 import { type OperationRecord, operationIdOf } from '../../../kit/internal.ts';
-import { spreadChecks, statesDuring } from '../../families/stores/claims.testing.ts';
+import {
+  claimedRequest,
+  spreadChecks,
+  statesDuring,
+} from '../../families/stores/claims.testing.ts';
 import type { ClaimChecks, ShownClaim } from '../../testing/claim-checks.ts';
 import { haveReceived, haveSent } from '../../testing/message-checks.ts';
 import type { Server } from '../algorithm/multi-master.ts';
@@ -32,8 +36,17 @@ export const checks: ClaimChecks<Server> = {
     'keep-siblings': (claim) => claim.each((server) => countStored(server, claim) === 2),
     'catch-up': haveReceived('exchange'),
   },
-  endings: spreadChecks<Server>(
-    ({ items }, key) => items.get(key)?.versions.map(({ value }) => value) ?? [],
-    hasSeen,
-  ),
+  endings: {
+    ...spreadChecks<Server>(
+      ({ items }, key) => items.get(key)?.versions.map(({ value }) => value) ?? [],
+      hasSeen,
+    ),
+    // A later write can have the same value.
+    discarded: (claim) =>
+      claim.each((server) => {
+        const request = claimedRequest(claim);
+        const stored = [...server.items.values()].flatMap(({ versions }) => versions);
+        return stored.every((version) => operationIdOf(version.request) !== request.id);
+      }),
+  },
 };

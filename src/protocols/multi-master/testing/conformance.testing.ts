@@ -6,6 +6,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 export const conformance: Conformance = {
   regressionSeeds: {
     guarantees: [770_158],
+    hastyWalks: [9],
   },
   witnesses: {
     'multi-master/somebody-can-be-served': (protocol) =>
