@@ -11,7 +11,7 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { holdingsOf } from '../cluster/copies.ts';
+import { holdingsOf, requestCopies } from '../cluster/copies.ts';
 import { delayOf } from '../cluster/delay.ts';
 import { gravityOf } from '../model/harm.ts';
 import { PLAIN_STOP } from '../model/stop.ts';
@@ -50,6 +50,18 @@ export const findConflicts = (run: Run): readonly Divergence[] =>
     };
   });
 
+/** Whether siblings all come from one request, of which each attempt has made a version. */
+const areRetries = (
+  labels: readonly string[],
+  { eventCount, operations, protocol }: Run,
+): boolean =>
+  new Set(labels).size === 1 &&
+  operations.filter(
+    ({ invokedByEvent, operation }) =>
+      invokedByEvent < eventCount &&
+      requestCopies(protocol, operation).some(({ label }) => label === labels[0]),
+  ).length === 1;
+
 /** Finds the keys of which a running replica keeps several versions. It reads copies, since a CRDT has its siblings in one state. */
 const findSiblings = (run: Run): readonly Divergence[] => {
   const { protocol } = run;
@@ -72,6 +84,7 @@ const findSiblings = (run: Run): readonly Divergence[] => {
       each.labels.length > most.labels.length ? each : most,
     );
     const nodes = holders.flatMap((each) => (isSameValue(each.labels, labels) ? each.id : []));
+    const subject = formatServers(nodes, 'keeps', 'keep');
     const writes =
       labels.length > MAX_NAMED_SIBLINGS
         ? `${labels.length} concurrent versions of ${key}`
@@ -79,7 +92,9 @@ const findSiblings = (run: Run): readonly Divergence[] => {
     return {
       topic: topicOf.siblings(key, labels.length),
       implies: labels.slice(2).map((_, index) => topicOf.siblings(key, index + 2)),
-      text: `${formatServers(nodes, 'keeps', 'keep')} ${writes} as siblings, for a client to reconcile.`,
+      text: areRetries(labels, run)
+        ? `${subject} ${labels.length} versions of ${labels[0]} as siblings, because the write was retried and each attempt made a version.`
+        : `${subject} ${writes} as siblings, for a client to reconcile.`,
       holdings: nodes.map((id) => JSON.stringify([id, key, labels])),
     };
   });

@@ -298,6 +298,14 @@ it('ends each turn of an experiment with its prompt, but does not repeat the sib
   expect(matching(turns.flat(), /siblings/)).toHaveLength(1);
 });
 
+it('says that the siblings of one write come from a retry', async () => {
+  const play = await open('dynamo');
+  sendTyped(play, 'mango');
+  playFor(play, 2);
+  play.session.intervene({ kind: 'kill', node: 'n1' });
+  expect(matching(listen(play)(40), /siblings/)).toEqual([expect.stringContaining('was retried')]);
+});
+
 it('tells an election and a read once each', async () => {
   const play = await open('raft');
   toggleCrash(play.session);
