@@ -62,7 +62,6 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await open(page, '#/two-phase-commit/free-play?tab=what-if');
     await page.getByText(/^From \d+ runs/).waitFor();
     await page.getByRole('link', { name: /^Sending COMMIT, reaching no/ }).dispatchEvent('click');
-    await press(page, 'Pause');
     await step(page, 'Result', /are blocked/);
   },
   async compare(page) {
