@@ -1,4 +1,5 @@
-import { seconds } from '../../../kit/internal.ts';
+import { isSameValue, seconds } from '../../../kit/internal.ts';
+import { broadcasterOf } from '../../families/epidemic/broadcaster.testing.ts';
 import { hasReplied } from '../../families/epidemic/local-view.testing.ts';
 import type { ClaimChecks, ShownClaim } from '../../testing/claim-checks.ts';
 import { haveSent } from '../../testing/message-checks.ts';
@@ -8,6 +9,10 @@ type Claim = ShownClaim<Member>;
 
 const hasDelivered = ({ outputs }: Member, { value }: Claim): boolean =>
   [...outputs].some((each) => each.value === value);
+const lacks = ({ outputs }: Member, claim: Claim): boolean => {
+  const own = [...broadcasterOf(claim, 'multicast').outputs].at(-1);
+  return [...outputs].every(({ id, value }) => value === null || !isSameValue(id, own?.id));
+};
 const haveBuffered = ({ each, value }: Claim): boolean =>
   each(({ buffer }) => buffer.some((one) => one.value === value));
 const isHolding = ({ buffer, outputs }: Member): boolean =>
@@ -25,9 +30,9 @@ export const checks: ClaimChecks<Member> = {
   },
   endings: {
     'local-view': hasReplied,
-    delivered: (claim) => claim.running.every((id) => hasDelivered(claim.state(id), claim)),
-    undelivered: (claim) => claim.each((member) => !hasDelivered(member, claim)),
-    missed: (claim) => claim.each((_, id) => !hasDelivered(claim.later(id, seconds(3)), claim)),
+    delivered: (claim) => claim.running.every((id) => !lacks(claim.state(id), claim)),
+    undelivered: (claim) => claim.each((member) => lacks(member, claim)),
+    missed: (claim) => claim.each((_, id) => lacks(claim.later(id, seconds(3)), claim)),
     holding: ({ each }) => each(isHolding),
     flowing: ({ running, state }) => !running.map(state).some(isHolding),
   },

@@ -2,5 +2,5 @@ import type { Conformance } from '../../testing/conformance.ts';
 
 /** Adjustments to the shared tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { setups: [277_769_367, 914_374_278] },
+  regressionSeeds: { hastyWalks: [771_001], setups: [277_769_367, 914_374_278] },
 };

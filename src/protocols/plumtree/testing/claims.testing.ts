@@ -1,4 +1,5 @@
 import { isSameValue, seconds } from '../../../kit/internal.ts';
+import { broadcasterOf } from '../../families/epidemic/broadcaster.testing.ts';
 import { hasReplied } from '../../families/epidemic/local-view.testing.ts';
 import type { ClaimChecks, ShownClaim } from '../../testing/claim-checks.ts';
 import { haveSent } from '../../testing/message-checks.ts';
@@ -11,23 +12,9 @@ const haveMessage = ({ each, value }: Claim): boolean =>
     [...delivered].some(({ id }) => `${id.origin} ${id.generation} ${id.number}` === value),
   );
 
-/** A value can be broadcast several times, so a broadcast is known by the ID that its request was given. */
-const lacks = ({ delivered }: Peer, { request: named, run, value }: Claim): boolean => {
-  // An experiment's answer names no request, and is about the latest one.
-  const request =
-    named ??
-    run.operations.findLast(
-      ({ invokedByEvent, operation }) =>
-        invokedByEvent < run.eventCount && 'value' in operation && operation.value === value,
-    );
-  const start = [...run.records.between(0, run.eventCount)].find(
-    ({ effects, operation }) =>
-      operation === request?.id &&
-      effects.some((each) => each.kind === 'note' && each.id === 'broadcast'),
-  );
-  const own = [...((start?.after?.context as Peer | undefined)?.delivered ?? [])].at(-1);
-  if (own === undefined) throw new Error(`No server has broadcast ${request?.id}.`);
-  return [...delivered].every(({ id }) => !isSameValue(id, own.id));
+const lacks = ({ delivered }: Peer, claim: Claim): boolean => {
+  const own = [...broadcasterOf(claim, 'broadcast').delivered].at(-1);
+  return [...delivered].every(({ id }) => !isSameValue(id, own?.id));
 };
 
 export const checks: ClaimChecks<Peer> = {
