@@ -45,11 +45,14 @@ export function* walkHastily(play: FreePlay, seed: number): Generator<'action' |
     act(play, pick);
     if (run().scenario.script.length > length) yield 'action';
     const pauseMillis = left > 1 ? pick(PAUSES_MILLIS) : LAST_PAUSE_MILLIS;
-    for (let millis = 0; millis < pauseMillis; millis += FRAME_MILLIS) {
+    // A violation pauses within an instant, and nobody can press Play and act before the next frame.
+    let hasPaused = false;
+    for (let millis = 0; millis < pauseMillis || hasPaused; millis += FRAME_MILLIS) {
       playFrame(play);
       if (session.store.getState().ended) return;
       yield 'frame';
-      if (session.store.getState().mode === 'paused') session.play();
+      hasPaused = session.store.getState().mode === 'paused';
+      if (hasPaused) session.play();
     }
   }
 }
