@@ -5,8 +5,11 @@ import { expect, test } from './fixtures.ts';
 import { waitUntilSettled } from './settled.ts';
 
 const captionOf = (page) => page.getByRole('region', { name: 'Story' });
-const translate = (page, wraps) =>
-  page.locator('body').evaluate(translateOnce, { wraps, rewords: true });
+const translate = async (page, wraps) => {
+  // The glossary loads when the page is idle and draws the caption again, which would undo a single translation.
+  await waitUntilSettled(page, { includesPrefetch: true });
+  await page.locator('body').evaluate(translateOnce, { wraps, rewords: true });
+};
 /** A translation has the same letters, in capitals and in another order. */
 const lettersOf = (text) => [...text.toUpperCase()].sort().join('');
 
