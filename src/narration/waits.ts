@@ -1,0 +1,15 @@
+/** What a client waited for: a request's critical path, its parts and their words. */
+
+export {
+  describeParts,
+  describeQuorum,
+  describeStep,
+  describeWait,
+  describeWaitMessage,
+  formatQuorum,
+  listWaitSteps,
+  stepName,
+} from './waits/describe-wait.ts';
+export type { RequestWait, WaitKind, WaitMessage } from './waits/request-wait.ts';
+export { type RoundedStep, roundSteps } from './waits/round-steps.ts';
+export { traceWait } from './waits/trace-wait.ts';

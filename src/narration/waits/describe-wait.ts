@@ -1,0 +1,238 @@
+import { formatCount, formatList, formatServers, wordsOf } from '../../kit/presentation/words.ts';
+import { sum } from '../../sim/data/arithmetic.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import { taskText } from '../text/operations.ts';
+import type {
+  RequestWait,
+  WaitKind,
+  WaitMessage,
+  WaitOrigin,
+  WaitQuorum,
+  WaitStep,
+} from './request-wait.ts';
+import { type RoundedStep, roundParts, roundSteps } from './round-steps.ts';
+import { formatWait } from './wait-time.ts';
+
+/** A wait in words. */
+export interface WaitDescription {
+  /** `c1 waited 300 ms for 4 messages in a row` */
+  readonly title: string;
+  /** The sentence that divides the wait. Empty while the request is open. */
+  readonly division: string;
+  /** Sentences about what the reply followed, other than its own messages. */
+  readonly remarks: readonly string[];
+}
+
+type TimerStep = Extract<RoundedStep, { readonly kind: 'timer' }>;
+
+const isTimer = (step: RoundedStep): step is TimerStep => step.kind === 'timer';
+
+const CLIENT_TIMERS: Readonly<Record<string, string>> = {
+  requestTimeout: 'timeout',
+  retryDue: 'back-off',
+};
+
+const timerName = ({ node, timer }: Pick<TimerStep, 'node' | 'timer'>): string => {
+  const words = wordsOf(timer);
+  const name = /\btime(out|r)\b/.test(words) ? words : `“${words}” timer`;
+  return isServerId(node) ? name : (CLIENT_TIMERS[timer] ?? name);
+};
+
+const QUEUES = { busy: 'queued', paused: 'paused', held: 'held' } as const;
+
+/** Names a step in a word or two: `disk`, `election timeout`. */
+export const stepName = (step: WaitStep): string => {
+  if (step.kind === 'timer') return timerName(step);
+  if (step.kind === 'queued') return QUEUES[step.reason];
+  if ('message' in step) return 'message';
+  return step.kind === 'disk' ? 'disk' : 'another event';
+};
+
+const partWords = ({ origin, steps }: RequestWait, kind: WaitKind): string => {
+  const own = steps.filter((step) => step.kind === kind);
+  switch (kind) {
+    case 'client':
+      return 'between client and server';
+    case 'servers':
+      return 'among the servers';
+    case 'disk':
+      return 'on disk';
+    case 'queued':
+      return [...new Set(own.map(stepName))].join(' or ');
+    case 'timer': {
+      const noun = own.some(({ node }) => isServerId(node)) ? 'timer' : 'timeout';
+      return own.length > 1 ? `for ${noun}s` : `for a ${noun}`;
+    }
+    case 'other':
+      return origin?.request ? 'for another request' : 'for another event';
+  }
+};
+
+/** Words the parts of a wait that do not round to zero: `128 ms`, `among the servers`. */
+export const describeParts = (
+  wait: RequestWait,
+): readonly { readonly kind: WaitKind; readonly time: string; readonly words: string }[] =>
+  roundParts(wait)
+    .filter(({ micros }) => micros > 0)
+    .map(({ kind, micros }) => ({ kind, time: formatWait(micros), words: partWords(wait, kind) }));
+
+const originText = (origin: WaitOrigin): string => {
+  const { node, request } = origin;
+  const other = request && `${request.client}’s request to ${taskText(request.operation)}`;
+  const when = other ? `earlier, after ${other}` : 'before this request';
+  switch (origin.kind) {
+    case 'request':
+      return other ?? 'another request';
+    case 'timer':
+      return `${node}’s ${timerName(origin)}, which was ${origin.isForced ? 'fired by hand' : `set ${when}`}`;
+    case 'message':
+      return `a message that ${node} sent ${when}`;
+    case 'disk':
+      return `a disk write that ${node} began ${when}`;
+    case 'start':
+      return `the start of ${node}`;
+    case 'action':
+      return `an action that affected ${node}`;
+  }
+};
+
+const totalOf = (steps: readonly RoundedStep[]): string =>
+  formatWait(sum(steps.map(({ micros }) => micros)));
+
+const describeRetries = (
+  { request: { client } }: RequestWait,
+  timers: readonly TimerStep[],
+): string | null => {
+  const own = timers.filter(({ node }) => node === client);
+  const last = own.at(-1);
+  if (last === undefined) return null;
+  const names = own.map(timerName);
+  const counts = [...new Set(names)].map((name) =>
+    formatCount(names.filter((each) => each === name).length, name),
+  );
+  const awaited = own.length === 1 ? `its ${timerName(last)}` : formatList(counts);
+  const next = last.asked.length === 0 ? 'gave up' : `asked ${formatServers(last.asked)}`;
+  return `${client} waited ${totalOf(own)} for ${awaited}, and then ${next}.`;
+};
+
+const MAX_NAMED_TIMERS = 2;
+
+const describeCauses = (
+  { origin, request, status }: RequestWait,
+  timers: readonly TimerStep[],
+): string | null => {
+  const later = timers.filter(
+    ({ fromMicros, node }) => node !== request.client && fromMicros > request.invokedAtMicros,
+  );
+  const names = [...new Set(later.map((step) => `${step.node}’s ${timerName(step)}`))];
+  const causes = [
+    origin && originText(origin),
+    names.length > MAX_NAMED_TIMERS ? formatCount(later.length, 'timer') : formatList(names),
+  ].filter(Boolean);
+  const subject = status === 'answered' ? 'The reply' : 'Giving up';
+  return causes.length === 0 ? null : `${subject} followed ${causes.join(', and then ')}.`;
+};
+
+const describeRedirects = ({
+  messages,
+  request: { client },
+  steps,
+}: RequestWait): string | null => {
+  const redirects = steps.flatMap((step, index) => {
+    const next = steps[index + 1];
+    if (step.kind !== 'client' || step.node !== client || next?.kind !== 'client') return [];
+    return `${messages.find(({ id }) => id === step.message)?.from} redirected ${client} to ${next.node}.`;
+  });
+  return redirects.length > 1
+    ? `${client} was redirected ${redirects.length} times.`
+    : (redirects[0] ?? null);
+};
+
+/** A quick reply is not the cost of the protocol, whose work may come before or after it. */
+const describeLocalReply = ({ request, status, steps }: RequestWait): string | null =>
+  status === 'answered' && steps.every(({ kind }) => kind === 'client' || kind === 'disk')
+    ? `${request.answeredBy}’s reply followed no message between servers.`
+    : null;
+
+const titleOf = ({
+  messageDelays,
+  micros,
+  parts,
+  request: { client },
+  status,
+}: RequestWait): string => {
+  const time = formatWait(micros);
+  if (status === 'waiting') return `${client} has waited ${time} so far`;
+  if (status !== 'answered')
+    return `${client} ${status === 'crashed' ? 'crashed' : 'gave up'} after ${time}`;
+  const isDirect = parts.every(
+    ({ kind }) => kind === 'client' || kind === 'servers' || kind === 'disk',
+  );
+  return `${client} waited ${time} for ${isDirect ? `${messageDelays} messages in a row` : 'its reply'}`;
+};
+
+/** Says how long a client waited, how that time divides and what the reply followed. */
+export const describeWait = (wait: RequestWait): WaitDescription => {
+  const parts = describeParts(wait).map(({ time, words }) => `${time} ${words}`);
+  const timers = roundSteps(wait).filter(isTimer);
+  const causes = describeCauses(wait, timers);
+  return {
+    title: titleOf(wait),
+    division: parts.length === 0 ? '' : `That is ${formatList(parts)}.`,
+    remarks: [
+      wait.origin ? causes : null,
+      describeRetries(wait, timers),
+      describeRedirects(wait),
+      wait.origin ? null : causes,
+      describeLocalReply(wait),
+      wait.status === 'waiting' ? 'The critical path is known once the request ends.' : null,
+    ].filter((remark) => remark !== null),
+  };
+};
+
+/** Formats the size of a quorum: `3 of 5`. */
+export const formatQuorum = ({ counts }: WaitQuorum): string =>
+  formatList(counts.map(({ have, total }) => `${have} of ${total}`));
+
+/** Says who completed a quorum, and with whom. */
+export const describeQuorum = (quorum: WaitQuorum): string =>
+  `${quorum.node} has a quorum of ${formatQuorum(quorum)}: ${formatServers(quorum.members)}`;
+
+const ROLES = {
+  critical: '',
+  counted: ', counted by the quorum',
+  late: ', not waited for',
+  other: '',
+} as const;
+const STATUSES = { delivered: '', lost: ', lost', 'in-flight': ', not yet delivered' } as const;
+
+/** Names a message with its ends and what became of it. */
+export const describeWaitMessage = ({ from, label, role, status, to }: WaitMessage): string =>
+  `${from} to ${to}, ${label}${STATUSES[status]}${ROLES[role]}`;
+
+/** Words one step of a critical path: `86 ms: c1 to n3, put x=tea`. */
+export const describeStep = ({ messages, origin }: RequestWait, step: RoundedStep): string => {
+  const time =
+    step.micros === 0 && step.toMicros > step.fromMicros ? 'under 1 ms' : formatWait(step.micros);
+  const message = 'message' in step && messages.find(({ id }) => id === step.message);
+  if (message) return `${time}: ${describeWaitMessage(message)}`;
+  if (step.kind === 'other' && origin) return `${time}: waiting for ${originText(origin)}`;
+  if (step.kind === 'queued') return `${time}: ${stepName(step)} at ${step.node}`;
+  return `${time}: ${step.node}’s ${step.kind === 'disk' ? 'disk write' : stepName(step)}`;
+};
+
+/** Returns the text form of a wait's diagram: the critical path with its quorums, and then the late and lost messages. */
+export const listWaitSteps = (wait: RequestWait): readonly string[] => {
+  const steps = roundSteps(wait);
+  const stepBefore = ({ atMicros, node }: WaitQuorum) =>
+    steps.find((step) => step.node === node && step.toMicros >= atMicros) ?? steps[0];
+  return [
+    ...steps.flatMap((step) => [
+      describeStep(wait, step),
+      ...wait.quorums.filter((quorum) => stepBefore(quorum) === step).map(describeQuorum),
+    ]),
+    ...wait.messages
+      .filter(({ role, status }) => steps.length === 0 || role === 'late' || status === 'lost')
+      .map(describeWaitMessage),
+  ];
+};

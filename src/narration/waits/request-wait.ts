@@ -1,0 +1,82 @@
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+
+/** The parts of a wait, in the order in which a sentence lists them. */
+export const WAIT_KINDS = ['client', 'servers', 'disk', 'queued', 'timer', 'other'] as const;
+
+export type WaitKind = (typeof WAIT_KINDS)[number];
+
+/** What happened during a step. `other` is the time before the path joins an event that the request did not cause. */
+export type WaitActivity =
+  | { readonly kind: 'client' | 'servers'; readonly message: MessageId }
+  | { readonly kind: 'disk' | 'other' }
+  | { readonly kind: 'queued'; readonly reason: 'busy' | 'paused' | 'held' }
+  | {
+      readonly kind: 'timer';
+      readonly timer: string;
+      /** The servers that a client asked when its timer fired. */
+      readonly asked: readonly NodeId[];
+    };
+
+/** One interval of a critical path. A message's `node` is its receiver. */
+export type WaitStep = WaitActivity & {
+  readonly fromMicros: Micros;
+  readonly toMicros: Micros;
+  readonly node: NodeId;
+};
+
+/** Where a critical path begins, if not at its own request. */
+export type WaitOrigin = {
+  readonly node: NodeId;
+  /** The other request that the path leads to. */
+  readonly request: Pick<OperationRecord, 'id' | 'client' | 'operation'> | null;
+} & (
+  | { readonly kind: 'request' | 'message' | 'disk' | 'start' | 'action' }
+  | { readonly kind: 'timer'; readonly timer: string; readonly isForced: boolean }
+);
+
+/** A message that belongs to a request or to its critical path. */
+export interface WaitMessage {
+  readonly id: MessageId;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly label: string;
+  /** `counted` is another answer that a quorum counted, or its question. `late` is an answer after the quorum. */
+  readonly role: 'critical' | 'counted' | 'late' | 'other';
+  readonly status: 'delivered' | 'lost' | 'in-flight';
+  readonly fromMicros: Micros;
+  /** When it arrived or was lost, or the present time. */
+  readonly toMicros: Micros;
+  /** The fraction of its link that it had travelled by then. */
+  readonly progress: number;
+  /** Whether an action has delayed it. */
+  readonly isDelayed: boolean;
+}
+
+/** A quorum that completed on the way to the reply. */
+export interface WaitQuorum {
+  readonly node: NodeId;
+  readonly atMicros: Micros;
+  readonly members: readonly NodeId[];
+  /** A joint configuration has two. */
+  readonly counts: readonly { readonly have: number; readonly total: number }[];
+}
+
+/** What a client waited for, as far as the run's position shows. */
+export interface RequestWait {
+  readonly request: OperationRecord;
+  readonly status: 'answered' | 'gave-up' | 'waiting' | 'crashed';
+  readonly micros: Micros;
+  /** The critical path, without gaps from the request to its end. An open request has none. */
+  readonly steps: readonly WaitStep[];
+  /** The steps' total time by kind. */
+  readonly parts: readonly { readonly kind: WaitKind; readonly micros: Micros }[];
+  /** The number of messages among the steps. */
+  readonly messageDelays: number;
+  readonly origin: WaitOrigin | null;
+  readonly messages: readonly WaitMessage[];
+  readonly quorums: readonly WaitQuorum[];
+  /** The client, and then the other nodes in the order in which they took part. */
+  readonly nodes: readonly { readonly id: NodeId; readonly region: string | null }[];
+}

@@ -1,0 +1,79 @@
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { operationsAfter } from '../../sim/clients/operations-log.ts';
+import { sum } from '../../sim/data/arithmetic.ts';
+import { isServerId, type OperationId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { findCriticalPath } from './critical-path.ts';
+import { findPathQuorums } from './path-quorums.ts';
+import { type RequestWait, WAIT_KINDS } from './request-wait.ts';
+import { listWaitMessages } from './wait-messages.ts';
+import { clientCrashMicrosOf, waitMicrosOf } from './wait-time.ts';
+
+const statusOf = (run: Run, request: OperationRecord): RequestWait['status'] => {
+  if (request.outcome !== 'open') return request.outcome === 'unknown' ? 'gave-up' : 'answered';
+  return clientCrashMicrosOf(run, request) === undefined ? 'waiting' : 'crashed';
+};
+
+const trace = (run: Run, request: OperationRecord): Traced => {
+  const path = findCriticalPath(run, request);
+  const { origin, steps } = path;
+  const quorums = findPathQuorums(run, request, path.events);
+  const { finalEventCount, messages } = listWaitMessages(run, request, path, quorums);
+  const involved = [
+    ...messages
+      .toSorted((one, other) => other.progress - one.progress || one.toMicros - other.toMicros)
+      .flatMap(({ from, to }) => [from, to]),
+    ...steps.map(({ node }) => node),
+  ];
+  const ids = new Set([request.client, ...involved.filter((id) => !isServerId(id)), ...involved]);
+  const wait: RequestWait = {
+    request,
+    status: statusOf(run, request),
+    micros: waitMicrosOf(run, request),
+    steps,
+    parts: WAIT_KINDS.map((kind) => ({
+      kind,
+      micros: sum(steps.map((step) => (step.kind === kind ? step.toMicros - step.fromMicros : 0))),
+    })).filter(({ micros }) => micros > 0),
+    messageDelays: steps.filter((step) => 'message' in step).length,
+    origin,
+    messages,
+    quorums: quorums.map(({ atMicros, counts, members, node }) => ({
+      node,
+      atMicros,
+      members,
+      counts,
+    })),
+    nodes: [...ids].map((id) => ({
+      id,
+      region: run.scenario.regions?.names.find(({ nodes }) => nodes.includes(id))?.name ?? null,
+    })),
+  };
+  return { wait, finalEventCount, revision: run.records.revision };
+};
+
+/** A wait, which stays the same from `finalEventCount` on. */
+interface Traced {
+  readonly wait: RequestWait;
+  readonly finalEventCount: number;
+  readonly revision: number;
+}
+
+/** Views ask again after every event, and a long run would have to replay the request each time. */
+const cache = new WeakMap<OperationRecord, Traced>();
+
+/** Returns what a request's client waited for, as of the run's position. Null if the request has not been sent by then. */
+export const traceWait = (run: Run, id: OperationId): RequestWait | null => {
+  const { eventCount, operations, records } = run;
+  const [request] = operationsAfter(
+    operations.filter((each) => each.id === id),
+    eventCount,
+  );
+  if (request === undefined) return null;
+  const known = cache.get(request);
+  if (known && Math.min(eventCount, records.keptSince(known.revision)) >= known.finalEventCount)
+    return known.wait;
+  const traced = trace(run, request);
+  cache.set(request, traced);
+  return traced.wait;
+};

@@ -1,0 +1,147 @@
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { isServerId, type MessageId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import {
+  type EventRecord,
+  fractionTravelled,
+  type MessageInFlight,
+  messageIdOf,
+} from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { type CriticalPath, departureMicrosOf } from './critical-path.ts';
+import type { PathQuorum } from './path-quorums.ts';
+import type { WaitMessage } from './request-wait.ts';
+
+/** Messages are followed for this many events after a request's end, or after its start while it is open. */
+const FOLLOWED_EVENTS = 3_000;
+
+/** A message, and the event in which it arrived or was lost. */
+interface Flight {
+  readonly message: MessageInFlight;
+  readonly end?: EventRecord;
+}
+
+/** Returns the message whose arrival made a node send another, at once or after a disk write. */
+const triggerOf = ({ records }: Run, { cause }: MessageInFlight): MessageInFlight | undefined => {
+  const sending = records.at(cause);
+  const handling = sending?.kind === 'diskDone' ? records.at(sending.cause) : sending;
+  return handling?.kind === 'deliver' ? handling.message : undefined;
+};
+
+const messagesEndedBy = (event: EventRecord): readonly MessageInFlight[] => {
+  if (event.kind === 'intervention') return event.destroyed;
+  return 'message' in event ? [event.message] : [];
+};
+
+const awaitsDisk = ({ effects, sent }: EventRecord): boolean =>
+  effects.some(({ kind }) => kind === 'persist') &&
+  effects.filter(({ kind }) => kind === 'send' || kind === 'reply').length > sent.length;
+
+/** Collects the given messages, the rest of their broadcasts, the request's own messages, and the answers to all those. */
+const collectFlights = (
+  run: Run,
+  { completedByEvent, id, invokedByEvent }: OperationRecord,
+  given: readonly MessageInFlight[],
+): { readonly flights: readonly Flight[]; readonly finalEventCount: number } => {
+  const pending = new Map(given.map((message) => [messageIdOf(message), message]));
+  const flights: Flight[] = [];
+  const broadcasts = new Map(given.map(({ cause, message }) => [cause, message.type]));
+  /** The questions whose answers wait for a disk write, by the event that began it. */
+  const unanswered = new Map<number, MessageInFlight>();
+  const isDirect = ({ cause, message, operation, to }: MessageInFlight): boolean =>
+    cause <= (completedByEvent ?? cause) &&
+    (operation === id || (isServerId(to) && broadcasts.get(cause) === message.type));
+  const limit = (completedByEvent ?? invokedByEvent) + FOLLOWED_EVENTS;
+  for (const event of run.records.between(invokedByEvent, Math.min(run.eventCount, limit))) {
+    for (const message of messagesEndedBy(event))
+      if (pending.delete(messageIdOf(message))) flights.push({ message, end: event });
+    const isQuestion =
+      event.kind === 'deliver' && isServerId(event.message.to) && isDirect(event.message);
+    const question = isQuestion
+      ? event.message
+      : event.kind === 'diskDone'
+        ? unanswered.get(event.cause)
+        : undefined;
+    for (const message of event.sent)
+      if (isDirect(message) || message.to === question?.from)
+        pending.set(messageIdOf(message), message);
+    if (isQuestion && awaitsDisk(event)) unanswered.set(event.index, event.message);
+    if (event.kind === 'diskDone' && event.sent.length > 0) unanswered.delete(event.cause);
+    const isSettled = pending.size === 0 && (unanswered.size === 0 || event.index === limit - 1);
+    if (isSettled && event.index >= (completedByEvent ?? limit))
+      return { flights, finalEventCount: event.index + 1 };
+  }
+  // An action may have delayed a message since it was sent.
+  const present = new Map(run.world.messages().map((message) => [messageIdOf(message), message]));
+  for (const [messageId, sent] of pending)
+    flights.push({ message: present.get(messageId) ?? sent });
+  return { flights, finalEventCount: Number.POSITIVE_INFINITY };
+};
+
+/** Whether a message is an answer that had not arrived when its quorum completed without its sender. */
+const isLate = (
+  { end, message: { from, message, to } }: Flight,
+  quorums: readonly PathQuorum[],
+): boolean => {
+  const quorum = quorums.findLast(({ node, types }) => node === to && types.includes(message.type));
+  if (quorum === undefined || quorum.members.includes(from) || !isServerId(from)) return false;
+  return end === undefined || (end.kind === 'deliver' && end.index > quorum.event);
+};
+
+const timesOf = (
+  { end, message }: Flight,
+  nowMicros: Micros,
+): Pick<WaitMessage, 'status' | 'fromMicros' | 'toMicros' | 'progress'> => {
+  const toMicros = Math.min(message.arrivesAtMicros, end?.atMicros ?? nowMicros);
+  return {
+    status: end === undefined ? 'in-flight' : end.kind === 'deliver' ? 'delivered' : 'lost',
+    fromMicros: Math.min(departureMicrosOf(message), toMicros),
+    toMicros,
+    progress: fractionTravelled(message, toMicros),
+  };
+};
+
+/** Lists the messages of a request's diagram, in the order in which they were sent, and the position from which that list is final. */
+export const listWaitMessages = (
+  run: Run,
+  request: OperationRecord,
+  { events, steps }: CriticalPath,
+  quorums: readonly PathQuorum[],
+): { readonly messages: readonly WaitMessage[]; readonly finalEventCount: number } => {
+  const critical = new Map(
+    steps.flatMap((step) => ('message' in step ? [[step.message, step] as const] : [])),
+  );
+  const counted = quorums
+    .flatMap(({ answers }) => answers)
+    .flatMap(({ message }) => {
+      const question = triggerOf(run, message);
+      return question?.from === message.to ? [question, message] : [message];
+    })
+    .filter(({ cause }) => cause >= request.invokedByEvent);
+  const countedIds = new Set(counted.map(messageIdOf));
+  const roleOf = (id: MessageId, flight: Flight): WaitMessage['role'] => {
+    if (critical.has(id)) return 'critical';
+    if (countedIds.has(id)) return 'counted';
+    return isLate(flight, quorums) ? 'late' : 'other';
+  };
+  const given = [...events.slice(1).flatMap(messagesEndedBy), ...counted];
+  const { finalEventCount, flights } = collectFlights(run, request, given);
+  const messages = flights
+    .map((flight): WaitMessage => {
+      const { delayed, from, message, to } = flight.message;
+      const id = messageIdOf(flight.message);
+      const times = timesOf(flight, run.nowMicros);
+      return {
+        id,
+        from,
+        to,
+        label: run.protocol.describeMessage(message).label,
+        role: roleOf(id, flight),
+        ...times,
+        toMicros: critical.get(id)?.toMicros ?? times.toMicros,
+        isDelayed: delayed !== undefined,
+      };
+    })
+    .sort((one, other) => one.fromMicros - other.fromMicros || one.toMicros - other.toMicros);
+  return { messages, finalEventCount };
+};
