@@ -38,6 +38,7 @@ const TIME_FIRST = /^(?:(?:at|@)\s*)?(?:t\s*=\s*)?(?=\.?\d)/i;
 const TIME_LAST = /^([^"“]*\S)\s+at\s+(\d[^"“]{0,30})(["“].*)?$/is;
 const NODE_COUNT = /^\d+\s+(?:node|server|replica|processe|client)s?\b/i;
 const STATE = /^disk [^"“{]{1,200}\{/i;
+const WORLD = /(?:^|, ?)world:? (?:calif|virg|s[aã]o|dubl|pune|tok|syd)[^,.]{0,9}\b[nc]\d/i;
 const SPELLED_COUNT =
   /\b(?:one|two|three|four|five|six|seven|eight|nine|ten)(?= (?:node|server|replica|client))/gi;
 const FILLER =
@@ -72,6 +73,7 @@ const unknownWords = (phrase: string, known: readonly string[]): readonly string
 /** Decides whether the text after a keyword is a sentence, by counting words that no setting uses. */
 const isProse = (rest: string, vocabulary: Vocabulary): boolean => {
   if (findProtocolId(rest, vocabulary.protocols ?? []) !== undefined) return false;
+  if (WORLD.test(rest)) return false;
   const { rules = [], properties = [], settings } = vocabulary;
   const names = ['safe', ...rules, ...properties, ...Object.keys(settings)];
   const known = [
@@ -97,7 +99,8 @@ const classifyStatement = (text: string, vocabulary: Vocabulary): ClassifiedLine
     [word, ...lineKeywords[word]].some((each) => each === first.toLowerCase()),
   );
   if (kind !== undefined && (kind !== 'change' || isChangeText(rest))) return { kind, rest };
-  if (NODE_COUNT.test(text) || STATE.test(text)) return { kind: 'with', rest: text };
+  if (NODE_COUNT.test(text) || STATE.test(text) || WORLD.exec(text)?.index === 0)
+    return { kind: 'with', rest: text };
   if (TIME_FIRST.test(text)) return { kind: 'event', rest: text.replace(TIME_FIRST, '') };
   const [, action, time, caption = ''] = TIME_LAST.exec(text) ?? [];
   if (action !== undefined) return { kind: 'event', rest: `${time} ${action} ${caption}` };

@@ -3,7 +3,7 @@ import type { MicrosRange } from '../sim/data/time.ts';
 import type { Regions } from '../sim/scenario/scenario.ts';
 import { isNodeNext, readNodes } from './node-names.ts';
 import { printRange, readRange } from './time-text.ts';
-import type { Reader } from './tokens.ts';
+import { type Reader, StorySyntaxError } from './tokens.ts';
 
 const DEFAULT_WITHIN_MICROS: MicrosRange = [1_000, 2_000];
 const DEFAULT_BETWEEN_MICROS: MicrosRange = [40_000, 50_000];
@@ -49,6 +49,8 @@ export const isRegionNext = (reader: Reader): boolean =>
 
 /** Reads regions as JSON, or in words, which add to the `earlier` ones. */
 export const readRegions = (reader: Reader, earlier: Regions | undefined): Regions => {
+  if (earlier?.placed)
+    throw new StorySyntaxError('A story cannot have both "world" and "regions". Keep one.');
   const token = reader.peek();
   if (token?.kind === 'json' && isRegions(token.value)) {
     reader.next(EXAMPLE);
@@ -75,6 +77,7 @@ export const printRegions = (regions: Regions): string => {
   const { names, latencyMicros } = regions;
   const [within, between] = latencyMicros[0] ?? [];
   if (
+    regions.placed ||
     within === undefined ||
     between === undefined ||
     names.some(({ nodes }) => nodes.length === 0) ||

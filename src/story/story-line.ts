@@ -32,6 +32,7 @@ import {
   tokenize,
 } from './tokens.ts';
 import type { Vocabulary } from './vocabulary.ts';
+import { peekWorldRegion } from './world-settings.ts';
 
 /** A trimmed line of a story. */
 export interface Line {
@@ -141,11 +142,13 @@ const readItems = (
 
 /** A comma inside the keys of a workload, or the nodes of a region, does not end the setting. */
 const continuesSetting = (after: Reader, before: readonly Token[]): boolean =>
-  /^regions?$/i.test(before[0]?.text ?? '')
-    ? isNodeNext(after) && isListedNodeNext(after) && after.peek(1)?.text[0] !== 'c'
-    : isNodeNext(new Reader(before.slice(0, 1))) &&
-      before.length < 100 &&
-      !before.some(({ text }) => /^(?:every|prefers?|at)$/i.test(text));
+  /^world$/i.test(before[0]?.text ?? '')
+    ? peekWorldRegion(after) !== undefined || (isNodeNext(after) && isListedNodeNext(after))
+    : /^regions?$/i.test(before[0]?.text ?? '')
+      ? isNodeNext(after) && isListedNodeNext(after) && after.peek(1)?.text[0] !== 'c'
+      : isNodeNext(new Reader(before.slice(0, 1))) &&
+        before.length < 100 &&
+        !before.some(({ text }) => /^(?:every|prefers?|at)$/i.test(text));
 
 /** Nor does a comma between the servers that share a state: `disk n1, n2 {…}`. */
 const continuesDisk = (after: Reader, before: readonly Token[]): boolean =>

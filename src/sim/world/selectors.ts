@@ -1,6 +1,7 @@
 import { describeClient } from '../clients/client.ts';
 import type { NodeId } from '../data/identifiers.ts';
 import { type Intervention, namedIn, withNodes } from '../scenario/intervention.ts';
+import { regionIndexOf } from '../scenario/regions.ts';
 import { clientIn, isSelector, matchesSeveral, placeIn, regionIn } from '../scenario/selector.ts';
 import { getNode, type NodeRuntime, type WorldState } from './state.ts';
 
@@ -104,9 +105,12 @@ const candidates = (world: WorldState, selector: string): readonly NodeRuntime[]
   }
   const client = clientIn(selector);
   if (client !== null) return listed(serverOfClient(world, client));
-  const region = world.scenario.regions?.names.find(({ name }) => name === regionIn(selector));
-  const nodes = region?.nodes.flatMap((id) => getNode(world, id) ?? []) ?? [];
-  return inOrder(nodes.filter(({ status }) => status !== 'removed'));
+  const { regions } = world.scenario;
+  const index = regions?.names.findIndex(({ name }) => name === regionIn(selector)) ?? -1;
+  if (regions === undefined || index < 0) return [];
+  return world.nodes.filter(
+    ({ id, status }) => status !== 'removed' && regionIndexOf(regions, id) === index,
+  );
 };
 
 const inOrder = (nodes: readonly NodeRuntime[]): readonly NodeRuntime[] =>
