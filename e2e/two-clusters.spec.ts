@@ -18,7 +18,7 @@ test('a second cluster repeats the actions, survives a reload and closes @gate',
   await press(page, /^Result$/);
   await expect(row(page, /c1 writes 1/).getByText('Saved')).toHaveCount(2);
   await press(page, 'Crash leader');
-  await expect(row(page, /n3 crashes/)).toContainText(/leader n3.*n1/);
+  await expect(row(page, /n1 crashes/)).toBeVisible();
   // The address follows a moment later.
   const { hash } = await shared(page);
   await expect.poll(() => page.url()).toContain(hash.split('?')[0]);

@@ -28,6 +28,13 @@ export const PREPARED_PAIRS = [
     summary: 'A write reaches only the fallbacks. What does the extra availability cost?',
     protocols: ['dynamo', 'dynamo'],
   },
+  {
+    id: 'who-blocks',
+    title: 'Two-phase beside three-phase commit',
+    question: 'What does the extra round buy?',
+    summary: 'The coordinator crashes after the votes. What does the extra round buy?',
+    protocols: ['two-phase-commit', 'three-phase-commit'],
+  },
 ] as const;
 
 export type PreparedPair = (typeof PREPARED_PAIRS)[number];

@@ -13,11 +13,13 @@ import {
   type StoryDetails,
   unknownProtocolText,
 } from '../../scenario/files/read-file.ts';
-import { decodeLink, type LinkPosition } from '../../scenario/links/link.ts';
+import { decodeLink, encodeLink, type LinkPosition } from '../../scenario/links/link.ts';
 import { linkNotices } from '../../scenario/links/link-notices.ts';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
+import { withoutPartner } from '../../scenario/links/partner-link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
-import { readView, type View } from '../../scenario/links/view.ts';
+import { hasPartner, readView, type View } from '../../scenario/links/view.ts';
+import { findPreparedPair } from '../../scenario/prepared-pairs.ts';
 import type { ScenarioPath } from '../../scenario/schema/report.ts';
 import { timeoutNotices } from '../../scenario/timeout-notices.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -80,6 +82,33 @@ const findStory = (protocol: Protocol, storyName: string): LoadedScenario => {
   );
 };
 
+/** Loads the first cluster of a pair, and says how to run the second. */
+const loadFirstCluster = async (hash: string, warn: Warn): Promise<LoadedScenario> => {
+  const { loadPair, nameClusters } = await import('../../narration/pairs.ts');
+  const pair = await loadPair(hash, loadProtocol);
+  if (pair.kind === 'problem') {
+    if (findPreparedPair(hash)) return problem(pair.problem.sentence);
+    warn('This link is a pair that cannot be opened whole. Only its first cluster is used.\n');
+    return loadLink(withoutPartner(hash), warn);
+  }
+  const { partner, position, protocol, scenario } = pair;
+  const [first, second] = nameClusters(pair, partner);
+  const other = encodeLink(
+    {
+      scenario: partner.scenario,
+      revision: partner.protocol.revision,
+      atMicros: position.atMicros,
+      eventCount: null,
+    },
+    [],
+  );
+  warn(`This is a pair of clusters, and only the first (${first.title}) is run.\n`);
+  if (other.kind === 'link') warn(`To run the second (${second.title}), use '${other.hash}'\n`);
+  return findPreparedPair(hash)
+    ? { kind: 'scenario', protocol, scenario }
+    : loadLink(withoutPartner(hash), warn);
+};
+
 const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
   const page = /^#\/(compare|sweep|experiment)s?(?:[/?]|$)/.exec(normalizeLink(link))?.[1];
   if (page !== undefined) {
@@ -87,7 +116,9 @@ const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
       `This link opens ${page === 'compare' ? 'a comparison' : 'a sweep'}, not a single run. Open it in the browser, or see the "${page}" command.`,
     );
   }
-  const view = readView(normalizeLink(link));
+  const hash = normalizeLink(link);
+  if (hasPartner(hash) || findPreparedPair(hash)) return loadFirstCluster(hash, warn);
+  const view = readView(hash);
   const decoded = decodeLink(link);
   const resolved = await resolveLink(decoded, loadProtocol);
   switch (resolved.kind) {
@@ -160,6 +191,8 @@ export const loadScenario = async (
   const [, protocolName = '', storyName = ''] = LIBRARY_NAME.exec(input) ?? [];
   const protocolId = findProtocolId(protocolName, protocols);
   if (protocolId !== protocolName && (await isFile(input))) return loadFile(input, warn);
+  if (protocolName === 'pair' && protocolId === undefined)
+    return loadLink(`#/pair/${storyName}`, warn);
   const example =
     protocolId && storyName === 'model-check' && (await findModelCheckFile(protocolId));
   if (example) return loadFile(example, warn);

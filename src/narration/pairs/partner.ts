@@ -12,7 +12,6 @@ import {
 } from '../../sim/scenario/scenario.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
-import { sizesOf } from '../setup/modes.ts';
 import { rebaseScenario } from '../setup/rebase.ts';
 import { changeSetup, setParameters, setupOf } from '../setup/setup.ts';
 import {
@@ -28,7 +27,8 @@ import type { Design } from './designs.ts';
 /** With a shorter timeout, a client would retry before a healthy cluster has replied. */
 const MIN_TIMEOUT_MICROS = milliseconds(150);
 
-const allowedAttempts = ({ protocol, scenario }: Cluster): number =>
+/** Returns the attempts that a protocol gives its clients. It is 1 where a retry would be unsafe. */
+export const allowedAttempts = ({ protocol, scenario }: Cluster): number =>
   clientSettingsOf(protocol, { ...scenario, clientSettings: {} }).attempts;
 
 /** Gives the second cluster's clients the total wait of the first's. Where retries are forbidden, it is one long attempt. */
@@ -59,15 +59,6 @@ export const setupOfDesign = (
     protocol,
     scenario: { ...base, ...setParameters(protocol, base, parameters), freePlay: {} },
   };
-};
-
-/** Returns the size closest to the first cluster's that both allow, if there is one. */
-export const findCommonSize = (first: Cluster, second: Cluster): number | undefined => {
-  const distance = (nodes: number): number => Math.abs(nodes - first.scenario.nodes);
-  const allowed = sizesOf(second.protocol, second.scenario);
-  return sizesOf(first.protocol, first.scenario)
-    .filter((nodes) => allowed.includes(nodes))
-    .sort((one, other) => distance(one) - distance(other))[0];
 };
 
 const translateClient = (

@@ -32,6 +32,12 @@ const read = (client: NodeId, to: NodeId): Intervention => ({
   operation: { kind: 'get', key: 'x' },
   to,
 });
+const transaction = (value: string): Intervention => ({
+  kind: 'operation',
+  client: 'c1',
+  operation: { kind: 'transaction', writes: ['b', 'c', 'd'].map((key) => ({ key, value })) },
+  to: 'n1',
+});
 const split = (...groups: readonly NodeId[][]): Intervention => ({ kind: 'partition', groups });
 const CUT_OFF_N1 = split(['n1', 'c1'], ['n2', 'n3', 'c2']);
 
@@ -93,6 +99,19 @@ const PLANS: Readonly<Record<PreparedPair['id'], Plan>> = {
       [1_700, write('c1', 'n4', 'milk')],
       [2_520, read('c1', 'n4')],
       [3_100, read('c2', 'n2')],
+    ],
+  },
+  'who-blocks': {
+    // Without jitter, the extra round is the only difference in time.
+    first: {
+      network: { latencyMicros: [milliseconds(10), milliseconds(10)] },
+      clientSettings: { attempts: 1, timeoutMicros: milliseconds(1_000) },
+    },
+    second: {},
+    actions: [
+      [1_520, transaction('1')],
+      [1_750, transaction('2')],
+      [1_776, { kind: 'kill', node: 'n1' }],
     ],
   },
 };

@@ -6,6 +6,7 @@ import { InvariantError } from '../../sim/scenario/errors.ts';
 import { namedIn } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isSelector } from '../../sim/scenario/selector.ts';
+import { PREPARED_PAIRS } from '../prepared-pairs.ts';
 import { reproductionOf } from '../revisions.ts';
 import { parseScenario } from '../schema/schema.ts';
 import { identifyStory } from '../stories/story-titles.ts';
@@ -149,6 +150,11 @@ export const resolveLink = async (
       String(error),
     );
   }
+  if (protocol === null && id === 'pair' && link.kind === 'library')
+    return linkFailure(
+      'unknown-scenario',
+      `There is no prepared pair called ${quoted(link.scenarioId ?? '')}. Choose one of ${PREPARED_PAIRS.map((pair) => pair.id).join(', ')}.`,
+    );
   if (protocol === null) {
     return linkFailure(
       'unknown-protocol',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { currentLeader } from '../../narration/cluster.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
-import { readNow, toggleCrash, writeNow } from '../actions/commands.ts';
+import { readNow, restartLastCrashed, toggleCrash, writeNow } from '../actions/commands.ts';
 import { partnerOf } from '../branches/branches.ts';
 import { clearActions } from '../free-play/actions.ts';
 import { applySetup } from '../setup/apply-setup.ts';
@@ -30,17 +30,35 @@ test('a second cluster repeats the actions so far, and closing it keeps the firs
 });
 
 test.each([
-  ['primary-backup', 'primary n1'],
-  ['chain-replication', 'head n1'],
-  ['zab', 'leader n5'],
-])('crashing Raft’s leader hits that of %s', async (id, hit) => {
-  const { first, rows } = await openWritten(id);
+  ['primary-backup', 'n1'],
+  ['chain-replication', 'n1'],
+  ['zab', 'n5'],
+])('Raft’s leader has the name of the leader in %s', async (id, leader) => {
+  const { runs } = await openWritten(id);
+  expect(runs().map((run) => currentLeader(run)?.id)).toEqual([leader, leader]);
+});
+
+test('a run with a fault keeps its leader, and a restart names no role', async () => {
+  const { compare, first, rows, wait } = await openForPair('raft');
   toggleCrash(first);
-  expect(
-    rows()
-      .at(-1)
-      ?.cells.map((cell) => cell?.detail),
-  ).toEqual(['hits leader n3', `hits ${hit}`]);
+  await compare('primary-backup');
+  wait(500);
+  restartLastCrashed(first);
+  expect(rows().map(({ cells }) => cells.map((cell) => cell?.detail))).toEqual([
+    ['hits leader n3', 'hits primary n1'],
+    ['hits n3', 'hits n1'],
+  ]);
+});
+
+test('a counter is read only in the cluster that took its updates', async () => {
+  const { compare, first, rows, wait } = await openForPair('crdt');
+  for (const send of [writeNow, readNow]) {
+    send(undefined, first);
+    wait(100);
+  }
+  await compare('raft');
+  writeNow(undefined, first);
+  expect(rows().map(({ cells }) => cells[1] !== null)).toEqual([false, false, true]);
 });
 
 test('after an election in each, a write goes to each new leader', async () => {
@@ -57,12 +75,12 @@ test('a request that must queue in one cluster says so', async () => {
   first.intervene({
     kind: 'partition',
     groups: [
-      ['n3', 'c2'],
-      ['n1', 'n2', 'n4', 'n5', 'c1'],
+      ['n1', 'c2'],
+      ['n2', 'n3', 'n4', 'n5', 'c1'],
     ],
   });
   for (const send of [writeNow, readNow]) {
-    send({ client: 'c2', server: 'n3' }, first);
+    send({ client: 'c2', server: 'n1' }, first);
     wait(100);
   }
   expect(rows().at(-1)).toMatchObject({

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { counterpartOf, listDesigns, loadPair, toServerMaps } from '../../narration/pairs.ts';
+import { counterpartOf, loadPair, STORES, toServerMaps } from '../../narration/pairs.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -18,12 +18,6 @@ import { fakeBrowser } from '../testing/fake-browser.ts';
 import { openForPair, type TestPair } from './testing/open-pair.ts';
 
 beforeEach(() => void fakeBrowser(''));
-
-const { first: raft } = await openForPair('raft');
-const STORES = [
-  'raft',
-  ...listDesigns(raft.playback.theRun()).stores.map(({ protocol }) => protocol),
-];
 
 const requestsOf = ({ scenario }: Run) =>
   scenario.script.flatMap(({ atMicros, intervention }) =>

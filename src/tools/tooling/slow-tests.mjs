@@ -9,6 +9,7 @@ export const SLOW_TESTS = [
   'src/narration/episodes/',
   'src/session/setup/',
   'src/stage/sides/',
+  'src/session/two-clusters/suggestions.test.ts',
   'src/session/two-clusters/walks.test.ts',
   'src/narration/what-if/papers.test.ts',
   'src/narration/what-if/own-questions.test.ts',

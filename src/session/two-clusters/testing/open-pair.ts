@@ -7,9 +7,12 @@ import {
 } from '../../../narration/pairs.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { partnerOf } from '../../branches/branches.ts';
 import { openFreePlay } from '../../testing/open-free-play.ts';
 import { compareWith } from '../choose-partner.ts';
 import { createSecondSession, linkSessions } from '../link-sessions.ts';
+import { nextResultMicros } from '../steps.ts';
+import { suggestForPair } from '../suggestions.ts';
 
 /** Opens a protocol's free play, ready for a second cluster. */
 export const openForPair = async (id: string, settings: Partial<Scenario> = {}) => {
@@ -37,6 +40,18 @@ export const openForPair = async (id: string, settings: Partial<Scenario> = {}) 
     async compare(other: string, parameters: Design['parameters'] = {}): Promise<void> {
       await compareWith(first, { protocol: other, parameters, title: other });
       settle();
+    },
+    /** Takes the suggested action, goes to its results as the page does, and returns its label. */
+    follow(): string {
+      const { opposite = [] } = partnerOf(first.treeNow()) ?? {};
+      const { label, take } = suggestForPair({ runs: runs(), rows: rows(), opposite });
+      take(first);
+      settle();
+      for (let next = nextResultMicros(runs()); next !== null; next = nextResultMicros(runs())) {
+        first.seekTo(next);
+        settle();
+      }
+      return label;
     },
     wait(millis: number): void {
       settle();

@@ -1,0 +1,133 @@
+import { formatDuration } from '../../kit/presentation/words.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import { defaultClientSettings, type Scenario } from '../../sim/scenario/scenario.ts';
+import { clientSettingsOf } from '../../sim/world/nodes.ts';
+import { differencesOf } from '../setup/differences.ts';
+import { sizesOf } from '../setup/modes.ts';
+import type { ScenarioChanges } from '../setup/rebase.ts';
+import { changeSetup, isSetupEntry, setParameters, setupOf } from '../setup/setup.ts';
+import { type Cluster, canShareNames, type Ranking, rankServers } from './counterparts.ts';
+import { usualParametersOf } from './designs.ts';
+import { allowedAttempts, partnerSetup } from './partner.ts';
+
+/*
+ * Each protocol's free play has its own size, seed and client timeout. If a pair took them from its first cluster,
+ * its results would depend on the order. So those that the user has not chosen are derived from both protocols.
+ */
+
+const PATIENCE_MICROS = defaultClientSettings.attempts * defaultClientSettings.timeoutMicros;
+const MAX_USUAL_SERVERS = 5;
+const USUAL_SEED = 42;
+const MAX_SEEDS = 40;
+/** A leader that this many seeds leave unchanged is taken to be fixed. */
+const MIN_SEEDS = 6;
+
+const usualScenario = ({ protocol }: Cluster): Scenario => freePlayOf(protocol).scenario;
+
+const isUsual = (cluster: Cluster, field: keyof Scenario): boolean =>
+  isSameValue(cluster.scenario[field], usualScenario(cluster)[field]);
+
+const change = ({ protocol, scenario }: Cluster, changes: ScenarioChanges): Cluster => ({
+  protocol,
+  scenario: changeSetup(protocol, scenario, changes),
+});
+
+/** Whether the user has given particular servers a fault, a region or a disk, so that they must keep their roles. */
+const namesServers = ({ diskSettings, disks, regions, script }: Scenario): boolean =>
+  Boolean(diskSettings ?? disks ?? regions) ||
+  script.some((entry) => entry.intervention.kind !== 'operation' && !isSetupEntry(entry));
+
+const findSize = (first: Cluster, second: Cluster, wanted: number): number => {
+  const allowed = sizesOf(second.protocol, second.scenario);
+  const [closest = first.scenario.nodes] = sizesOf(first.protocol, first.scenario)
+    .filter((nodes) => allowed.includes(nodes))
+    .sort((one, other) => Math.abs(one - wanted) - Math.abs(other - wanted));
+  return closest;
+};
+
+const patienceOf = ({ protocol, scenario }: Cluster): number => {
+  const { attempts, timeoutMicros } = clientSettingsOf(protocol, scenario);
+  return attempts * timeoutMicros;
+};
+
+const sharePatience = (first: Cluster, second: Cluster): ScenarioChanges => {
+  if (
+    !isUsual(first, 'clientSettings') ||
+    [PATIENCE_MICROS, patienceOf(second)].includes(patienceOf(first))
+  )
+    return {};
+  const timeoutMicros = PATIENCE_MICROS / allowedAttempts(first);
+  return { clientSettings: { ...first.scenario.clientSettings, timeoutMicros } };
+};
+
+const rankBoth = (first: Cluster, second: Cluster, seed: number): readonly [Ranking, Ranking] => {
+  const seeded = change(first, { seed });
+  return [rankServers(seeded), rankServers({ ...second, scenario: partnerSetup(seeded, second) })];
+};
+
+/** Returns a seed with which the same server leads in both clusters, if there is one. */
+const findSeed = (first: Cluster, second: Cluster): number => {
+  const preferred = isUsual(first, 'seed') ? USUAL_SEED : first.scenario.seed;
+  if (preferred !== USUAL_SEED && canShareNames(...rankBoth(first, second, preferred)))
+    return preferred;
+  const seen = new Set<string>();
+  for (let index = 0; index < (seen.size > 1 ? MAX_SEEDS : MIN_SEEDS); index++) {
+    const seed = index === 0 ? preferred : index;
+    const [own, other] = rankBoth(first, second, seed).map(({ servers }) => servers[0]);
+    if (own === other) return seed;
+    seen.add(`${own} ${other}`);
+  }
+  return preferred;
+};
+
+/** Puts the first client at the leader and the second across from it. */
+const seatClients = (first: Cluster, second: Cluster): Scenario['clients'] => {
+  const { clients, nodes, seed } = first.scenario;
+  const [own, other] = rankBoth(first, second, seed);
+  const { servers } =
+    canShareNames(own, other) && other.writers.length < own.writers.length ? other : own;
+  return clients.map((client, index) => ({
+    ...client,
+    prefers: servers[index * Math.floor(nodes / 2)] ?? 'n1',
+  }));
+};
+
+/** Returns the setup that a cluster takes when a second one joins it. It does not depend on which of them came first. */
+export const findCommonSetup = (first: Cluster, second: Cluster): Scenario => {
+  const { protocol, scenario } = first;
+  const isOtherProtocol = protocol.id !== second.protocol.id;
+  const isFree = isOtherProtocol && !namesServers(scenario);
+  const wanted =
+    isFree && isUsual(first, 'nodes')
+      ? Math.min(MAX_USUAL_SERVERS, Math.max(scenario.nodes, usualScenario(second).nodes))
+      : scenario.nodes;
+  const sized = change(
+    { protocol, scenario: setupOf(scenario) },
+    {
+      ...(isFree &&
+        isUsual(first, 'parameters') &&
+        setParameters(protocol, scenario, usualParametersOf(protocol.id))),
+      ...(isOtherProtocol && sharePatience(first, second)),
+      nodes: findSize(first, second, wanted),
+    },
+  );
+  if (!isFree) return sized.scenario;
+  const seeded = change(sized, { seed: findSeed(sized, second) });
+  const isSeated = scenario.clients.length !== usualScenario(first).clients.length;
+  return (isSeated ? seeded : change(seeded, { clients: seatClients(seeded, second) })).scenario;
+};
+
+/** Tells the user which settings of a cluster have changed for the pair, and why. */
+export const describeCommonSetup = (
+  { protocol, scenario }: Cluster,
+  setup: Scenario,
+): readonly string[] =>
+  differencesOf(protocol, setup, scenario).flatMap(({ id, kind, phrase }) => {
+    if (kind === 'size') return `Both clusters now have ${phrase}.`;
+    if (kind === 'parameter') return `${protocol.title} now has ${phrase}.`;
+    if (id === 'seed') return `Both use seed ${setup.seed}, to match their servers.`;
+    return id === 'timeoutMicros' || kind === 'timeouts'
+      ? `All clients wait up to ${formatDuration(patienceOf({ protocol, scenario: setup }))}.`
+      : [];
+  });

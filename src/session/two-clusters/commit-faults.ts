@@ -1,0 +1,105 @@
+import { delayOf, membersOf, namedOperationsOf, operationFor } from '../../narration/cluster.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { Run } from '../../sim/run/run.ts';
+import type { Intervention, ScriptEntry } from '../../sim/scenario/intervention.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { rewritten } from '../actions/scenario-edits.ts';
+import { currentBranch, partnerOf, withPartnerIn } from '../branches/branches.ts';
+import type { Session } from '../store.ts';
+
+const COORDINATOR = 'n1';
+/** In this many message delays, a restarted coordinator has resolved its earlier transactions. */
+const RECOVERY_DELAYS = 70;
+/** A healthy transaction takes fewer message delays than this. */
+const COMMIT_DELAYS = 12;
+
+/** Returns the entries that restart any crashed server, and then begin a transaction. */
+const planTransaction = (run: Run): readonly ScriptEntry[] => {
+  const { nowMicros, protocol, scenario, world } = run;
+  const { clients, servers } = membersOf(world);
+  const named = namedOperationsOf(protocol).find(({ kind }) => kind === 'transaction');
+  const isIdle = (id: string): boolean =>
+    !run.operations.some(({ client, outcome }) => client === id && outcome === 'open');
+  const client = clients.find(isIdle) ?? clients[0];
+  if (named === undefined || client === undefined) return [];
+  const crashed = servers.filter((id) => world.node(id).status === 'down');
+  return [
+    ...crashed.map(
+      (node): ScriptEntry => ({ atMicros: nowMicros + 1, intervention: { kind: 'restart', node } }),
+    ),
+    {
+      atMicros: nowMicros + (crashed.length > 0 ? RECOVERY_DELAYS * delayOf(scenario) : 1),
+      intervention: {
+        kind: 'operation',
+        client,
+        operation: operationFor(run, named, COORDINATOR),
+        to: COORDINATOR,
+      },
+    },
+  ];
+};
+
+/** Plays a transaction in both clusters, with a fault just after the last event that `isTrigger` in either. */
+const interruptTransaction = (
+  own: Session,
+  fault: Intervention,
+  isTrigger: (record: EventRecord) => boolean,
+): void => {
+  const run = own.playback.theRun();
+  const tree = own.treeNow();
+  const partner = partnerOf(tree);
+  if (partner === undefined) return;
+  const planned = planTransaction(run);
+  const startMicros = planned.at(-1)?.atMicros ?? run.nowMicros;
+  const endMicros = startMicros + COMMIT_DELAYS * delayOf(run.scenario);
+  const extend = (scenario: Scenario, ...later: readonly ScriptEntry[]): Scenario => ({
+    ...scenario,
+    script: [
+      ...scenario.script.filter(({ atMicros }) => atMicros <= run.nowMicros),
+      ...planned,
+      ...later,
+    ],
+    untilMicros: Math.max(scenario.untilMicros, endMicros),
+  });
+  const triggers = [run, partner].flatMap(({ protocol, scenario }): readonly Micros[] => {
+    const trial = Run.start(protocol, extend(scenario), { monitors: false });
+    trial.advanceTo(endMicros);
+    return [...trial.records.between(trial.events.countUntil(startMicros), trial.eventCount)]
+      .filter(isTrigger)
+      .map(({ atMicros }) => atMicros);
+  });
+  // A transaction that never gets that far, as after a No vote, is interrupted at its end.
+  const entry = {
+    atMicros: triggers.length > 0 ? Math.max(...triggers) + 1 : endMicros,
+    intervention: fault,
+  };
+  const basis = extend(run.scenario, entry);
+  const { authored, off } = currentBranch(tree);
+  own.replaceTree(
+    run.protocol,
+    withPartnerIn(rewritten(tree, basis, off, authored), {
+      ...partner,
+      basis,
+      scenario: extend(partner.scenario, entry),
+    }),
+  );
+  if (!own.playback.isPlaying()) own.playTo(entry.atMicros);
+};
+
+/** Crashes the coordinator of a new transaction once all participants have voted Yes. */
+export const crashAfterVotes = (own: Session): void =>
+  interruptTransaction(own, { kind: 'kill', node: COORDINATOR }, ({ effects }) =>
+    effects.some((effect) => effect.kind === 'note' && effect.id === 'vote-yes'),
+  );
+
+/** Partitions the network so that a new transaction's PRE-COMMIT reaches only some participants. */
+export const partitionDuringPreCommit = (own: Session): void => {
+  const { clients, servers } = membersOf(own.playback.theRun().world);
+  const size = Math.ceil(servers.length / 2);
+  interruptTransaction(
+    own,
+    { kind: 'partition', groups: [[...servers.slice(0, size), ...clients], servers.slice(size)] },
+    ({ sent }) => sent.some(({ message }) => message.type === 'preCommit'),
+  );
+};
