@@ -1,5 +1,6 @@
 import { assert, expect, it, vi } from 'vitest';
 import { loadChallenge } from '../../course/challenges/library.ts';
+import { cardOperations, sendFrom } from '../actions/client-requests.ts';
 import { createAttempt } from './attempt.ts';
 import { createAttemptView } from './view.ts';
 
@@ -52,4 +53,12 @@ it('animates to the judged position', () => {
   expect(view.store.getState().run?.fingerprint()).toBe(
     attempt.store.getState().game.run.fingerprint(),
   );
+});
+
+it('sends the allowed request from a client’s card, as often as it is allowed', async () => {
+  const attempt = createAttempt(await loadChallenge('longest-log'), [], vi.fn());
+  const view = createAttemptView(attempt, false);
+  const [{ named }] = cardOperations(view.playback.theRun());
+  for (const client of ['c1', 'c2', 'c2']) sendFrom(view, client, named);
+  expect(attempt.store.getState().moves).toEqual(['c2 put x=b to n3']);
 });

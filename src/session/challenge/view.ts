@@ -1,4 +1,7 @@
+import type { Game } from '../../course/challenges/game.ts';
+import { listActions } from '../../course/challenges/moves.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { printMove } from '../../story/print-challenge.ts';
 import { createSession, type Session } from '../store.ts';
@@ -17,6 +20,24 @@ const withoutClients = (action: Intervention): Intervention =>
           .filter(({ length }) => length > 0),
       }
     : action;
+
+/** The stage chooses a request's data itself, so it stands for the closest request of its kind that the challenge allows that client. */
+const asAllowed = (game: Game, action: Intervention): Intervention => {
+  if (action.kind !== 'operation') return action;
+  const allowed = game.challenge.allowances
+    .flatMap((each, index) => (game.remaining(index) > 0 ? listActions(game.run.world, each) : []))
+    .filter((each) => each.kind === 'operation')
+    .filter(
+      ({ client, operation }) =>
+        client === action.client && operation.kind === action.operation.kind,
+    );
+  return (
+    allowed.find((each) => isSameValue(each, action)) ??
+    allowed.find(({ to }) => to === action.to) ??
+    allowed[0] ??
+    action
+  );
+};
 
 /** Creates the session that draws an attempt. Actions on its stage become moves, under the challenge's limits. */
 export const createAttemptView = (attempt: Attempt, isAnimated: boolean): Session => {
@@ -44,7 +65,9 @@ export const createAttemptView = (attempt: Attempt, isAnimated: boolean): Sessio
 
   const interveneAll = ([action, ...others]: readonly Intervention[]): boolean => {
     if (action !== undefined && others.length === 0)
-      return attempt.play(printMove(withoutClients(action)));
+      return attempt.play(
+        printMove(asAllowed(attempt.store.getState().game, withoutClients(action))),
+      );
     attempt.refuse(USE_THE_LIST);
     return false;
   };
