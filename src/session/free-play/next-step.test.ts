@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { builtInChallenges } from '../../course/challenges/entries.ts';
 import { textIds } from '../../course/chapters/library.ts';
 import { episodeAt, loadedExperiments } from '../../narration/stops/guide.ts';
 import { abd } from '../../protocols/abd/index.ts';
@@ -10,11 +11,12 @@ import { openFreePlay } from '../testing/open-free-play.ts';
 import { clearActions, startExperiment } from './actions.ts';
 import { chapterOf } from './chapters.ts';
 import { nextStepOf, pressNext } from './next-step.ts';
+import { sequelOf } from './sequel.ts';
 
-it('leads from the home page through a write, an election, diverged logs and their repair to the chapter', async () => {
+it('leads from the home page through a write, an election, diverged logs and their repair to a pair', async () => {
   const { run, session, settle, stop } = await openFreePlay(raft);
   const texts = [];
-  while (nextStepOf(run()).kind !== 'chapter' && texts.length < 100) {
+  while (nextStepOf(run()).kind !== 'pair' && texts.length < 100) {
     await pressNext(session);
     settle();
     texts.push(stop().text);
@@ -25,7 +27,7 @@ it('leads from the home page through a write, an election, diverged logs and the
   expect(new Set(texts).size).toBe(texts.length);
   expect(texts.filter((text) => /retries|attempt/.test(text))).toHaveLength(1);
   expect(run().operations).toHaveLength(4);
-  expect(nextStepOf(run())).toEqual({ kind: 'chapter', chapter: 'raft' });
+  expect(nextStepOf(run())).toMatchObject({ address: '#/pair/who-answers' });
 });
 
 it('drops an experiment’s question and answer at the first action after the answer', async () => {
@@ -47,6 +49,15 @@ it('replaces the user’s own run only at a press of the button that says so', a
   expect(run()).toBe(own);
   await pressNext(session, true);
   expect(run().scenario.title).toBe(`Free play: ${loadedExperiments(primaryBackup)[0].title}`);
+});
+
+it('ends on a pair or on the protocol’s first challenge, wherever there is one', () => {
+  for (const { id } of protocols.filter((each) => sequelOf(each.id)?.kind !== 'pair')) {
+    const challenge = builtInChallenges.find(({ protocol }) => protocol === id);
+    expect(sequelOf(id).address).toBe(
+      challenge ? `#/challenge/${challenge.id}` : `#/chapter/${chapterOf(id)}`,
+    );
+  }
 });
 
 it('offers only chapters that exist', () => {

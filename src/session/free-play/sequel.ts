@@ -1,0 +1,30 @@
+import { pairAddress, preparedPairsOf } from '../../scenario/prepared-pairs.ts';
+import { chapterOf } from './chapters.ts';
+import type { NextStep } from './take-step.ts';
+
+/** The first challenge of each protocol that has no prepared pair. Their own list is too large for the first load. */
+const CHALLENGES: ReadonlyMap<string, string> = new Map([
+  ['abd', 'new-then-old'],
+  ['byzantine-generals', 'three-generals'],
+  ['causal-broadcast', 'effect-before-cause'],
+  ['chain-replication', 'dirty-chain-read'],
+  ['concurrency-control', 'write-skew'],
+  ['leases', 'expired-lease'],
+  ['paxos', 'duelling-proposers'],
+  ['pbft', 'two-traitors'],
+  ['send-to-all', 'diverging-replicas'],
+  ['snapshot', 'inconsistent-snapshot'],
+  ['three-phase-commit', 'split-decision'],
+  ['two-generals', 'attack-alone'],
+  ['two-phase-commit', 'blocked-commit'],
+]);
+
+/** Returns the last step of a protocol's free play: its pair, or else its challenge, or else its chapter. */
+export const sequelOf = (protocol: string): NextStep | null => {
+  const pair = preparedPairsOf(protocol).find(({ protocols }) => protocols[0] === protocol);
+  if (pair) return { kind: 'pair', name: pair.title, address: pairAddress(pair) };
+  const challenge = CHALLENGES.get(protocol);
+  if (challenge) return { kind: 'puzzle', address: `#/challenge/${challenge}` };
+  const chapter = chapterOf(protocol);
+  return chapter ? { kind: 'chapter', address: `#/chapter/${chapter}` } : null;
+};
