@@ -33,16 +33,15 @@ test('an experiment stops at its decisive moment and asks for the user’s part'
 
 test('other traffic is announced, and a link keeps the switch', async ({ page }) => {
   await openPaused(page, '#/raft/free-play?t=1.5');
-  const traffic = page.getByRole('switch', { name: 'Other traffic' });
-  await page.getByRole('button', { name: /^Setup/ }).click();
-  await traffic.click();
+  const traffic = page.getByRole('switch', { name: 'Keep writing' });
+  await choose(page, 'More', 'Keep writing');
   await expect(traffic).toBeChecked();
-  await page.keyboard.press('Escape');
-  await nextUntil(page, /^Other traffic: c2 sends a request to write/);
+  await nextUntil(page, /^Meanwhile, c2 sends a request to write/);
   await expect(page).not.toHaveURL(/free-play\?/);
   await page.reload();
-  await page.getByRole('button', { name: /^Setup/ }).click();
   await expect(traffic).toBeChecked();
+  await traffic.click();
+  await expect(traffic).not.toBeChecked();
 });
 
 test('the library opens free play, where Paxos offers a new decision', async ({ page }) => {

@@ -218,7 +218,7 @@ export class OutcomeLog implements sentences.Situation {
         this.#attachRequest(record);
       } else if (isFreePlay(this.scenario)) {
         this.traffic.add(operationIdOf(request));
-        const text = `Other traffic: ${record.node} sends a request to ${taskText(operation)}.`;
+        const text = `Meanwhile, ${record.node} sends a request to ${taskText(operation)}.`;
         this.#add({
           kind: 'request',
           node: record.node,

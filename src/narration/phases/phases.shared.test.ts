@@ -128,7 +128,7 @@ export const tests: SharedTests = async (protocol, runs) => {
     const { session, run } = await openFreePlay(protocol);
     setTraffic(session, true);
     run().advanceTo(run().nowMicros + seconds(1) + trafficOf(protocol).everyMicros[1]);
-    const announced = outcomesOf(run()).filter(({ text }) => text.startsWith('Other traffic'));
+    const announced = outcomesOf(run()).filter(({ text }) => text.startsWith('Meanwhile, c'));
     expect(announced.length).toBeGreaterThan(0);
     expect(announced.map(({ event }) => event)).toEqual(
       run().operations.map(({ invokedByEvent }) => invokedByEvent),

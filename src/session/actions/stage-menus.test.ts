@@ -3,6 +3,7 @@ import { membersOf } from '../../narration/cluster/partitions.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
 import { multiPaxos } from '../../protocols/multi-paxos/index.ts';
 import { paxos } from '../../protocols/paxos/index.ts';
+import { pbft } from '../../protocols/pbft/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { viewstampedReplication } from '../../protocols/viewstamped-replication/index.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -74,4 +75,20 @@ it.each([
   expect(link()).not.toEqual(before);
   choose(linkActions(run, 'n1', 'n2'), repair);
   expect(link()).toEqual(before);
+});
+
+it('keeps the clock, routine timers and membership off the first level', () => {
+  const { run } = open(raft);
+  const actions = membersOf(run.world).servers.flatMap((id) => serverActions(run, id));
+  expect(new Set(labelsOf(actions.filter(({ submenu }) => !submenu)))).toEqual(
+    new Set(['Crash', 'Pause', 'Isolate', 'Write', 'Read', 'Fire election timeout']),
+  );
+});
+
+it('makes a server Byzantine, and honest again', () => {
+  const { choose, run } = open(pbft);
+  choose(serverActions(run, 'n2'), 'Equivocating');
+  expect(run.world.node('n2').behaviour).toBe('two-faced');
+  choose(serverActions(run, 'n2'), 'Make honest');
+  expect(run.world.node('n2').behaviour).toBeNull();
 });

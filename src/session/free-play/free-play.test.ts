@@ -163,7 +163,7 @@ describe('Next in free play', () => {
     setTraffic(session, true);
     writeNow(undefined, session);
     expect(follow().at(-1)).toMatch(/^Your write x=100 /);
-    expect(next()).toMatch(/^Other traffic: c2 sends a request to write/);
+    expect(next()).toMatch(/^Meanwhile, c2 sends a request to write/);
   });
 });
 

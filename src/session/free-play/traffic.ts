@@ -21,6 +21,10 @@ export const trafficOf = (protocol: Protocol): Workload | null => {
     : { everyMicros, keys, operations: writes.length > 0 ? writes : operations };
 };
 
+/** Returns the word that follows “Keep” in the name of the switch. */
+export const trafficVerbOf = (protocol: Protocol): string =>
+  trafficOf(protocol)?.operations.every(isRead) ? 'reading' : 'writing';
+
 /** Returns whether any client issues requests by itself just after a time. */
 export const hasTraffic = ({ clients }: Scenario, atMicros: Micros): boolean =>
   clients.some(({ workload }) => workload && isWorkloadActive(workload, atMicros + 1));

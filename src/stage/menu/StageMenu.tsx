@@ -5,6 +5,7 @@ import {
   clientActions,
   linkActions,
   type StageAction,
+  type Submenu,
   serverActions,
 } from '../../session/actions/stage-menus.ts';
 import { pageLayout, usePageLayout } from '../../session/page/layout.ts';
@@ -17,15 +18,24 @@ import {
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Checklist } from '../../ui/Checklist.tsx';
+import { Prose } from '../description/Prose.tsx';
+import { describeServer } from '../explain/describe-server.ts';
 import { interpolate, type Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
+import { useStageView } from '../use-stage.ts';
 import { placeMenu } from './place-menu.ts';
 import styles from './StageMenu.module.css';
 
-const WIDTH = 188;
+const WIDTH = 204;
 const PRESENTED_WIDTH = 250;
 const ROW = 34;
 const GAP = 8;
+const SUMMARY_HEIGHT = 58;
+
+const SUBMENUS: readonly (readonly [Submenu, label: string])[] = [
+  ['byzantine', 'Make Byzantine…'],
+  ['more', 'More actions…'],
+];
 
 /** Moves the focus among the menu's buttons with the arrow keys, Home and End. */
 const moveFocus = (event: KeyboardEvent<HTMLElement>): void => {
@@ -52,6 +62,8 @@ interface Behaviour {
 interface MenuProps extends Placement, Behaviour {
   readonly subject: string;
   readonly anchor: Point;
+  /** A sentence on the subject's state. */
+  readonly summary?: string | null;
   readonly actions: readonly StageAction[];
   /** The server whose broadcast the menu offers to interrupt. */
   readonly sender?: NodeId;
@@ -65,6 +77,7 @@ const Menu = ({
   anchor,
   actions,
   sender,
+  summary,
   layout,
   scale,
   takesFocus,
@@ -76,9 +89,11 @@ const Menu = ({
   const isPresenting = usePageLayout((state) => state.isPresenting);
   const canInspect = usePageLayout((state) => !state.isEmbedded) && !isPresenting && isOnPage;
   const menu = useRef<HTMLDivElement>(null);
+  const [level, setLevel] = useState<Submenu>();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another level replaces the focused button
   useEffect(() => {
     if (takesFocus) menu.current?.querySelector('button')?.focus();
-  }, [takesFocus]);
+  }, [takesFocus, level]);
   useEffect(() => {
     const closeWhenLeft = ({ target }: PointerEvent): void => {
       // Clicking a node already opens or closes its menu.
@@ -100,19 +115,26 @@ const Menu = ({
   const form = sender !== undefined && isOnPage ? interruptForm(session, sender, finish) : null;
   // While the run plays, the item would come and go under the pointer.
   const isPaused = useSession(({ mode }) => mode === 'paused');
-  const items = [
-    ...actions,
+  const openers = SUBMENUS.filter(([id]) => actions.some(({ submenu }) => submenu === id)).map(
+    ([id, label]): StageAction => ({ label, perform: () => setLevel(id) }),
+  );
+  const back: StageAction = { label: 'Back', perform: () => setLevel(undefined) };
+  const firstLevel = [
+    ...actions.filter(({ submenu }) => !submenu),
     ...(form && isPaused ? [INTERRUPT] : []),
+    ...openers,
     ...(canInspect ? [INSPECT] : []),
   ];
+  const items = level ? [...actions.filter(({ submenu }) => submenu === level), back] : firstLevel;
   const choose = (item: StageAction): void => {
     item.perform(session);
     if (item === INTERRUPT) setIsInterrupting(true);
-    else finish();
+    else if (item !== back && !openers.includes(item)) finish();
   };
   const size = {
     width: isPresenting ? PRESENTED_WIDTH : WIDTH,
-    height: items.length * ROW + 2 * GAP,
+    height:
+      Math.max(items.length, firstLevel.length) * ROW + 2 * GAP + (summary ? SUMMARY_HEIGHT : 0),
   };
   return (
     <div
@@ -121,6 +143,8 @@ const Menu = ({
       style={{ ...placeMenu(anchor, layout, scale, size), minWidth: size.width }}
       role="toolbar"
       aria-label={`Actions for ${subject}`}
+      aria-description={summary ?? undefined}
+      data-tip-obstacle=""
       aria-orientation="vertical"
       onKeyDown={(event) => {
         moveFocus(event);
@@ -130,6 +154,11 @@ const Menu = ({
         onClose(true);
       }}
     >
+      {summary && (
+        <p className={styles['summary']}>
+          <Prose text={summary} />
+        </p>
+      )}
       {isInterrupting && form !== null ? (
         <div style={{ width: size.width - GAP }}>
           <Checklist {...form} />
@@ -139,6 +168,7 @@ const Menu = ({
           <Button
             key={item.label}
             look="bare"
+            tip={item.tip}
             className={styles['item'] ?? ''}
             onClick={() => choose(item)}
           >
@@ -160,6 +190,7 @@ export const NodeMenu = ({ id, ...props }: Placement & Behaviour & { readonly id
   const run = useSession((state) => state.run);
   useSession((state) => state.revision);
   const object = useSession(chosenObjectOf);
+  const summary = useStageView((view) => describeServer(view, id));
   const anchor = props.layout.points.get(id);
   if (anchor === undefined || !run?.world.nodeIds.includes(id)) return null;
   if (props.layout.clients.has(id))
@@ -171,6 +202,7 @@ export const NodeMenu = ({ id, ...props }: Placement & Behaviour & { readonly id
       {...props}
       subject={id}
       sender={id}
+      summary={summary}
       anchor={anchor}
       actions={serverActions(run, id, object)}
     />

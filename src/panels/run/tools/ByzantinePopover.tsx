@@ -1,12 +1,16 @@
 import { useState } from 'react';
 import { membersOf } from '../../../narration/cluster.ts';
+import {
+  behaviourChoices,
+  defaultServer,
+  toleranceText,
+} from '../../../session/actions/byzantine.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Field } from '../../../ui/Field.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
 import { Select } from '../../../ui/Select.tsx';
 import styles from './ByzantinePopover.module.css';
-import { behaviourChoices, defaultServer, toleranceText } from './byzantine.ts';
 
 interface ByzantinePopoverProps {
   readonly run: Run;

@@ -1,13 +1,13 @@
-import { formatCount } from '../../../kit/presentation/words.ts';
-import { currentLeader, membersOf } from '../../../narration/cluster.ts';
-import { capitalised } from '../../../scenario/wording.ts';
-import type { Selection } from '../../../session/store.ts';
-import { toSentence, wordsOf } from '../../../session/text/format.ts';
-import type { NodeId } from '../../../sim/data/identifiers.ts';
-import { behaviourNames } from '../../../sim/protocol/parts/byzantine.ts';
-import type { Protocol } from '../../../sim/protocol/protocol.ts';
-import type { Run } from '../../../sim/run/run.ts';
-import { parametersOf } from '../../../sim/world/nodes.ts';
+import { formatCount } from '../../kit/presentation/words.ts';
+import { currentLeader, membersOf } from '../../narration/cluster.ts';
+import { capitalised } from '../../scenario/wording.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { behaviourNames } from '../../sim/protocol/parts/byzantine.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { parametersOf } from '../../sim/world/nodes.ts';
+import type { Selection } from '../store.ts';
+import { toSentence, wordsOf } from '../text/format.ts';
 
 interface BehaviourChoice {
   /** Null for honest behaviour. */

@@ -1,0 +1,53 @@
+import { formatTruncatedList } from '../../kit/presentation/words.ts';
+import { roleIdOf } from '../../narration/cluster.ts';
+import { uncapitalised } from '../../scenario/wording.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { staleness } from '../appearance.ts';
+import type { StageView } from '../stage-view.ts';
+
+const MAX_LISTED = 3;
+
+/** Words a role or a passing state so that it can follow “is”: `the leader`, `in the state “Prepared”`. */
+export const formatRole = (
+  { protocol, summary }: StageView,
+  role: string,
+  leads: boolean,
+): string => {
+  if (roleIdOf(protocol, role) === undefined) return `in the state “${role}”`;
+  const isOnly =
+    leads &&
+    summary.servers.filter(
+      ({ description, status }) => status !== 'down' && description.role === role,
+    ).length === 1;
+  return `${isOnly ? 'the' : /^[aeio]/i.test(role) ? 'an' : 'a'} ${uncapitalised(role)}`;
+};
+
+/** Returns whether a server acts as a leader although a majority has moved on. */
+export const isStale = ({ protocol, summary: { servers } }: StageView, id: NodeId): boolean =>
+  servers.some((each) => each.id === id && staleness(each.description, servers, protocol) !== '');
+
+const describeReach = ({ outlooks }: StageView, id: NodeId): string => {
+  const side = outlooks.find(({ part }) => part.servers.includes(id));
+  if (side === undefined || outlooks.length < 2) return '';
+  const others = side.part.servers.filter((each) => each !== id);
+  return others.length === 0
+    ? ', cut off from the other servers'
+    : `, on the side of ${formatTruncatedList(others, MAX_LISTED)}`;
+};
+
+/** Describes a server's state in one sentence. It says only what the stage draws, so it answers no question. */
+export const describeServer = (view: StageView, id: NodeId): string | null => {
+  const look = view.nodes.get(id);
+  const server = view.summary.servers.find((each) => each.id === id);
+  if (look === undefined || server === undefined) return null;
+  if (look.status === 'down') return `${id} has crashed, and keeps only what it wrote to disk.`;
+  if (look.status === 'paused')
+    return `${id} is paused, so its messages and timers wait until it resumes.`;
+  const role = formatRole(view, server.holdings.role ?? server.description.role, look.leads);
+  const epoch = look.epoch === null ? '' : ` in ${view.protocol.epochWord} ${look.epoch}`;
+  if (look.traitor) return `${id} is ${role}${epoch}, but is Byzantine: it may lie or stay silent.`;
+  if (isStale(view, id))
+    return `${id} believes that it is ${role}${epoch}, but a majority has moved on.`;
+  const standing = look.standing && look.standing !== 'voter' ? ` (${look.standing})` : '';
+  return `${id} is ${role}${standing}${epoch}${describeReach(view, id)}.`;
+};
