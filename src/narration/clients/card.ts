@@ -33,6 +33,8 @@ const SAVING: Verbs = ['saving…', 'saved'];
 const COMMITTING: Verbs = ['committing…', 'committed'];
 const DELETING: Verbs = ['deleting…', 'deleted'];
 const SENDING: Verbs = ['sending…', 'sent'];
+/** The server replies at once, whether or not the work that it begins can finish. */
+const STARTING: Verbs = ['asking…', 'started'];
 
 const VERBS: Readonly<Partial<Record<OperationKind, Verbs>>> = {
   put: SAVING,
@@ -52,6 +54,11 @@ const VERBS: Readonly<Partial<Record<OperationKind, Verbs>>> = {
   'abort()': ['aborting…', 'aborted'],
   'broadcast(value)': SENDING,
   'multicast(value)': SENDING,
+  'sync()': STARTING,
+  'elect()': STARTING,
+  'join()': STARTING,
+  'leave()': STARTING,
+  'stabilize()': STARTING,
 };
 
 const statusOf = (

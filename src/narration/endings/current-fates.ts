@@ -1,12 +1,10 @@
 import type { OperationId } from '../../sim/data/identifiers.ts';
-import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
+import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { MAX_PAST_EVENTS, viewOf } from '../forecast/forecast.ts';
+import { viewOf } from '../forecast/forecast.ts';
 import { notesOf, type RecordedNote } from '../forecast/notes.ts';
-import type { FateClaim } from '../model/claim.ts';
-import { phasesFor } from './factual-phases.ts';
-import { fatesOf } from './fates.ts';
-import { settledFatesOf } from './settled-fates.ts';
+import { MAX_PAST_EVENTS, retainedBefore } from '../forecast/retained-events.ts';
+import { complete } from '../forecast/task.ts';
 
 /** The notes of a range of a run's events. */
 interface NoteWindow {
@@ -15,9 +13,6 @@ interface NoteWindow {
   readonly revision: number;
   readonly notes: readonly RecordedNote[];
 }
-
-/** A request that has had its reply is followed only among this many of the latest. */
-const MAX_SETTLED = 50;
 
 const cache = new WeakMap<Run, NoteWindow>();
 
@@ -40,51 +35,42 @@ const recentNotes = (run: Run): readonly RecordedNote[] => {
   return notes;
 };
 
-/** Returns the cluster at the moment shown, with the recent ones of the `requested` operations. Null if there are none. */
-export const currentView = (
+/** Returns a run's cluster as its protocol sees it, at the position of a world. */
+export const viewAt = (
   run: Run,
-  requested: ReadonlySet<OperationId>,
-): ClusterView<never> | null => {
-  const requests = run.operations.filter(
-    ({ id, invokedByEvent }) =>
-      requested.has(id) && invokedByEvent >= run.eventCount - MAX_PAST_EVENTS,
-  );
-  if (requests.length === 0) return null;
+  known: Pick<Parameters<typeof viewOf>[0], 'eventsBefore' | 'notes' | 'requests' | 'world'>,
+): ClusterView<never> => {
   const actions = run.interventions.filter(
-    ({ atMicros, index }) => atMicros > 0 && index < run.eventCount,
+    ({ atMicros, index }) => atMicros > 0 && index < known.world.eventCount,
   );
   const present = {
-    world: run.world,
-    requests,
+    ...known,
     history: run.operations,
-    notes: recentNotes(run),
-    eventsBefore: (eventCount: number) =>
-      run.records.between(requests[0]?.invokedByEvent ?? 0, eventCount),
     firstActedAtMicros: actions[0]?.atMicros ?? 0,
     // Other traffic can begin before the first action.
-    firstActionEvent: Math.min(actions[0]?.index ?? 0, requests[0]?.invokedByEvent ?? 0),
+    firstActionEvent: Math.min(actions[0]?.index ?? 0, known.requests[0]?.invokedByEvent ?? 0),
     fromMicros: actions.at(-1)?.atMicros ?? 0,
   };
   return viewOf(present, []);
 };
 
-/** Returns the results of the latest of the `requested` operations at the moment shown, oldest first. Nothing is simulated. */
-export const currentFates = (
+/** Returns the cluster at the moment shown, with the `requested` operations. Null if there are none. */
+export const currentView = (
   run: Run,
-  phases: Phases<never>,
   requested: ReadonlySet<OperationId>,
-): readonly FateClaim[] => {
-  const cluster = currentView(run, requested);
-  if (cluster === null) return [];
-  const followed = cluster.requests.filter(
-    ({ outcome }, index, all) =>
-      index >= all.length - MAX_SETTLED || outcome === 'open' || outcome === 'unknown',
-  );
-  return fatesOf(
-    run.protocol,
-    phasesFor(run, phases),
-    cluster,
-    followed,
-    settledFatesOf(run, cluster),
-  );
+): ClusterView<never> | null => {
+  const requests = run.operations.filter(({ id }) => requested.has(id));
+  if (requests[0] === undefined) return null;
+  const recentEvent = run.eventCount - MAX_PAST_EVENTS;
+  const firstEvent = Math.max(recentEvent, requests[0].invokedByEvent);
+  const older = complete(retainedBefore(run, recentEvent, run.eventCount));
+  return viewAt(run, {
+    world: run.world,
+    requests,
+    notes: [...older.flatMap(({ notes }) => notes), ...recentNotes(run)],
+    eventsBefore: (eventCount) => [
+      ...older.map(({ record }) => record),
+      ...run.records.between(firstEvent, eventCount),
+    ],
+  });
 };

@@ -10,7 +10,7 @@ import { Run } from '../../sim/run/run.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
 import { variantsOf } from '../setup/modes.ts';
 import { changeSetup } from '../setup/setup.ts';
-import { currentFates } from './current-fates.ts';
+import { resultsOf } from './result-history.ts';
 
 const ACTIONS_PER_WALK = 9;
 const WAITS_MICROS = [12_000, 25_000, 100_000, 400_000];
@@ -55,7 +55,7 @@ export const tests: SharedTests = async (protocol) => {
         ]),
       );
       run.advanceTo(run.nowMicros + choose(WAITS_MICROS));
-      return currentFates(run, phases, new Set(run.operations.map(({ id }) => id)));
+      return [...resultsOf(run, phases).values()].map(({ fate }) => fate);
     }).flat();
     return { run, fates };
   };

@@ -12,7 +12,7 @@ import { loadGuide } from '../episodes/load-guide.ts';
 import { hasTakenEffect } from '../model/result.ts';
 import { variantsOf } from '../setup/modes.ts';
 import { canChange, changeSetup } from '../setup/setup.ts';
-import { currentFates } from './current-fates.ts';
+import { resultsOf } from './result-history.ts';
 
 const ACTIONS_PER_WALK = 12;
 const WAITS_MICROS = [3_000, 12_000, 25_000, 60_000, 400_000];
@@ -130,7 +130,7 @@ export const tests: SharedTests = async (protocol) => {
       run.intervene(drawAction(run, choose, step));
       for (const waitMicros of [choose(WAITS_MICROS), choose(WAITS_MICROS)]) {
         run.advanceTo(run.nowMicros + waitMicros);
-        for (const fate of currentFates(run, phases, new Set(run.operations.map(({ id }) => id))))
+        for (const { fate } of resultsOf(run, phases).values())
           expect(
             findFaults(run, fate).join(),
             `Walk ${seed}: ${fate.text} ${JSON.stringify([fate.result, run.scenario.parameters])}`,

@@ -8,8 +8,9 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
-import { currentFates, currentView } from './current-fates.ts';
+import { currentView } from './current-fates.ts';
 import { fatesOf } from './fates.ts';
+import { resultsOf } from './result-history.ts';
 
 const FIRST_REQUESTS = 8;
 const ACTIONS = 16;
@@ -27,7 +28,9 @@ export const tests: SharedTests = async (protocol) => {
     const requested = new Set(run.operations.map(({ id }) => id));
     const cluster = currentView(run, requested);
     const fresh = cluster ? fatesOf(protocol, phases, cluster, cluster.requests) : [];
-    expect(currentFates(run, phases, requested).map(describe)).toEqual(fresh.map(describe));
+    expect([...resultsOf(run, phases).values()].map(({ fate }) => fate).map(describe)).toEqual(
+      fresh.map(describe),
+    );
   };
 
   randomSearch(

@@ -7,7 +7,7 @@ import type { RequestResult } from './result.ts';
 export interface Claim
   extends Conclusion,
     Pick<Condition, 'decided' | 'overridesFate'>,
-    Pick<Fate, 'mentionsReply'> {
+    Pick<Fate, 'cause' | 'mentionsReply'> {
   /** The protocol words a `step`, `fate`, `condition` or `answer`, and shared code the rest. */
   readonly source: 'step' | 'fate' | 'condition' | 'answer' | 'state' | 'recovery' | 'plain';
   /** The request whose fate it gives. */

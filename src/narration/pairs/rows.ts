@@ -9,8 +9,7 @@ import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type Intervention, interventionFacts, namedIn } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { currentFates } from '../endings/current-fates.ts';
-import { outcomeLogOf } from '../outcomes/run-outcomes.ts';
+import { resultsOf } from '../endings/result-history.ts';
 import { isSetupEntry } from '../setup/setup.ts';
 import { loadedPhases } from '../stops/guide.ts';
 import { describeIntervention } from '../text/interventions.ts';
@@ -96,8 +95,7 @@ export const listActions = (run: Run, scene?: Scenario['script']): readonly Take
   const history = operationsAfter(run.operations, eventCount);
   const unmatched = new Set(history);
   const phases = loadedPhases(protocol);
-  const { requested } = outcomeLogOf(run);
-  const fates = phases ? currentFates(run, phases, requested) : [];
+  const results = phases && resultsOf(run, phases);
   const lastWrite = history.findLast(({ operation }) => !isRead(operation.kind));
   const cellOf = (record: InterventionRecord): Cell => {
     const { intervention: action } = record.entry;
@@ -117,11 +115,7 @@ export const listActions = (run: Run, scene?: Scenario['script']): readonly Take
         atMicros: record.atMicros,
       };
     unmatched.delete(request);
-    const cell = requestCell(
-      run,
-      request,
-      fates.find((fate) => fate.request.id === request.id)?.result,
-    );
+    const cell = requestCell(run, request, results?.get(request.id)?.fate.result);
     return request === lastWrite && phases ? withBlocking(cell, run, request, phases) : cell;
   };
   // A scene stages a crash in mid-broadcast by cutting the server's links just before it.

@@ -158,6 +158,10 @@ export interface Fate extends Conclusion {
   readonly decided?: string | undefined;
   /** Set if its sentence already says that the client had no reply. */
   readonly mentionsReply?: boolean;
+  /** Why it is lost or discarded, as a clause: `another write has a higher timestamp`. */
+  readonly cause?: string;
+  /** Set for a lost request whose holders will keep it. Otherwise it only “will be lost” while one of them runs. */
+  readonly keepsCopies?: boolean;
   readonly harm?: never;
 }
 

@@ -57,6 +57,7 @@ export const describeTransaction = <Server>(
       return {
         kind: 'lost',
         effect: 'lost',
+        keepsCopies: true,
         label: 'Partly lost',
         holders: nodes,
         nodes: forgetful,

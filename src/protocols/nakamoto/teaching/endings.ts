@@ -46,6 +46,7 @@ export const fate = (
     return {
       kind: 'reversed',
       effect: 'lost',
+      keepsCopies: true,
       label: isBack ? 'Reversed, mined again' : 'Reversed',
       holders: stored,
       nodes: serversOf(reversals),

@@ -1,0 +1,163 @@
+/** A long run keeps only its recent events at hand. A result also depends on old ones, which are retained here. */
+import { isFreePlay } from '../../protocols/free-play.ts';
+import { isServerId, type NodeId, type OperationId } from '../../sim/data/identifiers.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { EventRecord, InterventionRecord, NodeState } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { holdingsOf } from '../cluster/copies.ts';
+import { hasWorkload } from '../outcomes/run-outcomes.ts';
+import { notesOf, type RecordedNote } from './notes.ts';
+import type { Task } from './task.ts';
+
+/** The most events that are read before or after an action. More would block the page. */
+export const MAX_PAST_EVENTS = 10_000;
+/** A busy cluster never settles, so only this many events are retained after an action, and some more for each server. */
+const MAX_RETAINED = 400;
+const RETAINED_PER_SERVER = 10;
+/** An action can undo the other traffic before it, of which this many requests are followed. */
+const MAX_EARLIER_REQUESTS = 50;
+const EVENTS_PER_STEP = 64;
+
+/** Returns the operations that the user or the script has requested, as opposed to those of a workload. */
+export const requestedIn = (run: Run): ReadonlySet<OperationId> => {
+  if (!hasWorkload(run)) return new Set(run.operations.map(({ id }) => id));
+  const queues = new Map<NodeId, InterventionRecord[]>();
+  for (const record of run.interventions) {
+    const { intervention } = record.entry;
+    if (intervention.kind === 'operation' && record.skipped === undefined)
+      queues.set(intervention.client, [...(queues.get(intervention.client) ?? []), record]);
+  }
+  const requested = new Set<OperationId>();
+  for (const { client, id, invokedByEvent, operation } of run.operations) {
+    const queue = queues.get(client) ?? [];
+    const turn = queue.findIndex(
+      ({ entry: { intervention }, index }) =>
+        index <= invokedByEvent &&
+        intervention.kind === 'operation' &&
+        isSameValue(intervention.operation, operation),
+    );
+    if (turn < 0) continue;
+    queue.splice(turn, 1);
+    requested.add(id);
+  }
+  return requested;
+};
+
+/** An event that concerns a request. */
+export interface RetainedEvent {
+  readonly record: EventRecord;
+  readonly notes: readonly RecordedNote[];
+  /** Whether a result can change in it. The others only supply their notes. */
+  readonly isDecisive: boolean;
+}
+
+interface Reader {
+  readonly events: RetainedEvent[];
+  revision: number;
+  eventCount: number;
+  /** The limits that the last action has set. */
+  untilEvent: number;
+  maxLength: number;
+}
+
+const readers = new WeakMap<Run, Reader>();
+
+const changesData = (protocol: Protocol, { after, before, node }: EventRecord): boolean => {
+  if (!after || !before || after.context === before.context || !isServerId(node ?? ''))
+    return false;
+  const dataIn = (state: NodeState) =>
+    holdingsOf(protocol, state).copies.filter(({ isVariable }) => !isVariable);
+  return !isSameValue(dataIn(before), dataIn(after));
+};
+
+const mayChangeResult = ({ operations, protocol }: Run, record: EventRecord): boolean =>
+  record.kind === 'intervention' ||
+  record.kind === 'start' ||
+  record.effects.some((effect) =>
+    effect.kind === 'note'
+      ? effect.outcome !== undefined
+      : effect.kind === 'invoke' || effect.kind === 'complete',
+  ) ||
+  (record.index > (operations[0]?.invokedByEvent ?? record.index) && changesData(protocol, record));
+
+const explainsRequest = ({ effects, operation }: EventRecord): boolean =>
+  effects.some(
+    (effect) =>
+      effect.kind === 'reply' ||
+      (effect.kind === 'note' && (operation !== null || effect.important)),
+  );
+
+/** Returns the events after which results are followed: the actions, and the starts of requests, which may have been queued. */
+const listOpenings = (run: Run, fromEvent: number, untilEvent: number): readonly number[] => {
+  const isInRange = (index: number): boolean => index >= fromEvent && index < untilEvent;
+  const started = run.operations.filter(({ invokedByEvent }) => isInRange(invokedByEvent));
+  const requested = started.length > 0 ? requestedIn(run) : null;
+  return [
+    ...run.interventions.map(({ index }) => index).filter(isInRange),
+    ...started.flatMap(({ id, invokedByEvent }) => (requested?.has(id) ? invokedByEvent : [])),
+  ].sort((one, other) => one - other);
+};
+
+/** Returns where reading resumes for an action: at the action, or at the other traffic before it. */
+const resumptionOf = (run: Run, opening: number): number => {
+  if (!isFreePlay(run.scenario) || !hasWorkload(run)) return opening;
+  const earlier = run.operations.filter(
+    ({ invokedByEvent }) => invokedByEvent < opening && invokedByEvent >= opening - MAX_PAST_EVENTS,
+  );
+  return earlier.slice(-MAX_EARLIER_REQUESTS)[0]?.invokedByEvent ?? opening;
+};
+
+const readerOf = (run: Run): Reader => {
+  const known = readers.get(run);
+  const { revision } = run.records;
+  const reader =
+    known && run.records.keptSince(known.revision) >= known.eventCount
+      ? known
+      : { events: [], revision, eventCount: 0, untilEvent: 0, maxLength: 0 };
+  reader.revision = revision;
+  readers.set(run, reader);
+  return reader;
+};
+
+/**
+ * Returns the events that concern requests, in order and at least up to a position. The list only grows, and is replaced
+ * if the run's past changes. It does not depend on how the run was played.
+ */
+export function* retainEvents(run: Run, eventCount: number): Task<readonly RetainedEvent[]> {
+  const reader = readerOf(run);
+  const { events } = reader;
+  const openings = listOpenings(run, reader.eventCount, eventCount);
+  for (const opening of [...openings, eventCount]) {
+    const resumption = opening < eventCount ? resumptionOf(run, opening) : eventCount;
+    while (reader.eventCount <= opening) {
+      const isOpen = reader.eventCount < reader.untilEvent && events.length < reader.maxLength;
+      const index = isOpen ? reader.eventCount : Math.max(reader.eventCount, resumption);
+      const record = index < eventCount ? run.records.at(index) : undefined;
+      if (record === undefined) return events;
+      if (index === opening) {
+        reader.untilEvent = index + MAX_PAST_EVENTS;
+        reader.maxLength = events.length + MAX_RETAINED + RETAINED_PER_SERVER * run.scenario.nodes;
+      }
+      const matters = mayChangeResult(run, record);
+      const isDecisive = matters && (isOpen || index === opening);
+      if (matters || explainsRequest(record))
+        events.push({ record, notes: notesOf(record), isDecisive });
+      reader.eventCount = index + 1;
+      if (index % EVENTS_PER_STEP === 0) yield;
+    }
+  }
+  return events;
+}
+
+/** Returns the retained events before `untilEvent`, as they are known at the later position `eventCount`. */
+export function* retainedBefore(
+  run: Run,
+  untilEvent: number,
+  eventCount: number,
+): Task<readonly RetainedEvent[]> {
+  if (untilEvent <= 0) return [];
+  const events = yield* retainEvents(run, eventCount);
+  const end = events.findLastIndex(({ record }) => record.index < untilEvent) + 1;
+  return events.slice(0, end);
+}
