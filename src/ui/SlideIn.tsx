@@ -1,5 +1,6 @@
-import { domAnimation, LazyMotion, m, useReducedMotion } from 'framer-motion';
+import { domAnimation, LazyMotion, m } from 'framer-motion';
 import type { ReactNode } from 'react';
+import { useReducedMotion } from './use-reduced-motion.ts';
 
 /** The timing of discrete changes; the same as `--calm` and `--ease`. */
 export const TRANSITION = { duration: 0.24, ease: [0.2, 0, 0.1, 1] } as const;

@@ -1,4 +1,5 @@
-import { domAnimation, LazyMotion, m, useReducedMotion } from 'framer-motion';
+import { domAnimation, LazyMotion, m } from 'framer-motion';
+import { useReducedMotion } from '../../ui/use-reduced-motion.ts';
 
 /** An outline that grows from the given box and fades, once, when it is mounted. */
 export const Ripple = (box: Readonly<Record<'x' | 'y' | 'width' | 'height' | 'rx', number>>) =>

@@ -1,7 +1,7 @@
-import { useReducedMotion } from 'framer-motion';
 import type { Token } from '../../../narration/index.ts';
 import { useSession } from '../../../session/store.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
+import { useReducedMotion } from '../../../ui/use-reduced-motion.ts';
 import { activeStates, type ChartEdge, edgeText } from './chart-graph.ts';
 import {
   CHART,

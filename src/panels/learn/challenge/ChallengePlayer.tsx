@@ -1,4 +1,3 @@
-import { useReducedMotion } from 'framer-motion';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { challengeAddress, type LinkedChallenge } from '../../../course/challenges/address.ts';
@@ -14,6 +13,7 @@ import { lockQuestions } from '../../../session/story/lock-questions.ts';
 import { isChanged } from '../../../sim/changes/changes.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Chip } from '../../../ui/Chip.tsx';
+import { useReducedMotion } from '../../../ui/use-reduced-motion.ts';
 import { ChangedLine } from '../../common/ChangedLine.tsx';
 import { CopyLink } from '../../common/CopyLink.tsx';
 import { openRun } from '../../common/open-run.ts';

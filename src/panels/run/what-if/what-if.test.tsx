@@ -81,7 +81,9 @@ describe('What if', () => {
     const { page, session } = await openTable();
     const original = matchMedia;
     vi.stubGlobal('matchMedia', (query: string) =>
-      query.includes('reduced-motion') ? { matches } : original(query),
+      query.includes('reduced-motion')
+        ? Object.assign(new EventTarget(), { matches })
+        : original(query),
     );
     onTestFinished(() => void vi.stubGlobal('matchMedia', original));
     await page.user.click(page.getByRole('link', { name: /^Sending COMMIT, reaching no server/ }));
