@@ -10,6 +10,12 @@ import sirv from 'sirv';
 
 const LOOPBACK = '127.0.0.1';
 
+/** Files are compressed on each request, and Brotli's default of 11 would take seconds for a first visit. */
+const COMPRESSION_LEVEL = 6;
+
+/** An encoding with the weight 0 is one that the client refuses. */
+const REFUSED_ENCODING = /\w+\s*;\s*q=0(?:\.0*)?(?![\d.])/g;
+
 /**
  * Another site could point its own name at this address and read the user's protocol, so only local names pass.
  * @param {string} host the request's Host header
@@ -45,12 +51,20 @@ const listen = async (server, port, isExact) => {
  * @param {number} options.port the first port to try
  * @param {boolean} [options.exactPort] fail rather than try the next port
  * @param {string} [options.base] the URL path of the folder; `/` by default
+ * @param {boolean} [options.brotli] use Brotli where the browser accepts it, and not only gzip; true by default
  * @param {Middleware | undefined} [options.middleware] runs before the static files
  * @returns {Promise<{ url: string, close: () => Promise<void> }>}
  * @throws {Error} when no port could be opened
  */
-export async function serveFolder({ folder, port, exactPort = false, base = '/', middleware }) {
-  const compress = compression();
+export async function serveFolder({
+  folder,
+  port,
+  exactPort = false,
+  base = '/',
+  brotli = true,
+  middleware,
+}) {
+  const compress = compression({ brotli, level: COMPRESSION_LEVEL });
   // `dev` reads the folder on each request, so a new build shows without a restart.
   const files = sirv(folder, { dev: true, etag: true, extensions: ['html'] });
   const server = createServer((request, response) => {
@@ -66,6 +80,11 @@ export async function serveFolder({ folder, port, exactPort = false, base = '/',
     if (hash !== undefined)
       return response.writeHead(302, { location: `${base}${page}#${hash}` }).end();
     request.url = url.slice(base.length - 1);
+    headers['accept-encoding'] = `${headers['accept-encoding'] ?? ''}`.replace(
+      REFUSED_ENCODING,
+      '',
+    );
+    response.setHeader('vary', 'accept-encoding');
     const sendFile = () => files(request, response, notFound);
     compress(request, response, () =>
       middleware ? middleware(request, response, sendFile) : sendFile(),

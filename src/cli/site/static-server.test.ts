@@ -78,11 +78,19 @@ describe('serving a folder', () => {
     expect(await statusOf(url, '/app.js', { host: 'other.test' })).toBe(403);
   });
 
-  it('compresses what it sends', async () => {
-    writeFileSync(join(folder, 'long.js'), 'export {};\n'.repeat(1_000));
-    const { url } = await serve({ port: 42_170 });
-    const { headers } = await fetch(`${url}long.js`);
-    expect(headers.get('content-encoding')).toBe('gzip');
+  it.each([
+    ['gzip, deflate, br, zstd', 'br'],
+    ['gzip, deflate', 'gzip'],
+    ['br;q=0, gzip;q=0.5', 'gzip'],
+    ['identity', null],
+  ])('answers a client that accepts "%s" with %s', async (accepted, encoding) => {
+    const text = 'export {};\n'.repeat(1_000);
+    writeFileSync(join(folder, 'long.js'), text);
+    const { url } = await serve({ port: 0 });
+    const response = await fetch(`${url}long.js`, { headers: { 'accept-encoding': accepted } });
+    expect(response.headers.get('content-encoding')).toBe(encoding);
+    expect(response.headers.get('vary')).toBe('accept-encoding');
+    expect(await response.text()).toBe(text);
   });
 
   it('goes to the next port when one is taken', async () => {

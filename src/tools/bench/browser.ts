@@ -14,7 +14,7 @@ export const withSites = async (
   const servers: Awaited<ReturnType<typeof serveFolder>>[] = [];
   try {
     const port = Number(process.env['QUORATE_E2E_PORT'] ?? 4_273);
-    for (const folder of folders) servers.push(await serveFolder({ folder, port }));
+    for (const folder of folders) servers.push(await serveFolder({ folder, port, brotli: false }));
     await use(
       browser,
       servers.map(({ url }) => url),

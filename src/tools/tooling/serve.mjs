@@ -1,6 +1,6 @@
 /**
  * Serves the build for the end-to-end tests on the given port. It uses a nested path, to show that
- * the page works in any folder of any host.
+ * the page works in any folder of any host, and only gzip, in which the load budgets are stated.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -41,6 +41,13 @@ await runMain(async () => {
   }
   const folder = join(root, 'dist');
   const middleware = cacheScripts(folder);
-  const { url } = await serveFolder({ folder, port, base, exactPort: true, middleware });
+  const { url } = await serveFolder({
+    folder,
+    port,
+    base,
+    exactPort: true,
+    brotli: false,
+    middleware,
+  });
   console.log(`Serving the build at ${url}`);
 });
