@@ -1,9 +1,11 @@
 /**
  * A Vite plugin that builds the service worker with the list of files that the page needs offline.
  */
+
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { build } from 'rolldown';
 import { listFiles } from '../../cli/site/freshness.mjs';
 import { isPlainFile } from '../../scenario/links/plain-paths.ts';
@@ -43,6 +45,20 @@ export const precacheEntries = (folder) =>
     });
 
 /**
+ * Writes the copy's gzipped size into index.html, so that the page can offer it without a download.
+ * @param {string} folder
+ */
+const recordSize = (folder) => {
+  const bytes = precacheEntries(folder).reduce(
+    (sum, { url }) => sum + gzipSync(readFileSync(join(folder, url))).length,
+    0,
+  );
+  const page = join(folder, 'index.html');
+  const tag = `<meta name="offline-bytes" content="${bytes}">`;
+  writeFileSync(page, readFileSync(page, 'utf8').replace('</head>', `${tag}</head>`));
+};
+
+/**
  * @param {readonly import('vite').Plugin[]} plugins for the worker's own bundle
  * @returns {import('vite').Plugin}
  */
@@ -65,6 +81,7 @@ export function serviceWorker(plugins) {
     writeBundle: {
       sequential: true,
       handler({ dir = 'dist' }) {
+        recordSize(dir);
         const list = JSON.stringify(precacheEntries(dir));
         writeFileSync(
           join(dir, 'sw.js'),

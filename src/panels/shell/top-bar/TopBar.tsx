@@ -10,7 +10,7 @@ import { Logo } from '../../common/Logo.tsx';
 import { useFitsNavigation } from '../../common/use-arrangement.ts';
 import { useOfflineCopy } from '../update/offline-copy.ts';
 import { type Destination, destinationOf, destinations } from './destinations.ts';
-import { offlineItem } from './offline-item.ts';
+import { offlineItem, offlineNotice } from './offline-item.ts';
 import styles from './TopBar.module.css';
 
 const THEME_LABELS = { system: 'System theme', light: 'Light theme', dark: 'Dark theme' } as const;
@@ -53,7 +53,7 @@ export const TopBar = ({
   const isSimulator = useSession(({ route }) => route.kind === 'run');
   const theme = useSession((state) => state.theme);
   const report = useOfflineCopy((copy) => copy.report);
-  const isJustSaved = useOfflineCopy((copy) => copy.isJustSaved);
+  const notice = useOfflineCopy(offlineNotice);
   const links = destinations(helpPage);
   const brand = (
     <>
@@ -72,9 +72,13 @@ export const TopBar = ({
       )}
       <div className={styles['title']}>
         {children}
-        {isJustSaved && (
-          <span className={styles['notice']} data-spoken>
-            Available offline
+        {notice !== null && (
+          <span
+            className={styles['notice']}
+            data-kind={report?.kind}
+            data-spoken={report?.kind === 'saving' ? undefined : true}
+          >
+            {notice}
           </span>
         )}
       </div>
