@@ -5,7 +5,6 @@ export { loadExperiments, parseActions } from './experiments/experiment.ts';
 export { planExperiment } from './experiments/plan.ts';
 export { setUpExperiment } from './experiments/set-up.ts';
 export { readActions } from './replay/actions.ts';
-export { recapActions } from './replay/recap.ts';
 export { resolve } from './replay/resolve.ts';
 export {
   type Difference,

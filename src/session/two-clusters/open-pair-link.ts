@@ -9,6 +9,7 @@ import { shownSlide } from '../lecture/slides.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
 import { beginRun } from '../playback/begin-run.ts';
 import type { RouterOptions } from '../routing/open-home.ts';
+import { rememberSharedRun } from '../routing/shared-run.ts';
 import { session } from '../store.ts';
 
 /** Opens two clusters, or returns the link's problem. Without a time they start playing, except in a lecture. */
@@ -35,17 +36,19 @@ export const openPairLink = async (
       loadGuide(partner.protocol),
     ]);
     if (signal.aborted) return null;
+    const hasMoment = /[?&]t=/.test(hash);
     session.open(protocol, scenario, atMicros, {
       run,
       eventCount,
       notices,
       tree: withPartnerIn(tree ? fromSharedTree(tree) : singleBranch(scenario), partner),
       view: readView(hash),
-      play: !/[?&]t=/.test(hash) && !shownSlide() && !prefersReducedMotion(),
+      play: !hasMoment && !shownSlide() && !prefersReducedMotion(),
       pausedBy: 'opening',
       greeting: 'none',
       remember: false,
     });
+    if (hasMoment) rememberSharedRun(session, { atMicros, eventCount });
     return null;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;

@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 
 import { expect, it } from 'vitest';
-import { pageLayout } from '../../../session/page/layout.ts';
 import { linkHere } from '../../../session/routing/address.ts';
 import { session } from '../../../session/store.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
@@ -49,11 +48,7 @@ it('tells the reader of a link what was done, and how it ended before the setup 
   const { hash, page } = await shareChangedRun();
   await page.go(hash);
   await expectText('table', 'What happened').toContain('n1 crashed');
-  await expectText('region', 'Story').not.toContain('In this run:');
-  pageLayout.showPictures('stage');
-  await expectText('region', 'Story').toContain(
-    'While PREPARE is on its way, n1, the coordinator, crashes.',
-  );
+  await find('button', 'Watch from the start');
   await expectText('region', 'Story').toContain('Compared with 4 servers');
   await find('button', 'Play both');
   expect(session.store.getState().notices).toEqual([]);

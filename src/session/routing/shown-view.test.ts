@@ -1,0 +1,97 @@
+import { expect, it } from 'vitest';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { readView, withView } from '../../scenario/links/view.ts';
+import { initialState, type SessionState } from '../state.ts';
+import { createSession } from '../store.ts';
+
+type Field = keyof SessionState;
+
+const protocol = (await loadProtocol('crdts'))!;
+const { scenario } = freePlayOf(protocol);
+
+/** Each field that a link's view carries, with a value other than its default. */
+const VIEWS: readonly Partial<SessionState>[] = [
+  { sideView: 'states', chart: 'update' },
+  { sideView: 'algorithm', topLine: 'merge', folds: { all: true } },
+  { whatIf: 'crash.nothing', hiddenCases: { revealed: [0, 3], setup: scenario } },
+  { selection: { kind: 'node', id: 'n2' } },
+  { chosenObject: { opening: 1, object: 'cart' } },
+];
+
+/** Fields that a link's path, payload and other parameters restore. */
+const LINKED: readonly Field[] = [
+  'route',
+  'run',
+  'tree',
+  'companion',
+  'compared',
+  'setupChange',
+  'linkedDrawers',
+  'openedAtMicros',
+];
+
+/** Fields that no link carries, by reason. */
+const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
+  preferences: ['theme', 'speed', 'hasConstantSpeed'],
+  dependOnScreen: ['camera', 'slices'],
+  ownWork: [
+    'answers',
+    'ownCluster',
+    'storyDetails',
+    'sharedRun',
+    'touched',
+    'visit',
+    'canUndo',
+    'canRedo',
+    'copies',
+  ],
+  unfinishedInput: [
+    'hover',
+    'hoveredText',
+    'hoveredCopy',
+    'slicing',
+    'sideTyped',
+    'draft',
+    'typedRequest',
+  ],
+  passingInspection: ['dialog', 'huntTarget', 'whyTarget', 'causalDirection'],
+  feedback: [
+    'actionError',
+    'announcement',
+    'note',
+    'notices',
+    'fileError',
+    'unmetNeeds',
+    'greeting',
+  ],
+  playback: ['mode', 'ended', 'playCaption', 'stoppedAt', 'pendingSeek', 'stoppedSeek'],
+  derived: ['revision', 'opening', 'subject', 'eventOfMessage', 'isOpeningLink'],
+};
+
+it('either shares each field of the session or declares it private', () => {
+  const shared = new Set([...VIEWS.flatMap(Object.keys), ...LINKED]);
+  expect([...shared, ...Object.values(PRIVATE).flat()].sort()).toEqual(
+    Object.keys(initialState()).sort(),
+  );
+});
+
+const openWith = (hash: string) => {
+  const own = createSession();
+  own.open(protocol, scenario, 0, { view: readView(hash) });
+  return own;
+};
+
+it.each(VIEWS.map((state) => [Object.keys(state).join(', '), state] as const))(
+  'keeps %s in a link',
+  (_, state) => {
+    const sender = openWith('');
+    sender.store.setState(state);
+    const hash = withView('#/', sender.currentPlace()!.view!);
+    expect(openWith(hash).store.getState()).toMatchObject(state);
+  },
+);
+
+it('ignores an object that the protocol lacks', () => {
+  expect(openWith('#/?object=basket').store.getState().chosenObject).toBeNull();
+});
