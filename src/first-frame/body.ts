@@ -55,6 +55,16 @@ const start = (root: HTMLElement, rendered: HTMLElement, scene: SVGSVGElement): 
   keepEarlyInput(root);
 };
 
+/** Names the address's protocol in the placeholder, from the titles that the build has listed. */
+const nameProtocol = (): void => {
+  const [, id] = location.hash.split(/[/?]/);
+  const title = document.getElementById('first-script')?.getAttribute(`data-title-${id}`);
+  if (!title) return;
+  for (const line of document.querySelectorAll('.first-link b, .first-loading'))
+    line.textContent = `Loading ${title}…`;
+};
+
+nameProtocol();
 const root = document.getElementById('root');
 const rendered = document.getElementById('first-frame');
 const scene = rendered?.querySelector('svg');

@@ -42,3 +42,24 @@ it('offers rule scenarios under both their current and their released name', asy
   registerModule({ released }, 'mine.ts');
   expect((await loadProtocol('mine')).ruleScenarios()).toEqual(scenarios);
 });
+
+it('adds the stories to a protocol that free play is already using', async () => {
+  const { raft } = await import('./raft/index.ts');
+  const { raftWithoutStories } = await import('./raft/without-stories.ts');
+  const entry = {
+    id: 'raft',
+    title: 'Raft',
+    load: async () => raft,
+    loadWithoutStories: async () => raftWithoutStories,
+  };
+  const registry = createRegistry([entry]);
+  const early = (await registry.loadForFreePlay('raft'))!;
+  expect(early.scenarios).toEqual([raft.scenarios[0]]);
+  expect(registry.awaitsStories(early)).toBe(true);
+  expect(await registry.loadProtocol('raft')).toBe(early);
+  expect(early.scenarios).toBe(raft.scenarios);
+  expect(registry.awaitsStories(early)).toBe(false);
+
+  const other = createRegistry([entry]);
+  expect(await other.loadProtocol('raft')).toBe(await other.loadForFreePlay('raft'));
+});

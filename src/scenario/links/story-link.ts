@@ -19,9 +19,11 @@ const STORY_LINK = /^#\/([\w-]+)(?:\/([\w-]+)(?:\?t=(.*))?)?$/;
 export const loadStoryLink = async (
   hash: string,
   loadProtocol: (id: string) => Promise<Protocol | null>,
+  loadForFreePlay = loadProtocol,
 ): Promise<LoadedLink | null> => {
   const [, id, scenarioId = FREE_PLAY, time] = STORY_LINK.exec(hash) ?? [];
-  const protocol = id === undefined ? null : await loadProtocol(id).catch(() => null);
+  const load = scenarioId === FREE_PLAY ? loadForFreePlay : loadProtocol;
+  const protocol = id === undefined ? null : await load(id).catch(() => null);
   if (protocol === null) return null;
   // Deriving free play parses the first story.
   const entries = scenarioId === FREE_PLAY ? scenariosOf(protocol) : protocol.scenarios;

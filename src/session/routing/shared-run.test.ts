@@ -41,13 +41,13 @@ it.each(
   ),
 )('returns to the moment of a link to $id, whatever the reader has done', async ({ id, seed }) => {
   const { run, session, settle } = await openShared(id, seed);
-  const describe = () => [run().nowMicros, run().eventCount, run().fingerprint()];
-  const linked = describe();
+  const position = () => [run().nowMicros, run().eventCount, run().fingerprint()];
+  const linked = position();
   for (const act of [() => {}, toggleCrash, clearActions, startNewDecision]) {
     act(session);
     settle();
     watchToEnd(session);
-    expect(describe()).toEqual(linked);
+    expect(position()).toEqual(linked);
     expect(session.playsAfterAction()).toBe(true);
   }
 });
@@ -85,10 +85,10 @@ it('replays both clusters of a pair', async () => {
   writeNow(undefined, first);
   wait(200);
   rememberSharedRun(first, first.currentPlace()!);
-  const describe = () => runs().map((run) => [run.nowMicros, run.fingerprint()]);
-  const linked = describe();
+  const position = () => runs().map((run) => [run.nowMicros, run.fingerprint()]);
+  const linked = position();
   toggleCrash(first);
   wait(200);
   watchToEnd(first);
-  expect(describe()).toEqual(linked);
+  expect(position()).toEqual(linked);
 });

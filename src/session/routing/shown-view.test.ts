@@ -7,7 +7,7 @@ import { createSession } from '../store.ts';
 
 type Field = keyof SessionState;
 
-const protocol = (await loadProtocol('crdts'))!;
+const protocol = (await loadProtocol('crdt'))!;
 const { scenario } = freePlayOf(protocol);
 
 /** Each field that a link's view carries, with a value other than its default. */
