@@ -77,3 +77,23 @@ test('the offline copy reports a failure, resumes, and is checked on later visit
   await expect(button(page, 'Reset').first()).toBeVisible();
   await expect(page.getByRole('combobox', { name: 'Language' })).toBeHidden();
 });
+
+test('with Save-Data the copy is saved on request, and then kept whole unasked', async ({
+  page,
+  host,
+}) => {
+  await page.addInitScript(
+    `Object.defineProperty(navigator.connection, 'saveData', { value: true })`,
+  );
+  await page.goto(`${host.url}#/course`);
+  await openMenu(page);
+  await expect(lineOf(page)).toContainText(/Save for offline use\s*[1-9]\.\d MB/, SAVING);
+  expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
+  await lineOf(page).click();
+  await expect(page.getByRole('banner')).toContainText(/Saving for offline use: \d+%/);
+  await openMenu(page);
+  await expect(lineOf(page)).toContainText('Available offline', SAVING);
+  await page.reload();
+  await openMenu(page);
+  await expect(lineOf(page)).toContainText('Available offline', SAVING);
+});
