@@ -1,154 +1,50 @@
-import type { AnyStateMachine, StateNode } from 'xstate';
+import type { AnyEventObject, AnyStateMachine } from 'xstate';
 import type { NodeState } from '../run/record.ts';
+import { CompileError, compile, type Dialect, type Table, takeStep } from './compile.ts';
 import { type MachineDriver, type MachineEvent, noEffects } from './driver.ts';
 import type { AnyEffect } from './effect.ts';
 
-interface Arguments {
+interface Step {
   context: unknown;
-  event: unknown;
+  effects: readonly AnyEffect[];
 }
 
-type Guard = (args: Arguments, params: unknown) => boolean;
-type Assigner = (args: Arguments, params: unknown) => object;
-
-type Step =
-  | { readonly kind: 'assign'; readonly assign: Assigner }
-  | {
-      readonly kind: 'effects';
-      readonly effects: readonly AnyEffect[] | ((args: Arguments) => readonly AnyEffect[]);
-    };
-
-interface Candidate {
-  readonly guard: Guard | null;
-  readonly guardParams: unknown;
-  /** Exit actions, transition actions and entry actions, in XState's order. */
-  readonly steps: readonly Step[];
-  /** The target state; null if the state does not change. */
-  readonly target: string | null;
-}
-
-type Table = ReadonlyMap<string, ReadonlyMap<string, readonly Candidate[]>>;
-
-/** Thrown when a machine uses a feature that the transition table cannot express. */
-class OutsideSubset extends Error {}
-
-const compileAction = (machine: AnyStateMachine, action: unknown): Step => {
-  const named = typeof action === 'string' ? { type: action } : action;
-  if (typeof named === 'function' || (typeof named === 'object' && named !== null)) {
-    const described = named as { type?: unknown; assignment?: unknown; params?: unknown };
-    if (described.type === 'xstate.assign') {
-      const { assignment } = described;
-      if (typeof assignment === 'function') {
-        return { kind: 'assign', assign: assignment as Assigner }; // from assign(fn)
-      }
-      throw new OutsideSubset('assign with an object of assigners');
-    }
-    if (described.type === 'effects' && 'effects' in machine.implementations.actions) {
-      const params = described.params ?? noEffects;
-      return {
-        kind: 'effects',
-        effects: params as readonly AnyEffect[] | ((args: Arguments) => readonly AnyEffect[]), // checked by protocolSetup's types
+/** For machines, such as the client's, whose actions are `assign` with a function, and `effects`. */
+const pureDialect: Dialect<Step> = {
+  contextOf: ({ context }) => context,
+  guardOf: ({ implementation, params }) =>
+    typeof implementation === 'function' && typeof params !== 'function'
+      ? ({ context }, event) => implementation({ context, event }, params)
+      : undefined,
+  actionOf({ implementation, name, params = noEffects }) {
+    if (name === 'effects')
+      return (step, event) => {
+        const { context, effects } = step;
+        const added = typeof params === 'function' ? params({ context, event }) : params;
+        step.effects = effects.length === 0 ? added : [...effects, ...added];
       };
-    }
-  }
-  throw new OutsideSubset('an action other than assign and effects');
-};
-
-const compileGuard = (
-  machine: AnyStateMachine,
-  guard: unknown,
-): Pick<Candidate, 'guard' | 'guardParams'> => {
-  if (guard === undefined) return { guard: null, guardParams: undefined };
-  const described = typeof guard === 'string' ? { type: guard } : guard;
-  if (typeof described === 'function') {
-    if ('check' in described) throw new OutsideSubset('a combined guard');
-    return { guard: described as Guard, guardParams: undefined }; // an inline guard is such a function
-  }
-  const { type, params } = described as { type: string; params?: unknown };
-  const implementation: unknown = machine.implementations.guards[type];
-  if (typeof implementation !== 'function' || 'check' in implementation) {
-    throw new OutsideSubset('a combined guard');
-  }
-  if (typeof params === 'function') throw new OutsideSubset('guard params that are computed');
-  return { guard: implementation as Guard, guardParams: params };
-};
-
-const compileCandidates = (
-  machine: AnyStateMachine,
-  source: StateNode,
-  state: StateNode,
-  descriptor: string,
-): Candidate[] => {
-  if (descriptor === '' || descriptor.includes('*')) throw new OutsideSubset('a wildcard');
-  return (source.transitions.get(descriptor) ?? []).map((transition) => {
-    const [target, second] = transition.target ?? [];
-    if (second || (target && target.parent !== machine.root)) {
-      throw new OutsideSubset('a target that is not one of the flat states');
-    }
-    // XState re-enters a state on request, and for every transition of the root.
-    const moves =
-      target !== undefined && (target !== state || transition.reenter || source === machine.root);
-    const actions = [
-      ...(moves ? state.exit : []),
-      ...transition.actions,
-      ...(moves && target ? target.entry : []),
-    ];
-    return {
-      ...compileGuard(machine, transition.guard),
-      steps: actions.map((action) => compileAction(machine, action)),
-      target: target === undefined ? null : target.key,
+    const { assignment }: Partial<AnyEventObject> = implementation;
+    if (name !== null || typeof assignment !== 'function') return undefined;
+    return (step, event) => {
+      const { context } = step;
+      step.context = Object.assign({}, context, assignment({ context, event }));
     };
-  });
+  },
 };
 
-const compileTable = (machine: AnyStateMachine): Table => {
-  const { root } = machine;
-  const states = Object.values<StateNode>(root.states);
-  const nodes: StateNode[] = [root, ...states];
-  if (root.type !== 'compound') throw new OutsideSubset('a root that is not a choice of states');
-  for (const node of nodes) {
-    if (node.invoke.length > 0 || node.after.length > 0 || node.always?.length) {
-      throw new OutsideSubset('invoke, after or always');
-    }
-  }
-  if (root.entry.length > 0 || root.exit.length > 0) throw new OutsideSubset('actions of the root');
-  return new Map(
-    states.map((state) => {
-      if (state.type !== 'atomic') throw new OutsideSubset('a state that is not flat');
-      const descriptors = new Set([...state.transitions.keys(), ...root.transitions.keys()]);
-      return [
-        state.key,
-        new Map(
-          [...descriptors].map((descriptor) => [
-            descriptor,
-            [
-              ...compileCandidates(machine, state, state, descriptor),
-              ...compileCandidates(machine, root, state, descriptor),
-            ],
-          ]),
-        ),
-      ];
-    }),
-  );
-};
-
-/**
- * Compiles a flat machine (states, on, guards, entry, exit, target, reenter, assign with a
- * function, and `effects`) into a transition table indexed by state and event type. The driver
- * gives the same results as XState, several times faster; a property test checks this for every
- * protocol. Returns null for a machine outside the subset.
- */
+/** Returns a driver that runs a flat machine's compiled table, or null if the machine is nested or cannot be compiled. */
 export const compiledDriver = (
   machine: AnyStateMachine,
   general: MachineDriver,
 ): MachineDriver | null => {
-  let table: Table;
+  let leaves: Table<Step>['leaves'];
   try {
-    table = compileTable(machine);
+    ({ leaves } = compile(machine, pureDialect));
   } catch (error) {
-    if (error instanceof OutsideSubset) return null;
+    if (error instanceof CompileError) return null;
     throw error;
   }
+  if ([...leaves.values()].some(({ state }) => state.parent !== machine.root)) return null;
 
   const driver = {
     kind: 'compiled' as const,
@@ -159,28 +55,12 @@ export const compiledDriver = (
       return { value, context };
     },
     step(state: NodeState, event: MachineEvent): NodeState {
-      driver.effects = noEffects;
-      const candidates = table.get(state.value)?.get(event.type);
-      if (candidates === undefined) return state;
-      let context = state.context;
-      for (const candidate of candidates) {
-        const { guard } = candidate;
-        if (guard !== null && !guard({ context, event }, candidate.guardParams)) continue;
-        let collected = noEffects;
-        for (const step of candidate.steps) {
-          if (step.kind === 'assign') {
-            context = Object.assign({}, context, step.assign({ context, event }, undefined));
-          } else {
-            const { effects } = step;
-            const asked = typeof effects === 'function' ? effects({ context, event }) : effects;
-            collected = collected.length === 0 ? asked : [...collected, ...asked];
-          }
-        }
-        driver.effects = collected;
-        const value = candidate.target ?? state.value;
-        return value === state.value && context === state.context ? state : { value, context };
-      }
-      return state;
+      const step = { context: state.context, effects: noEffects };
+      const leaf = leaves.get(state.value);
+      const value = leaf ? takeStep(leaf, leaf.on.get(event.type), step, event) : state.value;
+      const { context, effects } = step;
+      driver.effects = effects;
+      return value === state.value && context === state.context ? state : { value, context };
     },
   };
   return driver;

@@ -1,7 +1,41 @@
-import type { AnyStateMachine, StateValue } from 'xstate';
+import type { AnyStateMachine, AnyStateNode, StateValue } from 'xstate';
 import type { NodeState } from '../run/record.ts';
 
-/** Returns the machine that a protocol's author wrote, or null if its servers are written as handlers. */
+/** Lists a state and all states nested in it, in document order. */
+export const statesIn = (state: AnyStateNode): readonly AnyStateNode[] => [
+  state,
+  ...Object.values(state.states).flatMap(statesIn),
+];
+
+/** Lists a state and its ancestors, innermost first. */
+export const ancestry = (state: AnyStateNode | undefined): readonly AnyStateNode[] =>
+  state === undefined ? [] : [state, ...ancestry(state.parent)];
+
+/** The key of a `CompiledChart` in a node's definition. */
+export const COMPILED = Symbol.for('quorate.compiled');
+
+/** A chart with the handlers that were compiled from it. */
+export interface CompiledChart {
+  readonly machine: AnyStateMachine;
+  readonly states: object;
+  /** Creates handlers that step the chart through XState instead. */
+  readonly liveStates: () => object;
+}
+
+/** Returns a definition's chart, unless its handlers have been replaced since they were compiled. */
+export const compiledChartIn = (definition?: {
+  readonly states: object;
+  readonly [COMPILED]?: CompiledChart;
+}): CompiledChart | undefined => {
+  const chart = definition?.[COMPILED];
+  return chart?.states === definition?.states ? chart : undefined;
+};
+
+/** Returns the chart that a protocol's handlers are compiled from, or null. */
+export const compiledChartOf = (machine: AnyStateMachine): AnyStateMachine | null =>
+  compiledChartIn(machine.config.meta?.definition)?.machine ?? null;
+
+/** Returns the machine that was given to `defineNode`, or null if the servers run handlers. */
 export const statechartOf = (machine: AnyStateMachine): AnyStateMachine | null =>
   machine.config.meta?.definition?.statechart ?? null;
 
