@@ -1,0 +1,105 @@
+import { and, raise } from 'xstate';
+import { type PaxosChart, paxosSetup } from './setup.ts';
+
+const query = { guard: 'isQuery', actions: 'answerQuery' } as const;
+
+/** A ballot can fail in either phase. Without backoff, the next one starts at once. */
+const ballotFails = {
+  refusal: [
+    {
+      description: 'rejected',
+      guard: and(['refusesThisPhase', 'backsOff']),
+      target: 'holdingOff',
+      actions: ['recordRival', 'abandonBallot'],
+    },
+    {
+      guard: 'refusesThisPhase',
+      target: 'preparing',
+      reenter: true,
+      actions: ['recordRival', 'abandonBallot'],
+    },
+  ],
+  retryDue: [
+    { guard: 'mayRetransmit', actions: 'retransmit' },
+    {
+      description: 'timed out',
+      guard: 'backsOff',
+      target: 'holdingOff',
+      actions: ['noteTimeout', 'abandonBallot'],
+    },
+    { target: 'preparing', reenter: true, actions: ['noteTimeout', 'abandonBallot'] },
+  ],
+} as const satisfies PaxosChart['on'];
+
+/**
+ * A Paxos node (Paxos Made Simple, §2). Its states are the proposer's and the learner's. An event takes the first
+ * transition whose guard holds. An event with a dot in its name is raised by the node, and handled within the same step.
+ */
+export const paxosMachine = paxosSetup.createMachine({
+  id: 'paxos',
+  context: ({ input }) => input,
+  entry: 'restoreState',
+  initial: 'undecided',
+  states: {
+    undecided: {
+      initial: 'listening',
+      states: {
+        listening: {
+          on: {
+            request: [
+              query,
+              {
+                description: 'sends PREPARE',
+                guard: 'isProposer',
+                target: 'preparing',
+                actions: 'takeRequest',
+              },
+              { actions: 'redirect' },
+            ],
+          },
+        },
+        // Phase 1
+        preparing: {
+          entry: ['sendPrepare', 'askOwnAcceptor', raise({ type: 'ballot.begun' })],
+          on: {
+            // The node's own promise may already be a quorum.
+            'ballot.begun': [
+              { guard: 'hasQuorum', target: 'proposing' },
+              { actions: 'awaitAnswers' },
+            ],
+            promise: {
+              guard: 'isNewPromise',
+              actions: ['countPromise', raise({ type: 'promise.counted' })],
+            },
+            'promise.counted': {
+              description: 'quorum of promises',
+              guard: 'hasQuorum',
+              target: 'proposing',
+            },
+            ...ballotFails,
+          },
+        },
+        // Phase 2
+        proposing: { entry: ['sendAccept', 'awaitAnswers'], on: ballotFails },
+        holdingOff: {
+          entry: 'backOff',
+          on: { retryDue: { description: 'higher ballot', target: 'preparing' } },
+        },
+      },
+      on: { learn: { actions: 'learn' }, request: [query, { actions: 'queueClient' }] },
+      always: {
+        description: 'a quorum accepted one ballot',
+        guard: 'hasLearned',
+        target: 'decided',
+      },
+    },
+    decided: { entry: 'stopRetrying', on: { request: [query, { actions: 'replyWithChosen' }] } },
+  },
+
+  // The acceptor behaves the same in every state, and the learner never stops counting.
+  on: {
+    prepare: [{ guard: 'hasHigherPromise', actions: 'reject' }, { actions: 'promise' }],
+    accept: [{ guard: 'hasHigherPromise', actions: 'reject' }, { actions: 'accept' }],
+    accepted: { actions: 'recordAcceptance' },
+  },
+} satisfies PaxosChart);
