@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { raftMachine } from '../protocols/raft/algorithm/machine.ts';
 import { raft } from '../protocols/raft/index.ts';
 import { threePhaseCommit } from '../protocols/three-phase-commit/index.ts';
 import { Run } from '../sim/run/run.ts';
@@ -103,7 +104,7 @@ describe('a frame', () => {
   });
 
   it('steps nodes through XState when playing, but not when seeking', () => {
-    const transition = vi.spyOn(raft.machine, 'transition');
+    const transition = vi.spyOn(raftMachine, 'transition');
     session.seekTo(500_000);
     expect(transition).not.toHaveBeenCalled();
     session.play();

@@ -32,7 +32,7 @@ const isTransferring = (node: Node): boolean =>
   node.state.transfer !== null && node.ruleEnabled('raft/transfer-stops-writes');
 
 /** Appends and replicates a command, unless an earlier leader or attempt has left it in the log. */
-const appendCommand = (node: Node, request: RequestId, operation: KeyValueOperation): void => {
+const appendOnce = (node: Node, request: RequestId, operation: KeyValueOperation): void => {
   const { state } = node;
   const isInLog = state.log
     .slice(state.commitIndex)
@@ -46,14 +46,17 @@ const appendCommand = (node: Node, request: RequestId, operation: KeyValueOperat
 };
 
 /** Appends a client's command unless it is a duplicate (§8). The reply follows once it is applied (§5.3). */
-export const onCommand = (node: Node, { message: { operation, request } }: On<'request'>): void => {
+export const appendCommand = (
+  node: Node,
+  { message: { operation, request } }: On<'request'>,
+): void => {
   const { state } = node;
   if (isTransferring(node)) return node.redirect(request, []);
   if (answerRetry(node, request)) return;
   const isPending = state.pendingRequests.some((each) => isSameRequest(each, request));
   if (isPending && node.ruleEnabled('raft/duplicate-detection')) return;
   state.pendingRequests = [...state.pendingRequests, request];
-  appendCommand(node, request, operation as KeyValueOperation); // the only operations that it accepts
+  appendOnce(node, request, operation as KeyValueOperation); // the only operations that it accepts
 };
 
 /** Forwards a write to the leader if that is enabled (D §6.2), and otherwise redirects the client. */
@@ -75,7 +78,7 @@ export const forwardOrRedirect = (node: Node, event: On<'request'>): void => {
 };
 
 /** Appends a forwarded write. The follower replies to the client, which retries if the write is dropped. */
-export const onForward = (
+export const appendForwarded = (
   node: Node,
   { message: { operation, request, term } }: On<'forward'>,
 ): void => {
@@ -83,5 +86,5 @@ export const onForward = (
   if (term !== currentTerm || isTransferring(node)) return;
   const isApplied = answerFromSession(store, request) !== null || isStaleRequest(store, request);
   if (!isApplied || !node.ruleEnabled('raft/duplicate-detection'))
-    appendCommand(node, request, operation);
+    appendOnce(node, request, operation);
 };
