@@ -1,3 +1,4 @@
+import { isOrdinaryRole } from '../../kit/figures/roles.ts';
 import { formatTruncatedList } from '../../kit/presentation/words.ts';
 import { roleIdOf } from '../../narration/cluster.ts';
 import { uncapitalised } from '../../scenario/wording.ts';
@@ -8,17 +9,20 @@ import type { StageView } from '../stage-view.ts';
 const MAX_LISTED = 3;
 
 /** Words a role or a passing state so that it can follow “is”: `the leader`, `in the state “Prepared”`. */
-export const formatRole = (
+const formatRole = (
   { protocol, summary }: StageView,
   role: string,
-  leads: boolean,
+  epoch: number | null,
 ): string => {
-  if (roleIdOf(protocol, role) === undefined) return `in the state “${role}”`;
-  const isOnly =
-    leads &&
-    summary.servers.filter(
-      ({ description, status }) => status !== 'down' && description.role === role,
-    ).length === 1;
+  if (roleIdOf(protocol, role) === undefined)
+    return isOrdinaryRole(protocol, role)
+      ? 'running with no special role'
+      : `in the state “${role}”`;
+  const alike = summary.servers.filter(
+    ({ description, holdings }) =>
+      (holdings.role ?? description.role) === role && description.epoch === epoch,
+  );
+  const isOnly = alike.length === 1 && !isOrdinaryRole(protocol, role);
   return `${isOnly ? 'the' : /^[aeio]/i.test(role) ? 'an' : 'a'} ${uncapitalised(role)}`;
 };
 
@@ -43,7 +47,7 @@ export const describeServer = (view: StageView, id: NodeId): string | null => {
   if (look.status === 'down') return `${id} has crashed, and keeps only what it wrote to disk.`;
   if (look.status === 'paused')
     return `${id} is paused, so its messages and timers wait until it resumes.`;
-  const role = formatRole(view, server.holdings.role ?? server.description.role, look.leads);
+  const role = formatRole(view, server.holdings.role ?? server.description.role, look.epoch);
   const epoch = look.epoch === null ? '' : ` in ${view.protocol.epochWord} ${look.epoch}`;
   if (look.traitor) return `${id} is ${role}${epoch}, but is Byzantine: it may lie or stay silent.`;
   if (isStale(view, id))

@@ -76,7 +76,7 @@ export const ZoneLabels = memo(({ outlooks, labels }: GroundLabelsProps) => (
     {outlooks.map(({ part, able }, place) => {
       const label = labels[place] ?? null;
       return label === null ? null : (
-        <g key={part.servers[0]} className={styles[lookOf(able)]}>
+        <g key={part.servers[0]} className={styles[lookOf(able)]} data-heading={part.servers[0]}>
           <Label label={label} />
         </g>
       );

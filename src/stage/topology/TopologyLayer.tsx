@@ -35,7 +35,7 @@ const Ring = ({ layout, ring, texts }: LayerProps & { readonly ring: RingTopolog
             data-tip={`The hash of ${arc.label}. Its replicas follow clockwise, along the dark arc`}
           />
           {arc.labelPoint && (
-            <text x={arc.labelPoint.x} y={arc.labelPoint.y + 5}>
+            <text data-mark="key" x={arc.labelPoint.x} y={arc.labelPoint.y + 5}>
               {arc.label}
             </text>
           )}

@@ -1,0 +1,64 @@
+import { type RefObject, useEffect, useMemo, useState } from 'react';
+import { useOwnSession } from '../../session/store.ts';
+import { loadTerms } from '../../session/view/load-terms.ts';
+import type { GlossaryTerm } from '../../sim/protocol/glossary.ts';
+import type { MessageInFlight } from '../../sim/run/record.ts';
+import { provideTips } from '../../ui/provided-tips.ts';
+import { Prose } from '../description/Prose.tsx';
+import { drawnProof } from '../proof.ts';
+import { stageViewOf, useStageView } from '../use-stage.ts';
+import { type Definitions, indexDefinitions } from './definitions.ts';
+import { explainMark } from './explain-mark.ts';
+import { findMarkElement, readMark } from './find-mark.ts';
+
+/** A large shape's tooltip hangs below the pointer, which is about this tall. */
+const POINTER_PIXELS = 16;
+
+/** The general terms serve until the protocol's own have loaded, or if they cannot be. */
+const useDefinitions = (): Definitions => {
+  const id = useStageView(({ protocol }) => protocol.id) ?? '';
+  const [loaded, setLoaded] = useState<ReadonlyMap<string, readonly GlossaryTerm[]>>();
+  useEffect(() => {
+    void loadTerms(id)
+      .catch(() => [])
+      .then((terms) => setLoaded((before) => new Map(before).set(id, terms)));
+  }, [id]);
+  return useMemo(() => indexDefinitions(id, loaded?.get(id) ?? []), [id, loaded]);
+};
+
+/** Gives every mark of a scene a tooltip, for the pointer and for touch. */
+export const MarkTips = ({ svg }: { readonly svg: RefObject<SVGSVGElement | null> }) => {
+  const session = useOwnSession();
+  const definitions = useDefinitions();
+  useEffect(() => {
+    const scene = svg.current;
+    if (scene === null) return;
+    return provideTips(scene, (target, point, isTouch) => {
+      const state = session.store.getState();
+      const view = stageViewOf(state);
+      const element = findMarkElement(scene, target, point);
+      if (view === null || element === null) return null;
+      // A tapped button has acted, and a node's menu begins with the same sentence.
+      if (isTouch && element.matches('[role="button"], [data-tool], [data-node]')) return null;
+      if (element.matches('[data-node]') && element.querySelector('[aria-expanded="true"]'))
+        return null;
+      const mark = readMark(element, view, drawnProof(state)?.messages ?? []);
+      const text =
+        (mark && explainMark(view, definitions, mark)) ?? element.getAttribute('data-tip');
+      if (text === null) return null;
+      const anchor =
+        mark?.kind === 'quorum'
+          ? new DOMRect(point.x, point.y, 0, POINTER_PIXELS)
+          : element.getBoundingClientRect();
+      return { element, text, anchor };
+    });
+  }, [svg, session, definitions]);
+  return null;
+};
+
+/** The sentence on a message in flight. */
+export const MessageSentence = ({ message }: { readonly message: MessageInFlight }) => {
+  const definitions = useDefinitions();
+  const text = useStageView((view) => explainMark(view, definitions, { kind: 'message', message }));
+  return <Prose text={text ?? ''} />;
+};

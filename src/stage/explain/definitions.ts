@@ -1,0 +1,49 @@
+import { generalTerms } from '../../protocols/general-terms.ts';
+import type { GlossaryTerm } from '../../sim/protocol/glossary.ts';
+import { COMMON_WORDS, OWN_WORDS } from './stage-words.ts';
+
+/** Meanings that can follow a colon, by their term's letters in lower case. */
+export type Definitions = ReadonlyMap<string, string>;
+
+const splitWords = (text: string): readonly string[] =>
+  text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+
+const toClause = (definition: string): string =>
+  definition
+    .replace(/\.(?: \p{Lu}.*)?$/u, '')
+    .replace(/^\p{Lu}(?=[\p{Ll} ])(?!\p{Ll}*(?:\p{Lu}|’s))/u, (first) => first.toLowerCase());
+
+const entriesOf = (terms: readonly GlossaryTerm[]): readonly (readonly [string, string])[] =>
+  terms.flatMap(({ definition, synonyms = [], term }) =>
+    [term, ...synonyms].map((name) => [name, toClause(definition)] as const),
+  );
+
+/** Indexes the first sentences of a protocol's glossary, and the stage's own words. The most specific meaning wins. */
+export const indexDefinitions = (protocol: string, terms: readonly GlossaryTerm[]): Definitions =>
+  new Map(
+    [
+      ...Object.entries(OWN_WORDS[protocol] ?? {}),
+      ...entriesOf(terms),
+      ...Object.entries(COMMON_WORDS),
+      ...entriesOf(generalTerms),
+    ]
+      .map(([name, meaning]) => [splitWords(name).join(''), meaning] as const)
+      .reverse(),
+  );
+
+/** Returns the meaning of the first term in a label, and of the longest if several start there. */
+export const define = (definitions: Definitions, label: string): string | undefined =>
+  splitWords(label)
+    .flatMap((_, start, words) =>
+      words.slice(start).map((_word, cut) => words.slice(start, words.length - cut).join('')),
+    )
+    .map((phrase) => definitions.get(phrase))
+    .find((meaning) => meaning !== undefined);
+
+/** Returns the meaning of a message's name. A term such as “commit” is left out, since it defines an event and not the message. */
+export const defineMessage = (definitions: Definitions, label: string): string | undefined => {
+  const meaning = definitions.get(splitWords(label.split(/[ (]/, 1).join('')).join(''));
+  return meaning && /^(?:\S+ ){1,4}(?:message|request|reply|RPC)\b/.test(meaning)
+    ? meaning
+    : undefined;
+};

@@ -1,0 +1,134 @@
+import { formatTruncatedList } from '../../kit/presentation/words.ts';
+import { lossText } from '../../narration/text.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { MessageInFlight } from '../../sim/run/record.ts';
+import type { Loss, StageView } from '../stage-view.ts';
+import { type Definitions, define, defineMessage } from './definitions.ts';
+import { describeMessagePurpose } from './describe-message.ts';
+import { describeServer, isStale } from './describe-server.ts';
+
+/** A mark on the stage, with the facts that identify it. `text` is what is written on it. */
+export type Mark =
+  | {
+      readonly kind:
+        | 'node'
+        | 'epoch'
+        | 'role'
+        | 'note'
+        | 'siblings'
+        | 'suspicion'
+        | 'heading'
+        | 'behind'
+        | 'overlap'
+        | 'key';
+      readonly node: NodeId;
+      readonly text: string;
+    }
+  | {
+      readonly kind: 'quorum';
+      readonly members: readonly NodeId[];
+      readonly state: 'example' | 'gathering' | 'complete' | 'earlier';
+    }
+  | { readonly kind: 'message'; readonly message: MessageInFlight }
+  | { readonly kind: 'loss'; readonly loss: Loss };
+
+const MAX_LISTED = 5;
+
+const QUORUM_STATES = {
+  gathering: 'counted so far towards a quorum',
+  complete: 'a complete quorum',
+  earlier: 'the quorum of an earlier decision',
+} as const;
+
+const withMeaning = (fact: string, meaning: string | undefined): string =>
+  meaning === undefined ? `${fact}.` : `${fact}: ${meaning}.`;
+
+const explainRole = (
+  view: StageView,
+  definitions: Definitions,
+  node: NodeId,
+  text: string,
+): string | null => {
+  const look = view.nodes.get(node);
+  const meaning = define(definitions, text);
+  const isUnusual = look?.status !== 'up' || look.traitor || isStale(view, node);
+  return isUnusual || meaning === undefined
+    ? describeServer(view, node)
+    : withMeaning(`${text} (${node})`, meaning);
+};
+
+const explainClient = ({ clients }: StageView, id: NodeId): string | null => {
+  const screen = clients.get(id)?.screen;
+  if (!screen) return `${id} is a client, whose card will show what it asks and what it is told.`;
+  return screen.card.state === 'unknown'
+    ? `${id} got no definite reply, so it cannot tell whether its request was carried out, or still will be.`
+    : null;
+};
+
+const explainHeading = ({ outlooks }: StageView, node: NodeId): string | null => {
+  const side = outlooks.find(({ part }) => part.servers.includes(node));
+  if (side === undefined) return null;
+  const subject =
+    outlooks.length > 1
+      ? `A partition separates ${formatTruncatedList(side.part.servers, MAX_LISTED)} from the other servers; “${side.sentence}” counts this side’s`
+      : `“${side.sentence}” counts the cluster’s`;
+  return `${subject} running servers, and says what they can still do.`;
+};
+
+/** Says in one sentence what a mark is. Null if the tooltip that it carries says enough. */
+export const explainMark = (
+  view: StageView,
+  definitions: Definitions,
+  mark: Mark,
+): string | null => {
+  const { labels, nodes, protocol } = view;
+  const nameOf = ({ from, message, to }: MessageInFlight): string =>
+    `“${protocol.describeMessage(message).label}” from ${from} to ${to}`;
+  switch (mark.kind) {
+    case 'node':
+      return describeServer(view, mark.node) ?? explainClient(view, mark.node);
+    case 'epoch': {
+      const epoch = nodes.get(mark.node)?.epoch ?? null;
+      if (epoch === null) return `“${mark.text}” is what this protocol calls ${mark.node}.`;
+      return withMeaning(
+        `${mark.node}’s ${protocol.epochWord} is ${epoch}`,
+        define(definitions, protocol.epochWord),
+      );
+    }
+    case 'role':
+      return explainRole(view, definitions, mark.node, mark.text);
+    case 'note':
+      return nodes.get(mark.node)?.status === 'down'
+        ? `${mark.node} wrote this to disk before it crashed, so it will have it after a restart.`
+        : withMeaning(
+            `“${mark.text}” at ${mark.node}`,
+            define(definitions, mark.text) ?? 'the version or status of the copy next to it',
+          );
+    case 'siblings':
+      return `${mark.node} keeps these values as siblings, because neither write had seen the other.`;
+    case 'suspicion':
+      return `${mark.node} is ${labels.get(mark.node)?.suspicion}, which may be wrong, because a slow server looks like a crashed one.`;
+    case 'heading':
+      return explainHeading(view, mark.node);
+    case 'behind':
+      return `${mark.node} lacks an update that another replica has, but contradicts none.`;
+    case 'overlap':
+      return `${mark.node} is a member of both outlined quorums; such an overlap is how a later step can learn of an earlier one.`;
+    case 'key':
+      return `The hash of ${mark.text} falls here on the ring, and the servers along the dark arc are responsible for it.`;
+    case 'quorum': {
+      const shape = `This shape surrounds ${formatTruncatedList(mark.members, MAX_LISTED)}`;
+      return mark.state === 'example'
+        ? `${shape}, to show a group or a possible quorum before anything is decided.`
+        : withMeaning(`${shape}, ${QUORUM_STATES[mark.state]}`, define(definitions, 'quorum'));
+    }
+    case 'message':
+      return withMeaning(
+        nameOf(mark.message),
+        defineMessage(definitions, protocol.describeMessage(mark.message.message).label) ??
+          describeMessagePurpose(protocol, mark.message),
+      );
+    case 'loss':
+      return `${nameOf(mark.loss.message)} never arrived, because ${lossText(mark.loss.reason)}.`;
+  }
+};
