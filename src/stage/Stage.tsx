@@ -100,7 +100,7 @@ export const Stage = ({
         {head}
       </div>
       <StageNotes />
-      {showsLegend && <Legend onClose={session.closeDialog} />}
+      {showsLegend && <Legend stage={container} onClose={session.closeDialog} />}
     </div>
   );
 };

@@ -1,21 +1,59 @@
+import { type RefObject, useEffect, useState } from 'react';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { epochColour } from '../../ui/epoch.ts';
 import { useStageView } from '../use-stage.ts';
-import { legendSections } from './entries.tsx';
+import { listDrawnMarks, type MarkKind } from './drawn-marks.ts';
+import { legendEntries } from './entries.tsx';
 import styles from './Legend.module.css';
+import { listDeclaredMarks, sampleMarks } from './possible-marks.ts';
 
-/** Explains every mark on the stage. */
-export const Legend = ({ onClose }: { readonly onClose: () => void }) => {
-  const epochWord = useStageView(({ protocol }) => protocol.epochWord) ?? '';
+/** Samples one story in each task, so that the dialog opens at once. Empty until all are done. */
+const usePossibleMarks = (protocol: Protocol | null): readonly MarkKind[] => {
+  const [marks, setMarks] = useState<readonly MarkKind[]>([]);
+  useEffect(() => {
+    if (protocol === null) return;
+    let timer = 0;
+    const sample = (index: number, found: readonly MarkKind[]): void => {
+      const story = protocol.scenarios[index];
+      if (story === undefined) setMarks(found);
+      else
+        timer = window.setTimeout(() =>
+          sample(index + 1, [...found, ...sampleMarks(protocol, story.scenario)]),
+        );
+    };
+    sample(0, listDeclaredMarks(protocol));
+    return () => clearTimeout(timer);
+  }, [protocol]);
+  return marks;
+};
+
+interface LegendProps {
+  readonly stage: RefObject<HTMLElement | null>;
+  readonly onClose: () => void;
+}
+
+/** Explains the marks on the stage, and then the protocol's others. */
+export const Legend = ({ stage, onClose }: LegendProps) => {
+  const protocol = useStageView((view) => view.protocol);
+  const [drawn] = useState(() => listDrawnMarks(stage.current ?? document));
+  const possible = usePossibleMarks(protocol);
+  const all = legendEntries(protocol?.epochWord ?? '');
+  const sections = {
+    'On the stage now': all.filter(([kind]) => drawn.has(kind)),
+    'Other marks of this protocol': all.filter(
+      ([kind]) => !drawn.has(kind) && possible.includes(kind),
+    ),
+  };
   return (
     <Dialog title="Legend" onClose={onClose}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
       <div className={styles['sections']} tabIndex={0}>
-        {Object.entries(legendSections(epochWord)).map(([title, entries]) => (
+        {Object.entries(sections).map(([title, entries]) => (
           <section key={title}>
             <h3>{title}</h3>
-            {entries.map(([mark, meaning]) => (
-              <p key={meaning}>
+            {entries.map(([kind, mark, meaning]) => (
+              <p key={kind}>
                 <svg
                   viewBox="-32 -17 64 34"
                   width={64}

@@ -1,0 +1,83 @@
+import { descriptionOf, holdingsOf } from '../../narration/cluster.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import { behaviourNames } from '../../sim/protocol/parts/byzantine.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { EventRecord, NodeState } from '../../sim/run/record.ts';
+import { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { MarkKind } from './drawn-marks.ts';
+
+/** This much of a story shows its kinds of state and message, and takes a few milliseconds. */
+const SAMPLED_EVENTS = 300;
+
+const when = (condition: unknown, ...kinds: readonly MarkKind[]): readonly MarkKind[] =>
+  condition ? kinds : [];
+
+/** Lists the marks that any run can have, and those that follow from what a protocol declares. */
+export const listDeclaredMarks = (protocol: Protocol): readonly MarkKind[] => [
+  'crashed',
+  'paused',
+  'selected',
+  'label',
+  'group',
+  'loss',
+  'link',
+  'cut',
+  'partition',
+  ...when(protocol.operations.length > 0, 'client', 'clientLink', 'request'),
+  ...when(behaviourNames(protocol).length > 0, 'byzantine'),
+  ...when(protocol.settledBy, 'settled'),
+  ...when(protocol.structure, 'structure'),
+  ...when(protocol.carriedCopies, 'carrier'),
+  ...when(protocol.replicaData, 'behind', 'conflict', 'unequal'),
+  ...when(protocol.quorumPairing, 'gathering', 'quorum', 'overlap'),
+];
+
+const marksOfState = (protocol: Protocol, state: NodeState): readonly MarkKind[] => {
+  const { leads, quorums, standing = 'voter', suspects, tone } = descriptionOf(protocol, state);
+  const { copies, instrument, logs = [] } = holdingsOf(protocol, state);
+  const shown = [
+    ...copies,
+    ...logs.flatMap(({ copyAt, length }) => (length > 0 && copyAt(length)) || []),
+  ];
+  return [
+    ...when(leads, 'leader'),
+    ...when(tone, 'tinted'),
+    ...when(suspects?.length, 'suspect'),
+    ...when(standing !== 'voter', 'nonVoter'),
+    ...when(quorums.length, 'gathering', 'quorum', 'tally'),
+    ...when(instrument?.kind === 'clock', 'clock'),
+    ...when(instrument?.kind === 'lock', 'lock', 'lockWait'),
+    ...when(
+      shown.some(({ isVariable }) => !isVariable),
+      'colour',
+      'empty',
+      'discarded',
+      'folded',
+      'gap',
+    ),
+    ...shown.map((copy) => (copy.isNoOp ? 'noOp' : copy.isVariable ? 'variable' : copy.state)),
+  ];
+};
+
+const marksOfEvent = (protocol: Protocol, record: EventRecord): readonly MarkKind[] => {
+  const family =
+    record.kind === 'deliver' && protocol.describeMessage(record.message.message).family;
+  return [
+    ...(family && family !== 'client' ? [family] : []),
+    ...(record.after && isServerId(record.node ?? '') ? marksOfState(protocol, record.after) : []),
+  ];
+};
+
+/** Plays the start of a story, and lists the marks that its states and messages have. A protocol that fails in it shows none. */
+export const sampleMarks = (protocol: Protocol, scenario: Scenario): readonly MarkKind[] => {
+  try {
+    const run = Run.start(protocol, scenario, { monitors: false });
+    run.advanceSome(scenario.untilMicros, SAMPLED_EVENTS);
+    return [...new Set([...run.records].flatMap((record) => marksOfEvent(protocol, record)))];
+  } catch (error) {
+    if (error instanceof ScenarioError) return [];
+    throw error;
+  }
+};
