@@ -41,7 +41,7 @@ const drawSpan = (span: TimeSpan, x1: number, x2: number, y: number, track: numb
 };
 
 /** Returns a patch of the background, which keeps the vertical lines out of a shape's text. */
-const backingOf = (shape: Shape): readonly Shape[] => {
+export const backingOf = (shape: Shape): readonly Shape[] => {
   if (shape.kind === 'path') return [];
   const { size = 0, text = '' } = shape.kind === 'text' ? shape : (shape.lines[0] ?? {});
   const width = textWidth(text, size) + 2;

@@ -14,6 +14,7 @@ describe('the command’s arguments', () => {
       history: null,
       trace: false,
       captions: false,
+      waits: false,
       why: false,
       parameters: {},
     });

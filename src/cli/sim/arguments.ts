@@ -30,6 +30,8 @@ export interface SimArguments extends ChangeOption {
   readonly trace: boolean;
   /** Print the stops of the run, and nothing else. */
   readonly captions: boolean;
+  /** Print what each request waited for, and nothing else. */
+  readonly waits: boolean;
   /** Also explain the violations and blocked requests by replay. */
   readonly why: boolean;
   /** Overrides the scenario's parameters. */
@@ -43,6 +45,7 @@ type Options = ProtocolOption &
     readonly set?: readonly string[];
     readonly trace?: boolean;
     readonly captions?: boolean;
+    readonly waits?: boolean;
     readonly why?: boolean;
     readonly json?: boolean;
     readonly history?: string;
@@ -61,6 +64,7 @@ const createParser = () =>
     )
     .addOption(changeOption())
     .option('--captions', 'print the captions that Next shows instead of a report')
+    .option('--waits', 'print what each request waited for instead of a report')
     .option('--why', 'find, by replay, the faults and settings behind a bad result')
     .option('--trace', 'print the events as JSON lines instead of a report')
     .option('--json', 'print one line of JSON per seed')
@@ -96,6 +100,9 @@ export const parseSimArguments = (args: readonly string[]): SimArguments => {
   if (values.captions && !isOneSeed) throw new UsageError('--captions is for one seed.');
   if (values.captions && (values.why || values.trace || history !== null))
     throw new UsageError('--captions cannot be used with --why, --trace or --history.');
+  if (values.waits && !isOneSeed) throw new UsageError('--waits is for one seed.');
+  if (values.waits && (values.captions || values.why || values.trace || history !== null))
+    throw new UsageError('--waits cannot be used with --captions, --why, --trace or --history.');
   return {
     protocolFiles: values.protocol ?? [],
     input,
@@ -105,6 +112,7 @@ export const parseSimArguments = (args: readonly string[]): SimArguments => {
     history,
     trace: values.trace ?? false,
     captions: values.captions ?? false,
+    waits: values.waits ?? false,
     why: values.why ?? false,
     parameters: parseParameters(values.set),
     change: values.change,

@@ -62,6 +62,11 @@ export const simCommand = defineCommand(async (args, { write, writeError, progre
     );
     return 0;
   }
+  if (options.waits) {
+    const { writeWaits } = await import('./waits.ts');
+    writeWaits({ protocol, scenario, untilMicros, seed: range.first }, options.json, write);
+    return 0;
+  }
   if (options.trace) {
     const sentence = writeTrace({ protocol, scenario, untilMicros, seed: range.first }, write);
     if (sentence !== null) throw new UsageError(sentence);

@@ -85,7 +85,7 @@ const JUMP_NOTE =
   '"jump" changes a clock’s reading but not its timers, which measure durations. It affects a lease that is checked against the clock. To make a timer fire early, use a rate: "clock n1 rate 10".';
 
 /** Advances a run, and returns the reason if it stops early. */
-const playTo = (run: Run, micros: Micros): string | null => {
+export const playTo = (run: Run, micros: Micros): string | null => {
   try {
     run.advanceTo(micros);
     return null;

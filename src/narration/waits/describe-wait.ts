@@ -196,7 +196,7 @@ export const formatQuorum = ({ counts }: WaitQuorum): string =>
 
 /** Says who completed a quorum, and with whom. */
 export const describeQuorum = (quorum: WaitQuorum): string =>
-  `${quorum.node} has a quorum of ${formatQuorum(quorum)}: ${formatServers(quorum.members)}`;
+  `${quorum.node} has ${quorum.counts.every(({ have, total }) => have === total) ? 'every answer' : 'a quorum'} (${formatQuorum(quorum)}): ${formatServers(quorum.members)}`;
 
 const ROLES = {
   critical: '',

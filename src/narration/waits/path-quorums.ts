@@ -1,3 +1,4 @@
+import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import type { ClientContext } from '../../sim/clients/client.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -44,7 +45,10 @@ const serverQuorums = (
   const deliveries = new Deliveries();
   for (const { message } of received) deliveries.take(message);
   const log = new QuorumLog(protocol, 0);
-  log.takeNotes(event, notes, proofOf(protocol, event, notes, deliveries));
+  const proof = proofOf(protocol, event, notes, deliveries);
+  // A client waits for a checklist, such as every participant's vote, just as it does for a quorum.
+  const meters = proof?.meters.map((meter) => ({ ...meter, isChecklist: false })) ?? [];
+  log.takeNotes(event, notes, proof && { ...proof, meters });
   const types = notes.flatMap(({ quorum = [] }) => quorum);
   if (event.kind === 'deliver') types.push(event.message.message.type);
   // One answer can commit several entries, which is one moment of the wait.
@@ -63,7 +67,7 @@ const serverQuorums = (
     return {
       node: quorum.node,
       atMicros: event.atMicros,
-      members,
+      members: inNodeOrder(members),
       counts: quorum.counts.map(({ have, total }) => ({ have: have.length, total })),
       event: event.index,
       types,
@@ -89,7 +93,7 @@ const clientQuorums = (
     {
       node: id,
       atMicros: event.atMicros,
-      members,
+      members: inNodeOrder(members),
       counts: [{ have: members.length, total: servers.length }],
       event: event.index,
       types: ['reply'],

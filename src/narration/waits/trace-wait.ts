@@ -3,6 +3,7 @@ import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import { sum } from '../../sim/data/arithmetic.ts';
 import { isServerId, type OperationId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { findCriticalPath } from './critical-path.ts';
 import { findPathQuorums } from './path-quorums.ts';
 import { type RequestWait, WAIT_KINDS } from './request-wait.ts';
@@ -46,7 +47,7 @@ const trace = (run: Run, request: OperationRecord): Traced => {
     })),
     nodes: [...ids].map((id) => ({
       id,
-      region: run.scenario.regions?.names.find(({ nodes }) => nodes.includes(id))?.name ?? null,
+      region: regionNameOf(run.scenario.regions, id) ?? null,
     })),
   };
   return { wait, finalEventCount, revision: run.records.revision };
@@ -72,7 +73,9 @@ export const traceWait = (run: Run, id: OperationId): RequestWait | null => {
   if (request === undefined) return null;
   const known = cache.get(request);
   if (known && Math.min(eventCount, records.keptSince(known.revision)) >= known.finalEventCount)
-    return known.wait;
+    return request.outcome === 'open'
+      ? { ...known.wait, status: statusOf(run, request), micros: waitMicrosOf(run, request) }
+      : known.wait;
   const traced = trace(run, request);
   cache.set(request, traced);
   return traced.wait;

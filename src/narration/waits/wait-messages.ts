@@ -67,10 +67,11 @@ const collectFlights = (
         pending.set(messageIdOf(message), message);
     if (isQuestion && awaitsDisk(event)) unanswered.set(event.index, event.message);
     if (event.kind === 'diskDone' && event.sent.length > 0) unanswered.delete(event.cause);
-    const isSettled = pending.size === 0 && (unanswered.size === 0 || event.index === limit - 1);
+    const isSettled = pending.size === 0 && unanswered.size === 0;
     if (isSettled && event.index >= (completedByEvent ?? limit))
       return { flights, finalEventCount: event.index + 1 };
   }
+  if (run.eventCount >= limit) return { flights, finalEventCount: limit };
   // An action may have delayed a message since it was sent.
   const present = new Map(run.world.messages().map((message) => [messageIdOf(message), message]));
   for (const [messageId, sent] of pending)

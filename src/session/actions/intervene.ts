@@ -15,6 +15,7 @@ import type { ErrorPlacement, SessionState } from '../state.ts';
 import { useAuthoring } from '../story/authoring.ts';
 import { awaitedAt, awaitsUser, isStory } from '../story/story-state.ts';
 import { toSentence } from '../text/format.ts';
+import { isWaitTab, LATEST_WAIT } from '../view/wait-tab.ts';
 import { rewritten } from './scenario-edits.ts';
 
 /** Options for applying several interventions as one step. */
@@ -71,6 +72,11 @@ export const createInterventionActions = (
 
   const leaveExperiments = (): Partial<SessionState> =>
     get().sideView === 'experiments' ? { sideView: 'figure' } : {};
+
+  const followRequest = (interventions: readonly Intervention[]): Partial<SessionState> =>
+    isWaitTab(get().sideView) && interventions.some(({ kind }) => kind === 'operation')
+      ? { sideView: LATEST_WAIT }
+      : {};
 
   const actions = {
     /**
@@ -150,6 +156,7 @@ export const createInterventionActions = (
             tree: after,
             touched: true,
             ...(!isDeferred && leaveExperiments()),
+            ...followRequest(interventions),
             ...(done === interventions.length ? { announcement: did } : {}),
           });
           get().companion?.onIntervene(interventions.slice(0, done));

@@ -19,6 +19,7 @@ import { WhyButton } from '../../inspect/verdicts/WhyButton.tsx';
 import { paletteOf } from '../caption/mention-colours.ts';
 import styles from './Requests.module.css';
 import { StepThroughCell } from './StepThrough.tsx';
+import { WaitButton } from './WaitButton.tsx';
 
 /** A larger cluster has a count in place of a column for each server. */
 export const MAX_COLUMNS = 7;
@@ -146,6 +147,7 @@ export const RequestRow = ({ entry, onStepThrough, run, servers }: RowProps<Requ
                 <Prose text={formatReply(entry)} />
               </span>
             </span>
+            <WaitButton row={row} />
           </div>
         </th>
         {!hasHolders(row) ? null : servers.length > MAX_COLUMNS ? (

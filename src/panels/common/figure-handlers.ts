@@ -1,0 +1,23 @@
+import type { SubjectHandlers } from '../../figures/ShapeView.tsx';
+import type { Subject } from '../../figures/shapes.ts';
+import type { Selection } from '../../session/state.ts';
+import type { Session } from '../../session/store.ts';
+import { clusterSummaryOf } from '../../session/view/cluster-summary.ts';
+import { copiesInBox } from '../../session/view/hovered-copy.ts';
+
+const selectionOf = ({ message, nodes: [id] }: Subject): Selection | null => {
+  if (message !== undefined) return { kind: 'message', id: message };
+  return id === undefined ? null : { kind: 'node', id };
+};
+
+/** Returns the handlers that link a figure’s shapes to the stage. */
+export const handlersFor = (session: Session): SubjectHandlers => ({
+  onHover: (subject) => {
+    session.setHover(subject === null ? null : selectionOf(subject));
+    const servers = clusterSummaryOf(session.store.getState())?.servers ?? [];
+    const [entry] = subject?.entry === undefined ? [] : copiesInBox(subject, servers);
+    if (entry) session.setHoveredCopy(entry);
+    else session.setHoveredText(subject?.text ?? null);
+  },
+  onSelect: (subject) => session.select(selectionOf(subject)),
+});

@@ -1,0 +1,82 @@
+import { useMemo } from 'react';
+import { PRESENTED_SCALE } from '../../../figures/fit.ts';
+import { Sections } from '../../../figures/Sections.tsx';
+import type { SubjectHandlers } from '../../../figures/ShapeView.tsx';
+import { describeWait, listWaitSteps, type RequestWait } from '../../../narration/waits.ts';
+import { usePageLayout } from '../../../session/page/layout.ts';
+import { clamp } from '../../../sim/data/arithmetic.ts';
+import { cssColour } from '../../../ui/epoch.ts';
+import { UNTRANSLATED } from '../../../ui/translation/untranslated.ts';
+import { Prose } from '../../common/Prose.tsx';
+import { useContentSize } from '../../common/use-content-size.ts';
+import { layoutWait, waitHeightsOf } from './layout-wait.ts';
+import styles from './Wait.module.css';
+import type { WaitAxis } from './wait-axis.ts';
+
+/** In a wider space the whole diagram is magnified. */
+const BASE_WIDTH = { usual: 560, presented: 280 } as const;
+
+interface WaitDiagramProps {
+  readonly wait: RequestWait;
+  readonly axis: WaitAxis;
+  /** The CSS colour of the critical path. */
+  readonly colour?: string;
+  /** Whether the text form replaces the drawing. Otherwise only screen readers find it. */
+  readonly isText?: boolean;
+  readonly handlers?: SubjectHandlers;
+}
+
+/** A request's messages to scale. Diagrams with the same axis and width can be compared by eye. */
+export const WaitDiagram = ({
+  axis,
+  colour = cssColour('accent'),
+  isText = false,
+  wait,
+  ...pointing
+}: WaitDiagramProps) => {
+  const [size, observe] = useContentSize();
+  const baseWidth = usePageLayout(
+    ({ isPresenting }) => BASE_WIDTH[isPresenting ? 'presented' : 'usual'],
+  );
+  const { least, most } = waitHeightsOf(wait);
+  const widest = clamp((size?.width ?? 0) / baseWidth, 1, PRESENTED_SCALE);
+  const scale = clamp((size?.height ?? 0) / least, 1, widest);
+  const layout = useMemo(
+    () =>
+      size &&
+      size.width > 0 &&
+      layoutWait(wait, axis, { width: size.width / scale, height: size.height / scale }, colour),
+    [wait, axis, size, scale, colour],
+  );
+  return (
+    <>
+      {!isText && (
+        <div
+          ref={observe}
+          className={styles['diagram']}
+          style={{ height: most * widest, minHeight: least }}
+        >
+          {layout && (
+            <svg
+              {...UNTRANSLATED}
+              role="img"
+              aria-label={describeWait(wait).title}
+              width={layout.width * scale}
+              height={layout.height * scale}
+              viewBox={`0 0 ${layout.width} ${layout.height}`}
+            >
+              <Sections layout={layout} {...pointing} />
+            </svg>
+          )}
+        </div>
+      )}
+      <ol className={isText ? styles['steps'] : 'unseen'} aria-label="Steps of the wait">
+        {[...listWaitSteps(wait).entries()].map(([index, step]) => (
+          <li key={index}>
+            <Prose text={step} />
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+};

@@ -1,0 +1,37 @@
+import { Fragment } from 'react';
+import { describeParts, describeWait, type RequestWait } from '../../../narration/waits.ts';
+import { cssColour } from '../../../ui/epoch.ts';
+import { Prose } from '../../common/Prose.tsx';
+import styles from './Wait.module.css';
+import { partFill } from './wait-bar.ts';
+
+interface WaitSummaryProps {
+  readonly wait: RequestWait;
+  /** The CSS colour of the critical path. */
+  readonly colour?: string;
+}
+
+/** The sentence that divides a wait, with each time in the colour of its part of the bar, and what the reply followed. */
+export const WaitSummary = ({ colour = cssColour('accent'), wait }: WaitSummaryProps) => (
+  <p className={styles['summary']}>
+    {describeParts(wait).map(({ kind, time, words }, index, { length }) => {
+      const fill = partFill(kind, colour);
+      return (
+        <Fragment key={kind}>
+          {index === 0 && 'That is '}
+          <b
+            style={{
+              background: `color-mix(in srgb, ${fill.colour} ${100 * fill.opacity}%, transparent)`,
+            }}
+          >
+            {time}
+          </b>
+          {` ${words}${['. ', ' and '][length - 1 - index] ?? ', '}`}
+        </Fragment>
+      );
+    })}
+    <span>
+      <Prose text={describeWait(wait).remarks.join(' ')} />
+    </span>
+  </p>
+);

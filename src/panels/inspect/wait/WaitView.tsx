@@ -1,0 +1,73 @@
+import { useMemo, useState } from 'react';
+import { taskText } from '../../../narration/text.ts';
+import { describeWait, type RequestWait } from '../../../narration/waits.ts';
+import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useIsAsking } from '../../../session/story/use-is-asking.ts';
+import { shownWaitOf, waitColourOf } from '../../../session/view/shown-wait.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { cssColour } from '../../../ui/epoch.ts';
+import { handlersFor } from '../../common/figure-handlers.ts';
+import { Prose } from '../../common/Prose.tsx';
+import { paletteOf } from '../../run/caption/mention-colours.ts';
+import styles from './Wait.module.css';
+import { WaitDiagram } from './WaitDiagram.tsx';
+import { WaitSummary } from './WaitSummary.tsx';
+import { waitAxisOf } from './wait-axis.ts';
+
+const Explanation = ({
+  isText,
+  wait,
+}: {
+  readonly isText: boolean;
+  readonly wait: RequestWait;
+}) => {
+  const session = useOwnSession();
+  const colour = useSession((state) => cssColour(waitColourOf(state, wait), paletteOf(state)));
+  const axis = useMemo(() => waitAxisOf([wait]), [wait]);
+  const handlers = useMemo(() => handlersFor(session), [session]);
+  return (
+    <>
+      <WaitDiagram wait={wait} axis={axis} colour={colour} isText={isText} handlers={handlers} />
+      <WaitSummary wait={wait} colour={colour} />
+    </>
+  );
+};
+
+/** What one request waited for, in place of the Messages tab's diagram. It is withheld while a question is open. */
+export const WaitView = () => {
+  const session = useOwnSession();
+  const [isText, setIsText] = useState(false);
+  const isAsking = useIsAsking();
+  const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
+  // A waiting client's time also passes between events.
+  useSession(({ mode, run }) => mode === 'paused' && run?.nowMicros);
+  const wait = isAsking ? null : shownWaitOf(session.store.getState());
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
+    <section className={styles['view']} aria-label="What the client waited for" tabIndex={0}>
+      <div className={styles['header']}>
+        <p data-tip={wait ? `The request to ${taskText(wait.request.operation)}` : undefined}>
+          <Prose text={wait ? describeWait(wait).title : 'What the client waited for'} />
+        </p>
+        <Button look="link" disabled={wait === null} onClick={() => setIsText(!isText)}>
+          {isText ? 'As picture' : 'As text'}
+        </Button>
+        <Button
+          look="link"
+          tip="All recent messages in order, not to scale"
+          onClick={() => session.chooseSideView('messages')}
+        >
+          By step
+        </Button>
+      </div>
+      {wait && <Explanation wait={wait} isText={isText} />}
+      {!wait && !isSeeking && (
+        <p>
+          {isAsking
+            ? 'This is hidden while the question is open.'
+            : 'The request has not been sent at this point of the run.'}
+        </p>
+      )}
+    </section>
+  );
+};

@@ -1,0 +1,33 @@
+import type { RequestRow } from '../../../narration/results.ts';
+import { pageLayout } from '../../../session/page/layout.ts';
+import { showWait } from '../../../session/page/side-view.ts';
+import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useWaitTime } from '../../../session/view/use-wait-time.ts';
+import { requestOfTab } from '../../../session/view/wait-tab.ts';
+import styles from './Requests.module.css';
+
+/** A row's time, which opens what its client waited for. */
+export const WaitButton = ({ row: { name, request } }: { readonly row: RequestRow }) => {
+  const session = useOwnSession();
+  const time = useWaitTime(request);
+  const isShown = useSession(
+    ({ run, sideView }) => run !== null && requestOfTab(run, sideView) === request.id,
+  );
+  return (
+    time !== null && (
+      <button
+        type="button"
+        className={`${styles['link']} ${styles['time']}`}
+        aria-label={`${time}: show the wait for ${name}`}
+        aria-current={isShown}
+        data-tip={`What ${request.client} waited for`}
+        onClick={() => {
+          pageLayout.setSummaryOpen(false);
+          showWait(session, request.id);
+        }}
+      >
+        {time}
+      </button>
+    )
+  );
+};

@@ -1,0 +1,33 @@
+import { useCallback, useSyncExternalStore } from 'react';
+import { formatWait, waitMicrosOf } from '../../narration/results.ts';
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { useOwnSession } from '../store.ts';
+import { useIsNearQuestion } from '../story/use-is-asking.ts';
+
+/** A counter that changed on every frame would be unreadable, and would slow playback. */
+const FRAMES_PER_COUNT = 6;
+
+/** Returns a request's wait as text, which counts while it is open. It is withheld where it could answer a question. */
+export const useWaitTime = (request: OperationRecord): string | null => {
+  const session = useOwnSession();
+  const isOpen = request.outcome === 'open';
+  const subscribe = useCallback(
+    (update: () => void) => {
+      if (!isOpen) return () => {};
+      const stopFrames = session.onFrame((_, frame) => frame % FRAMES_PER_COUNT === 0 && update());
+      const stopChanges = session.store.subscribe(({ mode }) => mode !== 'playing' && update());
+      return () => {
+        stopFrames();
+        stopChanges();
+      };
+    },
+    [session, isOpen],
+  );
+  const read = (): string | null => {
+    const { run } = session.store.getState();
+    const micros = run ? waitMicrosOf(run, request) : 0;
+    return isOpen && micros < 1_000 ? null : formatWait(micros);
+  };
+  const time = useSyncExternalStore(subscribe, read, read);
+  return useIsNearQuestion() ? null : time;
+};
