@@ -6,6 +6,7 @@ export { planExperiment } from './experiments/plan.ts';
 export { setUpExperiment } from './experiments/set-up.ts';
 export { readActions } from './replay/actions.ts';
 export { resolve } from './replay/resolve.ts';
+export { changePlacedSetup, NO_REGIONS, offersPlacement } from './setup/change-placement.ts';
 export {
   type Difference,
   differencesOf,
@@ -23,6 +24,13 @@ export {
   variantsOf,
 } from './setup/modes.ts';
 export { formatParameter, formatParameterValue } from './setup/parameter-text.ts';
+export {
+  findReadyPlacement,
+  isNewPlacement,
+  layOut,
+  placementOf,
+  READY_PLACEMENTS,
+} from './setup/placement.ts';
 export { rebaseScenario, type ScenarioChanges } from './setup/rebase.ts';
 export {
   canChange,
@@ -39,6 +47,7 @@ export {
   hasManualTimeouts,
   manualValuesOf,
   needsScaling,
+  openingMicrosOf,
   scaleTimeouts,
   setManualTimeouts,
   timeoutScaleOf,

@@ -31,9 +31,12 @@ const MAX_SCENE_ACTIONS = 4;
 
 /** Whether an experiment declares that it cannot do with another value of a setting. */
 export const isRequired = (
-  { needs = [], parameters = {} }: FreePlayExperiment,
+  { needs = [], parameters = {}, placement }: FreePlayExperiment,
   { id }: Difference,
-): boolean => id in parameters || needs.includes(id);
+): boolean =>
+  id in parameters ||
+  needs.includes(id) ||
+  (placement !== undefined && ['nodes', 'regions'].includes(id));
 
 /** Performs the setup in the original run, and by role in the other. Returns null if a step has no counterpart. */
 const performInBoth = (

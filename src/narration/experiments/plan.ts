@@ -5,8 +5,9 @@ import type { FreePlayExperiment } from '../../sim/protocol/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { changePlacedSetup } from '../setup/change-placement.ts';
 import { type Difference, differencesOf } from '../setup/differences.ts';
-import { changeSetup, setupOf } from '../setup/setup.ts';
+import { setupOf } from '../setup/setup.ts';
 import { type AdaptedExperiment, adaptExperiment, isRequired } from './adapt.ts';
 import { ownSetupOf, setUpExperiment } from './set-up.ts';
 
@@ -28,10 +29,10 @@ const revertSettings = (
 ): Scenario =>
   ids.reduce((current, id) => {
     const difference = differencesOf(protocol, current, base).find((each) => each.id === id);
-    return difference ? changeSetup(protocol, current, difference.revert) : current;
+    return difference ? changePlacedSetup(protocol, current, difference.revert) : current;
   }, scenario);
 
-/** Returns a setup without the parameters that its experiment brought along. */
+/** Returns a setup without the parameters and placement that its experiment brought along. */
 const userSetupOf = (
   protocol: Protocol,
   scenario: Scenario,
@@ -39,9 +40,9 @@ const userSetupOf = (
 ): Scenario => {
   if (!isFreePlay(scenario)) return freePlayOf(protocol).scenario;
   const system = scenario.freePlay?.system;
-  const brought = Object.keys(
-    experiments.find((each) => beganWith(scenario, each))?.parameters ?? {},
-  );
+  const { parameters = {}, placement } =
+    experiments.find((each) => beganWith(scenario, each)) ?? {};
+  const brought = [...Object.keys(parameters), ...(placement ? ['regions', 'nodes'] : [])];
   return revertSettings(protocol, setupOf(scenario), systemSetupOf(protocol, system), brought);
 };
 

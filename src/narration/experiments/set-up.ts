@@ -1,6 +1,7 @@
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { labelExperiment } from '../../scenario/free-play-label.ts';
 import { runOptions } from '../../scenario/run-options.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';
 import type { FreePlayExperiment, SetupStep } from '../../sim/protocol/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -8,8 +9,11 @@ import { Run } from '../../sim/run/run.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { regionsFor } from '../../sim/scenario/world-regions.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
+import { changePlacedSetup } from '../setup/change-placement.ts';
+import { openingMicrosOf } from '../setup/timeouts.ts';
 
 /** A setup fails if a message or note takes longer than this to appear. */
 const LONGEST_WAIT_MICROS = seconds(10);
@@ -37,7 +41,8 @@ const waitFor = (run: Run, step: Exclude<SetupStep, string | { waitMillis: numbe
     if (record.kind === 'diskDone') continue;
     missing -= record.effects.filter((effect) =>
       'sent' in step
-        ? effect.kind === 'send' && effect.message.type === step.sent
+        ? (effect.kind === 'send' && effect.message.type === step.sent) ||
+          (effect.kind === 'complete' && step.sent === 'reply')
         : effect.kind === 'note' && effect.id === step.note,
     ).length;
   }
@@ -46,16 +51,19 @@ const waitFor = (run: Run, step: Exclude<SetupStep, string | { waitMillis: numbe
 /** Returns the setup that an experiment was written for. */
 export const ownSetupOf = (protocol: Protocol, experiment: FreePlayExperiment): Scenario => {
   const { scenario } = freePlayOf(protocol);
-  const { parameters } = experiment;
+  const { parameters, placement } = experiment;
   const changed = parameters && { parameters: { ...scenario.parameters, ...parameters } };
-  return { ...scenario, ...changed, ...labelExperiment({}, experiment) };
+  const setup = { ...scenario, ...changed, ...labelExperiment({}, experiment) };
+  if (placement === undefined) return setup;
+  const nodes = Object.keys(placement).filter(isServerId).length;
+  return changePlacedSetup(protocol, setup, { nodes, regions: regionsFor(placement) });
 };
 
 /** Starts a run at the opening of free play. */
 export const openSetup = (protocol: Protocol, setup: Scenario): Run => {
   const run = Run.start(protocol, setup, runOptions);
   // An action at time 0 would count as part of the setting.
-  run.advanceTo(Math.max(freePlayOf(protocol).opensAtMicros ?? 0, milliseconds(1)));
+  run.advanceTo(Math.max(openingMicrosOf(protocol, setup), milliseconds(1)));
   return run;
 };
 

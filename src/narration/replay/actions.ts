@@ -1,3 +1,4 @@
+import { keysOf } from '../../sim/clients/operation.ts';
 import { type InterventionRecord, scriptEntryOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
@@ -51,3 +52,17 @@ export function* readActionsInSteps(run: Run, skipped = 0): Task<readonly Action
   }
   return actions;
 }
+
+/** Leaves the server of each request to its client. A script does not tell the user's choice from the page's. */
+export const leaveToClients = (action: Action): Action => ({
+  ...action,
+  steps: action.steps.map((step) => {
+    if (step.intervention.kind !== 'operation') return step;
+    const { to: _to, ...intervention } = step.intervention;
+    const { operation } = intervention;
+    // A request such as "leave" is about its server.
+    return keysOf(operation).length > 0 || operation.kind === 'propose'
+      ? { ...step, intervention }
+      : step;
+  }),
+});

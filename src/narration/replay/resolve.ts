@@ -58,11 +58,12 @@ export const resolve = (
   actions: readonly Action[],
 ): Resolution => complete(resolveInSteps(protocol, setup, actions));
 
-/** Like `resolve`, a little at a time. */
+/** Like `resolve`, a little at a time, and with no action before `earliestMicros`. */
 export function* resolveInSteps(
   protocol: Protocol,
   setup: Scenario,
   actions: readonly Action[],
+  earliestMicros: Micros = 0,
 ): Task<Resolution> {
   const run = Run.start(protocol, setup, runOptions);
   run.advanceTo(setup.script.at(-1)?.atMicros ?? 0);
@@ -74,7 +75,7 @@ export function* resolveInSteps(
     if (index < MAX_ANCHORED_ACTIONS) yield* prepareEpisodeAt(run);
     const stretch = stretchAt(run, run.eventCount, index < MAX_ANCHORED_ACTIONS);
     const { atMicros, isFound } = locateAnchor(stretch, action.after);
-    yield* advanceInSteps(run, Math.max(atMicros, run.nowMicros));
+    yield* advanceInSteps(run, Math.max(atMicros, earliestMicros, run.nowMicros));
     const roles = rolesOf(protocol, run.world, actorsAt(stretch, run.nowMicros));
     counterparts = findCounterparts(action, roles, counterparts);
     const steps = action.steps.map((step) =>

@@ -5,6 +5,7 @@ import { formatChange } from '../../sim/changes/changes.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { MicrosRange } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { isPlaced } from '../../sim/scenario/regions.ts';
 import {
   defaultDiskMicros,
   defaultLinkSettings,
@@ -17,6 +18,7 @@ import {
   inSentence,
   shortLabelOf,
 } from './parameter-text.ts';
+import { describeMove, describePlacement } from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
 import { changeSetup, setFormula, setParameters, setRule } from './setup.ts';
 import {
@@ -32,7 +34,7 @@ import {
 export interface Setting {
   /** A parameter's name, a rule's or blank's ID, or a field of the scenario. */
   readonly id: string;
-  readonly kind: 'size' | 'parameter' | 'timeouts' | 'rule' | 'blank' | 'other';
+  readonly kind: 'size' | 'placement' | 'parameter' | 'timeouts' | 'rule' | 'blank' | 'other';
   readonly label: string;
   readonly value: string;
   /** Follows "with": `4 servers`. */
@@ -111,7 +113,15 @@ const otherSettingsOf = (protocol: Protocol, scenario: Scenario): readonly Copya
     link('loss', 'Message loss', formatShare(links.loss)),
     link('duplication', 'Duplication', formatShare(links.duplication)),
     link('reordering', 'Reordering', formatShare(links.reordering)),
-    field('regions', 'Regions', `${regions.names.length || 1}`, regions),
+    {
+      ...field('regions', 'Regions', `${regions.names.length || 1}`, regions),
+      ...(regions.names.length === 0 && { phrase: 'no regions' }),
+      ...(isPlaced(scenario) && {
+        kind: 'placement',
+        value: describePlacement(scenario),
+        phrase: `servers ${describePlacement(scenario)}`,
+      }),
+    },
     other('clients', 'Clients', `${clients.length}`, clients.length, () => ({ clients })),
     client('attempts', 'Client attempts', `${retries.attempts}`),
     client('timeoutMicros', 'Client timeout', formatDuration(retries.timeoutMicros)),
@@ -219,8 +229,14 @@ export const differencesOf = (
   const timeouts = [scenario, base].flatMap((each) => impliedByTimeouts(protocol, each));
   return settingsOf(protocol, scenario).flatMap(({ copyTo, data, ...setting }, index) => {
     const other = (setting.kind === 'other' ? implied : usual)[index];
+    const isPlacement = setting.kind === 'placement';
     return other === undefined || isSameValue(data, other.data) || timeouts.includes(setting.id)
       ? []
-      : { ...setting, basePhrase: other.phrase, revert: other.copyTo(scenario) };
+      : {
+          ...setting,
+          phrase: (isPlacement && describeMove(scenario, base)) || setting.phrase,
+          basePhrase: (isPlacement && describeMove(base, scenario)) || other.phrase,
+          revert: other.copyTo(scenario),
+        };
   });
 };

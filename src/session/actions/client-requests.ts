@@ -64,8 +64,7 @@ const serverFor = (
 export const sendFrom = (own: Session, client: NodeId, named: NamedOperation): void => {
   const { run } = own.store.getState();
   if (run === null) return;
-  const server = named.isStep
-    ? null
-    : serverFor(run, client, named.kind, selected(run, own).server);
-  sendNamed(run, named, { client, server }, own);
+  const wanted = selected(run, own).server;
+  const server = named.isStep ? null : serverFor(run, client, named.kind, wanted);
+  sendNamed(run, named, { client, server, isSuggested: server !== wanted }, own);
 };

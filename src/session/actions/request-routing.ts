@@ -15,6 +15,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { isPlaced } from '../../sim/scenario/regions.ts';
 
 /** No more clients than this are added automatically, because the stage has no room for them. */
 const MAX_CLIENTS = 8;
@@ -103,7 +104,17 @@ const downText = (server: NodeId): string =>
 export interface RequestEndpoints {
   readonly client: NodeId | null;
   readonly server: NodeId | null;
+  /** Set if the page, and not the user, chose the server. */
+  readonly isSuggested?: boolean;
 }
+
+/** Whether a request names no server, so that a placed client asks its nearest. */
+export const isLeftToClient = (
+  { scenario }: Run,
+  { isSuggested, server }: RequestEndpoints,
+  kind: OperationKind,
+): boolean =>
+  isPlaced(scenario) && kind !== 'administer' && (server === null || isSuggested === true);
 
 /** Routes a given client's request to the named server, or lets the client choose one. */
 const clientAsks = ({ world }: Run, client: NodeId, server: NodeId | null): RequestRoute => {

@@ -1,6 +1,6 @@
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { arrangeTools } from '../../session/actions/arrange-tools.ts';
-import { routeRequest } from '../../session/actions/request-routing.ts';
+import { isLeftToClient, routeRequest } from '../../session/actions/request-routing.ts';
 import type { SessionState } from '../../session/state.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { StageView } from '../stage-view.ts';
@@ -27,6 +27,7 @@ const findContact = ({ mode, run, selection }: SessionState, view: StageView): C
   const isRunning = (view.nodes.get(id)?.status ?? 'down') !== 'down';
   const asked = { client: view.clients.has(id) ? id : null, server: isRunning ? id : null };
   const route = named && routeRequest(run, asked, named.kind);
+  if (named && isLeftToClient(run, asked, named.kind)) return NOBODY;
   return route?.kind === 'asks' ? { client: route.client, server: route.to } : NOBODY;
 };
 

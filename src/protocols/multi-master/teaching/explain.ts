@@ -51,6 +51,7 @@ export const describeNode = (state: NodeState) => {
   const held = conflicts === 0 ? '' : ` and has ${some} to resolve`;
   return nodeDescription({
     role: nearestMaster === null ? 'Master' : 'Read replica',
+    ...(nearestMaster !== null && { isReadOnly: true }),
     belief:
       nearestMaster === null
         ? `accepts writes${held}`

@@ -1,0 +1,82 @@
+import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
+import { shortTimeoutsOf } from '../../scenario/timeout-notices.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { isPlaced, latencyByRegion, type Regions } from '../../sim/scenario/regions.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { regionsFor } from '../../sim/scenario/world-regions.ts';
+import { parametersOf, serverIds } from '../../sim/world/nodes.ts';
+import { findReadyPlacement, layOut, placementOf } from './placement.ts';
+import type { ScenarioChanges } from './rebase.ts';
+import { changeSetup } from './setup.ts';
+import { hasManualTimeouts, scaledValuesOf, scaleTimeouts, timeoutScaleOf } from './timeouts.ts';
+
+/** The stage has no room to name the regions of more servers. */
+const MAX_PLACED_SERVERS = 9;
+
+/** The value of `regions` that removes them. */
+export const NO_REGIONS: Regions = { names: [], latencyMicros: [] };
+
+/** Whether the user can place a cluster's nodes. A story's times would not suit other distances. */
+export const offersPlacement = (protocol: Protocol, scenario: Scenario): boolean =>
+  isFreePlay(scenario) &&
+  protocol.scenarios.length > 0 &&
+  protocol.regionsParameter === undefined &&
+  scenario.nodes > 1 &&
+  scenario.nodes <= MAX_PLACED_SERVERS;
+
+/** A ready placement is laid out again for a new size. In any other, the nodes stay where they are. */
+const resizePlacement = (protocol: Protocol, before: Scenario, after: Scenario): Regions => {
+  if (!offersPlacement(protocol, after)) return NO_REGIONS;
+  const ready = findReadyPlacement(before);
+  const servers = Object.entries(ready ? layOut(ready, after) : {}).filter(([id]) =>
+    isServerId(id),
+  );
+  return regionsFor({ ...placementOf(after), ...Object.fromEntries(servers) });
+};
+
+/** Gives each client its nearest server as its home, or without regions the one that it has in free play. */
+const followRegions = (protocol: Protocol, scenario: Scenario): Scenario['clients'] => {
+  const { clients, regions } = scenario;
+  return clients.map((client, index) => {
+    const distance = (id: string): number =>
+      (regions && latencyByRegion(regions, `c${index + 1}`, id)?.[0]) ?? 0;
+    const prefers = regions
+      ? serverIds(scenario).toSorted((a, b) => distance(a) - distance(b))[0]
+      : freePlayOf(protocol).scenario.clients[index]?.prefers;
+    return prefers ? { ...client, prefers } : client;
+  });
+};
+
+/** Scales a scenario's timeouts to its distances. Manual timeouts stay, and so do the user's own if they are long enough. */
+export const fitTimeouts = (protocol: Protocol, scenario: Scenario): Scenario => {
+  const values = parametersOf(protocol, scenario);
+  const hasOwn = Object.entries(scaledValuesOf(protocol, timeoutScaleOf(protocol, scenario))).some(
+    ([name, value]) => values[name] !== value,
+  );
+  return hasManualTimeouts(protocol, scenario) ||
+    (hasOwn && shortTimeoutsOf(protocol, scenario).length === 0)
+    ? scenario
+    : changeSetup(protocol, scenario, scaleTimeouts(protocol, scenario));
+};
+
+/** Like `changeSetup`. In free play, a placement also follows the size, and the clients and timeouts follow the placement. */
+export const changePlacedSetup = (
+  protocol: Protocol,
+  before: Scenario,
+  changes: ScenarioChanges,
+): Scenario => {
+  const changed = changeSetup(protocol, before, changes);
+  if (![before, changed].some((each) => isPlaced(each) && offersPlacement(protocol, each)))
+    return changed;
+  const after =
+    changes.regions === undefined && changed.nodes !== before.nodes
+      ? changeSetup(protocol, changed, { regions: resizePlacement(protocol, before, changed) })
+      : changed;
+  if (isSameValue(after.regions, before.regions)) return after;
+  return fitTimeouts(
+    protocol,
+    changeSetup(protocol, after, { clients: followRegions(protocol, after) }),
+  );
+};

@@ -1,0 +1,85 @@
+import { useRef, useState } from 'react';
+import { formatDuration } from '../../../kit/presentation/words.ts';
+import type { NodeId } from '../../../sim/data/identifiers.ts';
+import { formatRegion } from '../../../sim/scenario/regions.ts';
+import {
+  type Placement,
+  roundTripMicros,
+  type WorldRegion,
+} from '../../../sim/scenario/world-regions.ts';
+import { regionAt, SITES } from './map-geometry.ts';
+import { NodeToken } from './NodeToken.tsx';
+import outline from './outline.json' with { type: 'json' };
+import styles from './RegionChooser.module.css';
+
+interface WorldMapProps {
+  readonly placement: Placement;
+  readonly onMove: (id: NodeId, region: WorldRegion) => void;
+}
+
+const hintFor = (held: NodeId | undefined, selected: WorldRegion, hasNodes: boolean): string =>
+  held
+    ? `Choose a region for ${held}.`
+    : `Round trips from ${formatRegion(selected)}. ${hasNodes ? 'Drag a node, or select it and then a region.' : 'Choose a placement above.'}`;
+
+/** The seven regions with their nodes, and the round trips from the selected one. */
+export const WorldMap = ({ placement, onMove }: WorldMapProps) => {
+  const map = useRef<HTMLDivElement>(null);
+  const [selected, setSelected] = useState<WorldRegion>('virginia');
+  const [pressed, setPressed] = useState<NodeId>();
+  const ids = Object.keys(placement);
+  const held = ids.find((id) => id === pressed);
+  const choose = (region: WorldRegion | undefined, id: NodeId | undefined): void => {
+    setPressed(undefined);
+    if (region === undefined) return;
+    setSelected(region);
+    if (id) onMove(id, region);
+  };
+  const origin = outline.sites[selected];
+  return (
+    <>
+      <div ref={map} className={styles['map']} data-holding={held !== undefined}>
+        <svg viewBox={`0 0 ${outline.width} ${outline.height}`} aria-hidden="true">
+          <path d={outline.land} />
+          {SITES.map(({ region, x, y }) => (
+            <line key={region} x1={origin.x} y1={origin.y} x2={x} y2={y} />
+          ))}
+        </svg>
+        {SITES.map(({ isAbove, offsets, region }) => (
+          <div key={region} className={styles['site']} style={offsets} data-above={isAbove}>
+            <button
+              type="button"
+              className={styles['region']}
+              aria-pressed={region === selected}
+              onClick={() => choose(region, held)}
+            >
+              {held && <span className="unseen">{`Move ${held} to `}</span>}
+              <b>{formatRegion(region)}</b>{' '}
+              <span>{formatDuration(roundTripMicros(selected, region))}</span>
+            </button>
+            <span className={styles['tokens']}>
+              {ids
+                .filter((id) => placement[id] === region)
+                .map((id) => (
+                  <NodeToken
+                    key={id}
+                    id={id}
+                    label={`${id} in ${formatRegion(region)}`}
+                    isHeld={id === held}
+                    onPress={() => {
+                      setPressed(id === held ? undefined : id);
+                      setSelected(region);
+                    }}
+                    onDrop={(x, y) => map.current && choose(regionAt(map.current, x, y), id)}
+                  />
+                ))}
+            </span>
+          </div>
+        ))}
+      </div>
+      <p className={styles['hint']} aria-live="polite">
+        {hintFor(held, selected, ids.length > 0)}
+      </p>
+    </>
+  );
+};

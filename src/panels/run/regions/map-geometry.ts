@@ -1,0 +1,23 @@
+import { WORLD_REGIONS, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
+import outline from './outline.json' with { type: 'json' };
+
+/** These regions have their names and nodes above their dots, so that neighbours do not overlap. */
+const ABOVE: readonly WorldRegion[] = ['virginia', 'dublin', 'tokyo'];
+
+/** Each region's dot, in the outline's units and as CSS offsets. */
+export const SITES = WORLD_REGIONS.map((region) => {
+  const { x, y } = outline.sites[region];
+  const offsets = { left: `${(100 * x) / outline.width}%`, top: `${(100 * y) / outline.height}%` };
+  return { region, x, y, offsets, isAbove: ABOVE.includes(region) };
+});
+
+/** Returns the region whose label and nodes are nearest to a point of the window, or undefined off the map. */
+export const regionAt = (map: Element, x: number, y: number): WorldRegion | undefined => {
+  const distanceTo = (element: Element): number => {
+    const { bottom, left, right, top } = element.getBoundingClientRect();
+    return Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
+  };
+  const distances = [...map.querySelectorAll('[data-above]')].map(distanceTo);
+  const least = Math.min(...distances);
+  return least > 0 && distanceTo(map) > 0 ? undefined : SITES[distances.indexOf(least)]?.region;
+};

@@ -1,0 +1,45 @@
+import { membersOf } from '../../narration/cluster.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { regionNameOf } from '../../sim/scenario/regions.ts';
+import { isDown } from '../actions/request-routing.ts';
+import type { Session } from '../store.ts';
+import { partitionNodes } from './create-partition.ts';
+
+/** A fault that hits a whole region, as a menu's item. */
+interface RegionFault {
+  readonly label: string;
+  readonly detail: string;
+  readonly onSelect: () => void;
+}
+
+const groupByRegion = ({ scenario: { regions } }: Run, ids: readonly NodeId[]) =>
+  [...new Set(ids.flatMap((id) => regionNameOf(regions, id) ?? []))].map((name) => ({
+    name,
+    nodes: ids.filter((id) => regionNameOf(regions, id) === name),
+  }));
+
+/** Offers to cut off each region, with its clients, that still has a link to another. */
+export const regionPartitions = (run: Run, own: Session): readonly RegionFault[] => {
+  const { clients, servers } = membersOf(run.world);
+  return groupByRegion(run, [...servers, ...clients])
+    .filter(({ nodes }) =>
+      servers.some((to) => !nodes.includes(to) && nodes.some((from) => !run.world.isCut(from, to))),
+    )
+    .map(({ name, nodes }) => ({
+      label: `Cut off ${name}`,
+      detail: nodes.join(', '),
+      onSelect: () => partitionNodes(new Set(nodes), own),
+    }));
+};
+
+/** Offers to crash the remaining servers of each region, as one undo step. */
+export const regionCrashes = (run: Run, own: Session): readonly RegionFault[] =>
+  groupByRegion(
+    run,
+    membersOf(run.world).servers.filter((id) => !isDown(run.world, id)),
+  ).map(({ name, nodes }) => ({
+    label: `Crash ${name}`,
+    detail: nodes.join(', '),
+    onSelect: () => own.interveneAll(nodes.map((node) => ({ kind: 'kill', node }))),
+  }));

@@ -1,0 +1,20 @@
+import { formatDuration } from '../../kit/presentation/words.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { regionNameOf } from '../../sim/scenario/regions.ts';
+
+/** Gives a link's present round trip, if its ends have regions. */
+export const roundTripTip = (run: Run | null, from: NodeId, to: NodeId): string | undefined => {
+  if (!run?.scenario.regions) return undefined;
+  const { scenario, world } = run;
+  const [one, other] = [from, to].map(
+    (id) => world.nodeIds.includes(id) && regionNameOf(scenario.regions, id),
+  );
+  if (!one || !other) return undefined;
+  const [there, back] = [world.linkSettings(from, to), world.linkSettings(to, from)];
+  const times = ([0, 1] as const).map((end) =>
+    formatDuration(there.latencyMicros[end] + back.latencyMicros[end]),
+  );
+  const route = one === other ? `within ${one}` : `between ${one} and ${other}`;
+  return `A round trip ${route} takes ${[...new Set(times)].join(' to ')}.`;
+};
