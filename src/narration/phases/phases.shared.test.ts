@@ -53,8 +53,8 @@ export const tests: SharedTests = async (protocol, runs) => {
     }
   };
 
-  it('offers two or three experiments, which name their mechanism and answer if they are its own', () => {
-    expect([2, 3]).toContain(experiments.length);
+  it('offers two or three experiments without regions; all name their mechanism and answer if they are its own', () => {
+    expect([2, 3]).toContain(experiments.filter(({ placement }) => !placement).length);
     if (!isBuiltIn) return;
     for (const { expects = {} } of experiments) {
       expect(expects.stops?.length).toBeGreaterThan(0);

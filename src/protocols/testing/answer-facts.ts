@@ -25,3 +25,19 @@ export const survivorFacts = (
         states: { kept: commandText(kept.operation), dropped: commandText(dropped.operation) },
       })),
   );
+
+/** Returns the milliseconds that each acknowledged write has taken, by the times of its events. */
+export const writeMillis = ({ run }: ShownClaim<unknown>, client?: string): readonly number[] =>
+  run.operations.flatMap(({ completedByEvent, invokedByEvent, ...request }) => {
+    if (request.operation.kind !== 'put' || request.outcome !== 'ok') return [];
+    if (
+      completedByEvent === null ||
+      completedByEvent >= run.eventCount ||
+      (client ?? request.client) !== request.client
+    )
+      return [];
+    const times = [...run.records.between(invokedByEvent, completedByEvent + 1)].map(
+      ({ atMicros }) => atMicros,
+    );
+    return Math.round((Math.max(...times) - Math.min(...times)) / 1_000);
+  });

@@ -9,6 +9,7 @@ import { streamKey } from '../../sim/data/random.ts';
 import type { FreePlayExperiment } from '../../sim/protocol/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { readNow, sendOperation, writeNow } from '../actions/commands.ts';
 import { startExperiment, takeTurn } from '../free-play/actions.ts';
@@ -170,7 +171,8 @@ export const walkAtRandom = async (
     ...(seed % 3 === 2 && rules.length > 0 && { rulesOff: [pick(rules)] }),
   });
   if (isExperiment) {
-    begin(play, pick((await loadGuide(protocol)).experiments));
+    const { experiments } = await loadGuide(protocol);
+    begin(play, pick(experiments.filter(({ placement }) => !placement || isPlaced(setup))));
     takeActions(play, pick, pick([1, 2]));
     finishExperiment(play);
   }

@@ -3,6 +3,7 @@ import { keepsRules } from '../../families/agreement/narration.ts';
 import { answerFromFate } from '../../families/stores/fates.ts';
 import type { Server } from '../algorithm/state.ts';
 import { condition, fate, notesIn } from './endings.ts';
+import { worldExperiment } from './world.ts';
 
 /** The experiments that free play offers. */
 export const experiments: readonly FreePlayExperiment<Server>[] = [
@@ -97,4 +98,5 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       copies: { 'x=1': 0, 'x=2': 3 },
     },
   },
+  worldExperiment,
 ];

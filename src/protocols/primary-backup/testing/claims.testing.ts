@@ -1,6 +1,6 @@
 import { commandText, type NodeId, operationIdOf, seconds } from '../../../kit/internal.ts';
 import { claimedRequest, readChecks, readFacts } from '../../families/stores/claims.testing.ts';
-import { eventsOf, survivorFacts } from '../../testing/answer-facts.ts';
+import { eventsOf, survivorFacts, writeMillis } from '../../testing/answer-facts.ts';
 import type { Truth } from '../../testing/check-sentence.ts';
 import {
   connectedTo,
@@ -195,6 +195,14 @@ export const checks: SentenceChecks<Server, Message> = {
     }),
   },
   answerFacts: {
+    cost: (claim) => {
+      const backups = { none: 0, one: 1, majority: 2, all: 4 }[
+        claim.state('n1').self.parameters.acknowledge
+      ];
+      return {
+        states: { write: 'x=tea', millis: writeMillis(claim)[0], ...(backups > 0 && { backups }) },
+      };
+    },
     acknowledged: (claim) =>
       byEpoch(claim)
         .filter((id) => hasEntry(claim.state(id), claim))
@@ -214,6 +222,8 @@ export const checks: SentenceChecks<Server, Message> = {
       ),
   },
   endings: {
+    cost: ({ holders, value }) =>
+      value === 'done' || holders('x', 'tea').every((id) => id === 'n1'),
     ...readChecks,
     lost: writeIs(true, false),
     dropped: writeIs(false, false),

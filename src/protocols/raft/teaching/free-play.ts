@@ -1,6 +1,7 @@
 import { commandText, type FreePlayExperiment, inNodeOrder, say } from '../../../kit/internal.ts';
 import type { Server } from '../algorithm/state.ts';
 import { condition, fate, notesIn } from './endings.ts';
+import { worldExperiments } from './world.ts';
 
 /** The experiments that free play offers. */
 export const experiments: readonly FreePlayExperiment<Server>[] = [
@@ -85,4 +86,5 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       copies: { 'x=1': 3 },
     },
   },
+  ...worldExperiments,
 ];

@@ -1,6 +1,6 @@
 import { type NodeId, seconds } from '../../../kit/internal.ts';
 import { leaderFacts } from '../../families/agreement/claims.testing.ts';
-import { eventsOf, survivorFacts } from '../../testing/answer-facts.ts';
+import { eventsOf, survivorFacts, writeMillis } from '../../testing/answer-facts.ts';
 import {
   connectedTo,
   runningWhere,
@@ -16,6 +16,14 @@ import { raftNode } from '../algorithm/raft.ts';
 import type { Server } from '../algorithm/state.ts';
 
 type Claim = ShownClaim<Server>;
+
+const regionFacts = (claim: Claim) => ({
+  states: {
+    firstMillis: writeMillis(claim)[0],
+    running: claim.running.length,
+    size: claim.servers.length,
+  },
+});
 
 /** Returns the index of the claim's request in a log, or 0. */
 const indexIn = ({ log }: Server, { value }: Claim): number =>
@@ -264,6 +272,14 @@ export const checks: SentenceChecks<Server, Message> = {
     },
   },
   answerFacts: {
+    cost: (claim) => ({
+      states: {
+        firstMillis: writeMillis(claim, 'c1')[0],
+        lastMillis: writeMillis(claim, 'c1').at(-1),
+      },
+    }),
+    'region-lost': regionFacts,
+    'region-survived': regionFacts,
     'takes-over': (claim) =>
       eventsOf<Server, Message>(claim)
         .filter(({ after, before }) => after.role === 'leader' && before.role !== 'leader')
@@ -293,6 +309,9 @@ export const checks: SentenceChecks<Server, Message> = {
         })),
   },
   endings: {
+    cost: ({ servers, state }) => servers.some((id) => state(id).currentTerm > 1),
+    'region-lost': ({ running }) => running.length < 3,
+    'region-survived': ({ running, state }) => running.some((id) => state(id).role === 'leader'),
     committed: hasCommitted,
     survives: hasCommitted,
     'needs-majority': hasCommitted,

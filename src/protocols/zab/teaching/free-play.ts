@@ -2,6 +2,7 @@ import type { FreePlayExperiment, NodeId } from '../../../kit/internal.ts';
 import { unlessRuleOff } from '../../families/agreement/narration.ts';
 import type { Server } from '../algorithm/state.ts';
 import { fate } from './endings.ts';
+import { worldExperiment } from './world.ts';
 
 /** The experiments that free play offers. */
 export const experiments: readonly FreePlayExperiment<Server>[] = [
@@ -85,4 +86,5 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
     },
     expects: { stops: ['serve-read'], answer: 'stale-read', replies: ['ok', 'none'] },
   },
+  worldExperiment,
 ];

@@ -45,6 +45,8 @@ export const checks: ClaimChecks<Server> = {
       each(({ phase }, id) => phase === 'broadcast' && received(id, 'request').length > 0),
   },
   endings: {
+    'local-read': ({ text, value }) => text.includes(value === 'tea' ? 'was fresh' : 'was stale'),
+    'synced-read': ({ received, servers }) => servers.some((id) => received(id, 'sync').length > 0),
     ...writeChecks<Server>(
       ({ history }) => history.slice(0),
       ({ delivered, history }) => history.slice(0, delivered),

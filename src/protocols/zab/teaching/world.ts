@@ -1,0 +1,34 @@
+import type { FreePlayExperiment } from '../../../kit/internal.ts';
+import { AROUND_THE_WORLD, locate, millisOf } from '../../families/stores/distances.ts';
+import type { Server } from '../algorithm/state.ts';
+
+/** The question about distances. The user compares its answers by switching sync on. */
+export const worldExperiment: FreePlayExperiment<Server> = {
+  id: 'read-in-tokyo',
+  title: 'Read in Tokyo',
+  question: 'Is a local read fast, or fresh?',
+  placement: AROUND_THE_WORLD,
+  scene:
+    'c1 in Virginia has just been told that x=tea is saved, and c2 in Tokyo reads x at once. The leader is in Dublin.',
+  setup: ['c1 put x=tea', { sent: 'reply' }, 'c2 get x'],
+  answer({ requests: [write, read], servers }) {
+    if (write?.operation.kind !== 'put' || read?.result?.kind !== 'value' || !read.answeredBy)
+      return null;
+    const server = `the server in ${locate(AROUND_THE_WORLD, read.answeredBy)}`;
+    const isFresh = read.result.value === write.operation.value;
+    const result = `The read took ${millisOf(read)} ms and was ${isFresh ? 'fresh' : 'stale'}`;
+    return servers.some(({ state }) => state.self.parameters.syncBeforeRead)
+      ? {
+          kind: 'synced-read',
+          value: read.result.value,
+          text: `${result}: ${server} first made a round trip to its leader. That still does not guarantee linearizability, because a deposed leader can answer a sync.`,
+        }
+      : {
+          kind: 'local-read',
+          value: read.result.value,
+          harm: isFresh ? null : 'damage',
+          text: `${result}: ${server} answered from its own copy${isFresh ? '' : ', before COMMIT arrived'}. Switch on “Sync before each read” to compare.`,
+        };
+  },
+  expects: { stops: ['serve-read'], answer: 'local-read', replies: ['ok', 'none'] },
+};
