@@ -1,6 +1,6 @@
 import { formatCount, outcomeText, resultText } from '../../../../kit/presentation/words.ts';
 import { isolate, servesReads } from '../../../../session/actions/node-actions.ts';
-import { session } from '../../../../session/store.ts';
+import { useOwnSession } from '../../../../session/store.ts';
 import { momentText, spanText } from '../../../../session/text/format.ts';
 import {
   describeClient,
@@ -31,6 +31,7 @@ const MAX_OPERATIONS = 30;
 
 /** A client's pending request and operation history. */
 export const ClientInspector = ({ run, node }: ClientInspectorProps) => {
+  const session = useOwnSession();
   const { world, eventCount, nowMicros } = run;
   const { answersNeeded, open, queue, believes, backingOff, tokens } = describeClient(node.state);
   const own = operationsAfter(run.operations, eventCount).filter(
@@ -130,6 +131,7 @@ const answersText = ({ answers }: OpenOperation): string =>
   'nothing yet';
 
 const OperationLine = ({ operation }: { readonly operation: OperationRecord }) => {
+  const session = useOwnSession();
   const { invokedAtMicros, completedAtMicros, invokedByEvent, completedByEvent } = operation;
   const index = completedByEvent ?? invokedByEvent;
   const taken = completedAtMicros === null ? '' : spanText(completedAtMicros - invokedAtMicros);

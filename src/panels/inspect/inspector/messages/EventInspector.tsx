@@ -1,5 +1,5 @@
 import { describeEvent } from '../../../../narration/text.ts';
-import { session } from '../../../../session/store.ts';
+import { type Session, useOwnSession } from '../../../../session/store.ts';
 import { momentText } from '../../../../session/text/format.ts';
 import { isChanged } from '../../../../sim/changes/changes.ts';
 import { consoleLinesOf, isConsoleNote } from '../../../../sim/machine/console-notes.ts';
@@ -24,6 +24,7 @@ interface EventInspectorProps {
 
 /** An event with its cause, state changes and effects. */
 export const EventInspector = ({ run, index }: EventInspectorProps) => {
+  const session = useOwnSession();
   const record = run.records.at(index);
   if (record === undefined) {
     return (
@@ -47,7 +48,7 @@ export const EventInspector = ({ run, index }: EventInspectorProps) => {
         </Actions>
       )}
       <Section title="Event">
-        <Facts facts={whatAndWhere(run, record)} />
+        <Facts facts={whatAndWhere(run, record, session)} />
       </Section>
       {consoleLines.length > 0 && (
         <Section title="Console">
@@ -85,7 +86,7 @@ const Sentence = ({ run, told, text }: SentenceProps) => {
   );
 };
 
-const whatAndWhere = (run: Run, record: EventRecord) => {
+const whatAndWhere = (run: Run, record: EventRecord, session: Session) => {
   const { index, node, cause, operation } = record;
   const because = run.records.at(cause);
   return [
@@ -129,6 +130,7 @@ interface MessageLinkProps {
 }
 
 const MessageLink = ({ run, message }: MessageLinkProps) => {
+  const session = useOwnSession();
   const id = messageIdOf(message);
   return (
     <Button

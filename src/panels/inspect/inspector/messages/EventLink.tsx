@@ -1,4 +1,4 @@
-import { session } from '../../../../session/store.ts';
+import { useOwnSession } from '../../../../session/store.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Prose } from '../../../common/Prose.tsx';
@@ -11,8 +11,9 @@ interface EventLinkProps {
 }
 
 /** A link to an event, or plain text if the run has no such event. */
-export const EventLink = ({ run, index, text }: EventLinkProps) =>
-  run.events.atMicrosOf(index) === undefined ? (
+export const EventLink = ({ run, index, text }: EventLinkProps) => {
+  const session = useOwnSession();
+  return run.events.atMicrosOf(index) === undefined ? (
     text
   ) : (
     <Button
@@ -23,3 +24,4 @@ export const EventLink = ({ run, index, text }: EventLinkProps) =>
       <Prose text={text} />
     </Button>
   );
+};

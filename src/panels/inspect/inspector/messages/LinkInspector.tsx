@@ -1,4 +1,4 @@
-import { session } from '../../../../session/store.ts';
+import { useOwnSession } from '../../../../session/store.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import type { LinkSettings } from '../../../../sim/scenario/intervention.ts';
@@ -19,6 +19,7 @@ interface LinkInspectorProps {
 
 /** The state and settings of both directions of a link. */
 export const LinkInspector = ({ run, from, to }: LinkInspectorProps) => {
+  const session = useOwnSession();
   const { world } = run;
   const directions = [
     { from, to },
@@ -54,6 +55,7 @@ const cutText = ([there, back]: readonly boolean[]): string => {
 };
 
 const Direction = ({ run, from, to }: LinkInspectorProps) => {
+  const session = useOwnSession();
   const { world } = run;
   const isCut = world.isCut(from, to);
   const settings: Required<LinkSettings> = { spread: 'even', ...world.linkSettings(from, to) };

@@ -3,7 +3,7 @@ import { loadListing } from '../../../../kit/algorithm/parse.ts';
 import { lossText } from '../../../../narration/text.ts';
 import { sentMessage } from '../../../../session/history/message-table.ts';
 import { fieldsOfMessage } from '../../../../session/messages/explain-message.ts';
-import { session } from '../../../../session/store.ts';
+import { useOwnSession } from '../../../../session/store.ts';
 import { momentText, spanText, wordsOf } from '../../../../session/text/format.ts';
 import { operationText } from '../../../../sim/clients/operation.ts';
 import type { MessageId, OperationId } from '../../../../sim/data/identifiers.ts';
@@ -113,6 +113,7 @@ const arrivalFact = (run: Run, inFlight: ReturnType<Run['world']['message']>, ro
 };
 
 const MessageActions = ({ id, isCut }: { readonly id: MessageId; readonly isCut: boolean }) => {
+  const session = useOwnSession();
   const [delay, setDelay] = useState(50);
   return (
     <Actions label={`Actions for ${id}`}>

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { session } from '../../../../session/store.ts';
+import { useOwnSession } from '../../../../session/store.ts';
 import { momentText } from '../../../../session/text/format.ts';
 import { milliseconds } from '../../../../sim/data/time.ts';
 import type { NodeView } from '../../../../sim/protocol/world-view.ts';
@@ -16,6 +16,7 @@ const rates = [0.1, 0.5, 0.9, 1, 1.1, 1.5, 2, 10];
 
 /** A node's local clock, with controls for drift and jumps. */
 export const Clock = ({ node }: { readonly node: NodeView }) => {
+  const session = useOwnSession();
   const { id, clockRate, localMicros } = node;
   const [jumpMillis, setJumpMillis] = useState(100);
   const jump = (millis: number) => (): void =>

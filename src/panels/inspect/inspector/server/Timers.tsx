@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { session } from '../../../../session/store.ts';
+import { useOwnSession } from '../../../../session/store.ts';
 import { spanText, wordsOf } from '../../../../session/text/format.ts';
 import type { NodeView, TimerView } from '../../../../sim/protocol/world-view.ts';
 import { isManualWait } from '../../../../sim/scenario/manual-timeouts.ts';
@@ -46,6 +46,7 @@ const shareLeft = ({ setAtMicros, firesAtMicros }: TimerView, micros: number): n
 };
 
 const Timer = ({ node, timer, epoch }: TimerProps) => {
+  const session = useOwnSession();
   const bar = useRef<HTMLSpanElement>(null);
   const left = useRef<HTMLSpanElement>(null);
   const { name, setAtMicros, firesAtMicros } = timer;
@@ -58,7 +59,7 @@ const Timer = ({ node, timer, epoch }: TimerProps) => {
     };
     draw(session.shownMicros());
     return session.onFrame(draw);
-  }, [name, setAtMicros, firesAtMicros]);
+  }, [name, setAtMicros, firesAtMicros, session]);
   return (
     <li className={styles['timer']}>
       <span className={styles['name']}>{wordsOf(name)}</span>
