@@ -88,3 +88,28 @@ for (const [width, height, query] of [
     await line.click();
     await expect(page.getByRole('dialog')).toContainText('Client timeout');
   });
+
+test('a row shows both waits, and opens a cluster alone at its request', async ({ page }) => {
+  await page.goto('./#/pair/who-answers?t=4.2');
+  await press(page, 'c1 writes tea');
+  await expect(page.getByRole('group', { name: /^The wait in/ })).toContainText([
+    /4 message delays/,
+    /2 message delays/,
+  ]);
+  expect(await seriousAxeViolations(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: 'c1 writes tea' })).toBeFocused();
+  await press(row(page, /c1 reads x/), 'Open Multi-master alone');
+  await expect(stageOf(page)).toHaveCount(1);
+  await expect(page.getByRole('button', { name: /^Why\?/ }).first()).toBeVisible();
+});
+
+test('Details follows the selected cluster', async ({ page }) => {
+  await page.goto('./#/pair/who-answers?t=4.2&open=details');
+  const details = page.getByRole('complementary', { name: 'Details' });
+  await page.locator('[data-cluster=first] [data-node=n2] [role=button]').first().press('Enter');
+  await expect(details).toContainText('currentTerm');
+  await page.locator('[data-cluster=second] [data-node=n3] [role=button]').first().press('Enter');
+  await expect(page.getByRole('tab', { name: 'Multi-master', selected: true })).toBeVisible();
+  await expect(details).not.toContainText('currentTerm');
+});

@@ -59,3 +59,16 @@ it('keeps the ID, description and opening time of a UTF-16 file with # in its na
     `${text}with revision 3\n`,
   );
 });
+
+it('runs the first cluster of a pair, and gives a link that runs the second', async () => {
+  const { errors } = await run('pair/who-blocks');
+  expect(errors).toContain('only the first (Two-phase commit) is run');
+  expect((await run(/'(#.*)'/.exec(errors)?.[1] ?? '')).out).toMatch(/three-phase.commit/i);
+});
+
+it('lists the prepared pairs when a name is wrong', async () => {
+  expect(await run('#/pair/who-answer')).toMatchObject({
+    status: 2,
+    errors: expect.stringContaining('Choose one of who-answers,'),
+  });
+});

@@ -8,13 +8,14 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type Intervention, interventionFacts, namedIn } from '../../sim/scenario/intervention.ts';
+import { regionNameOf } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { resultsOf } from '../endings/result-history.ts';
 import { isSetupEntry } from '../setup/setup.ts';
 import { loadedPhases } from '../stops/guide.ts';
 import { describeIntervention } from '../text/interventions.ts';
 import { taskText } from '../text/operations.ts';
-import { type Cell, requestCell, withBlocking } from './cells.ts';
+import { type Cell, findBlocking, requestCell, withBlocking } from './cells.ts';
 import { describeTargets, faultCell, type Targets, targetsOf } from './fault-cells.ts';
 
 /** An action in one cluster. */
@@ -24,13 +25,16 @@ interface TakenAction {
   readonly action: Intervention;
   readonly atMicros: Micros;
   readonly title: string;
+  /** A request's client, with its region: `c2 in Tokyo`. */
+  readonly client: string;
   readonly targets: Targets;
   /** Null until the run has reached it. */
   readonly cell: Cell | null;
 }
 
 /** One action, with its result in each cluster. */
-export interface ActionRow extends Pick<TakenAction, 'action' | 'atMicros' | 'key' | 'title'> {
+export interface ActionRow
+  extends Pick<TakenAction, 'action' | 'atMicros' | 'client' | 'key' | 'title'> {
   readonly isFault: boolean;
   /** Null where the action has no counterpart. */
   readonly cells: readonly (Cell | null)[];
@@ -40,7 +44,10 @@ export interface ActionRow extends Pick<TakenAction, 'action' | 'atMicros' | 'ke
 
 const MAX_NAMES = 4;
 
-const requestTitle = (client: NodeId, operation: Operation): string => {
+const nameClient = ({ scenario }: Run, client: NodeId): string =>
+  [client, regionNameOf(scenario.regions, client) ?? []].flat().join(' in ');
+
+const requestTitle = (client: string, operation: Operation): string => {
   if (operation.kind === 'put') return `${client} writes ${operation.key}=${operation.value}`;
   return operation.kind === 'get'
     ? `${client} reads ${operation.key}`
@@ -48,7 +55,8 @@ const requestTitle = (client: NodeId, operation: Operation): string => {
 };
 
 const titleOf = (run: Run, action: Intervention, count: number): string => {
-  if (action.kind === 'operation') return requestTitle(action.client, action.operation);
+  if (action.kind === 'operation')
+    return requestTitle(nameClient(run, action.client), action.operation);
   if (count > 1 && (action.kind === 'cut' || action.kind === 'mend'))
     return `${count} one-way links ${action.kind === 'cut' ? 'cut' : 'healed'}`;
   if (action.kind === 'heal') return 'Network healed';
@@ -95,8 +103,8 @@ export const listActions = (run: Run, scene?: Scenario['script']): readonly Take
   const history = operationsAfter(run.operations, eventCount);
   const unmatched = new Set(history);
   const phases = loadedPhases(protocol);
-  const results = phases && resultsOf(run, phases);
-  const lastWrite = history.findLast(({ operation }) => !isRead(operation.kind));
+  const results = phases ? resultsOf(run, phases) : undefined;
+  const blocking = phases && findBlocking(run, phases);
   const cellOf = (record: InterventionRecord): Cell => {
     const { intervention: action } = record.entry;
     if (action.kind !== 'operation') return faultCell(run, record);
@@ -115,8 +123,8 @@ export const listActions = (run: Run, scene?: Scenario['script']): readonly Take
         atMicros: record.atMicros,
       };
     unmatched.delete(request);
-    const cell = requestCell(run, request, results?.get(request.id)?.fate.result);
-    return request === lastWrite && phases ? withBlocking(cell, run, request, phases) : cell;
+    const cell = requestCell(run, request, results?.get(request.id));
+    return blocking?.id === request.id ? withBlocking(cell, blocking) : cell;
   };
   // A scene stages a crash in mid-broadcast by cutting the server's links just before it.
   const isStaged = ({ entry, selected }: InterventionRecord): boolean =>
@@ -164,6 +172,7 @@ export const listActions = (run: Run, scene?: Scenario['script']): readonly Take
       action,
       atMicros,
       title: titleOf(run, action, group.length),
+      client: action.kind === 'operation' ? nameClient(run, action.client) : '',
       targets: describeTargets(run, record),
       cell: index < eventCount ? cellOf(record) : null,
     };
@@ -178,7 +187,7 @@ export const compareActions = (
     .flatMap((same): ActionRow | [] => {
       const [first] = same;
       if (first === undefined || same.every(({ cell }) => cell === null)) return [];
-      const { action, atMicros, key, title } = first;
+      const { action, atMicros, client, key, title } = first;
       const hitsOthers = same.some(
         ({ targets: { servers, leaders } }) =>
           !isSameValue(servers, first.targets.servers) ||
@@ -192,7 +201,6 @@ export const compareActions = (
           ? { ...own.cell, detail: `hits ${own.targets.text}` }
           : own.cell;
       });
-      // The fate of an old request may be known in only the quieter cluster.
       const isFollowed = cells.every((cell) => !cell?.answer || cell.result);
       const answers = cells.flatMap((cell) =>
         cell?.answer ? { ...cell.answer, ...(!isFollowed && { anomaly: null }) } : [],
@@ -204,6 +212,7 @@ export const compareActions = (
       return {
         action,
         atMicros,
+        client,
         key,
         title,
         cells,

@@ -1,9 +1,9 @@
 import { LONG_WAIT_MICROS } from '../../check/blocked-requests.ts';
-import { operationCosts } from '../../check/messages-per-operation.ts';
 import { InDoubtLog } from '../../compare/runs/in-doubt.ts';
 import type { NumberAt } from '../../compare/runs/requests.ts';
 import { loadEvaluation } from '../../compare/table/contender.ts';
-import { formatCount, formatDuration } from '../../kit/presentation/words.ts';
+import { formatDuration } from '../../kit/presentation/words.ts';
+import { describeCost } from '../../narration/pairs.ts';
 import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -25,15 +25,9 @@ const findBlocking = async ({
   return wait.value >= LONG_WAIT_MICROS ? wait : null;
 };
 
-const describeCost = (run: Run, write: OperationRecord, blocking: NumberAt | null): string => {
-  const { completedAtMicros, invokedAtMicros, invokedByEvent, outcome } = write;
-  const [cost] = operationCosts(run.records.between(invokedByEvent, run.eventCount), [write]);
-  const count = cost?.betweenServers ?? 0;
-  // Messages that a timer sends, as in gossip, cannot be traced to a write.
-  const messages =
-    count === 0 && outcome === 'ok'
-      ? 'Only background messages between servers'
-      : `${formatCount(count, 'message')} between servers`;
+const describeWrite = (run: Run, write: OperationRecord, blocking: NumberAt | null): string => {
+  const { completedAtMicros, invokedAtMicros, outcome } = write;
+  const { messages } = describeCost(run, write);
   if (blocking !== null && blocking.atMicros >= invokedAtMicros && outcome === 'ok')
     return run.nowMicros - blocking.atMicros < blocking.value
       ? 'The client has its reply, but participants are in doubt and hold their locks'
@@ -50,6 +44,6 @@ export const loadWriteCosts = async (run: Run): Promise<() => string> => {
     const write = operationsAfter(run.operations, run.eventCount).findLast(
       ({ operation }) => !isRead(operation.kind),
     );
-    return write ? describeCost(run, write, blocking) : '';
+    return write ? describeWrite(run, write, blocking) : '';
   };
 };

@@ -5,7 +5,7 @@ import { readNow, restartLastCrashed, toggleCrash, writeNow } from '../actions/c
 import { partnerOf } from '../branches/branches.ts';
 import { clearActions } from '../free-play/actions.ts';
 import { applySetup } from '../setup/apply-setup.ts';
-import { closePartner, replaceFirst } from './choose-partner.ts';
+import { closePartner, openAlone, replaceFirst } from './choose-partner.ts';
 import { stepPair } from './steps.ts';
 import { openForPair } from './testing/open-pair.ts';
 
@@ -20,7 +20,7 @@ const openWritten = async (other = 'primary-backup') => {
 test('a second cluster repeats the actions so far, and closing it keeps the first', async () => {
   const { caption, first, runs } = await openWritten();
   const fingerprints = runs().map((run) => run.fingerprint());
-  expect(caption()).toBe('Each cluster has saved c1’s write x=1.');
+  expect(caption()).toMatch(/^Each cluster has saved c1’s write x=1\./);
   closePartner(first);
   expect(first.store.getState().companion).toBeNull();
   expect(runs()[0].fingerprint()).toBe(fingerprints[0]);
@@ -168,4 +168,32 @@ test('Back retraces the stops of Next', async () => {
     stepPair(first, runs()[1], 'back');
     settle();
   }
+});
+
+test('a wait that one cluster shows is shown in both, and its cell opens that cluster alone', async () => {
+  const { first, rows, runs, second, settle } = await openWritten();
+  const cell = rows()[0]?.cells[1] ?? expect.unreachable();
+  second.chooseSideView('wait:c1-1');
+  expect(first.store.getState().sideView).toBe('wait:c1-1');
+  openAlone(first, 1, cell);
+  settle();
+  expect(first.store.getState()).toMatchObject({ companion: null, sideView: 'wait:c1-1' });
+  expect([runs()[0].protocol.id, runs()[0].nowMicros]).toEqual([
+    'primary-backup',
+    cell.request?.completedAtMicros,
+  ]);
+});
+
+test('the suggestions block two-phase commit, and then make three-phase commit decide both ways', async () => {
+  const { caption, compare, follow } = await openForPair('two-phase-commit');
+  await compare('three-phase-commit');
+  follow();
+  expect(follow()).toBe('Crash after the votes');
+  expect(caption()).toContain(
+    'n2, n3 and n4 are in doubt and keep their locks. Three-phase commit has aborted it.',
+  );
+  expect(follow()).toBe('Partition during a commit');
+  expect(caption()).toContain(
+    'Three-phase commit has committed it at some servers and aborted it at others.',
+  );
 });

@@ -9,6 +9,8 @@ export const SLOW_TESTS = [
   'src/narration/episodes/',
   'src/session/setup/',
   'src/stage/sides/',
+  'src/narration/pairs/costs.test.ts',
+  'src/session/two-clusters/results.test.ts',
   'src/session/two-clusters/suggestions.test.ts',
   'src/session/two-clusters/walks.test.ts',
   'src/narration/what-if/papers.test.ts',

@@ -36,7 +36,7 @@ export const openForPair = async (id: string, settings: Partial<Scenario> = {}) 
     runs,
     rows,
     settle,
-    caption: () => describeRows(rows(), nameClusters(...runs())),
+    caption: () => describeRows(rows(), nameClusters(...runs()), runs()),
     async compare(other: string, parameters: Design['parameters'] = {}): Promise<void> {
       await compareWith(first, { protocol: other, parameters, title: other });
       settle();

@@ -1,0 +1,56 @@
+import { type ActionRow, compareActions, listActions } from '../../narration/pairs.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { partnerOf } from '../branches/branches.ts';
+import type { SideView } from '../state.ts';
+import type { Session } from '../store.ts';
+import { isWaitTab, requestOfTab, waitTab } from '../view/wait-tab.ts';
+
+/** Returns the row of the request whose wait one cluster's side view names. */
+export const findWaitRow = (
+  rows: readonly ActionRow[],
+  run: Run,
+  side: number,
+  view: SideView,
+): ActionRow | undefined => {
+  const id = requestOfTab(run, view);
+  return id === undefined ? undefined : rows.find(({ cells }) => cells[side]?.request?.id === id);
+};
+
+/** Returns the side view in which a cluster shows its wait for a row, or the usual one if it has none. */
+export const viewOfRow = (row: ActionRow | undefined, side: number): SideView => {
+  const request = row?.cells[side]?.request;
+  return request ? waitTab(request.id) : 'figure';
+};
+
+/** Makes each cluster show the counterpart of the wait that the other shows, until its result is called. */
+export const shareWait = (first: Session, second: Session): (() => void) => {
+  const sessions = [first, second];
+  let isCopying = false;
+  const copy = (source: Session, target: Session): void => {
+    const { run, sideView } = source.store.getState();
+    const runs = sessions.flatMap(({ store }) => store.getState().run ?? []);
+    const isShown = sessions.some(({ store }) => isWaitTab(store.getState().sideView));
+    if (isCopying || !isShown || run === null || runs.length < 2 || !partnerOf(first.treeNow()))
+      return;
+    const row = findWaitRow(
+      compareActions(runs.map((each) => listActions(each))),
+      run,
+      sessions.indexOf(source),
+      sideView,
+    );
+    isCopying = true;
+    target.store.setState({ sideView: viewOfRow(row, sessions.indexOf(target)) });
+    isCopying = false;
+  };
+  copy(first, second);
+  const stops = [
+    first.store.subscribe((now, before) => now.sideView !== before.sideView && copy(first, second)),
+    second.store.subscribe((now, before) => {
+      if (now.run !== before.run || (before.pendingSeek && !now.pendingSeek)) copy(first, second);
+      else if (now.sideView !== before.sideView && isWaitTab(now.sideView)) copy(second, first);
+    }),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+  };
+};
