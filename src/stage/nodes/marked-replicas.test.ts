@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
+import { currentLeader } from '../../narration/cluster.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { scenarioOf, storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { conflictMarks } from '../chips/conflict-marks.ts';
 import { rowsOf } from '../chips/rows.ts';
 import { type StageView, StageViewBuilder } from '../stage-view.ts';
@@ -80,11 +82,33 @@ it('marks a restarted server until it has caught up', async () => {
   expect([1_501, 2_000].map((millis) => marksAt(run, millis).behind)).toEqual([['n2'], []]);
 });
 
-it('marks concurrent counters as behind, since they merge', async () => {
+it('marks neither of two concurrent counters, since they merge and neither is ahead', async () => {
   const story =
     'with nodes 2\n1 ms cut n1>n2 n2>n1\n1 s c1 increment x 1 to n1, c2 increment x 1 to n2';
-  expect(marksAt(await play('crdt', story), 2_000)).toEqual({ behind: ['n1', 'n2'], conflict: [] });
+  expect(marksAt(await play('crdt', story), 2_000)).toEqual({ behind: [], conflict: [] });
 });
+
+it.each(['raft', 'multi-paxos', 'zab', 'send-to-all', 'abd', 'multi-master'])(
+  'marks a server of %s whose update is lost, but not one whose update is on a slow link',
+  async (id) => {
+    const behindWith = async (settings: Scenario['network']) => {
+      const run = await play(id, 'with nodes 3\n1 s c1 get x');
+      run.seekTo(milliseconds(1_500));
+      const from = currentLeader(run)?.id ?? 'n1';
+      const to = from === 'n2' ? 'n3' : 'n2';
+      run.intervene({ kind: 'setLink', to, settings });
+      run.intervene({
+        kind: 'operation',
+        client: 'c1',
+        to: from,
+        operation: { kind: 'put', key: 'x', value: '1' },
+      });
+      return marksAt(run, 1_630).behind.includes(to);
+    };
+    expect(await behindWith({ latencyMicros: [200_000, 200_000] })).toBe(false);
+    expect(await behindWith({ loss: 1 })).toBe(true);
+  },
+);
 
 it('marks a conflict where one entry has produced different values', async () => {
   const protocol = await loadProtocol('primary-backup');
