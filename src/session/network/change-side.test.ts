@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { connectedComponents, cutsOf, membersOf } from '../../narration/cluster.ts';
+import { currentOutcome } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { changeSide, type Destination, sideChanges } from './change-side.ts';
@@ -42,4 +43,12 @@ it('keeps other cut links, and heals the partition when a side loses its last se
   expect(move('n5', 0)).toBe('n1 n2 n3 n4 n5 c1');
   expect([...cutsOf(run().world, membersOf(run().world))]).toEqual(['n1>n2']);
   expect(sideChanges(run(), 'n5')).toEqual([]);
+});
+
+it('tells only the last of several partitions made while paused', async () => {
+  const { run, move } = await openSplit();
+  move('n3', 1);
+  move('n2', 1);
+  expect(currentOutcome(run())?.text.match(/A partition/g)).toHaveLength(1);
+  expect(currentOutcome(run())?.text).toContain('n1 cannot elect');
 });

@@ -54,3 +54,15 @@ it('sends a side’s requests to its leader, or else to its first running server
     { servers: ['n2', 'n3'], target: 'n3' },
   ]);
 });
+
+it.each([
+  [25, 10],
+  [36, 12],
+  [20, 5],
+])('splits a grid of %i servers between its rows', (nodes, size) => {
+  const minority = readyPartitions(runOf(gossip, nodes), null).find(
+    ({ label }) => label === 'Split off a minority',
+  );
+  expect(minority?.servers).toHaveLength(size);
+  expect(minority?.servers.at(-1)).toBe(`n${nodes}`);
+});

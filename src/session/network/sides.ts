@@ -7,6 +7,7 @@ import {
 } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { keepWholeGroups } from './server-groups.ts';
 
 /** A side of a partition, and the server that takes requests there. */
 export interface RequestSide {
@@ -60,6 +61,7 @@ export const readyPartitions = (run: Run, selected: NodeId | null): readonly Rea
   const leaderIndex = leader === null ? -1 : servers.indexOf(leader.id);
   const last = followers.slice(followers.length - minority);
   const isContiguous = servers.indexOf(last[0] ?? '') > leaderIndex;
+  const half = keepWholeGroups(run, servers, servers.slice(servers.length / 2));
   const choices: readonly (ReadyPartition | false)[] = [
     leader !== null && { label: `Isolate the ${role}`, servers: [leader.id] },
     single !== undefined && { label: `Isolate ${single}`, servers: [single] },
@@ -69,12 +71,16 @@ export const readyPartitions = (run: Run, selected: NodeId | null): readonly Rea
     },
     {
       label: 'Split off a minority',
-      servers: isContiguous ? last : minorityFrom(servers, leaderIndex + 1),
+      servers: keepWholeGroups(
+        run,
+        servers,
+        isContiguous ? last : minorityFrom(servers, leaderIndex + 1),
+      ),
     },
     servers.length > 2 &&
-      servers.length % 2 === 0 && {
+      2 * half.length === servers.length && {
         label: 'Split in half',
-        servers: servers.slice(servers.length / 2),
+        servers: half,
       },
   ];
   return choices
