@@ -72,7 +72,11 @@ const statusOf = (
     result?.kind === 'value' ? 'answered' : 'done',
   ];
   if (outcome === 'open') return { state: 'waiting', status: isReading ? 'reading…' : waiting };
-  if (outcome === 'fail') return { state: 'refused', status: 'refused' };
+  if (outcome === 'fail')
+    return {
+      state: 'refused',
+      status: VERBS[operation.kind] === COMMITTING ? 'aborted' : 'refused',
+    };
   if (outcome === 'unknown')
     return { state: 'unknown', status: isReading ? 'no reply' : 'outcome unknown' };
   if (result?.kind === 'swapped' && !result.swapped)

@@ -29,7 +29,7 @@ const TURNS = Array.from(
 /** Places each server's instrument against its disc, as far outside the cluster as the text leaves room. */
 export const placeInstruments = (
   wanted: readonly Pick<Reading, 'id' | 'kind'>[],
-  { clients, metrics: { radius }, points, size }: StageLayout,
+  { clients, metrics: { radius }, points, reserved = [], size }: StageLayout,
   texts: readonly Box[],
 ): ReadonlyMap<NodeId, Box> => {
   const servers = [...points].flatMap(([id, point]) => (clients.has(id) ? [] : point));
@@ -41,6 +41,7 @@ export const placeInstruments = (
     const outwards = Math.atan2(centre.y - middle.y, centre.x - middle.x);
     const taken = [
       ...texts.filter((box) => distance(centreOf(box), centre) > 1),
+      ...reserved,
       ...placed.values(),
     ];
     const isOwn = (box: Box): boolean =>

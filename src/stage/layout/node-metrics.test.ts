@@ -18,4 +18,5 @@ it('keeps the initial where the word cannot fit', () => {
 it('abbreviates a word that fits no disc', () => {
   expect(fitEpoch('configuration', 2, 38, 18).text).toBe('config 2');
   expect(fitEpoch('configuration', 2, 25, 13).text).toBe('conf 2');
+  expect(fitEpoch('configuration', 2, 20, 13).text).toBe('#2');
 });

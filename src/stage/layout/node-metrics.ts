@@ -132,11 +132,13 @@ export const fitEpoch = (
   y: number,
 ): { readonly text: string; readonly length: number | undefined } => {
   const names = word.length > MAX_WORD_LENGTH ? [word.slice(0, 6), word.slice(0, 4)] : [word];
+  // `c2` and `n2` are the names of nodes.
+  const initial = word.charAt(0).replace(/[cn]/, '#');
   const inner = radius - RING_PIXELS;
   const chord = inner > y ? 2 * Math.sqrt(inner * inner - y * y) : 0;
   const text =
     names
       .map((name) => `${name} ${epoch}`)
-      .find((each) => widthOf(each) <= chord * MAX_EPOCH_CONDENSING) ?? `${word.charAt(0)}${epoch}`;
+      .find((each) => widthOf(each) <= chord * MAX_EPOCH_CONDENSING) ?? `${initial}${epoch}`;
   return { text, length: widthOf(text) > chord ? Math.floor(chord) : undefined };
 };

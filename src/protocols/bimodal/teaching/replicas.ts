@@ -8,6 +8,7 @@ import {
   formatCount,
   lastItems,
   slotPlace,
+  thresholdGroup,
   valueCopy,
   variableCopy,
 } from '../../../kit/internal.ts';
@@ -26,14 +27,12 @@ const multicastCopy = ({ id, value }: Pick<Buffered, 'id' | 'value'>, state: Cop
 export const copyPresentation = defineCopies(bimodalNode, {
   structure: ({ self }, servers) => ({
     groups: [
-      { title: '1. Multicast', lines: ['to all, unreliably'], members: servers },
-      {
-        title: '2. Gossip repairs gaps',
-        lines: [
-          `${formatCount(Math.min(self.parameters.fanout, self.peers.length), 'random peer')} per round`,
-        ],
-        members: servers.slice(0, self.parameters.fanout + 1),
-      },
+      thresholdGroup(
+        'Multicasts unreliably',
+        1,
+        servers,
+        `then gossips with ${formatCount(Math.min(self.parameters.fanout, self.peers.length), 'peer')} per round`,
+      ),
     ],
   }),
   held: ({ buffer, outputs, positions }) =>

@@ -19,8 +19,13 @@ export const replicaData = defineReplica(sendToAllNode, ({ executed }) =>
 export const copyPresentation = defineCopies(sendToAllNode, {
   structure: (_, servers) => ({
     groups: [
-      thresholdGroup('Takes a write', 1, servers, 'replies without waiting'),
-      { title: 'Sent one copy each', lines: ['no order, no retry'], members: servers.slice(1) },
+      thresholdGroup(
+        'Takes a write',
+        1,
+        servers,
+        'replies without waiting',
+        'sends each copy once',
+      ),
     ],
   }),
   held: ({ values }) => storeHoldings(values),

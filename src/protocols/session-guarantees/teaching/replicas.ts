@@ -15,14 +15,12 @@ export const replicaData = defineReplica(replicaNode, (server) => storeData(serv
 export const copyPresentation = defineCopies(replicaNode, {
   structure: ({ self }, servers) => ({
     groups: [
-      thresholdGroup('Takes a write', 1, servers, 'the client records its version'),
-      {
-        title: 'If behind the client',
-        lines: [
-          self.parameters.whenBehind === 'wait' ? 'catch up, then answer' : 'refuse its request',
-        ],
-        members: servers.slice(1),
-      },
+      thresholdGroup(
+        'Takes a request',
+        1,
+        servers,
+        `${self.parameters.whenBehind === 'wait' ? 'waits' : 'refuses'} if behind the client`,
+      ),
     ],
   }),
   held: ({ waiting }, state) =>
