@@ -41,8 +41,12 @@ it('calls a round’s coordinator stale once a majority has committed more', () 
   const among = (...lengths: number[]) =>
     staleness(
       own,
-      lengths.map((committedLength) => ({ description: { ...description, committedLength } })),
+      lengths.map((committedLength) => ({
+        id: 'n1',
+        description: { ...description, committedLength },
+      })),
       { roles: { names: { coordinator: 'Chair' } } },
+      view.state,
     );
   expect([among(0, 0, 1), among(0, 1, 1)]).toEqual(['', 'stale']);
 });

@@ -7,7 +7,7 @@ import { milliseconds } from '../sim/data/time.ts';
 import { Run } from '../sim/run/run.ts';
 import type { Intervention } from '../sim/scenario/intervention.ts';
 import { LOSS_SHOWN_MICROS } from './messages/progress.ts';
-import { StageViewBuilder } from './stage-view.ts';
+import { type StageView, StageViewBuilder } from './stage-view.ts';
 
 const put = (client: string, value: string): Intervention => ({
   kind: 'operation',
@@ -31,6 +31,11 @@ const leaderOf = (watcher: StageViewBuilder, run: Run): string => {
   return leader.id;
 };
 
+const asData = (view: StageView) => ({
+  ...view,
+  palette: view.summary.colouredValues.map(view.palette.get),
+});
+
 describe('the world as the stage draws it', () => {
   it('is the same whether built incrementally or at once', () => {
     const run = start();
@@ -41,7 +46,7 @@ describe('the world as the stage draws it', () => {
       if (step === 260) run.intervene({ kind: 'kill', node: leaderOf(watcher, run) });
       if (step === 300) run.intervene({ kind: 'pause', node: 'n2' });
       if (step === 330) run.intervene({ kind: 'partition', groups: [['n4', 'n5', 'c2'], ['c1']] });
-      expect(watcher.look(run)).toEqual(new StageViewBuilder().look(run));
+      expect(asData(watcher.look(run))).toEqual(asData(new StageViewBuilder().look(run)));
     }
   });
 
@@ -52,7 +57,9 @@ describe('the world as the stage draws it', () => {
     run.intervene(put('c1', '7'));
     for (const millis of [900, 100, 405, 407, 402, 700, 0]) {
       run.seekTo(milliseconds(millis));
-      expect(watcher.look(run), `${millis} ms`).toEqual(new StageViewBuilder().look(run));
+      expect(asData(watcher.look(run)), `${millis} ms`).toEqual(
+        asData(new StageViewBuilder().look(run)),
+      );
     }
   });
 

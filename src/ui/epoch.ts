@@ -28,10 +28,14 @@ export const nodeColour = ({
   readonly leads?: boolean;
 }): string => (epoch === null ? toneColour(leads ? 'done' : tone) : epochColour(epoch));
 
-/** For each value on screen, the epoch whose hue it borrows. */
-export type Palette = ReadonlyMap<string, number>;
+/** The hues of values, each given as the epoch that has it. */
+export interface Palette {
+  readonly get: (value: string) => number | undefined;
+  /** The hues on screen, which further values avoid. */
+  readonly taken: readonly number[];
+}
 
-export const EMPTY_PALETTE: Palette = new Map();
+export const EMPTY_PALETTE: Palette = { get: () => undefined, taken: [] };
 
 /** Consecutive numbers and neighbouring letters, which is how conflicting values usually differ, get different hues. */
 const preferredHue = (value: string): number => {
@@ -40,26 +44,33 @@ const preferredHue = (value: string): number => {
   return ((number + 2 * letters + 2) % VALUE_HUES) + 1;
 };
 
-/**
- * Adds values to a palette. Each keeps its usual hue unless an earlier value has it, so that up to
- * seven values differ and colours rarely change.
- */
+/** Returns a value's usual hue, or else a free one, or else the one whose last place in `taken` is earliest. */
+export const chooseHue = (value: string, taken: readonly number[]): number =>
+  HUES.reduce(
+    (best: number, hue) => (taken.lastIndexOf(hue) < taken.lastIndexOf(best) ? hue : best),
+    preferredHue(value),
+  );
+
+/** Adds values to a palette, so that up to seven differ. Each keeps its usual hue unless another value has it. */
 export const extendPalette = (palette: Palette, values: Iterable<string>): Palette => {
-  const extended = new Map(palette);
-  const free = new Set<number>(HUES);
-  for (const hue of palette.values()) free.delete(hue);
+  const all = [...new Set(values)];
+  if (all.length === 0) return palette;
+  const taken = new Set([...palette.taken, ...all.flatMap((value) => palette.get(value) ?? [])]);
+  const added = new Map<string, number>();
   const displaced: string[] = [];
-  for (const value of values) {
-    if (extended.has(value)) continue;
+  for (const value of all) {
+    if (palette.get(value) !== undefined) continue;
     const hue = preferredHue(value);
-    extended.set(value, hue);
-    if (!free.delete(hue)) displaced.push(value);
+    if (taken.has(hue)) displaced.push(value);
+    added.set(value, hue);
+    taken.add(hue);
   }
-  [...free].forEach((hue, index) => {
-    const value = displaced[index];
-    if (value !== undefined) extended.set(value, hue);
-  });
-  return extended;
+  for (const value of displaced.slice(0, HUES.length - taken.size)) {
+    const hue = chooseHue(value, [...taken]);
+    added.set(value, hue);
+    taken.add(hue);
+  }
+  return { get: (value) => added.get(value) ?? palette.get(value), taken: [...taken] };
 };
 
 /** A colour given by its meaning. */

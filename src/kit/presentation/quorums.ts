@@ -15,7 +15,7 @@ type Completion<Server, Data> = (
   before: Server,
 ) => QuorumProgress | null;
 
-interface TypedPairing<Server, Emit> {
+interface TypedPairing<Server, Emit> extends Pick<QuorumPairing, 'canDecide'> {
   readonly pairs: readonly QuorumPair[];
   readonly pending: (server: Server) => readonly QuorumProgress[];
   /** The quorums that notes complete, by note ID. */
@@ -40,12 +40,12 @@ export const countAmong = (
 /** Declares a protocol's quorums in terms of its own state and notes. */
 export const defineQuorums = <Server, Emit>(
   read: (state: NodeState) => Server | null,
-  { accepted, completed, pairs, pending }: TypedPairing<Server, Emit>,
+  { accepted, completed, pending, ...rest }: TypedPairing<Server, Emit>,
 ): QuorumPairing => {
   // A completion receives only the data of the note that it is listed under.
   const completions = completed as Readonly<Record<string, Completion<Server, unknown>>>;
   return {
-    pairs,
+    ...rest,
     pending: (state) => {
       const server = read(state);
       return server === null ? [] : pending(server);

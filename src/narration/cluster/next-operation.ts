@@ -152,15 +152,13 @@ export const nextOperation = (
   run: OperationRun,
   kind: WorkloadKind,
   key = lastKeys(run)[0] ?? run.protocol.defaultWrite?.key ?? USUAL_KEY,
-  value = run.protocol.defaultWrite?.value,
+  value = nextOffered(run, kind) ?? run.protocol.defaultWrite?.value,
 ): Operation =>
   makeOperation(kind, {
     key,
     keys: keysFor(run, kind),
     value: (each) =>
-      value ??
-      nextOffered(run, kind) ??
-      nextValue(run, isCustomKind(kind) && !parseSignature(kind).hasKey ? '' : each),
+      value ?? nextValue(run, isCustomKind(kind) && !parseSignature(kind).hasKey ? '' : each),
     expected: () => null,
     removed: () => lastInserted(run, key) || (value ?? '1'),
     // Text grows at its end, as when it is typed.

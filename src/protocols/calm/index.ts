@@ -77,7 +77,12 @@ export const calm: Protocol = defineProtocol({
   loadGlossary: async () => (await import('./teaching/glossary.ts')).glossary,
   clients: {
     namedOperations: [
-      { label: 'Add item', kind: 'insert', key: 'cart', value: 'book' },
+      {
+        label: 'Add item',
+        kind: 'insert',
+        key: 'cart',
+        values: ['book', 'pen', 'lamp', 'mug', 'map', 'hat'],
+      },
       { label: 'Remove item', kind: 'remove', key: 'cart', value: 'book' },
       { label: 'Check out', kind: 'checkout(key)', key: 'cart' },
       { label: 'Add edge', kind: 'edge(key+value)', key: 'A', value: 'B', opensForm: true },

@@ -8,6 +8,7 @@ import {
 import { describeCentrePart } from '../families/causal/presentation.ts';
 import { clockForm, readClock } from '../families/timestamps/initial-clock.ts';
 import { serverNode } from './algorithm/server.ts';
+import { chainOf } from './algorithm/state.ts';
 import { cite, parameters, rules } from './paper.ts';
 import { guaranteed, monitors } from './properties/properties.ts';
 import { search } from './properties/search.ts';
@@ -65,7 +66,10 @@ export const chainReaction: Protocol = defineProtocol({
     roles: { names: { replica: 'Replica' }, ordinary: ['Replica'] },
     describeNode,
     describeMessage,
-    describePart: describeCentrePart(serverNode.of),
+    describePart: describeCentrePart(serverNode.of, (state, key) => {
+      const server = serverNode.of(state);
+      return chainOf(server, key).slice(0, server.self.parameters.k);
+    }),
     narrate,
     whyNot,
     topology,

@@ -1,5 +1,10 @@
 import { defineProtocol, type Protocol } from '../../kit/internal.ts';
-import { globalReplicas, layoutOf } from '../families/causal/data-centres.ts';
+import {
+  centreOf,
+  globalReplicas,
+  layoutOf,
+  ringReplicas,
+} from '../families/causal/data-centres.ts';
 import {
   causalGuarantees,
   retransmissionTerms,
@@ -65,7 +70,10 @@ export const cops: Protocol = defineProtocol({
     roles: { names: { replica: 'Replica' }, ordinary: ['Replica'] },
     describeNode,
     describeMessage,
-    describePart: describeCentrePart(copsNode.of),
+    describePart: describeCentrePart(copsNode.of, (state, key) => {
+      const { self } = copsNode.of(state);
+      return ringReplicas(layoutOf(self), centreOf(layoutOf(self), self.id), key, 1);
+    }),
     narrate,
     whyNot,
     epochName: 'version',

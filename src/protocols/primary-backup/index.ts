@@ -5,9 +5,9 @@ import {
   inKeyOrder,
   nonByzantineFaults,
   type Protocol,
-  starTopology,
   violatedUnder,
 } from '../../kit/internal.ts';
+import { leaderStars } from '../families/stores/leader-stars.ts';
 import { operations, primaryBackupNode } from './algorithm/primary-backup.ts';
 import {
   checkTimeouts,
@@ -129,8 +129,7 @@ export const primaryBackup: Protocol = defineProtocol({
       },
       ordinary: ['Backup'],
     },
-    topology: (cluster) =>
-      starTopology(cluster, ({ state, status }) => status !== 'down' && describeNode(state).leads),
+    topology: leaderStars(describeNode),
     epochName: 'epoch',
     ringTimer: 'failureTimeout',
     describeNode,

@@ -1,5 +1,7 @@
+import type { WorkloadKind } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -43,6 +45,14 @@ export interface Conformance {
   readonly storesNoWrites?: true;
   /** Set if servers answer clients even when the protocol cannot make progress. */
   readonly answersWithoutProgress?: true;
+  /** The request that tests a side's heading, if not the usual write, and the notes that show its success, if a reply does not. */
+  readonly sideProbe?: {
+    readonly kind?: WorkloadKind;
+    /** Set if the request succeeds only if the side then has a leader. */
+    readonly needsLeader?: true;
+    readonly keyOn?: (side: readonly NodeState[]) => string;
+    readonly notes?: readonly string[];
+  };
   /** Returns whether a run's settings make a refusal the correct reply to every request. */
   readonly mustRefuseAll?: (run: Run) => boolean;
   /** Returns whether a run's faults were more than the protocol can ever recover from. Safety is still checked. */

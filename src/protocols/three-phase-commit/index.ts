@@ -4,11 +4,11 @@ import {
   holdsUnder,
   nonByzantineFaults,
   type Protocol,
-  starTopology,
   violatedUnder,
 } from '../../kit/internal.ts';
 import { findImpossibleCommit } from '../families/commit/initial-transaction.ts';
 import { commitOptions, nonBlockingOptions } from '../families/commit/options.ts';
+import { leaderStars } from '../families/stores/leader-stars.ts';
 import { threePhaseNode } from './algorithm/three-phase-commit.ts';
 import { checkTimeouts, cite, rules, threePhaseParameters } from './paper.ts';
 import { coverage, properties } from './properties/properties.ts';
@@ -80,8 +80,7 @@ export const threePhaseCommit: Protocol = defineProtocol({
   presentation: {
     ...copyPresentation,
     roles: { names: { coordinator: 'Coordinator' }, ordinary: ['Idle'] },
-    topology: (cluster) =>
-      starTopology(cluster, ({ state, status }) => status !== 'down' && describeNode(state).leads),
+    topology: leaderStars(describeNode),
     epochName: 'transaction',
     logs: 'own',
     ringTimer: 'silence',

@@ -56,6 +56,8 @@ export interface QuorumPairing {
     before: NodeState,
     after: NodeState,
   ) => QuorumProgress | null;
+  /** Returns whether these servers are enough for a leader to decide, if that need not be a majority. */
+  readonly canDecide?: (leader: NodeState, servers: readonly NodeId[]) => boolean;
   /** Returns the proposals that a server accepted in a step, or has on its disk when it starts. */
   readonly accepted?: (before: NodeState | null, after: NodeState) => readonly Acceptance[];
 }

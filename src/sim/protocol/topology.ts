@@ -6,6 +6,8 @@ export interface TopologyInput {
   readonly servers: readonly Pick<NodeView, 'id' | 'state' | 'status'>[];
   /** The key of the most recent client operation, or else the first that has a slot; null if there is none. */
   readonly latestKey: string | null;
+  /** The servers on each side of a partition. */
+  readonly sides?: readonly (readonly NodeId[])[];
 }
 
 /** A hash ring. Positions count clockwise in tokens: the first token is at 0. */

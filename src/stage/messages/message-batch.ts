@@ -3,7 +3,7 @@ import type { MessageId } from '../../sim/data/identifiers.ts';
 import type { MessageFamily } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
-import { cssColour } from '../../ui/epoch.ts';
+import { cssColour, EMPTY_PALETTE } from '../../ui/epoch.ts';
 import type { Lane, Point } from '../layout/geometry.ts';
 import { laneX, laneY } from '../links/lanes.ts';
 import { laneProgress } from './progress.ts';
@@ -46,6 +46,7 @@ interface Kind {
 
 /** Draws many messages as one SVG path per family and colour, which is far cheaper than an element each. */
 export class MessageBatch {
+  palette = EMPTY_PALETTE;
   readonly #layer: SVGGElement;
   readonly #makePath: (isHollow: boolean, isFaded: boolean) => SVGPathElement;
   readonly #kinds = new Map<string, Kind>();
@@ -139,7 +140,7 @@ export class MessageBatch {
   #kindOf(message: MessageInFlight, protocol: Protocol, isFaded: boolean): Kind {
     const description = protocol.describeMessage(message.message);
     const { family } = description;
-    const colour = cssColour(messageColour(description));
+    const colour = cssColour(messageColour(description), this.palette);
     const key = `${family} ${colour} ${isFaded}`;
     const known = this.#kinds.get(key);
     if (known !== undefined) return known;

@@ -2,7 +2,9 @@ import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import type { SessionState } from '../../../session/state.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
 import { findMentions, type Mention } from '../../../session/view/mentions.ts';
+import { writtenHues } from '../../../session/view/write-hues.ts';
 import {
+  chooseHue,
   cssColour,
   EMPTY_PALETTE,
   epochColour,
@@ -17,8 +19,15 @@ type ShownRun = Pick<SessionState, 'run' | 'revision' | 'subject'>;
 export type ColouredMention = Mention & { readonly colour: string | null };
 
 /** Returns the colours of the values on the stage. */
-export const paletteOf = (state: ShownRun): Palette =>
-  extendPalette(EMPTY_PALETTE, clusterSummaryOf(state)?.colouredValues ?? []);
+export const paletteOf = (state: ShownRun): Palette => {
+  const summary = clusterSummaryOf(state);
+  return state.run && summary
+    ? extendPalette(
+        { get: writtenHues(state.run, summary, chooseHue), taken: [] },
+        summary.colouredValues,
+      )
+    : EMPTY_PALETTE;
+};
 
 /** Returns a function that gives the colour of the first value in a label, or null if colours follow epochs. */
 export const createValueColourer = (state: ShownRun): ((label: string) => string | null) => {

@@ -3,6 +3,7 @@ import {
   describeItems,
   formatCount,
   inKeyOrder,
+  inNodeOrder,
   majorityOf,
   messageDescriber,
   type NodeState,
@@ -76,8 +77,18 @@ export const describeMessage = colouredByValue<Message>(labelMessage, (message) 
 );
 
 /** Reports whether one side of a partition has a quorum. */
-export const describePart: Protocol['describePart'] = (size, total, _live, rulesOff = []) => {
+export const describePart: Protocol['describePart'] = (size, total, live = [], rulesOff = []) => {
   const able = size >= majorityOf(total) || rulesOff.includes('abd/majority');
+  const lacksWriter =
+    live.length > 0 &&
+    live
+      .map(abdNode.of)
+      .every(
+        ({ self }) =>
+          self.parameters.writers === 'one' && inNodeOrder([self.id, ...self.peers])[0] !== self.id,
+      );
+  if (able && lacksWriter)
+    return { text: 'can read, but has no writer', brief: 'can read', able: 'partly' };
   return {
     text: able ? 'can read and write' : 'cannot read or write',
     brief: able ? 'a quorum' : 'no quorum',

@@ -71,9 +71,16 @@ const isClosed = (live: readonly NodeState[]): boolean => {
 export const describePart: Protocol['describePart'] = (size, total, live = []) => {
   if (size === 0) return { able: false, text: 'has no running server', brief: 'down' };
   if (size === total) return { able: true, text: 'can answer lookups', brief: 'can look up' };
-  return isClosed(live)
-    ? { able: true, text: 'can answer lookups on its own ring', brief: 'closed ring' }
-    : { able: 'partly', text: 'has a gap in its ring', brief: 'gap in ring' };
+  if (isClosed(live))
+    return { able: true, text: 'can answer lookups on its own ring', brief: 'closed ring' };
+  const members = live.map(chordNode.of).filter(isMember);
+  if (live.length > 0 && members.every(({ successors }) => successors.length === 0))
+    return { able: false, text: 'cannot look up without a successor', brief: 'no successor' };
+  const [end, ...others] = members.filter(
+    ({ successors }) => !members.some(({ identifier }) => identifier === successors[0]),
+  );
+  const where = end && others.length === 0 ? ` after ${end.self.id}` : '';
+  return { able: 'partly', text: `has a gap in its ring${where}`, brief: 'gap in ring' };
 };
 
 /** Draws each node's successor pointer. */

@@ -1,10 +1,16 @@
 import type { Conformance } from '../../testing/conformance.ts';
 import { mutantOf } from '../../testing/mutants.ts';
 import { storyRun } from '../../testing/scenario-runs.ts';
+import { chordNode } from '../algorithm/node.ts';
 import { ringInvariants } from '../properties/properties.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
+  // A ring with a gap still finds the keys before it.
+  sideProbe: {
+    kind: 'lookup(key)',
+    keyOn: (side) => `${side.flatMap((state) => chordNode.of(state).successors)[0] ?? 0}`,
+  },
   regressionSeeds: { drawnWalks: [7_420_010] },
   witnesses: {
     'chord/fingers-converge': (protocol) =>

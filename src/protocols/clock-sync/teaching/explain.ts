@@ -55,10 +55,13 @@ export const describeMessage = messageDescriber<Message>({
 });
 
 /** Every server tells the time, but only those with n1 stay synchronised. */
-export const describePart: Protocol['describePart'] = (size, total, live = []) =>
-  size === total || live.some((state) => clockNode.of(state).self.id === SOURCE)
+export const describePart: Protocol['describePart'] = (size, total, live = []) => {
+  if (size < total && !live.some((state) => clockNode.of(state).self.id === SOURCE))
+    return { able: 'partly', text: 'can tell the time but not synchronise', brief: 'drifting' };
+  return size > 1
     ? { able: true, text: 'can synchronise with n1', brief: 'in sync' }
-    : { able: 'partly', text: 'can tell the time but not synchronise', brief: 'drifting' };
+    : { able: 'partly', text: 'has no other clock to synchronise', brief: 'one clock' };
+};
 
 export const narrate = narrator(rules, cite, {
   joinsNotes: true,

@@ -9,7 +9,8 @@ import {
   nodeDescription,
   type Protocol,
 } from '../../../kit/internal.ts';
-import { formatRange, MANAGER } from '../algorithm/keys.ts';
+import { nameServedKeys } from '../../families/stores/served-keys.ts';
+import { formatRange, homeOf, MANAGER } from '../algorithm/keys.ts';
 import { globalWaits } from '../algorithm/manager.ts';
 import { databaseNode } from '../algorithm/node.ts';
 import type { Lock, Message, Report, Server } from '../algorithm/state.ts';
@@ -90,18 +91,22 @@ export const describeMessage = messageDescriber<Message>({
 });
 
 /** Only the manager's side of a partition runs transactions, and only on the keys that it can reach. */
-export const describePart: Protocol['describePart'] = (size, total, live = []) => {
+export const describePart: Protocol['describePart'] = (size, total, live = [], _rulesOff, keys) => {
   if (size === total) return { able: true, text: 'can serve every key', brief: 'available' };
   if (!live.some((state) => databaseNode.of(state).self.id === MANAGER))
     return { able: false, text: 'has no transaction manager', brief: 'no manager' };
-  return {
-    able: 'partly',
-    text:
-      size === 1
-        ? 'can begin and end transactions, but has no data'
-        : 'can serve only the keys that it stores',
-    brief: size === 1 ? 'no data' : 'some keys',
-  };
+  if (size === 1)
+    return {
+      able: 'partly',
+      text: 'can begin and end transactions, but has no data',
+      brief: 'no data',
+    };
+  return nameServedKeys(
+    { able: 'partly', text: 'can serve only the keys that it stores', brief: 'some keys' },
+    'serve',
+    keys,
+    (key) => live.map(databaseNode.of).some(({ self }) => homeOf(self, key) === self.id),
+  );
 };
 
 export const narrate = narrator(rules, cite, {

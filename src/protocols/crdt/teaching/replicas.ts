@@ -6,6 +6,7 @@ import {
   defineReplica,
   keyCopy,
   keyHoldings,
+  type Operation,
   operationCopies,
   thresholdGroup,
   versionData,
@@ -106,31 +107,34 @@ const objectCopies = (object: ReplicatedObject): readonly Copy[] => {
   return [{ ...copy, version, note: version }];
 };
 
+/** An increment or a removal leaves no value of its own at a replica, so it has no hue that a reader would look for there. */
+const editCopies = (operation: Operation, more?: Partial<Copy>): readonly Copy[] =>
+  operationCopies({ operation }, 'held', {
+    ...(['add', 'remove', 'deleteAt'].includes(operation.kind) && { colour: 'neutral' }),
+    ...more,
+  });
+
 /** A replica shows each object’s merged state, and the operations that wait for their causal predecessors. */
 export const copyPresentation = defineCopies(replicaNode, {
   structure: ({ self }, servers) => ({
     groups: [
-      thresholdGroup('Takes an edit', 1, servers, 'needs no quorum'),
-      {
-        title: 'Converge later',
-        lines: [
-          self.parameters.propagation === 'state' ? 'by merging states' : 'by applying operations',
-        ],
-        members: servers.slice(1),
-      },
+      thresholdGroup(
+        'Takes an edit',
+        1,
+        servers,
+        'needs no quorum',
+        `the others ${self.parameters.propagation === 'state' ? 'merge' : 'apply'} it later`,
+      ),
     ],
   }),
+  requestCopies: editCopies,
   held: ({ heldBack, objects }) =>
     keyHoldings(
       [...objects.values()].flatMap(objectCopies),
-      heldBack.flatMap(({ edit }) =>
-        operationCopies({ operation: edit }, 'held', { note: 'held back' }),
-      ),
+      heldBack.flatMap(({ edit }) => editCopies(edit, { note: 'held back' })),
     ),
   carried: (message) => {
     if (message.type === 'state') return [...message.objects.values()].flatMap(objectCopies);
-    return message.type === 'operation'
-      ? operationCopies({ operation: message.update.edit })
-      : null;
+    return message.type === 'operation' ? editCopies(message.update.edit) : null;
   },
 });

@@ -13,6 +13,7 @@ import {
   type Protocol,
   type QuorumMeter,
 } from '../../../kit/internal.ts';
+import { nameServedKeys } from '../../families/stores/served-keys.ts';
 import { dynamoNode } from '../algorithm/dynamo.ts';
 import { quorumSize } from '../algorithm/quorum.ts';
 import {
@@ -184,7 +185,13 @@ const cellsOf = ({ versions }: Item): readonly number[] =>
  * Describes one side of a partition. A sloppy quorum needs any R or W nodes; a strict one needs the key's
  * replicas.
  */
-export const describePart: Protocol['describePart'] = (size, total, live = [], rulesOff = []) => {
+export const describePart: Protocol['describePart'] = (
+  size,
+  total,
+  live = [],
+  rulesOff = [],
+  keys,
+) => {
   const [parameters] = live.flatMap((state) => dynamoNode.read(state)?.self.parameters ?? []);
   if (parameters === undefined || size === total) {
     return { text: 'can read and write', brief: 'available', able: true };
@@ -197,12 +204,21 @@ export const describePart: Protocol['describePart'] = (size, total, live = [], r
   const isBoth = able.length === 2;
   return size >= Math.max(R, W) + others || others === 0
     ? { text, brief: isBoth ? 'available' : text, able: isBoth || 'partly' }
-    : {
-        text: `${text} keys with a quorum on this side`,
-        brief: 'some keys',
-        needsPartition: true,
-        able: 'partly',
-      };
+    : nameServedKeys(
+        {
+          text: `${text} keys with a quorum on this side`,
+          brief: 'some keys',
+          needsPartition: true,
+          able: 'partly',
+        },
+        'write',
+        keys,
+        (key) =>
+          live
+            .map(dynamoNode.of)
+            .filter((server) => replicasOf(server, parameters, key).includes(server.self.id))
+            .length >= W,
+      );
 };
 
 export const narrate = narrator(rules, cite, {

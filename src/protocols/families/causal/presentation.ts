@@ -14,6 +14,7 @@ import {
   type Surroundings,
   type Wait,
 } from '../../../kit/internal.ts';
+import { nameServedKeys } from '../stores/served-keys.ts';
 import { ClientHistory, type ClientWrite } from './client-history.ts';
 import { centreOf, formatCentre, layoutOf } from './data-centres.ts';
 import { type QueueState, queueBacklog } from './queues.ts';
@@ -91,7 +92,10 @@ export const explainBacklog = (
     ),
   );
 
-/** Builds `describePart` for a store that needs all servers of one data centre to serve every key. */
+/**
+ * Builds `describePart` for a store that needs all servers of one data centre to serve every key.
+ * `writersOf` lists the servers that must store a write before its client gets a reply.
+ */
 export const describeCentrePart =
   (
     of: (state: NodeState) => {
@@ -100,8 +104,9 @@ export const describeCentrePart =
         readonly peers: readonly NodeId[];
       };
     },
+    writersOf: (state: NodeState, key: string) => readonly NodeId[],
   ): Protocol['describePart'] =>
-  (size, total, live = []) => {
+  (size, total, live = [], _rulesOff, keys) => {
     if (size === 0) return { text: 'has no running server', brief: 'down', able: false };
     const servers = live.map((state) => of(state).self);
     const inWholeCentres = servers.filter((self) => {
@@ -122,5 +127,16 @@ export const describeCentrePart =
       centres.size === 0
         ? 'can serve some keys'
         : `can serve all keys only in ${[...centres].join(', ')}`;
-    return { text, brief: 'some keys', able: 'partly' };
+    return nameServedKeys(
+      { text, brief: 'some keys', able: 'partly' },
+      'write',
+      centres.size === 0 ? keys : [],
+      (key) =>
+        live.some((state) => {
+          const writers = writersOf(state, key);
+          return (
+            writers.length > 0 && writers.every((writer) => servers.some(({ id }) => id === writer))
+          );
+        }),
+    );
   };

@@ -39,7 +39,7 @@ const metersOf = (server: Server): readonly QuorumMeter[] => {
   );
   return value === undefined
     ? []
-    : [{ label: `votes for ${value}`, have: votersFor(votes, value), ...quorum }];
+    : [{ label: value, noun: 'votes', have: votersFor(votes, value), ...quorum }];
 };
 
 /** Describes a server by its last vote and what it has learned. */

@@ -2,6 +2,7 @@ import type { Conformance } from '../../testing/conformance.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
+  sideProbe: { needsLeader: true },
   regressionSeeds: { drawnWalks: [8_290_033] },
   rareLines: [
     `# The server that holds the only ID crashes (ends 700 ms)

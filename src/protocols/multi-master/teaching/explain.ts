@@ -92,7 +92,7 @@ export const describePart: Protocol['describePart'] = (size, total, live = []) =
     live.length > 0 && live.every((state) => multiMasterNode.of(state).nearestMaster !== null);
   return isWithoutMaster
     ? { text: 'can only read', brief: 'can read', able: 'partly' }
-    : { text: 'has a master', brief: 'has a master', able: true };
+    : { text: 'can read and write', brief: 'available', able: true };
 };
 
 /** Narrates an event. */

@@ -234,9 +234,10 @@ export const describePart: Protocol['describePart'] = (size, total, live = []) =
     const text = can(1) ? 'can elect but not decide' : 'no quorum';
     return { text, brief: can(1) ? 'phase 1 only' : 'no quorum', able: false };
   }
-  return can(1)
-    ? { text: 'can elect and decide', brief: 'a quorum', able: true }
-    : { text: 'can decide but not elect', brief: 'phase 2 only', able: true };
+  if (can(1)) return { text: 'can elect and decide', brief: 'a quorum', able: true };
+  return servers.some(({ role }) => role === 'leading')
+    ? { text: 'can decide but not elect', brief: 'phase 2 only', able: true }
+    : { text: 'cannot elect, so cannot decide', brief: 'no leader', able: false };
 };
 
 /** Narrates an event, or returns null for a routine one. */

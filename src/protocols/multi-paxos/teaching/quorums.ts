@@ -6,7 +6,7 @@ import {
 } from '../../../kit/internal.ts';
 import { multiPaxosNode } from '../algorithm/multi-paxos.ts';
 import { isQuorum, type Phase, quorumSize } from '../algorithm/quorums.ts';
-import { acceptorsAt, type Server } from '../algorithm/server.ts';
+import { acceptorsAt, type Server, slotOutOf } from '../algorithm/server.ts';
 import { commandLabel, type Pvalue } from '../algorithm/slots.ts';
 import { oldestProposal, quorumsOf } from './explain.ts';
 import type { note, Votes } from './notes.ts';
@@ -36,6 +36,10 @@ const chosen = (data: Votes & Omit<Pvalue, 'ballot'>, { ballot }: Server): Quoru
 /** Each phase 1 quorum meets each phase 2 quorum of a lower ballot, also when their sizes differ. */
 export const quorumPairing = defineQuorums<Server, typeof note>(multiPaxosNode.read, {
   pairs: [{ later: 'promise', earlier: 'accept', order: 'epoch' }],
+  canDecide: (state, servers) => {
+    const leader = multiPaxosNode.of(state);
+    return isQuorum(2, servers, acceptorsAt(leader, slotOutOf(leader)), leader.quorums);
+  },
   pending: (server) => {
     const { ballot, role, self } = server;
     const counts = quorumsOf(server)

@@ -18,15 +18,17 @@ import {
   type QuorumMeter,
   resultText,
 } from '../../../kit/internal.ts';
+import { nameServedKeys } from '../../families/stores/served-keys.ts';
 import { matchIndexOf } from '../../raft/index.ts';
 import { multiRaftNode } from '../algorithm/multi-raft.ts';
-import { byStart, formatRange, REPLICATION_FACTOR } from '../algorithm/ranges.ts';
+import { byStart, formatRange, REPLICATION_FACTOR, type Route } from '../algorithm/ranges.ts';
 import {
   type Entry,
   type Envelope,
   formatProposal,
   groupsLedBy,
   type Message,
+  routeFor,
   type Server,
 } from '../algorithm/state.ts';
 import { cite, rules } from '../paper.ts';
@@ -148,17 +150,22 @@ export const describeMessage = colouredByValue<Message>(
 );
 
 /** Reports which groups have a majority on one side of a partition. */
-export const describePart: Protocol['describePart'] = (size, total, live = []) => {
+export const describePart: Protocol['describePart'] = (size, total, live = [], _rulesOff, keys) => {
   const servers = live.map(multiRaftNode.of);
   const needed = majorityOf(REPLICATION_FACTOR);
+  const hasQuorum = ({ range }: Route): boolean =>
+    servers.filter(({ self }) => range.members.includes(self.id)).length >= needed;
   // A split keeps its members, so even a stale cache lists every placement.
-  const available = servers[0]?.routes.map(
-    ({ range }) => servers.filter(({ self }) => range.members.includes(self.id)).length >= needed,
-  ) ?? [size >= needed, total - size < needed];
+  const available = servers[0]?.routes.map(hasQuorum) ?? [size >= needed, total - size < needed];
   if (!available.includes(false))
     return { text: 'can serve every range', brief: 'all ranges', able: true };
   return available.includes(true)
-    ? { text: 'can serve only some ranges', brief: 'some ranges', able: 'partly' }
+    ? nameServedKeys(
+        { text: 'can serve only some ranges', brief: 'some ranges', able: 'partly' },
+        'serve',
+        keys,
+        (key) => servers.some((server) => hasQuorum(routeFor(server, key))),
+      )
     : { text: 'cannot serve any range', brief: 'no quorum', able: false };
 };
 

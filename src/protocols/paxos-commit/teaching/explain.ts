@@ -10,6 +10,7 @@ import {
 import { cellsOfLog } from '../../families/commit/log.ts';
 import { type Read, readStyle } from '../../families/commit/reads.ts';
 import { describeShard } from '../../families/commit/replicas.ts';
+import { describeShardedSide } from '../../families/commit/sides.ts';
 import {
   formatTransactionOutcome,
   operationOf,
@@ -137,7 +138,7 @@ export const describeMessage = messageDescriber<Message | Read>(
 );
 
 /** Describes one side of a partition. Any F + 1 acceptors can decide pending transactions. */
-export const describePart: Protocol['describePart'] = (size, total, live = []) => {
+export const describePart: Protocol['describePart'] = (size, total, live = [], _rulesOff, keys) => {
   if (size === total) return { text: 'can commit', brief: 'can commit', able: true };
   const servers = live.flatMap((state) => paxosCommitNode.read(state) ?? []);
   const configuration = servers[0]?.configuration;
@@ -145,11 +146,23 @@ export const describePart: Protocol['describePart'] = (size, total, live = []) =
   // Without the servers' states, assume that every server is an acceptor.
   const ends =
     configuration === undefined ? size >= majorityOf(total) : acceptors >= configuration.quorum;
-  return ends
+  const side = describeShardedSide(
+    {
+      present: servers.map(({ self }) => self.id),
+      blocked: ends ? [] : servers.flatMap(({ open }) => [...open.values()]),
+      shards: configuration?.managers,
+      refuses: servers[0]?.self.parameters.refuses,
+    },
+    keys,
+    'has a majority of acceptors',
+  );
+  if (ends) return side;
+  // A transaction that stays on the contacted server needs no acceptors.
+  return side.servedKeys?.length
     ? {
-        text: 'has a majority of acceptors',
-        brief: 'some shards',
-        able: 'partly',
+        ...side,
+        text: `no quorum; commits ${side.servedKeys.join(' or ')} only locally`,
+        brief: 'no quorum',
       }
     : { text: 'no quorum of acceptors', brief: 'no quorum', able: false };
 };

@@ -8,11 +8,20 @@ import {
   valueCopy,
 } from '../../../kit/internal.ts';
 import { paxosNode } from '../algorithm/paxos.ts';
+import { roleOf } from './explain.ts';
 
 /** Learners are compared by the value that they know to be chosen. Acceptors may accept different values without harm. */
 export const replicaData = defineReplica(paxosNode, ({ chosen, learners, self }) =>
   learners.includes(self.id) ? [decisionData('the chosen value', chosen?.value ?? null)] : [],
 );
+
+/** Names a proposer's value. Other roles distinguish servers only if each has a single one. */
+const shownRole = (node: ReturnType<typeof paxosNode.of>): string | undefined => {
+  const { chosen, ownValue, proposal, role, self } = node;
+  if (chosen === null && ownValue !== null)
+    return role === 'proposing' && proposal ? `Proposes ${proposal.value}` : `Wants ${ownValue}`;
+  return self.parameters.roles === 'apart' ? roleOf(node) : undefined;
+};
 
 /** An acceptor holds the value that it accepted last. Only a server that has learned the choice fills it. */
 export const copyPresentation = defineCopies(paxosNode, {
@@ -26,15 +35,13 @@ export const copyPresentation = defineCopies(paxosNode, {
   }),
   contactRole: 'Proposer',
   requestCopies: proposedCopies,
-  held: ({ accepted, chosen, ownValue, proposal, role }) => ({
+  held: (node) => ({
     ...decisionHoldings(
-      chosen?.value ?? null,
-      accepted && valueCopy(accepted.value, 'held', { note: `accepted in ${accepted.number}` }),
+      node.chosen?.value ?? null,
+      node.accepted &&
+        valueCopy(node.accepted.value, 'held', { note: `accepted in ${node.accepted.number}` }),
     ),
-    ...(chosen === null &&
-      ownValue !== null && {
-        role: role === 'proposing' && proposal ? `Proposes ${proposal.value}` : `Wants ${ownValue}`,
-      }),
+    role: shownRole(node),
   }),
   carried: (message) => {
     if (message.type === 'promise')

@@ -1,4 +1,5 @@
 import {
+  colouredByValue,
   defineWhyNot,
   describeObstacles,
   explainWait,
@@ -26,8 +27,7 @@ const describeNode = (state: NodeState) => {
   const { delivered, lazy, missing } = peer;
   return nodeDescription({
     role: missing.length > 0 ? 'Waiting' : 'Peer',
-    epoch: delivered.last?.id.number ?? null,
-    ...(delivered.length > 0 && missing.length === 0 && { tone: 'done' }),
+    ...(missing.length > 0 && { tone: 'active' }),
     belief: `has delivered ${formatCount(delivered.length, 'message')} and pushes to ${formatList(eagerPeers(peer)) || 'nobody'}`,
     value: lastItems(delivered, SHOWN_VALUES)
       .map(({ value }) => value)
@@ -106,14 +106,14 @@ export const presentation = {
   epochName: 'message',
   ringTimer: 'graftTimeout',
   describeNode,
-  describeMessage: messageDescriber<Message>(
-    {
+  describeMessage: colouredByValue<Message>(
+    messageDescriber<Message>({
       gossip: ({ id }) => ['data', `GOSSIP ${id.number}`],
       iHave: ({ id }) => ['acknowledgement', `IHAVE ${id.number}`],
       graft: ({ id, wantsPayload }) => ['vote', wantsPayload ? `GRAFT ${id.number}` : 'GRAFT'],
       prune: () => ['refusal', 'PRUNE'],
-    },
-    ({ id }) => id.number,
+    }),
+    (message) => (message.type === 'gossip' ? message.value : undefined),
   ),
   describePart: () => ({
     text: 'broadcasts within this side',

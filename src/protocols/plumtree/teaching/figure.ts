@@ -28,8 +28,9 @@ const nameOf = ({ nodes }: FigureInput, id: BroadcastId): string =>
   `#${id.number}`;
 
 /** Draws the paths that a broadcast has taken, with one lane per leaf. */
-const deliveryTree = ({ nodes }: FigureInput, id: BroadcastId): GraphDiagram => {
-  const edges = nodes.flatMap(({ id: to, state }) => {
+const deliveryTree = (input: FigureInput, id: BroadcastId): GraphDiagram => {
+  const colour = { value: nameOf(input, id) };
+  const edges = input.nodes.flatMap(({ id: to, state }) => {
     const from = findDelivery(plumtreeNode.of(state), id)?.parent;
     return from && to !== id.origin ? [{ from, to }] : [];
   });
@@ -44,7 +45,7 @@ const deliveryTree = ({ nodes }: FigureInput, id: BroadcastId): GraphDiagram => 
       nodes: [node],
       layer,
       lane: (firstLane + nextLane - 1) / 2,
-      colour: { epoch: id.number },
+      colour,
       style: layer === 0 ? 'filled' : 'tinted',
     });
     return nextLane;
@@ -66,7 +67,7 @@ export const figures: Figures = (input) => {
       // A cell with a fraction changes in place instead of being animated at every count.
       cells: COLUMNS.map(([name]) => ({
         text: `${cost[name]}`,
-        colour: { epoch: cost.id.number },
+        colour: { value: nameOf(input, cost.id) },
         fraction: Math.min(1, cost[name] / ((name === 'reached' ? 1 : 3) * input.nodes.length)),
       })),
     })),

@@ -28,12 +28,11 @@ const payloadCopy = (
 ): Copy =>
   valueCopy(value, state, {
     place: slotPlace(`${origin}${generation > 0 ? `.${generation}` : ''}:${number}`),
-    colour: { epoch: number },
   });
 
-/** Only GOSSIP carries a payload. It has the colour of its message’s number, as its tree does. */
+/** Only GOSSIP carries a payload. */
 export const copyPresentation = defineCopies(plumtreeNode, {
-  colours: 'epoch',
+  colours: 'value',
   held: ({ delivered }) =>
     deliveryHoldings(lastItems(delivered).map((each) => payloadCopy(each, 'applied'))),
   carried: (message) => (message.type === 'gossip' ? payloadCopy(message, 'held') : null),

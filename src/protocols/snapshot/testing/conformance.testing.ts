@@ -4,6 +4,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
+  sideProbe: { notes: ['completed'] },
   witnesses: {
     'snapshot/terminates': (protocol) =>
       storyRun(

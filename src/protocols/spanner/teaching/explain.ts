@@ -9,6 +9,7 @@ import {
   nodeDescription,
   type Protocol,
 } from '../../../kit/internal.ts';
+import { describeShardedSide } from '../../families/commit/sides.ts';
 import { shardLabel, writesText } from '../../families/commit/transactions.ts';
 import { blockersOf } from '../algorithm/locks.ts';
 import { spannerNode } from '../algorithm/node.ts';
@@ -77,10 +78,17 @@ export const describeMessage = messageDescriber<Message>({
 });
 
 /** A side of a partition can run the transactions whose keys it stores. */
-export const describePart: Protocol['describePart'] = (size, total) =>
-  size === total
-    ? { able: true, text: 'can serve every key', brief: 'available' }
-    : { able: 'partly', text: 'can serve only local shards', brief: 'some keys' };
+export const describePart: Protocol['describePart'] = (size, total, live = [], _rulesOff, keys) => {
+  if (size === total) return { able: true, text: 'can serve every key', brief: 'available' };
+  const servers = live.map(spannerNode.of);
+  const present = servers.map(({ self }) => self.id);
+  const blocked = servers
+    .flatMap(({ prepared }) => prepared)
+    .filter(({ attempt }) => !present.includes(attempt.coordinator));
+  const self = servers[0]?.self;
+  const shards = self && inNodeOrder([self.id, ...self.peers]);
+  return describeShardedSide({ present, blocked, shards }, keys, 'can serve only local shards');
+};
 
 export const narrate = narrator(rules, cite, {
   joinsNotes: true,

@@ -1,6 +1,5 @@
 import {
   formatList,
-  majorityOf,
   messageDescriber,
   type NodeState,
   narrator,
@@ -10,6 +9,7 @@ import {
 import { cellsOfLog } from '../../families/commit/log.ts';
 import { type Read, readStyle } from '../../families/commit/reads.ts';
 import { describeShard } from '../../families/commit/replicas.ts';
+import { describeShardedSide } from '../../families/commit/sides.ts';
 import {
   formatTransactionOutcome,
   operationOf,
@@ -18,7 +18,12 @@ import {
   type TransactionId,
   writesText,
 } from '../../families/commit/transactions.ts';
-import type { Message, PendingTransaction, Site } from '../algorithm/state.ts';
+import {
+  type Message,
+  type PendingTransaction,
+  quorumSizes,
+  type Site,
+} from '../algorithm/state.ts';
 import { threePhaseNode } from '../algorithm/three-phase-commit.ts';
 import { cite, rules } from '../paper.ts';
 import { stateIn } from './transaction-state.ts';
@@ -129,16 +134,22 @@ export const describeMessage = messageDescriber<Message | Read>(
 );
 
 /** Describes what one side of a partition can decide. */
-export const describePart: Protocol['describePart'] = (size, total, live = []) => {
+export const describePart: Protocol['describePart'] = (size, total, live = [], _rulesOff, keys) => {
   if (size === total) return { text: 'can commit', brief: 'can commit', able: true };
-  const [site] = live.map((state) => threePhaseNode.read(state));
-  const isCrashOnly = (site?.self.parameters.termination ?? 'sites') === 'sites';
-  const ends = isCrashOnly || size >= majorityOf(total);
-  return {
-    text: ends ? 'cannot reach every shard' : 'no quorum; own shards only',
-    brief: ends ? 'some shards' : 'no quorum',
-    able: 'partly',
-  };
+  const servers = live.map(threePhaseNode.of);
+  const present = servers.map(({ self }) => self.id);
+  const [first] = servers;
+  // A quorum is counted among the transaction's sites, not among all servers.
+  const lacksQuorum = ({ sites }: PendingTransaction): boolean =>
+    first?.self.parameters.termination !== 'sites' &&
+    sites.filter((id) => present.includes(id)).length < quorumSizes(sites.length).abortable;
+  const blocked = servers
+    .flatMap(({ open }) => [...open.values()])
+    .filter((each) => each.isBlocked || (each.round?.phase !== 'voting' && lacksQuorum(each)));
+  return describeShardedSide(
+    { present, blocked, shards: first?.servers, refuses: first?.self.parameters.refuses },
+    keys,
+  );
 };
 
 /** Narrates an event from its notes. */

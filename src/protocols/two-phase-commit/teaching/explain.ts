@@ -19,6 +19,7 @@ import {
 import { cellsOfLog } from '../../families/commit/log.ts';
 import { explainRead, type Read, readStyle } from '../../families/commit/reads.ts';
 import { describeShard } from '../../families/commit/replicas.ts';
+import { describeShardedSide } from '../../families/commit/sides.ts';
 import {
   coordinatorOf,
   formatTransactionOutcome,
@@ -162,10 +163,19 @@ export const describeMessage = messageDescriber<Message | Read>(
 );
 
 /** Describes the transactions that one side of a partition can commit. */
-export const describePart: Protocol['describePart'] = (size, total) =>
-  size === total
-    ? { text: 'can commit', brief: 'can commit', able: true }
-    : { text: 'cannot reach every shard', brief: 'some shards', able: 'partly' };
+export const describePart: Protocol['describePart'] = (size, total, live = [], _rulesOff, keys) => {
+  if (size === total) return { text: 'can commit', brief: 'can commit', able: true };
+  const servers = live.map(twoPhaseNode.of);
+  const present = servers.map(({ self }) => self.id);
+  const blocked = servers
+    .flatMap(({ prepared }) => [...prepared.values()])
+    .filter(({ transaction }) => !present.includes(coordinatorOf(transaction)));
+  const [first] = servers;
+  return describeShardedSide(
+    { present, blocked, shards: first?.servers, refuses: first?.self.parameters.refuses },
+    keys,
+  );
+};
 
 /** Narrates events. The recovery handler narrates restarts. */
 export const narrate = narrator(rules, cite, { onRestart: () => null, joinsNotes: true });

@@ -76,7 +76,7 @@ export const library = defineStories(
   51 ms                                   "Every vote is YES, so n1 forces a commit record to disk. The completion of this write is the commit point."
   57 ms                                   "Phase 2: the coordinator sends COMMIT to the participants and reports success to the client."
   67 ms                                   "Each participant forces its own commit record, releases its lock and sends ACK."
-  73 ms                                   "After the last ACK, n1 logs an end record and forgets the transaction. The parentheses show that this record is not yet on disk."
+  73 ms                                   "After the last ACK, n1 logs an end record and forgets the transaction. It does not wait for this record to reach the disk."
   expect safe, two-phase-commit/committed, not two-phase-commit/aborted, not two-phase-commit/blocked
 
   # without-acknowledgements: A commit without acknowledgements (opens 10 ms, ends 400 ms)

@@ -1,0 +1,30 @@
+import { formatTruncatedList, type PartitionAvailability } from '../../../kit/internal.ts';
+
+const MAX_NAMED_KEYS = 4;
+const MAX_BRIEF_LENGTH = 12;
+
+/** Words a partly available side by the keys that it `serves`: `can commit b, c, but not d`. Without keys, returns `general`. */
+export const nameServedKeys = (
+  general: PartitionAvailability,
+  verb: string,
+  keys: readonly string[] | undefined,
+  serves: (key: string) => boolean,
+): PartitionAvailability => {
+  if (!keys?.length) return general;
+  const sorted = keys.toSorted();
+  const servedKeys = sorted.filter(serves);
+  const [served, others] = [servedKeys, sorted.filter((key) => !servedKeys.includes(key))].map(
+    (list) => formatTruncatedList(list, MAX_NAMED_KEYS),
+  );
+  const briefs = served ? [`${verb}s ${served}`, `only ${served}`] : [`not ${others}`];
+  return {
+    ...general,
+    servedKeys,
+    text: served
+      ? `can ${verb} ${served}${others && `, but not ${others}`}`
+      : `cannot ${verb} ${others}`,
+    brief:
+      briefs.find(({ length }) => length <= MAX_BRIEF_LENGTH) ??
+      `${servedKeys.length}/${keys.length} keys`,
+  };
+};
