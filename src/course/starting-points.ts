@@ -19,10 +19,10 @@ export const STARTING_POINTS = [
     address: '#/two-phase-commit/free-play?try=crash-the-coordinator-after-the-votes',
   },
   {
-    id: 'partition',
-    topic: 'Multi-master',
-    question: 'Which write survives a partition?',
-    address: '#/multi-master/free-play?try=write-on-both-sides-of-a-partition',
+    id: 'world',
+    topic: 'Primary/backup around the world',
+    question: 'Wait for none, a majority or all?',
+    address: '#/primary-backup/free-play?try=wait-for-none-a-majority-or-all',
   },
   {
     id: 'rumour',

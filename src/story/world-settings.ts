@@ -39,7 +39,7 @@ export const readWorld = (reader: Reader, earlier: Regions | undefined): Regions
         throw new StorySyntaxError(`${id} is placed twice. Name each node in one region.`);
       placement[id] = found.region;
     }
-  } while (reader.take('|', '/') || peekWorldRegion(reader));
+  } while (reader.take('|', '/', ',') || peekWorldRegion(reader));
   return regionsFor(placement);
 };
 

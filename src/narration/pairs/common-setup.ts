@@ -1,12 +1,15 @@
 import { formatDuration } from '../../kit/presentation/words.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
+import { isPlaced } from '../../sim/scenario/regions.ts';
 import { defaultClientSettings, type Scenario } from '../../sim/scenario/scenario.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
+import { changePlacedSetup } from '../setup/change-placement.ts';
 import { differencesOf } from '../setup/differences.ts';
 import { sizesOf } from '../setup/modes.ts';
 import type { ScenarioChanges } from '../setup/rebase.ts';
-import { changeSetup, isSetupEntry, setParameters, setupOf } from '../setup/setup.ts';
+import { isSetupEntry, setParameters, setupOf } from '../setup/setup.ts';
+import { timeoutScaleOf } from '../setup/timeouts.ts';
 import { type Cluster, canShareNames, type Ranking, rankServers } from './counterparts.ts';
 import { usualParametersOf } from './designs.ts';
 import { allowedAttempts, partnerSetup } from './partner.ts';
@@ -30,7 +33,7 @@ const isUsual = (cluster: Cluster, field: keyof Scenario): boolean =>
 
 const change = ({ protocol, scenario }: Cluster, changes: ScenarioChanges): Cluster => ({
   protocol,
-  scenario: changeSetup(protocol, scenario, changes),
+  scenario: changePlacedSetup(protocol, scenario, changes),
 });
 
 /** Whether the user has given particular servers a fault, a region or a disk, so that they must keep their roles. */
@@ -52,12 +55,13 @@ const patienceOf = ({ protocol, scenario }: Cluster): number => {
 };
 
 const sharePatience = (first: Cluster, second: Cluster): ScenarioChanges => {
+  const scale = isPlaced(first.scenario) ? timeoutScaleOf(first.protocol, first.scenario) : 1;
   if (
-    !isUsual(first, 'clientSettings') ||
-    [PATIENCE_MICROS, patienceOf(second)].includes(patienceOf(first))
+    (scale === 1 && !isUsual(first, 'clientSettings')) ||
+    [PATIENCE_MICROS, patienceOf(second)].includes(patienceOf(first) / scale)
   )
     return {};
-  const timeoutMicros = PATIENCE_MICROS / allowedAttempts(first);
+  const timeoutMicros = (scale * PATIENCE_MICROS) / allowedAttempts(first);
   return { clientSettings: { ...first.scenario.clientSettings, timeoutMicros } };
 };
 

@@ -1,9 +1,11 @@
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { Partner } from '../../scenario/links/partner-link.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { isPlaced } from '../../sim/scenario/regions.ts';
 import {
   type ClientSettings,
   type ClientSpecification,
@@ -12,6 +14,7 @@ import {
 } from '../../sim/scenario/scenario.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
+import { fitTimeouts } from '../setup/change-placement.ts';
 import { rebaseScenario } from '../setup/rebase.ts';
 import { changeSetup, setParameters, setupOf } from '../setup/setup.ts';
 import {
@@ -110,12 +113,19 @@ export const partnerSetup = (
       Object.entries(diskSettings).map(([id, each]) => [rename(id), each]),
     ),
     regions: {
+      ...(regions?.placed && { placed: true }),
       latencyMicros: regions?.latencyMicros ?? [],
       names: regions?.names.map((region) => ({ ...region, nodes: region.nodes.map(rename) })) ?? [],
     },
   });
-  checkScenario(protocol, setup);
-  return setup;
+  const isMoved =
+    [scenario, setup].some(isPlaced) &&
+    !isSameValue(scenario.regions?.latencyMicros, regions?.latencyMicros);
+  const fitted = isMoved
+    ? rebaseScenario(setup, { parameters: fitTimeouts(protocol, scenario, setup).parameters ?? {} })
+    : setup;
+  checkScenario(protocol, fitted);
+  return fitted;
 };
 
 /** Sets up a second cluster under the conditions of the first, and repeats all its actions at the same times. */

@@ -10,6 +10,7 @@ import { findChartMismatch } from '../../session/testing/check-chart.ts';
 import { checkLink } from '../../session/testing/check-link.ts';
 import { checkOrder } from '../../session/testing/check-order.ts';
 import { checkStop } from '../../session/testing/check-stop.ts';
+import { drawPlacement } from '../../session/testing/draw-placement.ts';
 import { resultOf } from '../../session/testing/experiment-result.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { walkAtRandom, walkExperiment, walkToolbar } from '../../session/testing/walks.ts';
@@ -83,8 +84,10 @@ export const tests: SharedTests = async (protocol, runs) => {
       );
   });
 
-  const checkWalk = async (seed, drawsSetup = true) => {
-    const { run, shown } = await checked((see) => walkAtRandom(protocol, seed, see, drawsSetup));
+  const checkWalk = async (seed, drawsSetup = true, setup = {}) => {
+    const { run, shown } = await checked((see) =>
+      walkAtRandom(protocol, seed, see, drawsSetup, setup),
+    );
     const { nodes, parameters, rulesOff } = run().scenario;
     if (process.env['QUORATE_SHOW_WALKS'])
       process.stdout.write(
@@ -92,6 +95,15 @@ export const tests: SharedTests = async (protocol, runs) => {
       );
     await checkLink(run(), shown);
   };
+
+  if (protocol.regionsParameter === undefined)
+    randomSearch(
+      'claims only what is true in a random placement',
+      { count: 1, cost: 30 },
+      async (seeds) => {
+        for (const seed of seeds) await checkWalk(seed, false, drawPlacement(protocol, seed));
+      },
+    );
 
   randomSearch(
     'claims only what is true in a walk, and the same in a link to it',

@@ -1,12 +1,12 @@
 import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
-import { shortTimeoutsOf } from '../../scenario/timeout-notices.ts';
+import { shortTimeoutsOf, slownessOf } from '../../scenario/timeout-notices.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isPlaced, latencyByRegion, type Regions } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
-import { parametersOf, serverIds } from '../../sim/world/nodes.ts';
+import { clientSettingsOf, parametersOf, serverIds } from '../../sim/world/nodes.ts';
 import { findReadyPlacement, layOut, placementOf } from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
 import { changeSetup } from './setup.ts';
@@ -49,16 +49,22 @@ const followRegions = (protocol: Protocol, scenario: Scenario): Scenario['client
   });
 };
 
-/** Scales a scenario's timeouts to its distances. Manual timeouts stay, and so do the user's own if they are long enough. */
-export const fitTimeouts = (protocol: Protocol, scenario: Scenario): Scenario => {
-  const values = parametersOf(protocol, scenario);
-  const hasOwn = Object.entries(scaledValuesOf(protocol, timeoutScaleOf(protocol, scenario))).some(
+/** Scales the timeouts to new distances. Manual ones stay, and so do the user's own for the servers if they are long enough. */
+export const fitTimeouts = (protocol: Protocol, before: Scenario, after: Scenario): Scenario => {
+  if (hasManualTimeouts(protocol, after)) return after;
+  const [old, fresh] = [timeoutScaleOf(protocol, before), Math.ceil(slownessOf(protocol, after))];
+  const values = parametersOf(protocol, after);
+  const hasOwn = Object.entries(scaledValuesOf(protocol, old)).some(
     ([name, value]) => values[name] !== value,
   );
-  return hasManualTimeouts(protocol, scenario) ||
-    (hasOwn && shortTimeoutsOf(protocol, scenario).length === 0)
-    ? scenario
-    : changeSetup(protocol, scenario, scaleTimeouts(protocol, scenario));
+  const scaled = scaleTimeouts(protocol, after, fresh);
+  // A pair's clients have a patience of their own, which keeps its proportion.
+  const timeoutMicros = Math.round((clientSettingsOf(protocol, after).timeoutMicros * fresh) / old);
+  const clientSettings = { ...scaled.clientSettings, ...(!hasOwn && { timeoutMicros }) };
+  const kept = changeSetup(protocol, after, { clientSettings });
+  return hasOwn && shortTimeoutsOf(protocol, kept).length === 0
+    ? kept
+    : changeSetup(protocol, after, { ...scaled, clientSettings });
 };
 
 /** Like `changeSetup`. In free play, a placement also follows the size, and the clients and timeouts follow the placement. */
@@ -77,6 +83,7 @@ export const changePlacedSetup = (
   if (isSameValue(after.regions, before.regions)) return after;
   return fitTimeouts(
     protocol,
+    before,
     changeSetup(protocol, after, { clients: followRegions(protocol, after) }),
   );
 };

@@ -1,5 +1,6 @@
 import { currentOutcome, loadGuide } from '../../narration/index.ts';
 import type { Stop } from '../../narration/model/stop.ts';
+import { openingMicrosOf } from '../../narration/setup.ts';
 import { nextStopMicros } from '../../narration/stops/stops.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -61,8 +62,12 @@ export const openFreePlay = async (
     }
     return texts;
   };
-  const { scenario, opensAtMicros = 0 } = freePlayOf(protocol);
-  session.open(protocol, { ...scenario, ...settings }, atMicros ?? Math.max(opensAtMicros, 1_000));
+  const scenario = { ...freePlayOf(protocol).scenario, ...settings };
+  session.open(
+    protocol,
+    scenario,
+    atMicros ?? Math.max(openingMicrosOf(protocol, scenario), 1_000),
+  );
   settle();
   return { session, run, stop, look, next, follow, settle, letStart };
 };

@@ -22,7 +22,7 @@ const MOMENTS: Readonly<
   election: { steps: 2 },
   quorums: { seconds: 0.45 },
   'blocked-commit': { steps: 3 },
-  partition: { steps: 7 },
+  world: {},
   rumour: { steps: 3 },
   'two-protocols': { seconds: 4.2 },
 };

@@ -32,7 +32,7 @@ export const RegionChooser = ({ protocol, scenario, onChoose }: RegionChooserPro
         onMove={(id, region) => onChoose(moveNode(scenario, id, region))}
       />
       <p className={styles['source']}>
-        {`Median round trips between Azure regions, published by Microsoft in July 2026. Within a region, 1 ms is assumed.${scale > 1 ? ` Timeouts are ${scale}× longer to match.` : ''}`}
+        {`Median round trips between Azure regions, as measured by Microsoft in 2026. Within a region, 1 ms is assumed.${scale > 1 ? ` Timeouts are ${scale}× longer to match.` : ''}`}
       </p>
     </div>
   );

@@ -35,15 +35,11 @@ export const WorldMap = ({ placement, onMove }: WorldMapProps) => {
     setSelected(region);
     if (id) onMove(id, region);
   };
-  const origin = outline.sites[selected];
   return (
     <>
       <div ref={map} className={styles['map']} data-holding={held !== undefined}>
         <svg viewBox={`0 0 ${outline.width} ${outline.height}`} aria-hidden="true">
           <path d={outline.land} />
-          {SITES.map(({ region, x, y }) => (
-            <line key={region} x1={origin.x} y1={origin.y} x2={x} y2={y} />
-          ))}
         </svg>
         {SITES.map(({ isAbove, offsets, region }) => (
           <div key={region} className={styles['site']} style={offsets} data-above={isAbove}>

@@ -2,13 +2,13 @@ import { WORLD_REGIONS, type WorldRegion } from '../../../sim/scenario/world-reg
 import outline from './outline.json' with { type: 'json' };
 
 /** These regions have their names and nodes above their dots, so that neighbours do not overlap. */
-const ABOVE: readonly WorldRegion[] = ['virginia', 'dublin', 'tokyo'];
+const ABOVE: readonly WorldRegion[] = ['virginia', 'tokyo'];
 
-/** Each region's dot, in the outline's units and as CSS offsets. */
+/** Each region's dot, as CSS offsets. */
 export const SITES = WORLD_REGIONS.map((region) => {
   const { x, y } = outline.sites[region];
   const offsets = { left: `${(100 * x) / outline.width}%`, top: `${(100 * y) / outline.height}%` };
-  return { region, x, y, offsets, isAbove: ABOVE.includes(region) };
+  return { region, offsets, isAbove: ABOVE.includes(region) };
 });
 
 /** Returns the region whose label and nodes are nearest to a point of the window, or undefined off the map. */

@@ -1,0 +1,45 @@
+import { expect } from 'vitest';
+import { currentLeader, operationFor } from '../../narration/cluster.ts';
+import { openingMicrosOf } from '../../narration/setup.ts';
+import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
+import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
+import { shortTimeoutsOf, slownessOf } from '../../scenario/timeout-notices.ts';
+import { Run } from '../../sim/run/run.ts';
+import { clientIds } from '../../sim/world/nodes.ts';
+import { cardOperations } from '../actions/client-requests.ts';
+import { drawPlacement } from '../testing/draw-placement.ts';
+
+/** Sends each card's requests, one after another, and lists whatever is amiss. */
+const troubleIn = (protocol, setup) => {
+  const run = Run.start(protocol, setup);
+  const trouble = new Set();
+  run.advanceTo(openingMicrosOf(protocol, setup) + 1);
+  const leader = currentLeader(run)?.id;
+  for (const { named } of cardOperations(run))
+    for (const client of clientIds(setup)) {
+      run.intervene({ kind: 'operation', client, operation: operationFor(run, named, null) });
+      run.advanceTo(run.nowMicros + 700_000 * Math.ceil(slownessOf(protocol, setup)));
+      if (protocol.needsLeader && (!leader || currentLeader(run)?.id !== leader))
+        trouble.add('new leader');
+    }
+  for (const { monitor } of run.broken) trouble.add(monitor.id);
+  for (const { effects } of run.records)
+    for (const { id, kind } of effects) if (kind === 'note' && /suspect/.test(id)) trouble.add(id);
+  return [...trouble];
+};
+
+export const appliesTo = (protocol) => protocol.regionsParameter === undefined;
+
+export const tests: SharedTests = (protocol) => {
+  randomSearch(
+    'keeps its leader, and has no violation or suspicion, in a healthy placement',
+    { count: 4, cost: 3 },
+    (seeds) => {
+      for (const seed of seeds) {
+        const setup = drawPlacement(protocol, seed);
+        expect(shortTimeoutsOf(protocol, setup), `seed ${seed}`).toEqual([]);
+        expect(troubleIn(protocol, setup), `seed ${seed}`).toEqual([]);
+      }
+    },
+  );
+};

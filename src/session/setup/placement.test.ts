@@ -1,0 +1,155 @@
+import { expect, it } from 'vitest';
+import { currentLeader } from '../../narration/cluster.ts';
+import { differencesOf, placementOf, timeoutScaleOf } from '../../narration/setup.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
+import { resolveLink } from '../../scenario/links/resolve-link.ts';
+import { regionNameOf } from '../../sim/scenario/regions.ts';
+import { cardOperations, sendFrom } from '../actions/client-requests.ts';
+import { writeNow } from '../actions/commands.ts';
+import { partnerOf } from '../branches/branches.ts';
+import { regionCrashes, regionPartitions } from '../network/region-faults.ts';
+import { openFreePlay } from '../testing/open-free-play.ts';
+import { openForPair } from '../two-clusters/testing/open-pair.ts';
+import { applySetup } from './apply-setup.ts';
+import { describeChange } from './describe-change.ts';
+import { moveNode, regionChoicesOf } from './region-choices.ts';
+
+const named = (items, label) => items.find((each) => each.label === label);
+const place = (session, label) =>
+  applySetup(session, named(regionChoicesOf(session.playback.theRun().scenario), label).changes);
+
+const open = async (id, label = 'Around the world') => {
+  const play = await openFreePlay(await loadProtocol(id), undefined, { diskMicros: [0, 0] });
+  place(play.session, label);
+  play.settle();
+  /** Presses a card's button, and returns who answered and after how many milliseconds. */
+  const press = (client, purpose) => {
+    sendFrom(
+      play.session,
+      client,
+      cardOperations(play.run()).find((each) => each.purpose === purpose).named,
+    );
+    play.follow();
+    const { answeredBy, completedAtMicros, invokedAtMicros } = play.run().operations.at(-1);
+    return `${answeredBy} ${(completedAtMicros - invokedAtMicros) / 1_000}`;
+  };
+  return { ...play, press };
+};
+
+it.each([
+  ['zab', 'n3 368', 'n3 1'],
+  ['dynamo', 'n3 111', 'n3 111'],
+  ['multi-master', 'n2 110', 'n3 1'],
+])(
+  'sends the requests of %s to the nearest server that can serve them',
+  async (id, write, read) => {
+    const { press } = await open(id);
+    expect(['write', 'read', 'write'].map((each) => press('c2', each))).toEqual([
+      write,
+      read,
+      write,
+    ]);
+  },
+);
+
+it('pays for a redirect once, and keeps a chain’s reads and writes apart', async () => {
+  const { press } = await open('chain-replication');
+  expect(['write', 'read', 'write', 'read'].map((each) => press('c2', each))).toEqual([
+    'n4 306',
+    'n4 128',
+    'n4 305',
+    'n4 127',
+  ]);
+});
+
+it('asks a selected server, and returns to its own region after a restart', async () => {
+  const { follow, press, run, session } = await open('zab');
+  session.select({ kind: 'node', id: 'n1' });
+  expect(press('c2', 'read')).toBe('n1 172');
+  session.select(null);
+  named(regionCrashes(run(), session), 'Crash Tokyo').onSelect();
+  expect(press('c2', 'read')).toBe('n2 110');
+  session.intervene({ kind: 'restart', node: 'n3' });
+  follow();
+  expect(press('c2', 'read')).toBe('n3 1');
+});
+
+it('replays the actions, says how the wait changed, and can be undone', async () => {
+  const { press, run, session, settle } = await open('zab', 'No regions');
+  press('c2', 'read');
+  const { protocol, scenario } = run();
+  place(session, 'Around the world');
+  settle();
+  expect(describeChange(protocol, session.store.getState().setupChange).atEnding).toMatch(
+    /Timeouts are 8× longer.*no regions: c2’s read takes 1 ms instead of \d\d ms/,
+  );
+  const { hash } = encodeLink(
+    { scenario: run().scenario, atMicros: 0, eventCount: null },
+    protocol.scenarios,
+  );
+  expect((await resolveLink(decodeLink(hash), loadProtocol)).scenario.regions).toEqual(
+    run().scenario.regions,
+  );
+  session.undo();
+  expect(run().scenario).toEqual(scenario);
+});
+
+it('follows the size, and leaves no trace once the regions are gone', async () => {
+  const { run, session, settle } = await open('raft', 'Two regions');
+  const change = (changes) => {
+    applySetup(session, changes);
+    settle();
+    return Object.values(placementOf(run().scenario)).join(' ');
+  };
+  change(moveNode(run().scenario, 'c2', 'sydney'));
+  expect(currentLeader(run())).not.toBeNull();
+  expect(change({ nodes: 3 })).toBe('virginia virginia dublin virginia sydney');
+  expect(change({ nodes: 11 })).toBe('');
+  expect(differencesOf(run().protocol, run().scenario).map(({ id }) => id)).toEqual([
+    'nodes',
+    'diskMicros',
+  ]);
+});
+
+it('cuts off a region with its clients, and gives an added client its server’s region', async () => {
+  const { run, session } = await open('raft');
+  for (const label of ['Cut off Virginia', 'Cut off Pune'])
+    named(regionPartitions(run(), session), label).onSelect();
+  expect(['n1', 'n2'].map((id) => run().world.isCut('c1', id))).toEqual([false, true]);
+  writeNow({ client: null, server: 'n4' }, session);
+  expect(regionNameOf(run().scenario.regions, 'c3')).toBe('Pune');
+});
+
+it.each([
+  ['raft', 'zab', true],
+  ['raft', 'multi-master', false],
+  ['multi-master', 'raft', true],
+  ['primary-backup', 'raft', false],
+])('places %s beside %s alike (placed first: %s)', async (id, other, isPlacedFirst) => {
+  const pair = await openForPair(id);
+  if (!isPlacedFirst) await pair.compare(other);
+  place(pair.first, 'Around the world');
+  pair.settle();
+  if (isPlacedFirst) await pair.compare(other);
+  const [first, second] = pair.runs().map(({ scenario }) => placementOf(scenario));
+  const { opposite } = partnerOf(pair.first.treeNow());
+  expect([...opposite, 'c1', 'c2'].map((each) => second[each])).toEqual(Object.values(first));
+  const scales = () =>
+    pair.runs().map(({ protocol, scenario }) => timeoutScaleOf(protocol, scenario));
+  expect(Math.min(...scales())).toBeGreaterThan(5);
+  pair.follow();
+  expect(pair.runs().map(({ operations }) => operations[0].outcome)).toEqual(['ok', 'ok']);
+  expect(pair.runs().map(({ scenario }) => scenario.script[0].intervention.to)).toEqual([
+    undefined,
+    undefined,
+  ]);
+  place(pair.second, 'No regions');
+  pair.settle();
+  for (const { protocol, scenario } of pair.runs())
+    expect(
+      differencesOf(protocol, scenario)
+        .map((each) => each.id)
+        .join(),
+    ).not.toMatch(/regions|Interval|Timeout/);
+});
