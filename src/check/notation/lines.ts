@@ -51,14 +51,23 @@ const withoutLatex = (text: string): string =>
     .replace(/\\(q?)quad\b/g, (_, double) => (double ? '        ' : '    '))
     .replace(/\\[,;: ]|~/g, ' ');
 
-const withoutMarkup = (text: string): string =>
-  (/[\\$]/.test(text) ? withoutLatex(text) : text)
+/** A cell that holds only an amount of dollars. */
+const PRICE =
+  /(?<=[,;|\t] {0,20}"?| {2})(?:[A-Z-]{0,2}\$\d[\d.,]{0,20}[kM]?|\d[\d.]{0,20}\$)(?="? {0,20}(?:[,;|\t]|$)| {2})/g;
+
+/** Dollar signs enclose formulas, unless all of a line's belong to prices. */
+const hasOnlyPrices = (text: string): boolean =>
+  text.includes('$') && !/[\\$]/.test(text.replace(PRICE, ''));
+
+const withoutMarkup = (text: string, keepsDollars: boolean): string =>
+  (/[\\$]/.test(text) && !keepsDollars ? withoutLatex(text) : text)
     .replace(/<br ?\/?>/gi, '; ')
     .replace(/(?<![\w*])\*(\w+(?:\(\w+\))?)\*(?![\w*])/g, ' $1 ')
     .replace(/&nbsp;/g, ' ')
     .replace(/<\/?(?:sub|b|i|code|strong|em)>/g, '')
     .replace(TRAILING_COMMENT, spaces)
-    .replace(/^[ >]{0,20}>|\*\*|[`$]/g, spaces)
+    .replace(/^[ >]{0,20}>|\*\*|`/g, spaces)
+    .replace(/\$/g, keepsDollars ? '$$' : ' ')
     .replace(/[│┃║¦]/g, '|')
     .replace(/[━═]/g, '─')
     // The ends of a bar may be drawn as dots.
@@ -68,7 +77,7 @@ const withoutMarkup = (text: string): string =>
 export const isDashes = (text: string): boolean => /^[-_=─\s]+$/.test(text);
 
 /** Splits a text into lines, without front matter, fences, comments and blank lines. */
-export const splitLines = (raw: string): readonly Line[] => {
+export const splitLines = (raw: string, keepsPrices = false): readonly Line[] => {
   const hasSemicolonHeading = /^[^;\n()]{0,40}(?:;[^;\s()][^;\n()]{0,40}){1,100}$/m.test(
     raw
       .slice(0, 10_000)
@@ -76,7 +85,7 @@ export const splitLines = (raw: string): readonly Line[] => {
       .replace(/; (?=[TP]\d)/g, ';'),
   );
   return normalizePunctuation(
-    normalizeSpaces(blankFrontMatter(normalizeLineBreaks(normalizeLetters(raw)))),
+    normalizeSpaces(blankFrontMatter(normalizeLineBreaks(normalizeLetters(raw.normalize('NFC'))))),
   )
     .split('\n')
     .flatMap((line, index) => {
@@ -86,7 +95,10 @@ export const splitLines = (raw: string): readonly Line[] => {
         (hasSemicolonHeading && /^\s*;(?!;* \p{L}+ \p{L}{2})/u.test(line));
       const isComment = isCommentLine(line) && !isDashes(line) && !isRow;
       if (isFence(line) || isComment) return [];
-      return line.split('\\\\').map((row) => ({ number: index + 1, text: withoutMarkup(row) }));
+      return line.split('\\\\').map((row) => ({
+        number: index + 1,
+        text: withoutMarkup(row, keepsPrices && hasOnlyPrices(row)),
+      }));
     })
     .filter(({ text }) => text.trim() !== '');
 };

@@ -205,7 +205,7 @@ const historyOf = (
 
 /** Returns the table that `readNotation` would read, even if its cells have mistakes. */
 export const findHistoryTable = (text: string, corrections: TableCorrections): Table | null => {
-  const lines = splitLines(text).filter((line) => !statesInitialValue(line));
+  const lines = splitLines(text, true).filter((line) => !statesInitialValue(line));
   return hasEvents(lines) ? null : findTable(lines, historyDialect(lines), corrections);
 };
 
@@ -226,7 +226,7 @@ export const readNotation = (text: string, corrections: TableCorrections = {}): 
       1,
       `a table or drawing can have up to ${MAX_CHARACTERS} characters, not ${text.length}; use EDN or JSON for a longer history`,
     );
-  const all = splitLines(text);
+  const all = splitLines(text, true);
   const lines = all.filter((line) => !statesInitialValue(line));
   const layout = readLayout(lines, corrections);
   const { intervals, timing } = layout;

@@ -27,7 +27,7 @@ const operationsIn = (text: string, cell: Cell): readonly TypedOperation[] => {
       cell,
       `${excerpt(text)} does not extend an operation, since a cell is one time slot; draw a longer one as in "P1: |--W(x)1--|"`,
     );
-  const { operations, rest } = scanOperations(text);
+  const { operations, rest } = scanOperations(text.replaceAll('$', ' '));
   const column = rest.search(/[^\s,;]/);
   if (column >= 0) throw new BadCell(cell, describeStray(rest.slice(column)));
   return operations;
@@ -135,21 +135,17 @@ const joinEvents = (entries: readonly Entry[]): readonly Entry[] => {
 };
 
 const WORD = new RegExp(`^${VALUE}$`, 'u');
-/** Words or pictures, without the signs with which a cell could hold an assignment or a remark. */
-const PHRASE = /^(?=.*[\p{L}\p{So}])[^="()[\]]+$/u;
 
-/** Returns the written values that only a cell of their own can hold without quotes, such as `green tea`. */
-const findPhrases = (entries: readonly Entry[]): ReadonlySet<string> =>
+/** Returns the contents of the writes' value cells. */
+const listWritten = (entries: readonly Entry[]): ReadonlySet<string> =>
   new Set(
-    entries
-      .flatMap(({ fields: { key, value }, operation }) =>
-        key && value && !READ.test(operation.text) ? value.text : [],
-      )
-      .filter((text) => PHRASE.test(text) && !WORD.test(text)),
+    entries.flatMap(({ fields: { value }, operation }) =>
+      value && !READ.test(operation.text) ? value.text : [],
+    ),
   );
 
 /** Puts an operation together from the cells of its row. */
-const readOperations = (entry: Entry, phrases: ReadonlySet<string>): readonly TypedOperation[] => {
+const readOperations = (entry: Entry, written: ReadonlySet<string>): readonly TypedOperation[] => {
   const { key, result, status, value } = entry.fields;
   const text = entry.operation.text.replace(/^:/, '');
   const isSwap = SWAP.test(text);
@@ -159,11 +155,25 @@ const readOperations = (entry: Entry, phrases: ReadonlySet<string>): readonly Ty
   const given =
     value && !(READ.test(text) && returned && readValue(value.text) === null) ? value.text : '';
   const isRead = READ.test(text);
-  const phrase = isRead && given === '' ? returned : given;
-  if (key && isVerb(text) && phrases.has(phrase) && (returned === '' || returned === phrase)) {
-    const typed = `${text}(${key.text},"${phrase}")`;
+  const data = isRead && given === '' ? returned : given;
+  if (key && isVerb(text) && data !== '' && (returned === '' || returned === data)) {
+    const typed = `${text}(${key.text},${data})`;
     const place = { text: typed, subscript: undefined, from: 0, to: typed.length - 1 };
-    return [{ ...place, kind: isRead ? 'read' : 'write', key: key.text, value: phrase }];
+    if (WORD.test(data) || written.has(data))
+      return [
+        {
+          ...place,
+          kind: isRead ? 'read' : 'write',
+          key: key.text,
+          value: WORD.test(data) ? readValue(data) : data,
+        },
+      ];
+    // A remark beside a result, as in `1 (stale)`, must not become a value that nobody wrote.
+    if (given !== '' || scanOperations(`R(x) ${data.replace('$', '')}`).rest.search(/[^\s,;]/) >= 0)
+      throw new BadCell(
+        (given === '' ? result : value) ?? key,
+        `no row writes ${excerpt(data)}; give only the value that the read returned, or put it in single quotes`,
+      );
   }
   const isStated =
     given !== '' &&
@@ -183,11 +193,11 @@ const readOperations = (entry: Entry, phrases: ReadonlySet<string>): readonly Ty
   });
 };
 
-const intervalsOf = (entry: Entry, phrases: ReadonlySet<string>): readonly Interval[] => {
+const intervalsOf = (entry: Entry, written: ReadonlySet<string>): readonly Interval[] => {
   const { end, fields, operation: cell, owner, period, start } = entry;
   const status = statusOf(entry);
   if (status === 'fail' || (status !== 'ok' && READ.test(cell.text))) return [];
-  return readOperations(entry, phrases).map((operation) => {
+  return readOperations(entry, written).map((operation) => {
     if (owner === '' && operation.subscript === undefined)
       throw new BadCell(
         cell,
@@ -258,8 +268,8 @@ export const readTable = (table: Table, dialect: Dialect): Layout => {
     return { ...layout, prose, ignored };
   }
   checkRepeatedNames(table);
-  const phrases = findPhrases(entries);
-  const read = entries.map((entry) => intervalsOf(entry, phrases));
+  const written = listWritten(entries);
+  const read = entries.map((entry) => intervalsOf(entry, written));
   const [omitted, ...others] = entries.filter((_, index) => read[index]?.length === 0);
   if (omitted)
     ignored.push(
