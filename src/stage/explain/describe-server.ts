@@ -1,12 +1,10 @@
 import { isOrdinaryRole } from '../../kit/figures/roles.ts';
-import { formatTruncatedList } from '../../kit/presentation/words.ts';
+import { formatServers } from '../../kit/presentation/words.ts';
 import { roleIdOf } from '../../narration/cluster.ts';
 import { uncapitalised } from '../../scenario/wording.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { staleness } from '../appearance.ts';
 import type { StageView } from '../stage-view.ts';
-
-const MAX_LISTED = 3;
 
 /** Words a role or a passing state so that it can follow “is”: `the leader`, `in the state “Prepared”`. */
 const formatRole = (
@@ -36,7 +34,7 @@ const describeReach = ({ outlooks }: StageView, id: NodeId): string => {
   const others = side.part.servers.filter((each) => each !== id);
   return others.length === 0
     ? ', cut off from the other servers'
-    : `, on the side of ${formatTruncatedList(others, MAX_LISTED)}`;
+    : `, on the side of ${formatServers(others)}`;
 };
 
 /** Describes a server's state in one sentence. It says only what the stage draws, so it answers no question. */

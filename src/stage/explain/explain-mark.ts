@@ -1,4 +1,4 @@
-import { formatTruncatedList } from '../../kit/presentation/words.ts';
+import { formatServers } from '../../kit/presentation/words.ts';
 import { lossText } from '../../narration/text.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
@@ -31,8 +31,6 @@ export type Mark =
     }
   | { readonly kind: 'message'; readonly message: MessageInFlight }
   | { readonly kind: 'loss'; readonly loss: Loss };
-
-const MAX_LISTED = 5;
 
 const QUORUM_STATES = {
   gathering: 'counted so far towards a quorum',
@@ -70,7 +68,7 @@ const explainHeading = ({ outlooks }: StageView, node: NodeId): string | null =>
   if (side === undefined) return null;
   const subject =
     outlooks.length > 1
-      ? `A partition separates ${formatTruncatedList(side.part.servers, MAX_LISTED)} from the other servers; “${side.sentence}” counts this side’s`
+      ? `A partition separates ${formatServers(side.part.servers)} from the other servers; “${side.sentence}” counts this side’s`
       : `“${side.sentence}” counts the cluster’s`;
   return `${subject} running servers, and says what they can still do.`;
 };
@@ -117,7 +115,7 @@ export const explainMark = (
     case 'key':
       return `The hash of ${mark.text} falls here on the ring, and the servers along the dark arc are responsible for it.`;
     case 'quorum': {
-      const shape = `This shape surrounds ${formatTruncatedList(mark.members, MAX_LISTED)}`;
+      const shape = `This shape surrounds ${formatServers(mark.members)}`;
       return mark.state === 'example'
         ? `${shape}, to show a group or a possible quorum before anything is decided.`
         : withMeaning(`${shape}, ${QUORUM_STATES[mark.state]}`, define(definitions, 'quorum'));

@@ -22,14 +22,16 @@ const isInShape = (shape: SVGPathElement, { x, y }: Point): boolean => {
 export const findMarkElement = (scene: Element, target: Element, point: Point): Element | null => {
   // A message in flight has its own card.
   if (target.closest('[data-message], [data-crowd]')) return null;
-  const passive = target.closest('[data-node]') ? '[data-tagged], [data-in-both]' : CLICK_THROUGH;
+  const node = target.closest('[data-node]');
+  const passive = node ? '[data-tagged], [data-in-both]' : CLICK_THROUGH;
+  // A quorum of one lies under its server's invisible halo, and under the paths to its role and row.
+  const isOnDisc = node !== null && !target.matches('[role="button"], path');
+  const shapes = isOnDisc ? [] : scene.querySelectorAll<SVGPathElement>('path[data-members]');
   return (
     [...scene.querySelectorAll(passive)].findLast((each) => isNear(each, point)) ??
-    target.closest('[data-mark], [data-tip], [data-node]') ??
-    [...scene.querySelectorAll<SVGPathElement>('path[data-members]')].findLast((each) =>
-      isInShape(each, point),
-    ) ??
-    null
+    target.closest('[data-mark], [data-tip]') ??
+    [...shapes].findLast((each) => isInShape(each, point)) ??
+    node
   );
 };
 
