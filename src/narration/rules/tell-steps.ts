@@ -1,7 +1,9 @@
 import { groupBy } from '../../check/replicas/difference.ts';
 import type { Subject } from '../../scenario/stories/subject.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
+import { scriptEntryOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type Clause, listClauses } from '../episodes/account-clauses.ts';
 import { foldClauses, formatClauses } from '../episodes/fold-clauses.ts';
@@ -31,6 +33,26 @@ const listCited = (clauses: readonly Clause[], { nodes }: Breach): readonly Clau
 
 /** Actions and results explain each other, so they rank alike, above the steps between them. */
 const rankOf = ({ content, isResult }: Clause): number => Number(isResult || 'action' in content);
+
+/** Whether an action only waits for a message, and another clause tells it when it finds one. */
+const isToldAgain = (
+  { interventions }: Run,
+  { event }: Clause,
+  told: readonly Clause[],
+): boolean => {
+  const waiting = interventions.find(({ index }) => index === event)?.entry;
+  return (
+    waiting !== undefined &&
+    'message' in waiting.intervention &&
+    interventions.some(
+      (later) =>
+        later.index > event &&
+        !isSameValue(later.entry, waiting) &&
+        isSameValue(scriptEntryOf(later), waiting) &&
+        told.some((each) => each.event === later.index),
+    )
+  );
+};
 
 /** Tells the steps of a finished run that lead to a breach, between the captions and violations that it already has. */
 export const tellSteps = async (
@@ -69,7 +91,7 @@ export const tellSteps = async (
       .slice(0, MAX_CLAUSES_PER_INSTANT)
       .flat(),
   );
-  const clauses = all.filter((each) => told.includes(each));
+  const clauses = all.filter((each) => told.includes(each) && !isToldAgain(run, each, told));
   const breaksMicros = [...captionsMicros, ...violationsMicros]
     .flatMap((micros) => [micros, micros + 1])
     .flatMap((micros) => clauses.findLast(({ atMicros }) => atMicros < micros)?.atMicros ?? []);

@@ -12,6 +12,8 @@ export interface Commentary {
   readonly closing: string | null;
   /** Set if the stops explain a failure, so that they are numbered with the written ones. */
   readonly isAccount?: boolean;
+  /** Set if the stops tell the violations that matter, so that no other interrupts the story. */
+  readonly selectsViolations?: boolean;
 }
 
 const commentaries = new WeakMap<Scenario, Commentary | Promise<void>>();
@@ -90,9 +92,14 @@ const stopOfViolation = (finding: Finding): StoryStop => {
   return stop;
 };
 
+/** Returns whether a story tells only the violations that its commentary has chosen. */
+export const selectsViolations = (run: Run): boolean =>
+  commentaryOf(run)?.selectsViolations === true;
+
 /** Merges a story's written stops with its commentary and the violations found so far. */
 export const withAddedStops = (run: Run, written: readonly StoryStop[]): readonly StoryStop[] => {
-  const added = [...(commentaryOf(run)?.stops ?? []), ...run.broken.map(stopOfViolation)].filter(
+  const findings = selectsViolations(run) ? [] : run.broken;
+  const added = [...(commentaryOf(run)?.stops ?? []), ...findings.map(stopOfViolation)].filter(
     ({ atMicros }) => atMicros < run.scenario.untilMicros,
   );
   if (added.length === 0 || written.length === 0) return written;

@@ -6,6 +6,7 @@ import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { session } from '../store.ts';
 import { withAddedStops } from './added-stops.ts';
+import { computeCommentary } from './commentary.ts';
 import { story } from './story.ts';
 import { lastStopUpTo, storyPositionOf } from './story-state.ts';
 
@@ -60,4 +61,16 @@ it.each([
   expect(violated).not.toEqual([]);
   for (const { atMicros, sentence } of violated) expect(texts.get(atMicros)).toContain(sentence);
   expect([0, ...texts.keys()]).toEqual(expect.arrayContaining(timesOf(written)));
+});
+
+const tellWithout = async (rule: string): Promise<string> => {
+  const protocol = await loadProtocol(rule.split('/')[0]);
+  const entry = protocol.ruleScenarios().find((each) => each.rule === rule);
+  const { stops } = await computeCommentary(protocol, counterexampleOf(protocol, entry));
+  return stops.map(({ text }) => text).join(' ');
+};
+
+it('tells what a Byzantine server sends, and not what its honest handler meant to', async () => {
+  expect(await tellWithout('pbft/check-new-view')).not.toContain('carrying over x=1');
+  expect(await tellWithout('byzantine-generals/deadline')).toMatch(/sends .*retreat[^”]*” to n3/);
 });

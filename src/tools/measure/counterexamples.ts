@@ -1,13 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { findRuleStep } from '../../narration/rules.ts';
 import { counterexampleOf } from '../../scenario/stories/counterexample.ts';
-import { stopsOf } from '../../scenario/stories/story-stops.ts';
-import { shownStopsOf } from '../../session/story/changed-story.ts';
 import type { Counterexamples } from '../../session/story/rule-account.ts';
+import { listTrueCaptions } from '../../session/story/true-captions.ts';
 import type { RuleScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import type { Caption } from '../../sim/scenario/scenario.ts';
 
 /** A protocol's `teaching/without-rule.json`: by rule, captions by their time in milliseconds. */
 type Written = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -18,17 +16,6 @@ const readWritten = ({ id, rules }: Protocol): Written => {
   const unknown = Object.keys(written).find((rule) => rules.every((each) => each.id !== rule));
   if (unknown) throw new Error(`${id}'s without-rule.json names the unknown rule "${unknown}".`);
   return written;
-};
-
-/** Returns those captions of a story that is told with its rule on which stay true without it. */
-const listTrueCaptions = (protocol: Protocol, entry: RuleScenario): readonly Caption[] => {
-  const bare = counterexampleOf(protocol, entry);
-  const { captions = [] } = entry.scenario;
-  if (bare.captions) return [];
-  const shown = shownStopsOf(protocol, { ...bare, captions });
-  return stopsOf(captions)
-    .filter(({ awaits, text }, index) => !awaits && shown[index]?.text === text)
-    .map(({ atMicros, text }) => ({ atMicros, text }));
 };
 
 /** Finds the captions that each rule's counterexample gains: those that stay true, and its deciding step, written or found. */

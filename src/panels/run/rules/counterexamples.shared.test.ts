@@ -4,6 +4,7 @@ import { formatViolation } from '../../../narration/text.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
 import { session } from '../../../session/store.ts';
+import { withAddedStops } from '../../../session/story/added-stops.ts';
 import { story } from '../../../session/story/story.ts';
 import { propertyNameOf } from '../../../session/verdicts/criteria.ts';
 import { withoutAssumption } from '../../../sim/protocol/assumptions.ts';
@@ -56,14 +57,14 @@ export const tests: SharedTests = (protocol) => {
       expect(after).toHaveLength(1);
       expect(before).toContain('Without the rule, ');
       expect(told).not.toContain('The guarantee does not apply');
+      expect(told).not.toMatch(/This setup allows that|would not do that here/);
+      const announced = withAddedStops(run, written).filter(({ pausesPlay }) => pausesPlay);
+      expect(announced.length).toBeLessThanOrEqual(2);
       const positions = seen.flatMap(({ position }) => (position >= 0 ? position : []));
       expect(positions).toEqual([...positions.keys()]);
       expect(seen.at(-1)).toMatchObject({ kind: 'end', count: positions.length, hasRuleOff: true });
       expect([0, ...seen.map((each) => each.atMicros)]).toEqual(
-        expect.arrayContaining([
-          atMicros ?? 0,
-          ...[...written, ...run.broken].map((each) => each.atMicros),
-        ]),
+        expect.arrayContaining([atMicros ?? 0, ...written.map((each) => each.atMicros)]),
       );
       for (const stop of seen.filter(({ position }) => position >= 0).reverse()) {
         if (stop.isAtStop) expect(stop.text).toBe(written[stop.index].text);

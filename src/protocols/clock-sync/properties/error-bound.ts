@@ -100,7 +100,7 @@ export const watchErrorBound: Monitor['watch'] = countingCases(
       if (Math.abs(estimateMicros - trueMicros) <= boundMicros) return null;
       const found = violation(
         [to, from],
-        `${to} estimates ${from}’s offset as ${formatOffset(estimateMicros)} ± ${formatMillis(boundMicros)}, but it is ${formatOffset(trueMicros)}.`,
+        `${to} estimates ${from}’s offset as ${formatOffset(estimateMicros)}, but it is ${formatOffset(trueMicros)}. The error should be at most ${formatMillis(boundMicros)}.`,
       );
       return Math.min(outMicros, backMicros) < values.minDelay
         ? { ...found, assumption: TOO_FAST }
