@@ -3,7 +3,6 @@ import { formatServers } from '../../kit/presentation/words.ts';
 import { roleIdOf } from '../../narration/cluster.ts';
 import { uncapitalised } from '../../scenario/wording.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { staleness } from '../appearance.ts';
 import type { StageView } from '../stage-view.ts';
 
 /** Words a role or a passing state so that it can follow “is”: `the leader`, `in the state “Prepared”`. */
@@ -23,10 +22,6 @@ const formatRole = (
   const isOnly = alike.length === 1 && !isOrdinaryRole(protocol, role);
   return `${isOnly ? 'the' : /^[aeio]/i.test(role) ? 'an' : 'a'} ${uncapitalised(role)}`;
 };
-
-/** Returns whether a server acts as a leader although a majority has moved on. */
-export const isStale = ({ protocol, summary: { servers } }: StageView, id: NodeId): boolean =>
-  servers.some((each) => each.id === id && staleness(each.description, servers, protocol) !== '');
 
 const describeReach = ({ outlooks }: StageView, id: NodeId): string => {
   const side = outlooks.find(({ part }) => part.servers.includes(id));
@@ -48,8 +43,8 @@ export const describeServer = (view: StageView, id: NodeId): string | null => {
   const role = formatRole(view, server.holdings.role ?? server.description.role, look.epoch);
   const epoch = look.epoch === null ? '' : ` in ${view.protocol.epochWord} ${look.epoch}`;
   if (look.traitor) return `${id} is ${role}${epoch}, but is Byzantine: it may lie or stay silent.`;
-  if (isStale(view, id))
-    return `${id} believes that it is ${role}${epoch}, but a majority has moved on.`;
+  if (look.isStale)
+    return `${id} believes that it is ${role}${epoch}, but too many servers have moved on.`;
   const standing = look.standing && look.standing !== 'voter' ? ` (${look.standing})` : '';
   return `${id} is ${role}${standing}${epoch}${describeReach(view, id)}.`;
 };

@@ -5,7 +5,7 @@ import type { MessageInFlight } from '../../sim/run/record.ts';
 import type { Loss, StageView } from '../stage-view.ts';
 import { type Definitions, define, defineMessage } from './definitions.ts';
 import { describeMessagePurpose } from './describe-message.ts';
-import { describeServer, isStale } from './describe-server.ts';
+import { describeServer } from './describe-server.ts';
 
 /** A mark on the stage, with the facts that identify it. `text` is what is written on it. */
 export type Mark =
@@ -49,7 +49,7 @@ const explainRole = (
 ): string | null => {
   const look = view.nodes.get(node);
   const meaning = define(definitions, text);
-  const isUnusual = look?.status !== 'up' || look.traitor || isStale(view, node);
+  const isUnusual = look?.status !== 'up' || look.traitor || look.isStale;
   return isUnusual || meaning === undefined
     ? describeServer(view, node)
     : withMeaning(`${text} (${node})`, meaning);
