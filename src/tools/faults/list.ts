@@ -15,7 +15,6 @@ const network = inFile(
   'src/sim/world/world.test',
   'src/sim/world/surroundings',
 );
-const scenario = inFile('src/sim/scenario/scenario.ts', 'src/sim/world/surroundings');
 const fingerprint = inFile('src/sim/world/network.ts', 'src/sim/world/fingerprint');
 const hash = inFile('src/sim/run/fingerprint.ts', 'src/sim/run/fingerprint.test');
 const step = inFile(
@@ -416,10 +415,10 @@ export const faults: readonly Fault[] = [
     'draw(node.timerKey ^ JITTER_STREAM, node.jitterDraws++)',
     'draw(node.timerKey, node.timerDraws++)',
   ),
-  scenario(
+  inFile('src/sim/scenario/regions.ts', 'src/sim/world/surroundings')(
     'regions taken the wrong way round',
-    '[regionOf(from)]?.[regionOf(to)]',
-    '[regionOf(to)]?.[regionOf(from)]',
+    '[regionIndexOf(regions, from)]?.[regionIndexOf(regions, to)]',
+    '[regionIndexOf(regions, to)]?.[regionIndexOf(regions, from)]',
   ),
   network(
     'a latency distribution ignores its minimum',
