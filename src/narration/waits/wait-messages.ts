@@ -98,7 +98,7 @@ const timesOf = (
     status: end === undefined ? 'in-flight' : end.kind === 'deliver' ? 'delivered' : 'lost',
     fromMicros: Math.min(departureMicrosOf(message), toMicros),
     toMicros,
-    progress: fractionTravelled(message, toMicros),
+    progress: end?.kind === 'deliver' ? 1 : fractionTravelled(message, toMicros),
   };
 };
 

@@ -10,6 +10,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 export type SeededSearch =
   | 'guarantees'
   | 'copies'
+  | 'waits'
   | 'results'
   | 'holders'
   | 'settledFates'
