@@ -19,6 +19,7 @@ export const startOnMatrix = async (
   changes: Partial<Scenario>,
 ): Promise<Run> => {
   const protocol = await loadProtocol(id);
+  if (protocol === null) throw new Error(`There is no protocol ${id}.`);
   const { positions: _positions, ...scenario } = { ...freePlayOf(protocol).scenario, ...changes };
   const ids = [...serverIds(scenario), 'c1', 'c2'];
   const regions = {
