@@ -1,21 +1,13 @@
 import { FREE_PLAY_TITLE, isFreePlay, isPrepared } from '../protocols/free-play.ts';
 import type { FreePlayExperiment } from '../sim/protocol/free-play.ts';
 import type { FreePlayOrigin, Scenario } from '../sim/scenario/scenario.ts';
-import { slugOf } from '../text/slug.ts';
+import { experimentId } from './experiment-id.ts';
 import { REAL_SYSTEMS } from './real-systems.ts';
 
 /** The IDs of a run of free play, and the title that words them: `Free play (etcd): Crash the leader`. */
 type Label = Required<Pick<Scenario, 'title' | 'freePlay'>>;
 
 type Setup = Pick<Scenario, 'freePlay'>;
-
-/** Returns the ID by which links and files name an experiment. */
-export const experimentId = ({ id, title }: Pick<FreePlayExperiment, 'id' | 'title'>): string =>
-  id ?? slugOf(title);
-
-/** Returns whether a scenario began with this experiment. */
-export const beganWith = (scenario: Scenario, experiment: FreePlayExperiment): boolean =>
-  scenario.freePlay?.experiment === experimentId(experiment);
 
 /** Labels free play that keeps the real system of a setup, and may begin with an experiment or a case. */
 export const labelFreePlay = (

@@ -1,4 +1,4 @@
-import { beganWith } from '../../scenario/free-play-label.ts';
+import { beganWith } from '../../scenario/experiment-id.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { FreePlayExperiment, UserTurn } from '../../sim/protocol/free-play.ts';

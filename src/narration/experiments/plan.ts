@@ -1,5 +1,6 @@
 import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
-import { beganWith, labelExperiment } from '../../scenario/free-play-label.ts';
+import { beganWith } from '../../scenario/experiment-id.ts';
+import { labelExperiment } from '../../scenario/free-play-label.ts';
 import { findSystem, systemSetupOf } from '../../scenario/real-systems.ts';
 import type { FreePlayExperiment } from '../../sim/protocol/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';

@@ -1,7 +1,7 @@
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import { loadExperiments, setUpExperiment } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
-import { experimentId } from '../../scenario/free-play-label.ts';
+import { experimentId } from '../../scenario/experiment-id.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';

@@ -4,58 +4,25 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import type { PairPictures } from '../../analyse/paired/PairDialog.tsx';
 import { LazyLibrary } from '../../learn/library/LazyLibrary.tsx';
 
-// Dialogs load on first use.
-const HuntDialog = lazyComponent(
-  async () => (await import('../../analyse/hunt/HuntDialog.tsx')).default,
-);
-const BranchesPopover = lazyComponent(
-  async () => (await import('../../run/branches/BranchesPopover.tsx')).default,
-);
-const PairDialog = lazyComponent(
-  async () => (await import('../../analyse/paired/PairDialog.tsx')).PairDialog,
-);
-const WhyDialog = lazyComponent(
-  async () => (await import('../../inspect/verdicts/WhyDialog.tsx')).WhyDialog,
-);
 const KeysDialog = lazyComponent(async () => (await import('./KeysDialog.tsx')).default);
-const OperationDialog = lazyComponent(async () => (await import('./OperationDialog.tsx')).default);
-const RunSettings = lazyComponent(
-  async () => (await import('../settings/RunSettings.tsx')).default,
-);
-const RulesDialog = lazyComponent(
-  async () => (await import('../../run/rules/RulesDialog.tsx')).RulesDialog,
-);
-const SharePopover = lazyComponent(
-  async () => (await import('../../author/share/SharePopover.tsx')).default,
-);
 
-/** Renders the dialogs that any cluster on the page can open. */
-export const ClusterDialogs = () => {
-  const dialog = useSession((state) => state.dialog);
-  const isDrafting = useSession((state) => state.draft !== null);
-  return (
-    <>
-      {dialog === 'settings' && <RunSettings />}
-      {dialog === 'rules' && <RulesDialog />}
-      {isDrafting && <OperationDialog />}
-    </>
-  );
-};
+/** Even the list of their files is too long for the first frame. */
+const RunDialogs = lazyComponent(async () => (await import('./RunDialogs.tsx')).RunDialogs);
+
+/** The dialogs that any cluster on the page can open. */
+export const ClusterDialogs = lazyComponent(
+  async () => (await import('./RunDialogs.tsx')).ClusterDialogs,
+);
 
 /** Renders the open dialog. */
 export const Dialogs = (pictures: PairPictures) => {
   const dialog = useSession((state) => state.dialog);
-  const pair = useSession((state) => state.compared);
+  const hasRun = useSession(({ compared, run }) => run !== null || compared !== null);
   return (
     <>
-      {dialog === 'branches' && <BranchesPopover />}
-      {dialog === 'hunt' && <HuntDialog />}
-      {dialog === 'why' && <WhyDialog />}
       {dialog === 'keys' && <KeysDialog />}
       {!standalone && <LazyLibrary />}
-      {dialog === 'share' && <SharePopover />}
-      {pair && <PairDialog pair={pair} {...pictures} />}
-      <ClusterDialogs />
+      {hasRun && <RunDialogs {...pictures} />}
     </>
   );
 };
