@@ -52,12 +52,12 @@ it.each(
   }
 });
 
-it('begins before the first action, and leaves the reader’s actions to Undo', async () => {
+it('begins at the first action, and leaves the reader’s actions to Undo', async () => {
   const { run, session } = await openShared('raft', 1);
   toggleCrash(session);
   const { script } = run().scenario;
   watchSharedRun(session);
-  expect(run().nowMicros).toBeLessThan(script[0]!.atMicros);
+  expect(run().nowMicros).toBe(script[0]!.atMicros);
   session.undo();
   expect(run().scenario.script).toEqual(script);
 });
