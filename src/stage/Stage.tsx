@@ -87,7 +87,7 @@ export const Stage = ({
     >
       <StageDescription hasHeading={!isPicture} name={name} />
       {size !== null && hasWorld && (
-        <div inert={isPicture}>
+        <div inert={isPicture} data-picture={isPicture || undefined}>
           <Scene
             pixels={size}
             head={head === null ? null : (headSize ?? NO_SIZE)}

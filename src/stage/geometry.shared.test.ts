@@ -55,11 +55,16 @@ const nodeFaults = ({ layout, members }: Picture, { scenario }: Run): readonly s
 };
 
 const partitionFaults = (
-  { layout: whole, homes, members, widths }: Picture,
+  { frame, layout: whole, homes, members, widths }: Picture,
   parts: readonly NetworkComponent[],
   run: Run,
 ): readonly string[] => {
-  const layout = gatherClients(whole, parts, Object.keys(run.scenario.positions ?? {}), []);
+  const layout = gatherClients(
+    whole,
+    parts,
+    Object.keys(run.scenario.positions ?? {}),
+    frame.covered,
+  );
   const zones = partitionZones(layout, parts, [], homes);
   if (zones === null) return [];
   const routed = withLinksInZones(layout, parts, zones);

@@ -30,25 +30,3 @@ export const homeServers = (
     }),
   );
 };
-
-/** For each client that was added during a partition, the nodes on its side at that time. */
-export type JoinedSides = Readonly<Record<NodeId, readonly NodeId[]>>;
-
-/** Returns the side on which each added client made its first request. */
-export const joinedSides = ({
-  clients,
-  script,
-}: Pick<Scenario, 'clients' | 'script'>): JoinedSides =>
-  Object.fromEntries(
-    clients.flatMap(({ byHand }, index) => {
-      if (!byHand) return [];
-      const id = `c${index + 1}`;
-      const first = script.findIndex(
-        ({ intervention }) => intervention.kind === 'operation' && intervention.client === id,
-      );
-      const before = script[first - 1]?.intervention;
-      const side =
-        before?.kind === 'partition' && before.groups.find((group) => group.includes(id));
-      return side ? [[id, side]] : [];
-    }),
-  );

@@ -25,6 +25,9 @@ const attributesOf = ({ isCondensed, part, size, text, width, x, y }: CardText) 
   ...(isCondensed && { textLength: width, lengthAdjust: 'spacingAndGlyphs' }),
 });
 
+/** A piece of text on a card. */
+export const CardLabel = (text: CardText) => <text {...attributesOf(text)} />;
+
 /** A value in the colour of its write. Pointing at it lights up the servers' copies. */
 const LinkedValue = ({ copy, text }: { readonly copy: Copy; readonly text: CardText }) => {
   const { color, isLit, onPointerEnter, onPointerLeave } = useCopy(copy);
@@ -44,11 +47,17 @@ interface CardScreenProps {
   readonly screen: ClientScreen;
   readonly queued: number;
   readonly place: ClientPlacement;
+  readonly showsRegion: boolean;
 }
 
 /** A client's last request or reply, and its state. */
-export const CardScreen = ({ screen: { card, copies, last }, queued, place }: CardScreenProps) => {
-  const { icon, texts } = layoutCard(last.client, card, queued, place);
+export const CardScreen = ({
+  screen: { card, copies, last },
+  queued,
+  place,
+  showsRegion,
+}: CardScreenProps) => {
+  const { icon, texts } = layoutCard(last.client, card, queued, place, showsRegion);
   return (
     <g className={styles['screen']} data-reply={card.state}>
       {texts.map((text) => {
@@ -57,7 +66,7 @@ export const CardScreen = ({ screen: { card, copies, last }, queued, place }: Ca
         return copy ? (
           <LinkedValue key={key} copy={copy} text={text} />
         ) : (
-          <text key={key} {...attributesOf(text)} />
+          <CardLabel key={key} {...text} />
         );
       })}
       {icon && (

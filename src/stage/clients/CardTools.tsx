@@ -4,11 +4,10 @@ import { cardOperations, sendFrom } from '../../session/actions/client-requests.
 import { useOwnSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { REQUEST_ICONS } from '../../ui/request-icons.ts';
-import { FULL_CARD } from '../layout/client-placement.ts';
 import styles from './ClientGlyph.module.css';
 import { TOOL_WIDTH } from './card-layout.ts';
 
-/** Write and Read in a full card's corner. The keyboard reaches the same commands in the client's menu. */
+/** Write and Read in a card's corner. The keyboard reaches the same commands in the client's menu. */
 export const CardTools = memo(({ client }: { readonly client: NodeId }) => {
   const own = useOwnSession();
   const protocol = useSession(({ run }) => run?.protocol);
@@ -23,7 +22,7 @@ export const CardTools = memo(({ client }: { readonly client: NodeId }) => {
     <g
       key={purpose}
       className={styles['tool']}
-      transform={`translate(${FULL_CARD.width - 2 - (tools.length - index) * TOOL_WIDTH} 2)`}
+      transform={`translate(${-2 - (tools.length - index) * TOOL_WIDTH} 0)`}
       data-tool={`${client} ${purpose}`}
       data-tip={`${named.label} from ${client}`}
       onClick={(event) => {

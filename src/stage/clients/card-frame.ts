@@ -1,9 +1,13 @@
-import { type ClientPlacement, cardOf } from '../layout/client-placement.ts';
+import { type ClientPlacement, cardOf, FULL_CARD } from '../layout/client-placement.ts';
 
 const HALO = 4;
 
+/** Returns whether a card has room for Write and Read. A strip gives that room to a region's name. */
+export const hasTools = ({ form, width }: ClientPlacement, showsRegion: boolean): boolean =>
+  form === 'full' || (width >= FULL_CARD.width && !showsRegion);
+
 /** Returns the attributes of the parts of a card that depend on its size. The prerendered frame is resized with them. */
-export const cardFrameOf = (place: ClientPlacement) => {
+export const cardFrameOf = (place: ClientPlacement, showsRegion = false) => {
   const { width, height } = cardOf(place);
   const around = (margin: number) => ({
     x: -width / 2 - margin,
@@ -14,10 +18,14 @@ export const cardFrameOf = (place: ClientPlacement) => {
   return {
     halo: around(HALO),
     card: around(0),
-    face: { transform: `translate(${-width / 2} ${-height / 2})`, 'data-form': place.words },
+    face: { transform: `translate(${-width / 2} ${-height / 2})`, 'data-form': place.form },
+    tools: {
+      transform: `translate(${width} ${place.form === 'full' ? 2 : 0})`,
+      'data-shown': hasTools(place, showsRegion),
+    },
     name: {
-      x: { full: 30, below: 7, beside: 7, none: 7 }[place.words],
-      y: place.words === 'full' ? 19 : 16,
+      x: place.form === 'full' ? 10 : 7,
+      y: place.form === 'full' ? 19 : 16,
     },
   };
 };

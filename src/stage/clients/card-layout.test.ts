@@ -1,14 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { cardOf, clientPlacement, FULL_CARD } from '../layout/client-placement.ts';
-import { layoutCard } from './card-layout.ts';
+import { CARD_SIZES, cardOf, clientPlacement } from '../layout/client-placement.ts';
+import { layoutCard, layoutRegion } from './card-layout.ts';
 
-const PLACES = Object.entries({
-  full: [FULL_CARD.width],
-  below: [122, 92, 70],
-  beside: [148],
-  none: [46],
-}).flatMap(([form, widths]) => widths.map((width) => clientPlacement({ x: 0, y: 0 }, form, width)));
+const PLACES = CARD_SIZES.map((size) => clientPlacement({ x: 0, y: 0 }, size));
 const READ = {
   subject: 'x',
   state: 'read',
@@ -52,19 +47,29 @@ it('keeps any text inside the card, legible and clear of other text', () => {
     earlier: fc.option(fc.record(data), { freq: 2 }),
   });
   fc.assert(
-    fc.property(cards, fc.constantFrom(...PLACES), fc.nat(2), (card, place, queued) => {
-      const { texts } = layoutCard('c1', { ...READ, ...card }, queued, place);
-      for (const each of texts) {
-        expect(each.text.isWellFormed()).toBe(true);
-        expect(each.size).toBeGreaterThanOrEqual(14);
-        expect(each.width).toBeGreaterThan(0);
-        expect(each.x + each.width).toBeLessThanOrEqual(place.width);
-        expect(each.y).toBeLessThan(cardOf(place).height);
-        expect(
-          texts.filter(({ x, y }) => y === each.y && x >= each.x && x < each.x + each.width - 1),
-        ).toEqual([each]);
-      }
-    }),
+    fc.property(
+      cards,
+      fc.constantFrom(...PLACES),
+      fc.nat(2),
+      fc.boolean(),
+      (card, place, queued, hasRegion) => {
+        const showsRegion = hasRegion && place !== PLACES.at(-1);
+        const texts = [
+          ...layoutCard('c1', { ...READ, ...card }, queued, place, showsRegion).texts,
+          ...(showsRegion ? [layoutRegion('c1', 'California', place)] : []),
+        ];
+        for (const each of texts) {
+          expect(each.text.isWellFormed()).toBe(true);
+          expect(each.size).toBeGreaterThanOrEqual(14);
+          expect(each.width).toBeGreaterThan(0);
+          expect(each.x + each.width).toBeLessThanOrEqual(place.width);
+          expect(each.y).toBeLessThan(cardOf(place).height);
+          expect(
+            texts.filter(({ x, y }) => y === each.y && x >= each.x && x < each.x + each.width - 1),
+          ).toEqual([each]);
+        }
+      },
+    ),
     { seed: 1, numRuns: 500 },
   );
 });

@@ -1,12 +1,12 @@
 import { type ClientCard, formatCardData } from '../../narration/results.ts';
 import { SMALL_TYPE, textWidth, wrapText } from '../labels/text-fit.ts';
-import type { ClientPlacement } from '../layout/client-placement.ts';
+import type { CardForm, ClientPlacement } from '../layout/client-placement.ts';
 import type { Point } from '../layout/geometry.ts';
-import { cardFrameOf } from './card-frame.ts';
+import { cardFrameOf, hasTools } from './card-frame.ts';
 
 /** A piece of text on a card, placed from the card's upper left corner. */
 export interface CardText extends Point {
-  readonly part: 'subject' | 'value' | 'divider' | 'earlier' | 'status';
+  readonly part: 'subject' | 'value' | 'divider' | 'earlier' | 'status' | 'region';
   readonly text: string;
   readonly size: number;
   readonly width: number;
@@ -32,9 +32,8 @@ export const TOOL_WIDTH = 26;
 /** For each form: its padding, its largest type, and the baselines of its value and status. */
 const FORMS = {
   full: { padding: 10, type: 22, valueY: 47, statusY: 71 },
-  below: { padding: 7, type: 18, valueY: 35, statusY: 53 },
-  beside: { padding: 7, type: 16, valueY: 17, statusY: 36 },
-  none: { padding: 3, type: SMALL_TYPE, valueY: 31, statusY: 16 },
+  compact: { padding: 7, type: 18, valueY: 35, statusY: 53 },
+  strip: { padding: 7, type: 16, valueY: 17, statusY: 36 },
 } as const;
 
 /** The baselines of a full card that needs two lines for its data. */
@@ -112,7 +111,7 @@ const wrapValues = (values: readonly string[], line: Line): readonly CardText[] 
 
 const placeData = (
   { earlier, subject, values: given }: ClientCard,
-  form: ClientPlacement['words'],
+  form: CardForm,
   head: Line,
   body: Line,
 ): readonly CardText[] => {
@@ -124,12 +123,12 @@ const placeData = (
     const key = placeText('subject', subject, { ...line, room });
     return [key, ...placeValues(values, indent(line, key.width + GAP), size)];
   };
-  if (form === 'none') return placeValues(values, body, type);
   const needed = plainWidth(subject) + GAP + valuesWidth(values);
-  if (form === 'beside')
+  if (form === 'strip')
     return needed <= MAX_CONDENSING * head.room
       ? inline(head, type)
       : placeValues(values, head, type);
+  if (form === 'compact' && head.room === 0) return inline(body, type);
   const [upper, lower] = TWO_LINES;
   if (earlier && needed <= MAX_CONDENSING * body.room)
     return form === 'full'
@@ -170,25 +169,46 @@ const statusChoices = (
   return state === 'unknown' ? [status, 'unknown'] : [status];
 };
 
+/** Returns the rest of the line on which a card has its client's name. */
+const headOf = (name: string, place: ClientPlacement, showsRegion: boolean): Line => {
+  const { form, width } = place;
+  const start = cardFrameOf(place).name;
+  const x = start.x + textWidth(name) + GAP;
+  return {
+    x,
+    y: start.y,
+    room: width - x - (hasTools(place, showsRegion) ? 2 * TOOL_WIDTH : FORMS[form].padding),
+  };
+};
+
+/** Returns the part of that line that a region takes. A strip also has its data there. */
+const regionRoom = ({ form }: ClientPlacement, { room }: Line): number =>
+  form === 'strip' ? room / 2 : room;
+
+/** Puts a client's region beside its name. */
+export const layoutRegion = (name: string, region: string, place: ClientPlacement): CardText => {
+  const head = headOf(name, place, true);
+  return placeText('region', region, { ...head, room: regionRoom(place, head) - GAP / 2 });
+};
+
 /** Lays out a client's card, given the number of requests that wait behind the one shown. */
 export const layoutCard = (
   name: string,
   card: ClientCard,
   queued: number,
   place: ClientPlacement,
+  showsRegion = false,
 ): CardLayout => {
-  const { width, words: form } = place;
+  const { width, form } = place;
   const { padding, statusY, valueY } = FORMS[form];
   const lineAt = (y: number): Line => ({ x: padding, y, room: width - 2 * padding });
-  const start = cardFrameOf(place).name;
-  const x = start.x + textWidth(name) + GAP;
-  const head = { x, y: start.y, room: width - x - (form === 'full' ? 2 * TOOL_WIDTH : padding) };
+  const rest = headOf(name, place, showsRegion);
+  const head = indent(rest, showsRegion ? regionRoom(place, rest) : 0);
   const data = placeData(card, form, head, lineAt(valueY)).filter(({ text }) => text !== '');
-  if (form === 'none') return { texts: data, icon: { x: width - ICON_WIDTH, y: statusY } };
   const line = lineAt(statusY);
   // This form has no line of its own for the earlier request.
   const after =
-    form === 'beside' && card.earlier && card.state === 'read' && !card.differsFrom && queued === 0
+    form === 'strip' && card.earlier && card.state === 'read' && !card.differsFrom && queued === 0
       ? [`after ${formatCardData(card.earlier)}`]
       : [];
   const choices = [...after, ...statusChoices(card, queued)];

@@ -1,47 +1,58 @@
 import { expect, it } from 'vitest';
-import { arrangeStage, plannedMembers } from './arrange-stage.ts';
-import { clientPlacement, nearestFreePlacement } from './client-placement.ts';
-import { boxesOverlap, distance } from './geometry.ts';
-import { planStage } from './stage-plan.ts';
+import { WINDOWS } from '../testing/screens.ts';
+import { arrangeStage, frameStage, plannedMembers } from './arrange-stage.ts';
+import { CARD_SIZES, SMALLEST_CARD } from './client-placement.ts';
+import { insideMargins } from './flanks.ts';
+import { boxesOverlap } from './geometry.ts';
+import { placeCard } from './place-cards.ts';
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
-const wide = { width: 1000, height: 500 };
 
-it.each([wide, { width: 760, height: 535 }, { width: 390, height: 551 }])(
-  'a client added during play stands in a gap next to its home server on a stage of $width × $height',
-  (size) => {
-    for (const home of servers) {
-      const plan = arrangeStage(
-        {
-          planned: { servers, clients: ['c1'] },
-          clients: ['c1', 'c2'],
-          homes: new Map([
-            ['c1', 'n3'],
-            ['c2', home],
-          ]),
-          positions: {},
-        },
-        { size, scale: 1, covered: [] },
-      );
-      const { point } = plan.clients.get('c2')!;
-      const nearest = [...plan.servers].toSorted(
-        (a, b) => distance(a[1], point) - distance(b[1], point),
-      );
-      expect(nearest.slice(0, 2).map(([id]) => id)).toContain(home);
+const cardsOf = ({ isPresenting, pixels }, count: number, planned: readonly string[]) => {
+  const ids = Array.from({ length: count }, (_, index) => `n${index + 1}`);
+  const homes = new Map(Object.entries({ c1: 'n2', c2: 'n2' }));
+  const nodes = {
+    planned: { servers: ids, clients: planned },
+    clients: ['c1', 'c2'],
+    homes,
+    positions: {},
+  };
+  const frame = frameStage(pixels, nodes, { hasOverlay: false, isPresenting });
+  return [...arrangeStage(nodes, frame).clients.values()].map(({ form, point, width }) => ({
+    form,
+    width,
+    isLeft: 2 * point.x < frame.size.width,
+  }));
+};
+
+it.each(WINDOWS)(
+  'two clients of one server have equal cards, one on each flank, at $name',
+  (screen) => {
+    for (let count = 2; count <= 9; count++) {
+      const [one, other] = cardsOf(screen, count, ['c1', 'c2']);
+      expect(other, `${count} servers`).toEqual({ ...one, isLeft: !one.isLeft });
+      expect(one.width).toBeGreaterThan(SMALLEST_CARD.width);
     }
   },
 );
 
-it('clients keep their labels on a phone', () => {
-  const { clients } = planStage(servers, ['c1', 'c2'], { width: 390, height: 430 });
-  expect([...clients.values()].map(({ words }) => words)).not.toContain('none');
-});
+it.each(WINDOWS.slice(0, 2))(
+  'a client added during play gets a full card on the empty flank at $name',
+  (screen) => {
+    expect(cardsOf(screen, 5, ['c1'])).toMatchObject([
+      { form: 'full', isLeft: false },
+      { form: 'full', isLeft: true },
+    ]);
+  },
+);
 
-it('a client moves only to avoid an obstacle', () => {
-  const wanted = clientPlacement({ x: 500, y: 250 }, 'below', 112);
-  expect(nearestFreePlacement(wanted, [], wide)).toBe(wanted);
+it('a card moves only to avoid an obstacle', () => {
+  const area = insideMargins({ width: 1000, height: 500 });
+  const target = { id: 'c1', point: { x: 500, y: 250 }, areaFor: () => area };
+  expect(placeCard(target, CARD_SIZES[0], []).point).toEqual(target.point);
   const obstacle = { left: 450, top: 200, right: 550, bottom: 300 };
-  expect(boxesOverlap(nearestFreePlacement(wanted, [obstacle], wide).box, obstacle)).toBe(false);
+  expect(boxesOverlap(placeCard(target, CARD_SIZES[0], [obstacle]).box, obstacle)).toBe(false);
+  expect(placeCard(target, CARD_SIZES[0], [area])).toBeUndefined();
 });
 
 it('places the servers of a region next to each other', () => {

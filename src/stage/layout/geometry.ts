@@ -229,3 +229,33 @@ export const boundsOf = (boxes: readonly Box[]): Box => ({
   top: Math.min(...boxes.map(({ top }) => top)),
   bottom: Math.max(...boxes.map(({ bottom }) => bottom)),
 });
+
+/** Returns a box that is larger by a margin on every side. */
+export const growBox = ({ left, top, right, bottom }: Box, margin: number): Box => ({
+  left: left - margin,
+  top: top - margin,
+  right: right + margin,
+  bottom: bottom + margin,
+});
+
+/** Returns the corners of a box, clockwise from the top left. */
+export const cornersOf = ({ left, top, right, bottom }: Box): readonly Point[] => [
+  { x: left, y: top },
+  { x: right, y: top },
+  { x: right, y: bottom },
+  { x: left, y: bottom },
+];
+
+/** Returns whether a box keeps a distance from a convex polygon. */
+export const isClearOf = (box: Box, hull: readonly Point[], reach: number): boolean =>
+  !insidePolygon({ x: box.left, y: box.top }, hull) &&
+  hull.every((to, index) => {
+    const from = hull.at(index - 1) ?? to;
+    // Most edges are far away, and this test is much cheaper.
+    if (!segmentMeetsBox(from, to, growBox(box, reach))) return true;
+    return (
+      distanceToBox(to, box) >= reach &&
+      !segmentMeetsBox(from, to, box) &&
+      cornersOf(box).every((corner) => distanceToSegment(corner, from, to) >= reach)
+    );
+  });

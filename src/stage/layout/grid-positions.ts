@@ -3,9 +3,6 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 type Positions = NonNullable<Scenario['positions']>;
 
-/** The fraction of the stage's width to the left of a grid, where the clients stand. */
-const MARGIN = 0.14;
-
 /** Places the servers that have no position on a grid, row by row. Without `columns` it does nothing. */
 export const withGridPositions = (
   positions: Positions,
@@ -15,7 +12,7 @@ export const withGridPositions = (
   if (columns === null) return positions;
   const rows = Math.ceil(servers.length / columns);
   const grid = servers.map((id, index) => {
-    const x = MARGIN + ((1 - MARGIN) * ((index % columns) + 0.5)) / columns;
+    const x = ((index % columns) + 0.5) / columns;
     const y = (Math.floor(index / columns) + 0.5) / rows;
     return [id, [x, y]] as const;
   });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { arrangeStage, frameStage } from './arrange-stage.ts';
 import { serverParts } from './docks.ts';
 import { largestFittingMetrics } from './fitting-metrics.ts';
 import { type Box, boxesOverlap, insideBox } from './geometry.ts';
@@ -55,7 +56,7 @@ describe('the layout of the stage', () => {
 
   it('leaves a client beside its server if avoiding a label would move it far away', () => {
     // The positions from `A leader in the minority partition`, on a phone in landscape.
-    const { points } = layOut(5, 3, 540, 282, {
+    const positions = {
       n1: [0.31, 0.22],
       n2: [0.58, 0.2],
       n3: [0.45, 0.66],
@@ -64,7 +65,11 @@ describe('the layout of the stage', () => {
       c1: [0.09, 0.34],
       c2: [0.92, 0.62],
       c3: [0.09, 0.72],
-    });
+    };
+    const planned = { servers: names('n', 5), clients: names('c', 3) };
+    const nodes = { planned, clients: planned.clients, homes: new Map(), positions };
+    const frame = frameStage({ width: 540, height: 282 }, nodes, { hasOverlay: false });
+    const { points } = layoutStage(arrangeStage(nodes, frame), positions, frame.covered);
     expect(points.get('c2')!.x).toBeGreaterThan(points.get('n5')!.x);
   });
 

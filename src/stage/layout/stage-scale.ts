@@ -44,7 +44,7 @@ const greatestScale = ({ height }: Size, servers: number): number =>
   servers < TALL_CLUSTER.servers ? GREATEST : clamp(height / TALL_CLUSTER.height, 1, GREATEST);
 
 /** The height in units at which five servers still stand on a circle. */
-const MIN_CIRCLE_HEIGHT = 326;
+const MIN_CIRCLE_HEIGHT = 339;
 
 const leastScale = (pixels: Size, servers: number, isPresenting: boolean): number => {
   if (!isPresenting || servers > MAX_TRIED) return 1;

@@ -56,7 +56,13 @@ const DETOURS: readonly number[] = [0, 28, -28, 56, -56, 90, -90, 130, -130];
 const MAX_NODES_FOR_DETOURS = 10;
 const CLEARANCE = 8;
 const SAMPLE_SHARES = Array.from({ length: 17 }, (_, sample) => sample / 16);
-const ROW_DETOURS: readonly number[] = [0, 20, -20, 32, -32, 46, -46, 64, -64];
+/** The bends to try round rows, and where each begins: a late one arrives above or below a row, and an early one sweeps between two servers. */
+const ROW_DETOURS = [
+  { bow: 0, from: 0 },
+  ...[0.8, 0.4].flatMap((from) =>
+    [20, 32, 46, 64, 84, 104].flatMap((bow) => [bow, -bow].map((each) => ({ bow: each, from }))),
+  ),
+];
 const MAX_BOW_SHARE = 0.25;
 
 const curve = (start: Point, end: Point, bow: number): Lane => {
@@ -123,14 +129,9 @@ const lineAroundRows = (layout: StageLayout, client: NodeId, server: NodeId): La
     y < size.height &&
     !boxes.some(({ left, right, top, bottom }) => x > left && x < right && y > top && y < bottom);
   const length = distance(points.get(client) ?? straight.start, straight.end);
-  for (const bow of ROW_DETOURS) {
-    if (Math.abs(bow) > MAX_BOW_SHARE * length) break;
-    // A control point near the server makes the line arrive from above or below its row.
-    const { control } = curve(
-      interpolate(straight.start, straight.end, bow && 0.8),
-      straight.end,
-      bow,
-    );
+  for (const { bow, from } of ROW_DETOURS) {
+    if (Math.abs(bow) > MAX_BOW_SHARE * length) continue;
+    const { control } = curve(interpolate(straight.start, straight.end, from), straight.end, bow);
     const lane = {
       ...straight,
       control,

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { neighbour } from './neighbour.ts';
 
@@ -23,16 +24,23 @@ describe('arrow keys between nodes', () => {
     expect(neighbour(points, 'n1', 'Enter')).toBeNull();
   });
 
-  it('reach every node from every other', () => {
-    for (const start of points.keys()) {
-      const reached = new Set([start]);
-      for (const id of reached) {
-        for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
-          const next = neighbour(points, id, key);
-          if (next !== null) reached.add(next);
+  it('reach every node from every other, wherever they stand', () => {
+    const places = fc.array(fc.record({ x: fc.nat(900), y: fc.nat(400) }), { maxLength: 9 });
+    fc.assert(
+      fc.property(places, (all) => {
+        const points = new Map(all.map((point, index) => [`n${index}`, point]));
+        for (const start of points.keys()) {
+          const reached = new Set([start]);
+          for (const id of reached) {
+            for (const key of ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']) {
+              const next = neighbour(points, id, key);
+              if (next !== null) reached.add(next);
+            }
+          }
+          expect(reached.size).toBe(points.size);
         }
-      }
-      expect(reached.size).toBe(points.size);
-    }
+      }),
+      { seed: 1 },
+    );
   });
 });

@@ -10,7 +10,7 @@ const directions: Readonly<Record<string, Point>> = {
 };
 
 /** Returns the nearest node in the direction of an arrow key, or null. */
-export const neighbour = (
+const nearestTowards = (
   points: ReadonlyMap<NodeId, Point>,
   from: NodeId,
   key: string,
@@ -31,4 +31,34 @@ export const neighbour = (
     }
   }
   return nearest;
+};
+
+/** Returns whether steps to the nearest node lead from every node to every other. */
+const isConnected = (points: ReadonlyMap<NodeId, Point>): boolean => {
+  const steps = new Map(
+    [...points.keys()].map((id) => [
+      id,
+      Object.keys(directions).flatMap((key) => nearestTowards(points, id, key) ?? []),
+    ]),
+  );
+  return [...points.keys()].every((start) => {
+    const reached = new Set([start]);
+    for (const id of reached) for (const next of steps.get(id) ?? []) reached.add(next);
+    return reached.size === points.size;
+  });
+};
+
+/**
+ * Returns the node to which an arrow key leads, or null. That is the nearest in its direction. If a node would then be
+ * out of reach, Left and Right visit every node in turn instead.
+ */
+export const neighbour = (
+  points: ReadonlyMap<NodeId, Point>,
+  from: NodeId,
+  key: string,
+): NodeId | null => {
+  const step = directions[key]?.x ?? 0;
+  if (step === 0 || isConnected(points)) return nearestTowards(points, from, key);
+  const order = [...points].sort(([, a], [, b]) => a.x - b.x || a.y - b.y).map(([id]) => id);
+  return order[order.indexOf(from) + step] ?? null;
 };

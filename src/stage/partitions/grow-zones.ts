@@ -1,5 +1,4 @@
-import { type Box, distance, type Point, type Size } from '../layout/geometry.ts';
-import { growBox } from '../sides/areas.ts';
+import { type Box, distance, growBox, type Point, type Size } from '../layout/geometry.ts';
 import type { Zones } from './boundaries.ts';
 import { CELL, Grid } from './grid.ts';
 import { traceZones } from './trace-zones.ts';

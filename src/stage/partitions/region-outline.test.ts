@@ -8,7 +8,7 @@ const servers = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
 const layout = layoutStage(planStage(servers, [], { width: 1_000, height: 500 }, new Map()), {});
 
 it('runs around the nodes of a region and no others', () => {
-  const { outline = [] } = regionOutline(layout, 'east', ['n2', 'n3']) ?? {};
+  const outline = regionOutline(layout, ['n2', 'n3']);
   const within = servers.filter((id) => {
     const point = layout.points.get(id);
     return point !== undefined && insidePolygon(point, outline);
@@ -16,6 +16,6 @@ it('runs around the nodes of a region and no others', () => {
   expect(within).toEqual(['n2', 'n3']);
 });
 
-it('is null if none of its nodes is on the stage', () => {
-  expect(regionOutline(layout, 'east', ['n9'])).toBeNull();
+it('is empty if none of its nodes is on the stage', () => {
+  expect(regionOutline(layout, ['n9'])).toEqual([]);
 });

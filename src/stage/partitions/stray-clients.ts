@@ -1,15 +1,23 @@
 import type { NetworkComponent } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { placeClients, strayCost } from '../layout/client-placement.ts';
+import { SMALLEST_CARD } from '../layout/client-placement.ts';
 import { serverParts } from '../layout/docks.ts';
-import { type Box, boxesOverlap, distance, ORIGIN, type Point } from '../layout/geometry.ts';
+import { insideMargins } from '../layout/flanks.ts';
+import {
+  type Box,
+  boxesOverlap,
+  convexHull,
+  distance,
+  firstIntersection,
+  growBox,
+  isClearOf,
+  type Point,
+} from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { growBox } from '../sides/areas.ts';
+import { type CardTarget, placeCards } from '../layout/place-cards.ts';
 
-/** Being among another side's servers is worse than any distance or small card. */
-const STRAY_COST = 3_000;
 /** The room that a boundary needs between a card and another side's nodes. */
-const CLEARANCE = 12;
+const CLEARANCE = 18;
 
 /**
  * Where the servers keep their places, moves each client that stands nearest to another side's server, or too close to its nodes,
@@ -22,39 +30,47 @@ export const gatherClients = (
   covered: readonly Box[],
 ): StageLayout => {
   if (parts.length < 2) return whole;
-  const servers = new Map([...whole.points].filter(([id]) => !whole.clients.has(id)));
-  const nearest = (point: Point, ids: readonly NodeId[]): NodeId => {
-    const distances = ids.map((id) => distance(point, servers.get(id) ?? ORIGIN));
-    return ids[distances.indexOf(Math.min(...distances))] ?? '';
+  const servers = parts.flatMap((part) => part.servers);
+  const pointsOf = (ids: readonly NodeId[]) => ids.flatMap((id) => whole.points.get(id) ?? []);
+  const boxesOf = (ids: readonly NodeId[]) =>
+    ids.flatMap((id) => whole.clients.get(id)?.box ?? serverParts(whole, id));
+  const nearest = (point: Point, ids: readonly NodeId[]): number =>
+    Math.min(...pointsOf(ids).map((other) => distance(point, other)));
+  const hull = convexHull(pointsOf(servers));
+  const targets = [...whole.clients]
+    .filter(([id]) => !fixed.includes(id))
+    .map(([id, card]) => {
+      const own = parts.find(({ clients }) => clients.includes(id))?.servers ?? servers;
+      const others = servers.filter((server) => !own.includes(server));
+      const foreign = boxesOf(others).map((box) => growBox(box, CLEARANCE));
+      const barrier = convexHull(pointsOf(others));
+      const accepts: CardTarget['accepts'] = ({ box, point }) =>
+        nearest(point, own) + CLEARANCE < nearest(point, others) &&
+        pointsOf(own).some(
+          (to) => firstIntersection(point, to, [...barrier, ...barrier]) === null,
+        ) &&
+        !foreign.some((other) => boxesOverlap(box, other)) &&
+        isClearOf(box, hull, CLEARANCE / 2);
+      return {
+        id,
+        accepts,
+        gap: CLEARANCE,
+        point: card.point,
+        areaFor: () => insideMargins(whole.size),
+        isStray: !accepts(card),
+      };
+    })
+    .sort((one, other) => Number(one.isStray) - Number(other.isStray));
+  if (!targets.some(({ isStray }) => isStray)) return whole;
+  const standing = boxesOf([...servers, ...fixed.filter((id) => whole.clients.has(id))]);
+  const obstacles = [...covered, ...standing.map((box) => growBox(box, CLEARANCE + 1))];
+  const placed =
+    placeCards(targets, obstacles, SMALLEST_CARD.cost) ??
+    placeCards(targets, [...covered, ...standing]);
+  const cards = [...(placed?.cards ?? [])];
+  return {
+    ...whole,
+    clients: new Map([...whole.clients, ...cards]),
+    points: new Map([...whole.points, ...cards.map(([id, { point }]) => [id, point] as const)]),
   };
-  let layout = whole;
-  for (const part of parts) {
-    const isStray = (point: Point): boolean =>
-      !part.servers.includes(nearest(point, [...servers.keys()]));
-    const bendCost = strayCost(part.servers, servers);
-    const boxesOf = (isWanted: (id: NodeId) => boolean): readonly Box[] =>
-      [...layout.points.keys()]
-        .filter(isWanted)
-        .flatMap((id) => layout.clients.get(id)?.box ?? serverParts(layout, id));
-    const foreign = boxesOf((id) => !part.servers.includes(id) && !part.clients.includes(id)).map(
-      (box) => growBox(box, CLEARANCE),
-    );
-    for (const id of part.clients) {
-      const from = whole.clients.get(id);
-      if (from === undefined || fixed.includes(id)) continue;
-      if (!isStray(from.point) && !foreign.some((box) => boxesOverlap(box, from.box))) continue;
-      const place = placeClients([id], {
-        size: whole.size,
-        servers,
-        homes: new Map([[id, nearest(from.point, part.servers)]]),
-        obstacles: [...covered, ...foreign, ...boxesOf((other) => other !== id)],
-        allowsBare: false,
-        extraCostOf: () => (point) => (isStray(point) ? STRAY_COST : 0) + bendCost(point),
-      }).placements.get(id);
-      if (place === undefined || isStray(place.point)) continue;
-      const points = new Map(layout.points).set(id, place.point);
-      layout = { ...layout, points, clients: new Map(layout.clients).set(id, place) };
-    }
-  }
-  return layout;
 };

@@ -4,7 +4,7 @@ import type { Box, Segment, Size } from '../layout/geometry.ts';
 import type { SideStatus } from '../stage-view.ts';
 import { type Outline, outlinesOf, type Zones } from './boundaries.ts';
 
-/** The heading of a side: its status, and the room for its quorums' counts. */
+/** The status that heads a side. */
 export interface ZoneLabel {
   /** The font size. */
   readonly type: number;
@@ -14,8 +14,6 @@ export interface ZoneLabel {
   readonly sentence: string;
   readonly box: Box;
   readonly isRightAligned: boolean;
-  /** The lines for counts. A crowded zone has none, and its counts stand beside their shapes. */
-  readonly counts: readonly Box[];
 }
 
 /** The label font sizes in stage units. The largest that fits is used. */
@@ -25,9 +23,6 @@ const CHARACTER_SHARE = 0.535;
 /** The line height as a multiple of the font size. */
 const LINE_HEIGHT = 1.35;
 const MARGIN = 14;
-
-/** The room for one count below a status. */
-export const COUNT_LINE: Size = { width: 270, height: 19 };
 
 /** Splits a sentence into two lines of similar length. */
 const halved = (sentence: string): readonly string[] => {
@@ -77,13 +72,12 @@ interface Attempt {
   readonly types: readonly number[];
   /** Whether a label may cover links if there is no clear space. */
   readonly overLinks: boolean;
-  readonly hasCount?: boolean;
 }
 
 const isOnRight = ({ left, right }: Box, { width }: Size): boolean => left + right > width;
 
 const labelsIn = (
-  { said, types, overLinks, hasCount }: Attempt,
+  { said, types, overLinks }: Attempt,
   outlooks: readonly SideStatus[],
   grounds: Zones | null,
   { boxes, links }: InTheWay,
@@ -97,23 +91,14 @@ const labelsIn = (
     for (const clearOf of overLinks ? [links, []] : [links]) {
       for (const { lines, type } of ways) {
         const words = sizeOf({ lines, type });
-        const block = hasCount
-          ? {
-              width: Math.max(words.width, COUNT_LINE.width),
-              height: words.height + COUNT_LINE.height,
-            }
-          : words;
-        const corner = placeInZone(outlines, block, taken, size, MARGIN, clearOf);
+        const corner = placeInZone(outlines, words, taken, size, MARGIN, clearOf);
         if (corner === null) continue;
-        const whole = boxAt(corner, block);
-        taken.push(whole);
-        const box = { ...whole, bottom: whole.top + words.height };
-        const counts = hasCount ? [{ ...whole, top: box.bottom }] : [];
+        const box = boxAt(corner, words);
+        taken.push(box);
         return {
           type,
           lines,
           box,
-          counts,
           sentence: outlook.sentence,
           isRightAligned: isOnRight(box, size),
         };
@@ -138,15 +123,13 @@ const squeezeLabel = (
       const corner = squeezeIntoZone(outlines, words, obstacles, size, cornersInside);
       if (corner === null) continue;
       const box = boxAt(corner, words);
-      return { ...wording, sentence, box, counts: [], isRightAligned: isOnRight(box, size) };
+      return { ...wording, sentence, box, isRightAligned: isOnRight(box, size) };
     }
   return null;
 };
 
 /** From full sentences to short labels over links, and from large fonts to small. */
 const ATTEMPTS: readonly Attempt[] = [
-  { said: 'sentence', types: LABEL_TYPES, overLinks: false, hasCount: true },
-  { said: 'sentence', types: LABEL_TYPES.slice(-1), overLinks: false, hasCount: true },
   { said: 'sentence', types: LABEL_TYPES, overLinks: false },
   { said: 'sentence', types: LABEL_TYPES.slice(-1), overLinks: false },
   { said: 'brief', types: LABEL_TYPES, overLinks: false },

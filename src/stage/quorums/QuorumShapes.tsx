@@ -13,19 +13,22 @@ interface QuorumShapesProps {
 /** Draws each quorum as a tinted shape round its members, dashed until it is complete. */
 export const QuorumShapes = ({ isPlaying, shapes }: QuorumShapesProps) => (
   <g className={styles['shapes']} data-growing={isPlaying}>
-    {shapes.toReversed().map(({ outlines, picture }) => (
-      <path
-        key={picture.key}
-        className={styles['shape']}
-        style={{ color: picture.colour }}
-        d={outlines.map((outline) => pathThrough(outline, true)).join('')}
-        data-members={picture.members.join(' ')}
-        data-counted-by={picture.node}
-        data-complete={picture.isComplete}
-        data-structure={picture.counts.length === 0 || undefined}
-        data-earlier={picture.isEarlier}
-      />
-    ))}
+    {shapes
+      .filter(({ picture }) => !picture.isChecklist)
+      .toReversed()
+      .map(({ outlines, picture }) => (
+        <path
+          key={picture.key}
+          className={styles['shape']}
+          style={{ color: picture.colour }}
+          d={outlines.map((outline) => pathThrough(outline, true)).join('')}
+          data-members={picture.members.join(' ')}
+          data-counted-by={picture.node}
+          data-complete={picture.isComplete}
+          data-structure={picture.counts.length === 0 || undefined}
+          data-earlier={picture.isEarlier}
+        />
+      ))}
   </g>
 );
 

@@ -1,12 +1,11 @@
-import { textWidth, wrapText } from '../labels/text-fit.ts';
+import { SMALL_TYPE, textWidth, wrapText } from '../labels/text-fit.ts';
 import type { Box } from '../layout/geometry.ts';
-import type { ZoneLabel } from '../partitions/zone-labels.ts';
 import { widthOf } from '../sides/areas.ts';
 import { PLAIN_SIZE } from './place-label.ts';
 import type { QuorumPicture } from './quorum-picture.ts';
 import { briefCount, shortestCount } from './quorum-text.ts';
 
-/** A quorum's count in the heading of its side. */
+/** A quorum's count on the line of its side, or of the whole cluster. */
 export interface HeadingCount {
   readonly picture: QuorumPicture;
   readonly box: Box;
@@ -20,6 +19,10 @@ export interface HeadingCount {
 export interface CountRequest {
   readonly picture: QuorumPicture;
   readonly remarks: readonly string[];
+  /** Said only if there is room. */
+  readonly asides: readonly string[];
+  /** Set for an earlier quorum that this side did not form, which is named without its count. */
+  readonly isForeign: boolean;
 }
 
 type Wording = Pick<HeadingCount, 'pips' | 'title' | 'text'>;
@@ -42,63 +45,78 @@ const pipsOf = ({ counts: [count, ...others] }: QuorumPicture): readonly boolean
     ? []
     : Array.from({ length: count.needed }, (_, index) => index < count.have.length);
 
-/** Returns the fullest wording that fits. Each has the count and the remarks. */
-const wordWithin = ({ picture, remarks }: CountRequest, width: number): Wording | undefined => {
+/** Lists the wordings of a count, longest first. Each has the whole title and the remarks. */
+const wordingsOf = ({ asides, isForeign, picture, remarks }: CountRequest): readonly Wording[] => {
   const { isComplete, isEarlier, lines, title } = picture;
+  const word = (pips: readonly boolean[], ...parts: readonly string[]): Wording => ({
+    pips,
+    title,
+    text: [...parts, ...remarks].join('; '),
+  });
+  if (isForeign) return [word([], 'before the partition'), word([], 'earlier')];
   // `3 of 5` would read as a repeat of the side's size.
   const isPlain = isComplete && !isEarlier && lines.length === 1;
   const pips = pipsOf(picture);
   // Under `cannot commit`, an earlier commit would seem to contradict the heading.
   const when = isEarlier ? ', earlier' : '';
-  const [full = '', brief = '', shortest = ''] = [
-    isPlain ? [briefCount(picture)] : lines,
-    [briefCount(picture) + when],
-    [shortestCount(picture) + when],
-  ].map((count) => [...count, ...remarks].join('; '));
-  const room = width - measure({ pips: [], title: '', text: shortest });
-  const [cut = ''] = wrapText(title, Math.max(MIN_TITLE_WIDTH, room), 1).lines;
+  const brief = briefCount(picture) + when;
+  const full = isPlain ? [brief] : lines;
   return [
-    { pips, title, text: full },
-    { pips, title, text: brief },
-    { pips: [], title, text: brief },
-    { pips: [], title: cut, text: shortest },
-  ].find((wording) => measure(wording) <= width);
+    word(pips, ...full, ...asides),
+    word(pips, brief, ...asides),
+    word(pips, ...full),
+    word(pips, brief),
+    word(pips, shortestCount(picture) + when),
+    word([], shortestCount(picture) + when),
+  ];
 };
 
-/** Writes quorums on one line, in equal parts of it. Returns none unless all fit. */
-const fillLine = (
-  requests: readonly CountRequest[],
-  line: Box,
-  isRightAligned: boolean,
-): readonly HeadingCount[] => {
-  const counts: HeadingCount[] = [];
-  let used = 0;
-  for (const [index, request] of requests.entries()) {
-    const wording = wordWithin(request, (widthOf(line) - used) / (requests.length - index));
-    if (wording === undefined) return [];
-    const width = measure(wording);
-    const left = isRightAligned ? line.right - used - width : line.left + used;
-    const box = { ...line, left, right: left + width };
-    counts.push({ ...wording, picture: request.picture, box });
-    used += width + SEPARATION;
-  }
-  return counts;
+const leastWidth = (request: CountRequest): number => Math.min(...wordingsOf(request).map(measure));
+
+/** Returns the width that shortening a title can save. */
+const titleSlack = ({ picture }: CountRequest): number =>
+  Math.max(0, textWidth(picture.title) - MIN_TITLE_WIDTH);
+
+/** Returns the fullest wording that fits, or else shortens the title and then the remarks. */
+const wordWithin = (request: CountRequest, width: number): Wording => {
+  const wordings = wordingsOf(request);
+  const fitting = wordings.find((wording) => measure(wording) <= width);
+  if (fitting) return fitting;
+  const shorten = (words: string, room: number): string => wrapText(words, room, 1).lines.join('');
+  const text = wordings.at(-1)?.text ?? '';
+  const title = shorten(
+    request.picture.title,
+    Math.max(MIN_TITLE_WIDTH, width - measure({ pips: [], title: '', text })),
+  );
+  const room = ((width - measure({ pips: [], title, text: '' })) * SMALL_TYPE) / PLAIN_SIZE;
+  return { pips: [], title, text: shorten(text, Math.ceil(room)) };
 };
 
-/** Writes a side's quorums in its heading: each on a line of its own, or else two on one. Those that do not fit are left out. */
+const write = (request: CountRequest, line: Box, isAtEnd = false): HeadingCount => {
+  const wording = wordWithin(request, Math.ceil(widthOf(line)));
+  const left = isAtEnd ? line.right - measure(wording) : line.left;
+  return {
+    ...wording,
+    picture: request.picture,
+    box: { ...line, left, right: left + measure(wording) },
+  };
+};
+
+/** Writes each quorum at the start of a line. A second one on a single line stands at its end, or is left out. */
 export const writeCounts = (
   requests: readonly CountRequest[],
-  { box, counts: lines, isRightAligned }: ZoneLabel,
+  lines: readonly Box[],
 ): readonly HeadingCount[] => {
-  const write = (onFirstLine: number): readonly HeadingCount[] =>
-    lines.flatMap((line, index) =>
-      fillLine(
-        requests.slice(index === 0 ? 0 : onFirstLine + index - 1, onFirstLine + index),
-        line,
-        isRightAligned || line.left > box.left,
-      ),
-    );
-  const [apart, shared] = [write(1), write(2)];
-  const keepsTitles = shared.every(({ picture, title }) => title === picture.title);
-  return shared.length > apart.length && keepsTitles ? shared : apart;
+  const [first, second] = requests;
+  const [line, spare] = lines;
+  if (first === undefined || line === undefined) return [];
+  if (second === undefined) return [write(first, line)];
+  if (spare) return [write(first, line), ...writeCounts(requests.slice(1), lines.slice(1))];
+  const excess = Math.max(0, leastWidth(first) + SEPARATION + leastWidth(second) - widthOf(line));
+  const slack = titleSlack(first) + titleSlack(second);
+  if (excess > slack) return [write(first, line)];
+  const yielded = excess && (excess * titleSlack(second)) / slack;
+  const start = { ...line, right: line.right - leastWidth(second) + yielded - SEPARATION };
+  const count = write(first, start);
+  return [count, write(second, { ...line, left: count.box.right + SEPARATION }, true)];
 };

@@ -1,5 +1,5 @@
 import type { Camera } from '../../session/view/camera.ts';
-import type { Box, Point, Segment, Size } from '../layout/geometry.ts';
+import { type Box, cornersOf, growBox, type Segment, type Size } from '../layout/geometry.ts';
 import { pointOnScreen } from '../layout/layout.ts';
 import type { Zones } from '../partitions/boundaries.ts';
 
@@ -20,22 +20,6 @@ export const WIDE_STAGE = 760;
 
 export const widthOf = ({ left, right }: Box): number => right - left;
 export const heightOf = ({ top, bottom }: Box): number => bottom - top;
-
-/** Returns a box that is larger by a margin on every side. */
-export const growBox = ({ left, top, right, bottom }: Box, margin: number): Box => ({
-  left: left - margin,
-  top: top - margin,
-  right: right + margin,
-  bottom: bottom + margin,
-});
-
-/** Returns the corners of a box, clockwise from the top left. */
-export const cornersOf = ({ left, top, right, bottom }: Box): readonly Point[] => [
-  { x: left, y: top },
-  { x: right, y: top },
-  { x: right, y: bottom },
-  { x: left, y: bottom },
-];
 
 /** Returns the strip between the two rectangles. */
 export const gapBetween = ([one, other]: Both<Box>): Box =>

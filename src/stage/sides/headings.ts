@@ -1,6 +1,7 @@
 import { textWidth } from '../labels/text-fit.ts';
+import { COUNT_LINE } from '../layout/count-lines.ts';
 import { type Box, boxesOverlap, insideBox, moveBox } from '../layout/geometry.ts';
-import { COUNT_LINE, type ZoneLabel } from '../partitions/zone-labels.ts';
+import type { ZoneLabel } from '../partitions/zone-labels.ts';
 import type { SideStatus } from '../stage-view.ts';
 import { WIDE_STAGE, widthOf } from './areas.ts';
 
@@ -11,11 +12,11 @@ export interface Heading {
 }
 
 const INSET = { x: 12, y: 5 };
-const STATUS_HEIGHT = 22;
+export const STATUS_HEIGHT = 22;
 /** A wider side has room for a client beside its heading. */
 const MAX_WIDTH = 400;
 /** A heading on one line leaves a corner this wide to a client that needs it. */
-const CORNER_WIDTH = 142;
+const CORNER_WIDTH = 150;
 const MIN_SPARE_WIDTH = 200;
 /** The status's share of a heading on one line. */
 const STATUS_SHARE = 0.44;
@@ -75,14 +76,8 @@ export const labelHeadings = (
   return headings.map((heading, side) => {
     const { brief = '', sentence = '' } = outlooks[side] ?? {};
     const text = fitsAt(type)(heading, side) ? sentence : brief;
-    const {
-      status,
-      counts: [first, ...spare],
-    } = heading;
+    const { status } = heading;
     const box = { ...status, right: status.left + textWidth(text, type) };
-    // On one line, the count takes the room that the status leaves.
-    const left = first.left > status.left ? box.right + INSET.x : first.left;
-    const counts = [{ ...first, left }, ...spare];
-    return { type, sentence, counts, box, lines: [text], isRightAligned: false };
+    return { type, sentence, box, lines: [text], isRightAligned: false };
   });
 };

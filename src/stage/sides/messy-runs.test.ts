@@ -1,74 +1,16 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
-import type { SessionState } from '../../session/state.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { isInZone } from '../layout/free-space.ts';
-import { type Box, boxesOverlap, segmentMeetsBox } from '../layout/geometry.ts';
-import { obstaclesOf } from '../layout/layout.ts';
-import { textBoxesOf, textWidthsOf } from '../layout/text-boxes.ts';
+import { type Box, boxesOverlap, growBox, segmentMeetsBox } from '../layout/geometry.ts';
+import { textBoxesOf } from '../layout/text-boxes.ts';
 import { neighbour } from '../nodes/neighbour.ts';
-import {
-  bridgingClients,
-  gatherClients,
-  labelHeadings,
-  partitionZones,
-  placeZoneLabels,
-  rectangleZones,
-  splitStage,
-  withLinksInZones,
-} from '../partition-extras.ts';
-import { outlinesOf } from '../partitions/boundaries.ts';
 import { edgesOf } from '../quorums/outline.ts';
 import { centreOf } from '../quorums/place-label.ts';
-import { markQuorums, shapeQuorums } from '../quorums/place-quorums.ts';
-import { shownQuorums } from '../quorums/shown-quorums.ts';
+import { compose } from '../testing/compose.ts';
 import { playMessily } from '../testing/messy-run.ts';
-import { layOut, WINDOWS } from '../testing/screens.ts';
+import { WINDOWS } from '../testing/screens.ts';
 import { stageViewOf } from '../use-stage.ts';
-import { growBox } from './areas.ts';
-import { freedomOf } from './freedom.ts';
-
-/** Composes the stage as the page does. */
-const compose = (state: SessionState, screen: (typeof WINDOWS)[number]) => {
-  const view = stageViewOf(state);
-  const { cuts, members, outlooks } = view;
-  // The user's partition does not change the clients' home servers.
-  const scenario = { ...state.run.scenario, script: [] };
-  const { homes, layout: whole, planned } = layOut({ scenario }, view, screen);
-  const parts = outlooks.map(({ part }) => part);
-  const freedom = freedomOf(view, scenario);
-  const bridging = bridgingClients(members, cuts, parts);
-  const request = { whole, parts, homes, bridging, planned: planned.clients, covered: [] };
-  const split =
-    freedom === 'none' ? null : splitStage({ ...request, keepsOrder: freedom === 'turn' });
-  const layout =
-    split?.layout ?? gatherClients(whole, parts, Object.keys(scenario.positions ?? {}), []);
-  const zones = split ? rectangleZones(split.areas) : partitionZones(layout, parts, [], homes);
-  const widths = textWidthsOf(
-    view,
-    split || !zones ? layout : withLinksInZones(layout, parts, zones),
-  );
-  const tightBoxes = textBoxesOf(layout, widths);
-  const boxes = [...obstaclesOf(layout), ...tightBoxes];
-  const headings = split
-    ? labelHeadings(split.headings, outlooks)
-    : placeZoneLabels(outlooks, zones, { boxes, tightBoxes, links: [] }, layout.size);
-  const texts = [...tightBoxes, ...headings.flatMap((heading) => heading?.box ?? [])];
-  const sides = parts.map((part, index) => ({
-    ...part,
-    heading: headings[index],
-    zone: outlinesOf(zones, index, layout.size),
-  }));
-  const boundaries = zones?.boundaries ?? [];
-  const pictures = shownQuorums(state, false);
-  const surroundings = { layout, sides, boundaries, texts, obstacles: boxes, links: [] };
-  const { counts, labels } = markQuorums(shapeQuorums(pictures, layout) ?? [], surroundings, []);
-  const words = [
-    ...counts,
-    ...labels.map((label) => ({ ...label, text: label.lines.map(({ text }) => text).join(' ') })),
-  ];
-  return { ...surroundings, pictures, widths, words };
-};
 
 /** A text's box has this much empty margin. */
 const MARGIN = 4;
@@ -105,9 +47,16 @@ const faultsOf = ({
       const { isEarlier, members, node, overlap, title } = picture;
       const own = words.filter((each) => each.picture === picture);
       if (own.length !== 1) return `${title} has ${own.length} labels`;
-      const [{ box, text }] = own;
+      const [{ box, pips, text }] = own;
+      const hasCount = /\d of |needs \d/.test(text);
+      const isForeign =
+        isEarlier &&
+        pips &&
+        !sides.some(({ servers }) => [node, ...members].every((id) => servers.includes(id)));
       return [
-        !/\d of |needs \d/.test(text) && `${title} has no count`,
+        isForeign
+          ? hasCount && `the count of ${title} heads a side that did not form it`
+          : !hasCount && `${title} has no count`,
         overlap?.text.includes('f + 1') && !text.includes('f + 1') && `${title} lacks f + 1`,
         texts.some((other) => boxesOverlap(growBox(box, -MARGIN), other)) && `${title} covers text`,
         ...check(title, box, isEarlier ? members : [node]),

@@ -1,15 +1,7 @@
 import { type Dock, dockBox, partsAt } from '../layout/docks.ts';
-import {
-  type Box,
-  convexHull,
-  distanceToBox,
-  distanceToSegment,
-  insidePolygon,
-  type Point,
-  segmentMeetsBox,
-} from '../layout/geometry.ts';
+import { type Box, convexHull, isClearOf, type Point } from '../layout/geometry.ts';
 import { type NodeMetrics, nodeMetrics } from '../layout/node-metrics.ts';
-import { type Both, cornersOf } from './areas.ts';
+import type { Both } from './areas.ts';
 import type { Heading } from './headings.ts';
 
 /** The place of a server and its row. */
@@ -56,18 +48,6 @@ export const ROW_WIDTHS: readonly (readonly [width: number, cost: number])[] = [
 
 /** Returns how far a quorum's outline reaches from the centre of a disc. */
 export const outlineReach = ({ radius }: NodeMetrics): number => Math.ceil(1.36 * radius) + 1;
-
-/** Returns whether a box keeps a distance from a convex polygon. */
-export const isClearOf = (box: Box, hull: readonly Point[], reach: number): boolean =>
-  !insidePolygon({ x: box.left, y: box.top }, hull) &&
-  hull.every((to, index) => {
-    const from = hull.at(index - 1) ?? to;
-    return (
-      distanceToBox(to, box) >= reach &&
-      !segmentMeetsBox(from, to, box) &&
-      cornersOf(box).every((corner) => distanceToSegment(corner, from, to) >= reach)
-    );
-  });
 
 /** Further from its disc, a row would seem to be a neighbour's. */
 const SETBACK = { step: 8, most: 40 };

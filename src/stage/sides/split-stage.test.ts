@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { serverParts } from '../layout/docks.ts';
-import { boxesOverlap, distanceToBox, insideBox, type Size } from '../layout/geometry.ts';
+import { boxesOverlap, distanceToBox, growBox, insideBox, type Size } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { planStage } from '../layout/stage-plan.ts';
-import { gapBetween, growBox } from './areas.ts';
+import { gapBetween } from './areas.ts';
 import { destinationAt } from './drop.ts';
 import { type SplitRequest, splitStage } from './split-stage.ts';
 

@@ -26,7 +26,7 @@ export const WINDOWS = [
 
 /** Lays out a run as the page does, perhaps with a client that the user added at a server. */
 export const layOut = (
-  { scenario: opened }: Run,
+  { scenario: opened }: Pick<Run, 'scenario'>,
   view: StageView,
   { pixels, isPresenting }: (typeof SCREENS | typeof WINDOWS)[number],
   addedAt?: NodeId,
@@ -44,8 +44,9 @@ export const layOut = (
     positions: withGridPositions(scenario.positions ?? {}, servers, columns),
   };
   const frame = frameStage(pixels, nodes, { hasOverlay: false, isPresenting });
-  const layout = layoutStage(arrangeStage(nodes, frame), nodes.positions);
+  const layout = layoutStage(arrangeStage(nodes, frame), nodes.positions, frame.covered);
   return {
+    frame,
     layout,
     homes: nodes.homes,
     planned: nodes.planned,

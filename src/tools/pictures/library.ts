@@ -69,6 +69,15 @@ export const drawLibraryPictures = async (browser: Browser, baseURL: string): Pr
     await page.addStyleTag({
       content: `body { visibility: hidden } ${STAGE} { visibility: visible } * { transition: none !important }`,
     });
+    await page.locator(`${STAGE} [data-idle]`).evaluateAll((cards) => {
+      for (const card of cards) {
+        card
+          .closest('svg')
+          ?.querySelector(`[data-link^="${card.getAttribute('data-node')}>"]`)
+          ?.remove();
+        card.remove();
+      }
+    });
     for (const theme of PICTURE_THEMES) {
       await page.emulateMedia({ colorScheme: theme });
       // Messages and their labels are drawn a frame late.

@@ -1,0 +1,18 @@
+import { type Box, moveBox, type Size } from './geometry.ts';
+
+/** The least room for one count. */
+export const COUNT_LINE: Size = { width: 270, height: 19 };
+
+const INSET = { x: 18, y: 2 };
+/** A stage that is narrower and higher than this has a second line, for a second quorum. */
+const UPRIGHT: Size = { width: 560, height: 440 };
+
+/** Returns the lines above a whole cluster that hold its quorums' counts, as a side's heading does. */
+export const countLinesOf = ({ width, height }: Size, overlay?: Box): readonly Box[] => {
+  const isBeside = overlay !== undefined && overlay.left - INSET.x >= COUNT_LINE.width;
+  const top = isBeside ? INSET.y : (overlay?.bottom ?? INSET.y);
+  const right = isBeside ? overlay.left : width - INSET.x;
+  const line = { left: INSET.x, right, top, bottom: top + COUNT_LINE.height };
+  const hasTwo = isBeside || (width < UPRIGHT.width && height >= UPRIGHT.height);
+  return hasTwo ? [line, moveBox(line, { x: 0, y: COUNT_LINE.height })] : [line];
+};

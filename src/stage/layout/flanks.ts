@@ -1,0 +1,47 @@
+import type { HomeServers } from '../../session/network/home-servers.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { MARGIN } from './client-placement.ts';
+import { type Box, convexHull, growBox, isClearOf, type Point, type Size } from './geometry.ts';
+import type { Cards, CardTarget } from './place-cards.ts';
+
+/** The height of a flank's card as a fraction of the stage's. It is above the middle, so that both cards slide the same way. */
+const FLANK_LEVEL = 0.46;
+/** The least distance between a card and the links round the cluster. */
+const CLUSTER_CLEARANCE = 14;
+
+/** Returns the part of a stage in which nodes stand. */
+export const insideMargins = ({ width, height }: Size): Box =>
+  growBox({ left: 0, top: 0, right: width, bottom: height }, -MARGIN);
+
+/** The servers that clients stand around. */
+interface Cluster {
+  readonly size: Size;
+  readonly servers: ReadonlyMap<NodeId, Point>;
+  readonly homes: HomeServers;
+}
+
+/**
+ * Shares clients evenly between the left and right flanks, counting the cards that are already placed.
+ * Those whose home servers are further left get the left one.
+ */
+export const flankTargets = (
+  clients: readonly NodeId[],
+  { homes, servers, size }: Cluster,
+  placed: Cards = new Map(),
+): readonly CardTarget[] => {
+  const hull = convexHull([...servers.values()]);
+  const offsetOf = (id: NodeId): number =>
+    Math.round((servers.get(homes.get(id) ?? '')?.x ?? 0) - size.width / 2);
+  const fromLeft = clients.toSorted((one, other) => offsetOf(one) - offsetOf(other));
+  const onLeft = [...placed.values()].filter(({ point }) => 2 * point.x < size.width).length;
+  const middle = (placed.size + clients.length - 1) / 2;
+  return clients.map((id) => {
+    const isLeft = (onLeft + fromLeft.indexOf(id) - middle || offsetOf(id)) <= 0;
+    return {
+      id,
+      point: { x: isLeft ? 0 : size.width, y: FLANK_LEVEL * size.height },
+      areaFor: () => insideMargins(size),
+      accepts: ({ box }) => isClearOf(box, hull, CLUSTER_CLEARANCE),
+    };
+  });
+};

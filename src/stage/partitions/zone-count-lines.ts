@@ -1,0 +1,37 @@
+import { COUNT_LINE } from '../layout/count-lines.ts';
+import { boxAt, placeInZone } from '../layout/free-space.ts';
+import type { Box } from '../layout/geometry.ts';
+import { obstaclesOf, type StageLayout } from '../layout/layout.ts';
+import { STATUS_HEIGHT } from '../sides/headings.ts';
+import { outlinesOf, type Zones } from './boundaries.ts';
+
+const WIDTHS = [340, COUNT_LINE.width, 190];
+const MARGIN = 8;
+
+/**
+ * Reserves a line for counts in each irregular zone, below room for its status. It depends only on the layout,
+ * so a count stays put while rows and statuses change. A crowded zone has none.
+ */
+export const zoneCountLines = (
+  layout: StageLayout,
+  zones: Zones,
+  overlays: readonly Box[],
+): readonly (readonly Box[])[] => {
+  const taken = [...overlays, ...obstaclesOf(layout)];
+  return Array.from({ length: zones.outlines.size }, (_, side) => {
+    for (const width of WIDTHS) {
+      const block = { width, height: STATUS_HEIGHT + 2 * MARGIN + COUNT_LINE.height };
+      const corner = placeInZone(
+        outlinesOf(zones, side, layout.size),
+        block,
+        taken,
+        layout.size,
+        MARGIN,
+      );
+      if (corner === null) continue;
+      const box = boxAt(corner, block);
+      return [{ ...box, left: box.left + MARGIN, top: box.bottom - COUNT_LINE.height }];
+    }
+    return [];
+  });
+};

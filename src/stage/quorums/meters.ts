@@ -1,0 +1,72 @@
+import { formatList } from '../../kit/presentation/words.ts';
+import { capitalised } from '../../scenario/wording.ts';
+import type { SessionState } from '../../session/state.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { QuorumMeter } from '../../sim/protocol/descriptions.ts';
+import { cssColour } from '../../ui/epoch.ts';
+import type { NodeAppearance } from '../appearance.ts';
+import { describedOutcome } from '../proof.ts';
+import { stageViewOf } from '../use-stage.ts';
+import { chooseWaiter, meterTitle } from './quorum-members.ts';
+import type { QuorumPicture } from './quorum-picture.ts';
+import { namedNodes, reportsResult } from './shown-quorums.ts';
+
+const NO_METERS: readonly QuorumMeter[] = [];
+
+/** Returns the full meters of the decision that the caption describes, or else those that a node is waiting for. */
+export const quorumsAt = (state: SessionState, id: NodeId): readonly QuorumMeter[] => {
+  const proof = describedOutcome(state)?.proof;
+  const pending = stageViewOf(state)?.nodes.get(id)?.quorums ?? NO_METERS;
+  const isSelected = state.selection?.kind === 'node' && state.selection.id === id;
+  return proof?.node === id && !(isSelected && pending.length > 0) ? proof.meters : pending;
+};
+
+/** Returns the server whose meter is shown: the one that decides at this instant, or else the selected or most urgent one. */
+export const countingServer = (
+  state: SessionState,
+  nodes: readonly NodeAppearance[],
+): NodeId | undefined => {
+  const { selection } = state;
+  const selected = nodes.find(
+    ({ id, quorums }) => selection?.kind === 'node' && selection.id === id && quorums.length > 0,
+  );
+  const outcome = describedOutcome(state);
+  // Beside a decision or a good ending, the meter of the next decision would seem to contradict it.
+  const isDecision = outcome !== null && reportsResult(outcome);
+  const id =
+    isDecision && outcome?.atMicros === state.run?.nowMicros
+      ? outcome?.proof?.node
+      : (selected?.id ??
+        (isDecision ? outcome?.proof?.node : chooseWaiter(nodes, namedNodes(state))?.id));
+  return nodes.find((node) => node.id === id)?.id;
+};
+
+/** Returns the checklist, if any, that a server of each side is waiting for. */
+export const shownChecklists = (state: SessionState): readonly QuorumPicture[] => {
+  const view = state.pendingSeek === null ? stageViewOf(state) : null;
+  return (view?.outlooks ?? []).flatMap(({ part }) => {
+    const node = countingServer(
+      state,
+      part.servers.flatMap((id) => view?.nodes.get(id) ?? []),
+    );
+    const [meter] = node === undefined ? [] : quorumsAt(state, node);
+    if (node === undefined || !meter?.isChecklist) return [];
+    const { have, needed, note, noun } = meter;
+    const from = have.length > 0 ? `, from ${formatList(have)}` : '';
+    return {
+      key: `${node} checklist`,
+      node,
+      members: have,
+      isChecklist: true,
+      isComplete: have.length >= needed && note === undefined,
+      isEarlier: false,
+      isInner: false,
+      colour: cssColour('accent'),
+      title: noun === undefined ? meterTitle(meter) : capitalised(meterTitle(meter)),
+      lines: [`${node} has ${have.length} of the ${needed} needed${from}`, ...(note ? [note] : [])],
+      counts: [meter],
+      warning: null,
+      overlap: null,
+    };
+  });
+};

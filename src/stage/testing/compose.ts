@@ -1,0 +1,76 @@
+import { authoredScript } from '../../session/network/create-partition.ts';
+import type { SessionState } from '../../session/state.ts';
+import { obstaclesOf } from '../layout/layout.ts';
+import { textBoxesOf, textWidthsOf } from '../layout/text-boxes.ts';
+import {
+  bridgingClients,
+  gatherClients,
+  labelHeadings,
+  partitionZones,
+  placeZoneLabels,
+  rectangleZones,
+  splitStage,
+  withLinksInZones,
+  zoneCountLines,
+} from '../partition-extras.ts';
+import { outlinesOf } from '../partitions/boundaries.ts';
+import { shownChecklists } from '../quorums/meters.ts';
+import { markQuorums, shapeQuorums } from '../quorums/place-quorums.ts';
+import { shownQuorums } from '../quorums/shown-quorums.ts';
+import { freedomOf } from '../sides/freedom.ts';
+import { stageViewOf } from '../use-stage.ts';
+import { layOut, type WINDOWS } from './screens.ts';
+
+/** Composes the stage as the page does. */
+export const compose = (state: SessionState, screen: (typeof WINDOWS)[number]) => {
+  const view = stageViewOf(state);
+  if (view === null || state.run === null) throw new Error('The session has no run.');
+  const { cuts, members, outlooks } = view;
+  // The user's partition does not change the clients' home servers.
+  const scenario = { ...state.run.scenario, script: authoredScript(state) };
+  const { frame, homes, layout: whole, planned } = layOut({ scenario }, view, screen);
+  const parts = outlooks.map(({ part }) => part);
+  const freedom = freedomOf(view, scenario);
+  const bridging = bridgingClients(members, cuts, parts);
+  const request = { whole, parts, homes, bridging, planned: planned.clients, covered: [] };
+  const split =
+    freedom === 'none' ? null : splitStage({ ...request, keepsOrder: freedom === 'turn' });
+  const layout =
+    split?.layout ??
+    gatherClients(whole, parts, Object.keys(scenario.positions ?? {}), frame.covered);
+  const zones = split ? rectangleZones(split.areas) : partitionZones(layout, parts, [], homes);
+  const widths = textWidthsOf(
+    view,
+    split || !zones ? layout : withLinksInZones(layout, parts, zones),
+  );
+  const tightBoxes = textBoxesOf(layout, widths);
+  const countLines =
+    split?.headings.map(({ counts }) => counts) ??
+    (zones ? zoneCountLines(layout, zones, []) : [frame.countLines]);
+  const lines = countLines.flat();
+  const boxes = [...obstaclesOf(layout), ...tightBoxes, ...lines];
+  const headings = split
+    ? labelHeadings(split.headings, outlooks)
+    : placeZoneLabels(
+        outlooks,
+        zones,
+        { boxes, tightBoxes: [...tightBoxes, ...lines], links: [] },
+        layout.size,
+      );
+  const texts = [...tightBoxes, ...headings.flatMap((heading) => heading?.box ?? [])];
+  const sides = parts.map((part, index) => ({
+    ...part,
+    countLines: countLines[index] ?? [],
+    heading: headings[index],
+    zone: outlinesOf(zones, index, layout.size),
+  }));
+  const boundaries = zones?.boundaries ?? [];
+  const pictures = [...shownQuorums(state, false), ...shownChecklists(state)];
+  const surroundings = { layout, sides, boundaries, texts, obstacles: boxes, links: [] };
+  const { counts, labels } = markQuorums(shapeQuorums(pictures, layout), surroundings, []);
+  const words = [
+    ...counts,
+    ...labels.map((label) => ({ ...label, text: label.lines.map(({ text }) => text).join(' ') })),
+  ];
+  return { ...surroundings, pictures, widths, words };
+};
