@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { currentLeader } from '../../narration/cluster.ts';
+import { compareVerdicts } from '../../narration/pairs.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { readNow, restartLastCrashed, toggleCrash, writeNow } from '../actions/commands.ts';
 import { partnerOf } from '../branches/branches.ts';
@@ -185,15 +186,19 @@ test('a wait that one cluster shows is shown in both, and its cell opens that cl
 });
 
 test('the suggestions block two-phase commit, and then make three-phase commit decide both ways', async () => {
-  const { caption, compare, follow } = await openForPair('two-phase-commit');
+  const { caption, compare, follow, runs } = await openForPair('two-phase-commit');
   await compare('three-phase-commit');
   follow();
   expect(follow()).toBe('Crash after the votes');
   expect(caption()).toContain(
     'n2, n3 and n4 are in doubt and keep their locks. Three-phase commit has aborted it.',
   );
-  expect(follow()).toBe('Partition during a commit');
+  expect(follow()).toBe('Partition a commit');
   expect(caption()).toContain(
     'Three-phase commit has committed it at some servers and aborted it at others.',
   );
+  expect(compareVerdicts(runs())).toMatchObject([
+    { title: 'Atomicity', cells: [{ text: 'Yes' }, { text: 'No (allowed)' }] },
+  ]);
+  expect(follow()).toBe('Heal the network');
 });

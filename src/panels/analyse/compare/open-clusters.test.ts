@@ -56,9 +56,12 @@ describe('four ways to replicate', () => {
   });
 
   it.each([
-    ['one-way', [LOST, UNKNOWN, 'Refused no effect', 'Saved ']],
-    ['replica-dies', ['Saved at n1 and n2', UNKNOWN, 'Refused no effect', 'Saved at n1 and n3']],
-    ['leader-dies', [LOST, UNKNOWN, 'Saved but blocked: n2 and n3 in doubt', 'Saved at n2 and n3']],
+    ['one-way', [LOST, UNKNOWN, 'Aborted no effect', 'Saved ']],
+    ['replica-dies', ['Saved at n1 and n2', UNKNOWN, 'Aborted no effect', 'Saved at n1 and n3']],
+    [
+      'leader-dies',
+      [LOST, UNKNOWN, 'Committed but blocked: n2 and n3 in doubt', 'Saved at n2 and n3'],
+    ],
   ])('differ as the takeaway of %s says', async (story, fates) => {
     const clusters = await open(replicationComparison(story));
     const { player, results } = clusters;

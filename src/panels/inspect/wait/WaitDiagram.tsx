@@ -23,6 +23,8 @@ interface WaitDiagramProps {
   readonly colour?: string;
   /** Whether the text form replaces the drawing. Otherwise only screen readers find it. */
   readonly isText?: boolean;
+  /** A fixed magnification, for diagrams of different heights that share an axis. */
+  readonly zoom?: number;
   readonly handlers?: SubjectHandlers;
 }
 
@@ -32,6 +34,7 @@ export const WaitDiagram = ({
   colour = cssColour('accent'),
   isText = false,
   wait,
+  zoom,
   ...pointing
 }: WaitDiagramProps) => {
   const [size, observe] = useContentSize();
@@ -39,8 +42,8 @@ export const WaitDiagram = ({
     ({ isPresenting }) => BASE_WIDTH[isPresenting ? 'presented' : 'usual'],
   );
   const { least, most } = waitHeightsOf(wait);
-  const widest = clamp((size?.width ?? 0) / baseWidth, 1, PRESENTED_SCALE);
-  const scale = clamp((size?.height ?? 0) / least, 1, widest);
+  const widest = zoom ?? clamp((size?.width ?? 0) / baseWidth, 1, PRESENTED_SCALE);
+  const scale = zoom ?? clamp((size?.height ?? 0) / least, 1, widest);
   const layout = useMemo(
     () =>
       size &&
@@ -54,7 +57,7 @@ export const WaitDiagram = ({
         <div
           ref={observe}
           className={styles['diagram']}
-          style={{ height: most * widest, minHeight: least }}
+          style={{ height: most * widest, minHeight: least * (zoom ?? 1) }}
         >
           {layout && (
             <svg

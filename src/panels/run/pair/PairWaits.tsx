@@ -2,19 +2,26 @@ import { useEffect, useRef } from 'react';
 import { type ActionRow, type Cell, describeCost } from '../../../narration/pairs.ts';
 import { formatWait } from '../../../narration/results.ts';
 import { traceWait } from '../../../narration/waits.ts';
-import type { Run } from '../../../sim/run/run.ts';
+import { usePageLayout } from '../../../session/page/layout.ts';
+import type { Session } from '../../../session/store.ts';
+import { waitColourOf } from '../../../session/view/shown-wait.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { cssColour } from '../../../ui/epoch.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { CrossIcon } from '../../../ui/icons.tsx';
 import { Prose } from '../../common/Prose.tsx';
 import { WaitDiagram } from '../../inspect/wait/WaitDiagram.tsx';
 import { WaitSummary } from '../../inspect/wait/WaitSummary.tsx';
 import { waitAxisOf } from '../../inspect/wait/wait-axis.ts';
+import { paletteOf } from '../caption/mention-colours.ts';
 import styles from './PairWaits.module.css';
+
+/** At this magnification, two diagrams of five servers fit a slide. */
+const PRESENTED_ZOOM = 1.35;
 
 interface PairWaitsProps {
   readonly row: ActionRow;
-  readonly runs: readonly Run[];
+  readonly sessions: readonly Session[];
   readonly titles: readonly string[];
   readonly onGoBack: () => void;
   readonly onOpenAlone: (side: number, cell: Cell) => void;
@@ -27,15 +34,20 @@ export const PairWaits = ({
   onGoBack,
   onOpenAlone,
   row,
-  runs,
+  sessions,
   titles,
 }: PairWaitsProps) => {
-  const sides = runs.flatMap((run, side) => {
+  const sides = sessions.flatMap(({ store }, side) => {
+    const state = store.getState();
+    const { run } = state;
     const cell = row.cells[side];
-    const wait = cell?.request && traceWait(run, cell.request.id);
-    return wait ? { cell, side, wait, cost: describeCost(run, cell.request) } : [];
+    const wait = run && cell?.request && traceWait(run, cell.request.id);
+    if (!wait) return [];
+    const colour = cssColour(waitColourOf(state, wait), paletteOf(state));
+    return { cell, colour, side, wait, cost: describeCost(run, wait.request) };
   });
   const axis = waitAxisOf(sides.map(({ wait }) => wait));
+  const zoom = usePageLayout(({ isPresenting }) => (isPresenting ? PRESENTED_ZOOM : 1));
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     // The row that had the focus has gone.
@@ -65,7 +77,7 @@ export const PairWaits = ({
           <CrossIcon />
         </IconButton>
       </div>
-      {sides.map(({ cell, cost, side, wait }) => (
+      {sides.map(({ cell, colour, cost, side, wait }) => (
         <div
           key={side}
           className={styles['cluster']}
@@ -87,17 +99,19 @@ export const PairWaits = ({
           <p className={styles['note']}>
             {[cost.delays, cost.messages].filter(Boolean).join('. ')}.
           </p>
-          <WaitDiagram wait={wait} axis={axis} />
+          <WaitDiagram wait={wait} axis={axis} colour={colour} zoom={zoom} />
         </div>
       ))}
       <p className={styles['note']}>
-        {sides.length < runs.length && 'The other cluster has not received this request. '}
-        The counts leave out heartbeats.
+        {sides.length < sessions.length && 'The other cluster has not received this request. '}
+        The counts leave out heartbeats and other messages that a timer starts.
       </p>
-      {sides.map(({ side, wait }) => (
+      {sides.map(({ colour, side, wait }) => (
         <div key={side} className={styles['cluster']}>
-          <b>{titles[side]}</b>
-          <WaitSummary wait={wait} />
+          <b className={styles['name']}>
+            {titles[side]}: {formatWait(wait.micros)}
+          </b>
+          <WaitSummary wait={wait} colour={colour} />
         </div>
       ))}
     </section>
