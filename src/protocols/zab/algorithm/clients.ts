@@ -8,14 +8,17 @@ import { type Node, type On, prefixOf } from './state.ts';
 /** The operations that clients can request. */
 export const zabOperations = ['put', 'get', 'cas', 'append', 'delete'] as const;
 
+/** Tells a client to try another server. */
+export const refuseRequest = (node: Node, { message }: On<'request'>): void =>
+  node.redirect(message.request, []);
+
 /** Serves a read locally, and passes a write or a sync to the leader. */
-export const onRequest = (node: Node, { message }: On<'request'>): void => {
+export const serveRequest = (node: Node, { message }: On<'request'>): void => {
   const { state } = node;
   const { request } = message;
   const { currentEpoch: epoch, delivered, history, vote } = state;
   const operation = message.operation as ReadOrWrite; // `serves` rejects other operations
   const seen = message.token as Zxid | undefined; // every reply carries a zxid
-  if (state.phase !== 'broadcast') return node.redirect(request, []);
   const own = lastZxid(history, delivered);
   if (
     seen !== undefined &&
@@ -45,15 +48,15 @@ export const onRequest = (node: Node, { message }: On<'request'>): void => {
 };
 
 /** Proposes a write that a follower received. */
-export const onForward = (node: Node, { message }: On<'forward'>): void =>
+export const proposeForwarded = (node: Node, { message }: On<'forward'>): void =>
   proposeWrite(node, message.request, message.operation);
 
 /** Reports the leader's last proposal. No quorum is involved, so a deposed leader answers too. */
-export const onSync = (node: Node, { from, message: { request } }: On<'sync'>): void =>
+export const answerSync = (node: Node, { from, message: { request } }: On<'sync'>): void =>
   node.send(from, { type: 'synced', request, ...prefixOf(node.state) });
 
 /** Lets a read proceed once the leader's last proposal is delivered. */
-export const onSynced = (node: Node, { message }: On<'synced'>): void => {
+export const releaseRead = (node: Node, { message }: On<'synced'>): void => {
   const { state } = node;
   state.pending = state.pending.map((each) =>
     isSameRequest(each.request, message.request) ? { ...each, readAfter: message.length } : each,

@@ -8,6 +8,7 @@ import {
   type On,
   quorumSize,
   type Server,
+  type View,
   type Vote,
 } from './state.ts';
 
@@ -25,7 +26,7 @@ const ownVote = ({ id, state }: Node): Vote => ({
   zxid: lastZxid(state.history),
 });
 
-const notificationOf = ({ role, round, vote }: Server): Message => ({
+const notificationOf = ({ round, vote }: Server, role: Server['role']): Message => ({
   type: 'notification',
   round,
   vote,
@@ -34,7 +35,7 @@ const notificationOf = ({ role, round, vote }: Server): Message => ({
 
 /** Sends the server's vote to every peer, and repeats it after a tick. */
 export const announceVote = (node: Node): void => {
-  node.broadcast(notificationOf(node.state));
+  node.broadcast(notificationOf(node.state, 'looking'));
   node.setTimer('tick', node.parameters.tickTime);
 };
 
@@ -66,20 +67,29 @@ export const startElection = (node: Node): void => {
 
 /** Tells a looking server about this server's vote or leader. */
 export const answerNotification = (node: Node, { from, message }: On<'notification'>): void => {
-  if (message.role === 'looking') node.send(from, notificationOf(node.state));
+  if (message.role === 'looking') node.send(from, notificationOf(node.state, node.role));
 };
 
-/** Joins an existing leader, or adopts a better vote and counts its supporters. */
-export const onNotification = (node: Node, event: On<'notification'>): void => {
+/** Whether a notification is from a server that already leads. */
+export const isSenderLeading = (_: View, { message }: On<'notification'>): boolean =>
+  message.role === 'leading';
+
+/** Adopts the vote of an existing leader. */
+export const joinLeader = (node: Node, { message: { round, vote } }: On<'notification'>): void => {
+  const { state } = node;
+  state.vote = vote;
+  state.round = Math.max(state.round, round);
+  note(node, 'find-leader', vote);
+};
+
+/** Whether a notification is from an earlier round of the election. */
+export const isFromEarlierRound = (node: View, { message }: On<'notification'>): boolean =>
+  message.round < node.readonlyState.round;
+
+/** Adopts a better vote, and counts its supporters. */
+export const considerVote = (node: Node, event: On<'notification'>): void => {
   const { state } = node;
   const { role, round, vote } = event.message;
-  if (role === 'leading') {
-    state.vote = vote;
-    state.round = Math.max(state.round, round);
-    note(node, 'find-leader', vote);
-    return node.become('following');
-  }
-  if (round < state.round) return answerNotification(node, event);
   if (role === 'looking') {
     const isNewRound = round > state.round;
     const current = isNewRound ? ownVote(node) : state.vote;
@@ -91,10 +101,9 @@ export const onNotification = (node: Node, event: On<'notification'>): void => {
   if (round === state.round && vote.leader === state.vote.leader) addSupporter(node, event.from);
 };
 
-/** Ends the election once a quorum agrees and no better vote has arrived. */
-export const finishElection = (node: Node): void => {
-  const { vote } = node.state;
-  const isElected = vote.leader === node.id;
-  note(node, isElected ? 'lead' : 'follow', vote);
-  node.become(isElected ? 'leading' : 'following');
-};
+/** Whether the server itself is the best candidate that it has seen. */
+export const votesForItself = (node: View): boolean => node.readonlyState.vote.leader === node.id;
+
+/** Reports the result, once a quorum agrees and no better vote has arrived. */
+export const noteResult = (node: Node): void =>
+  note(node, votesForItself(node) ? 'lead' : 'follow', node.state.vote);

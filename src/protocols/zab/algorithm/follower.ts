@@ -27,11 +27,8 @@ const enterPhase = (node: Node, phase: Server['phase']): void => {
   reportToLeader(node);
 };
 
-/** Abandons a leader that has been silent for `syncLimit`. */
-export const onLeaderTimeout = (node: Node): void => {
-  note(node, 'suspect-leader', node.state.vote);
-  node.become('looking');
-};
+/** Reports that the leader has been silent for `syncLimit`. */
+export const noteSilentLeader = (node: Node): void => note(node, 'suspect-leader', node.state.vote);
 
 // Phase 1: discovery
 
@@ -42,9 +39,8 @@ export const startFollowing = (node: Node): void => {
 };
 
 /** Promises to ignore earlier epochs, and reports the follower's history. */
-export const onNewEpoch = (node: Node, { from, message: { epoch } }: On<'newEpoch'>): void => {
+export const promiseEpoch = (node: Node, { from, message: { epoch } }: On<'newEpoch'>): void => {
   const { state } = node;
-  if (from !== state.vote.leader || state.phase !== 'connecting') return;
   if (epoch < state.acceptedEpoch && node.ruleEnabled('zab/promise-epoch'))
     return note(node, 'ignore-old-epoch', { epoch, acceptedEpoch: state.acceptedEpoch });
   if (epoch !== state.acceptedEpoch) state.promisedTo = from;
@@ -57,7 +53,7 @@ export const onNewEpoch = (node: Node, { from, message: { epoch } }: On<'newEpoc
 // Phase 2: synchronisation
 
 /** Adopts the leader's history and epoch in one disk write. */
-export const onNewLeader = (node: Node, { from, message }: On<'newLeader'>): void => {
+export const adoptHistory = (node: Node, { from, message }: On<'newLeader'>): void => {
   const { state } = node;
   const { after, epoch, transactions } = message;
   const { history } = state;
@@ -77,7 +73,7 @@ export const onNewLeader = (node: Node, { from, message }: On<'newLeader'>): voi
 };
 
 /** Delivers the committed history and starts serving clients. */
-export const onCommitLeader = (node: Node, { message }: On<'commitLeader'>): void => {
+export const startBroadcast = (node: Node, { message }: On<'commitLeader'>): void => {
   enterPhase(node, 'broadcast');
   note(node, 'start-broadcast');
   deliverUpTo(node, message.length);
@@ -86,7 +82,7 @@ export const onCommitLeader = (node: Node, { message }: On<'commitLeader'>): voi
 // Phase 3: broadcast
 
 /** Logs and acknowledges proposals, in order. */
-export const onPropose = (
+export const logProposals = (
   node: Node,
   { from, message: { after, transactions } }: On<'propose'>,
 ): void => {
@@ -101,11 +97,11 @@ export const onPropose = (
 };
 
 /** Delivers the committed transactions. */
-export const onCommit = (node: Node, { message }: On<'commit'>): void =>
+export const deliverCommitted = (node: Node, { message }: On<'commit'>): void =>
   deliverUpTo(node, message.length);
 
 /** Answers the leader's heartbeat. */
-export const onPing = (node: Node, { from, message }: On<'ping'>): void => {
+export const answerPing = (node: Node, { from, message }: On<'ping'>): void => {
   const { length } = node.state.history;
   node.setTimer('syncTimeout', node.parameters.syncLimit);
   node.send(from, {

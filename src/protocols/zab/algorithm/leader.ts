@@ -12,7 +12,7 @@ import { note } from '../teaching/notes.ts';
 import { deliverUpTo } from './delivery.ts';
 import { compareVotes } from './election.ts';
 import { applyTransaction, commonPrefixLength, type History, lastZxid } from './history.ts';
-import { type Node, type On, prefixOf, quorumSize } from './state.ts';
+import { type Node, type On, prefixOf, quorumSize, type View } from './state.ts';
 
 /** The most transactions that one retransmission carries. */
 const MAX_BATCH = 64;
@@ -29,7 +29,7 @@ export const startLeading = (node: Node): void => {
   state.reportedEpochs = withEntry(state.reportedEpochs, id, state.acceptedEpoch);
   node.cancelTimer('tick');
   node.setTimer('syncTimeout', node.parameters.syncLimit);
-  proposeEpoch(node);
+  proposeEpochIfQuorum(node);
 };
 
 /** Records a CEPOCH, which can arrive before this server has finished the election. */
@@ -37,25 +37,25 @@ export const recordEpoch = ({ state }: Node, { from, message }: On<'cepoch'>): v
   state.reportedEpochs = withEntry(state.reportedEpochs, from, message.epoch);
 };
 
-/** Collects the followers' epochs, or tells a late follower the chosen one. */
-export const onCepoch = (node: Node, event: On<'cepoch'>): void => {
-  const { acceptedEpoch: epoch, phase } = node.state;
-  if (phase === 'connecting') {
-    recordEpoch(node, event);
-    proposeEpoch(node);
-  } else if (event.message.epoch > epoch && node.ruleEnabled('zab/promise-epoch')) {
-    const { from, message } = event;
-    note(node, 'see-later-epoch', {
-      id: node.id,
-      from,
-      epoch: message.epoch,
-      acceptedEpoch: epoch,
-    });
-    node.become('looking');
-  } else node.send(event.from, { type: 'newEpoch', epoch });
-};
+/** Whether a follower has promised a later epoch than this leader's. */
+export const hasLaterEpoch = (node: View, { message }: On<'cepoch'>): boolean =>
+  message.epoch > node.readonlyState.acceptedEpoch && node.ruleEnabled('zab/promise-epoch');
 
-const proposeEpoch = (node: Node): void => {
+/** Reports the epoch for which the leader steps down. */
+export const noteLaterEpoch = (node: Node, { from, message: { epoch } }: On<'cepoch'>): void =>
+  note(node, 'see-later-epoch', {
+    id: node.id,
+    from,
+    epoch,
+    acceptedEpoch: node.state.acceptedEpoch,
+  });
+
+/** Sends the chosen epoch to a follower that has connected since. */
+export const tellLateFollower = (node: Node, { from }: On<'cepoch'>): void =>
+  node.send(from, { type: 'newEpoch', epoch: node.state.acceptedEpoch });
+
+/** Proposes an epoch above those of a quorum. */
+export const proposeEpochIfQuorum = (node: Node): void => {
   const { id, state } = node;
   const { currentEpoch, history, reportedEpochs } = state;
   if (reportedEpochs.size < quorumSize(state)) return;
@@ -67,18 +67,16 @@ const proposeEpoch = (node: Node): void => {
   node.sendAll([...reportedEpochs.keys()], { type: 'newEpoch', epoch });
   node.setTimer('syncTimeout', node.parameters.syncLimit);
   note(node, 'propose-epoch', { epoch, count: reportedEpochs.size, needed: quorumSize(state) });
-  selectHistory(node);
+  selectHistoryIfQuorum(node);
 };
 
-/** Collects the followers' histories, or synchronises a late follower. */
-export const onAckEpoch = (node: Node, { from, message }: On<'ackEpoch'>): void => {
-  const { state } = node;
+/** Records a follower's promise and history. */
+export const recordHistory = ({ state }: Node, { from, message }: On<'ackEpoch'>): void => {
   state.epochAcks = withEntry(state.epochAcks, from, message);
-  if (state.phase === 'discovery') selectHistory(node);
-  else sendNewLeader(node, from, message.history);
 };
 
-const selectHistory = (node: Node): void => {
+/** Adopts the latest history of a quorum, and starts phase 2. */
+export const selectHistoryIfQuorum = (node: Node): void => {
   const { id, state } = node;
   const promises = [...state.epochAcks].filter(([, { isPromise }]) => isPromise);
   if (promises.length < quorumSize(state)) return;
@@ -98,7 +96,7 @@ const selectHistory = (node: Node): void => {
     if (follower !== id) sendNewLeader(node, follower, history);
   node.setTimer('syncTimeout', node.parameters.syncLimit);
   note(node, 'select-history', { leader: best.leader, epoch: best.epoch, zxid: best.zxid });
-  establish(node);
+  establishIfQuorum(node);
 };
 
 // Phase 2: synchronisation
@@ -115,15 +113,16 @@ const sendNewLeader = (node: Node, to: NodeId, theirs: History): void => {
   });
 };
 
-/** Counts a synchronised follower, or lets a late one start delivering. */
-export const onAckLeader = (node: Node, event: On<'ackLeader'>): void => {
-  const { state } = node;
-  onAck(node, event);
-  if (state.phase === 'synchronisation') establish(node);
-  else node.send(event.from, { type: 'commitLeader', ...prefixOf(state, state.delivered) });
-};
+/** Sends NEWLEADER to a follower that has promised after the history was selected. */
+export const synchroniseLateFollower = (node: Node, { from, message }: On<'ackEpoch'>): void =>
+  sendNewLeader(node, from, message.history);
 
-const establish = (node: Node): void => {
+/** Lets a follower start delivering after broadcast has begun. */
+export const admitLateFollower = (node: Node, { from }: On<'ackLeader'>): void =>
+  node.send(from, { type: 'commitLeader', ...prefixOf(node.state, node.state.delivered) });
+
+/** Commits the history that a quorum has acknowledged, and starts phase 3. */
+export const establishIfQuorum = (node: Node): void => {
   const { state } = node;
   const [count, needed] = [state.acknowledged.size, quorumSize(state)];
   if (count < needed) return;
@@ -165,8 +164,11 @@ export const proposeWrite = (node: Node, request: RequestId, operation: WriteOpe
   commitAcknowledged(node);
 };
 
-/** Records a cumulative acknowledgement. */
-export const onAck = (node: Node, { from, message }: On<'ack' | 'ackLeader' | 'pong'>): void => {
+/** Records a cumulative acknowledgement. In phase 3, commits what a quorum has acknowledged. */
+export const recordAck = (
+  node: Node,
+  { from, message }: On<'ack' | 'ackLeader' | 'pong'>,
+): void => {
   const { state } = node;
   state.heard = including(state.heard, from);
   if (message.length <= (state.acknowledged.get(from) ?? -1)) return;
@@ -200,8 +202,7 @@ export const sendPing = (node: Node): void => {
 };
 
 /** Retransmits the proposals that a follower has missed. */
-export const onPong = (node: Node, event: On<'pong'>): void => {
-  onAck(node, event);
+export const resendMissed = (node: Node, event: On<'pong'>): void => {
   const { epoch, isBehind, length: after } = event.message;
   if (isBehind)
     node.send(event.from, {
@@ -212,14 +213,18 @@ export const onPong = (node: Node, event: On<'pong'>): void => {
     });
 };
 
-/** Steps down unless a quorum has replied since the last check. */
-export const checkQuorum = (node: Node): void => {
-  const { state } = node;
-  const [count, needed] = [state.heard.length + 1, quorumSize(state)];
-  if (count < needed) {
-    note(node, 'lose-quorum', { id: node.id, count, needed });
-    return node.become('looking');
-  }
-  state.heard = [];
+/** Whether less than a quorum has replied since the last check. */
+export const hasLostQuorum = ({ readonlyState: state }: View): boolean =>
+  state.heard.length + 1 < quorumSize(state);
+
+/** Reports how many servers have replied. */
+export const noteLostQuorum = (node: Node): void => {
+  const { id, state } = node;
+  note(node, 'lose-quorum', { id, count: state.heard.length + 1, needed: quorumSize(state) });
+};
+
+/** Starts the next period in which a quorum must reply. */
+export const restartQuorumCheck = (node: Node): void => {
+  node.state.heard = [];
   node.setTimer('syncTimeout', node.parameters.syncLimit);
 };

@@ -1,8 +1,9 @@
 import {
+  type ActionNode,
   type EventOf,
   emptyStore,
+  type GuardNode,
   majorityOf,
-  type NodeContext,
   type NodeId,
   type ReadOrWrite,
   type RequestId,
@@ -23,12 +24,12 @@ export interface Vote {
 }
 
 /** A follower's reply to NEWEPOCH. */
-interface EpochAck {
+type EpochAck = {
   readonly currentEpoch: number;
   readonly history: History;
   /** False if the follower promised this epoch to another prospective leader. It may join, but does not count in discovery. */
   readonly isPromise: boolean;
-}
+};
 
 type Role = 'looking' | 'following' | 'leading';
 type InEpoch<Type extends string, Fields = object> = Readonly<
@@ -103,7 +104,9 @@ export interface Zab {
   readonly role: Role;
   readonly durable: 'acceptedEpoch' | 'promisedTo' | 'currentEpoch' | 'history';
 }
-export type Node = NodeContext<Zab>;
+export type Node = ActionNode<Zab>;
+/** A guard's view of a node. It can neither change the state nor send. */
+export type View = GuardNode<Zab>;
 export type Server = ServerState<Zab>;
 export type On<Type extends Message['type'] | 'request'> = EventOf<Zab, Type>;
 
