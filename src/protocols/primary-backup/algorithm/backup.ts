@@ -40,6 +40,14 @@ export const resetFailureTimeout = (node: Node): void => {
   node.setTimer('failureTimeout', state.appointed ? 0 : wait);
 };
 
+/** Starts a backup's timers. The controller leaves this role at once. */
+export const awaitPrimary = (node: Node): void => {
+  if (node.role === 'backup' && node.state.controller === node.id)
+    return node.setTimer('failureTimeout', 0);
+  resetFailureTimeout(node);
+  if (usesPull(node)) node.setTimer('pullDue', node.parameters.pullInterval);
+};
+
 /** Drops a log that belongs to another history than the primary's, as Redis's full resynchronisation does. */
 const adoptHistory = (node: Node, from: NodeId, replicationId: number): void => {
   const { state } = node;
@@ -105,7 +113,7 @@ const acknowledgeHeartbeat = (node: Node, { from, message: { epoch } }: FromPrim
   node.send(from, { type: 'heartbeatAck', epoch, index: node.state.matched });
 
 /** Resets the failure timeout and fetches any missing entries. */
-export const onHeartbeat = (node: Node, event: EventOf<PrimaryBackup, 'heartbeat'>): void => {
+export const acceptHeartbeat = (node: Node, event: EventOf<PrimaryBackup, 'heartbeat'>): void => {
   const { lastEpoch, lastIndex, stable } = event.message;
   follow(node, event);
   const { log, matched } = node.state;
@@ -166,7 +174,7 @@ const noteDiscarded = (
  * Appends the primary's entries, discarding conflicting ones. If the preceding entry is missing or
  * differs, fetches from an earlier index instead.
  */
-export const onReplicate = (node: Node, event: EventOf<PrimaryBackup, 'replicate'>): void => {
+export const appendEntries = (node: Node, event: EventOf<PrimaryBackup, 'replicate'>): void => {
   const { state } = node;
   const { message } = event;
   const { entries, previousEpoch, previousIndex } = message;
@@ -203,7 +211,7 @@ export const onReplicate = (node: Node, event: EventOf<PrimaryBackup, 'replicate
 };
 
 /** Installs a snapshot unless the log already covers it. */
-export const onSnapshot = (node: Node, event: EventOf<PrimaryBackup, 'wholeState'>): void => {
+export const installSnapshot = (node: Node, event: EventOf<PrimaryBackup, 'wholeState'>): void => {
   const { state } = node;
   const { agreesUntil, history, lastIndex, sessions, stable, values } = event.message;
   follow(node, event);

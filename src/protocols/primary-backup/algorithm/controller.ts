@@ -1,6 +1,13 @@
 import { type EventOf, type NodeId, withEntry } from '../../../kit/internal.ts';
 import { note } from '../teaching/notes.ts';
-import type { Metadata, Node, PrimaryBackup } from './state.ts';
+import type { Metadata, Node, PrimaryBackup, View } from './state.ts';
+
+/** Whether this server is configured as the controller. */
+export const isController = (node: View): boolean => node.readonlyState.controller === node.id;
+
+/** Gives replicas a whole timeout to renew their sessions with a restarted controller. */
+export const awaitSessions = (node: Node): void =>
+  node.setTimer('sessionDue', node.parameters.failureTimeout);
 
 /** Stores the next version of the metadata and sends it to the replicas. */
 const publish = (node: Node, changed: Metadata): Metadata => {
@@ -13,7 +20,7 @@ const publish = (node: Node, changed: Metadata): Metadata => {
 };
 
 /** Renews a replica's session and resends metadata that it has missed. */
-export const onSession = (
+export const recordSession = (
   node: Node,
   { from, message }: EventOf<PrimaryBackup, 'session'>,
 ): void => {
@@ -37,7 +44,7 @@ export const onSession = (
 };
 
 /** Accepts an ISR proposal only if it is based on the current epoch and version. */
-export const onAlterIsr = (
+export const alterIsr = (
   node: Node,
   { message: { epoch, isr, version } }: EventOf<PrimaryBackup, 'alterIsr'>,
 ): void => {

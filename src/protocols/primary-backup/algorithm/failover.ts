@@ -8,12 +8,14 @@ import {
   checksQuorum,
   type FromPrimary,
   type LogEnd,
+  type Message,
   type Node,
   ownerOf,
   type PrimaryBackup,
   type State,
   usesElections,
   usesPull,
+  type View,
 } from './state.ts';
 
 /** Returns the next epoch that this server may lead. */
@@ -31,8 +33,8 @@ export const enterEpoch = (state: State, epoch: number, primary: NodeId | null =
   state.preVotes = [];
 };
 
-/** Becomes the primary, appends the epoch marker and announces it. */
-export const becomePrimary = (node: Node, epoch: number): void => {
+/** Starts an epoch as its primary: appends the epoch marker and announces it. */
+export const takeOffice = (node: Node, epoch: number): void => {
   const { state } = node;
   enterEpoch(state, epoch, node.id);
   state.log = state.log.append(epochMarker(epoch));
@@ -54,34 +56,20 @@ export const becomePrimary = (node: Node, epoch: number): void => {
   if (usesPull(node)) sendHeartbeat(node);
   else node.sendAll(state.backups, announcement);
   if (checksQuorum(node)) resetQuorumTimeout(node);
-  node.become('primary');
 };
 
-/** Takes over or starts an election. The configured primary and the controller also start this way. */
-export const onFailureTimeout = (node: Node): void => {
-  const { appointed, controller, epoch, primary } = node.state;
-  if (controller === node.id) return node.become('controller');
-  if (!appointed && usesElections(node)) return campaign(node);
-  becomePrimary(node, appointed ? epoch : nextOwnEpoch(node));
+/** Whether a backup needs votes to take over. The configured primary does not. */
+export const needsElection = (node: View): boolean =>
+  !node.readonlyState.appointed && usesElections(node);
+
+/** Takes office without an election, as the next in the fixed order or as the configured primary. */
+export const takeOver = (node: Node): void => {
+  const { appointed, epoch, primary } = node.state;
+  takeOffice(node, appointed ? epoch : nextOwnEpoch(node));
   const awaited = primary === node.id ? null : primary;
   if (appointed && node.state.replicationId !== 0) note(node, 'resume-empty', { epoch });
   else if (appointed) note(node, 'start-as-primary', { epoch });
   else note(node, 'take-over', { self: node.id, awaited, epoch: node.state.epoch });
-};
-
-/** Starts an election, or first asks whether it could win one. A pre-candidate is still a backup. */
-export const campaign = (node: Node): void => {
-  if (!node.parameters.preVote) return startElection(node);
-  const { state } = node;
-  const { epoch, log } = state;
-  state.primaryHeardAtMicros = null;
-  state.votes = [];
-  state.preVotes = [node.id];
-  const lastEpoch = log.epochAt(log.length);
-  node.sendAll(node.peers, { type: 'preVote', epoch, lastIndex: log.length, lastEpoch });
-  if (node.role === 'candidate') node.become('backup');
-  else resetFailureTimeout(node);
-  note(node, 'start-pre-vote', { epoch });
 };
 
 /** Starts an election for this server's next epoch. */
@@ -94,8 +82,13 @@ export const startElection = (node: Node): void => {
   const lastIndex = state.log.length;
   const lastEpoch = state.log.epochAt(lastIndex);
   node.sendAll(node.peers, { type: 'stand', epoch: state.epoch, lastIndex, lastEpoch });
-  node.become('candidate');
   note(node, 'start-election', { epoch: state.epoch, hasPreVotes: node.parameters.preVote });
+};
+
+/** Starts a candidate's timer, and stops polling. */
+export const awaitVotes = (node: Node): void => {
+  node.cancelTimer('pullDue');
+  resetFailureTimeout(node);
 };
 
 /** Whether a candidate's log is at least as up to date as this server's, or that rule is off. */
@@ -107,7 +100,7 @@ export const acceptsLog = (node: Node, { lastEpoch, lastIndex }: LogEnd): boolea
 };
 
 /** Votes for an up-to-date candidate. A higher epoch is adopted even if the vote is refused. */
-const castVote = (node: Node, { from, message }: EventOf<PrimaryBackup, 'stand'>): void => {
+export const castVote = (node: Node, { from, message }: EventOf<PrimaryBackup, 'stand'>): void => {
   const { state } = node;
   const { epoch, lastEpoch, lastIndex } = message;
   const ownIndex = state.log.length;
@@ -127,72 +120,89 @@ const castVote = (node: Node, { from, message }: EventOf<PrimaryBackup, 'stand'>
     });
 };
 
-/** Counts a vote and becomes the primary on reaching a majority. */
-export const onVote = (node: Node, event: EventOf<PrimaryBackup, 'vote'>): void => {
+/** Whether a reply grants a vote in this epoch that has not been counted. */
+export const isNewVote = (
+  { readonlyState: state }: View,
+  { from, message }: EventOf<PrimaryBackup, 'vote'>,
+): boolean => message.granted && message.epoch === state.epoch && !state.votes.includes(from);
+
+/** Whether the next vote completes a majority. */
+export const needsOneMoreVote = ({ readonlyState: state }: View): boolean =>
+  state.votes.length + 1 >= state.majority;
+
+const tallyWithNewVote = ({ epoch, majority, order, votes }: State) => ({
+  epoch,
+  votes: votes.length + 1,
+  majority,
+  total: order.length,
+});
+
+/** Counts a vote that does not decide the election. */
+export const countVote = (node: Node, { from }: EventOf<PrimaryBackup, 'vote'>): void => {
   const { state } = node;
-  const { from, message } = event;
-  if (!message.granted || message.epoch !== state.epoch || state.votes.includes(from)) {
-    if (message.epoch > state.epoch) adoptHigherEpoch(node, event);
-    return;
-  }
-  const { epoch, majority, order } = state;
-  const count = { epoch, votes: state.votes.length + 1, majority, total: order.length };
-  if (count.votes < majority) {
-    note(node, 'await-votes', count);
-    state.votes = [...state.votes, from];
-    return;
-  }
-  becomePrimary(node, state.epoch);
-  note(node, 'win-election', count);
+  note(node, 'await-votes', tallyWithNewVote(state));
+  state.votes = [...state.votes, from];
 };
 
-/** Becomes a backup in the message's higher epoch. */
-const adoptHigherEpoch = (
+/** Takes office with the deciding vote. */
+export const winElection = (node: Node): void => {
+  const tally = tallyWithNewVote(node.state);
+  takeOffice(node, tally.epoch);
+  note(node, 'win-election', tally);
+};
+
+/** Whether a message is from a later epoch than the server's. */
+export const hasHigherEpoch = (node: View, { message }: { readonly message: Message }): boolean =>
+  message.epoch > node.readonlyState.epoch;
+
+/** Enters the message's higher epoch. */
+export const adoptHigherEpoch = (
   node: Node,
   { message }: EventOf<PrimaryBackup, 'refuse' | 'vote'>,
 ): void => {
   const { epoch } = message;
   const isOwnerPrimary = !usesElections(node) && node.state.controller === null;
   enterEpoch(node.state, epoch, isOwnerPrimary ? ownerOf(node.state.order, epoch) : null);
-  node.become('backup');
 };
 
-/**
- * Gives up the primary's role, and acts as a backup. Waiting clients are redirected rather than failed,
- * because their writes may still commit and a retry is deduplicated.
- */
-const resign = (node: Node, act?: () => void): void => {
+/** Stops the primary's timers, and leaves the server without a primary to follow. */
+export const leaveOffice = (node: Node): void => {
   const { state } = node;
-  const { pending } = state;
   state.followed = 0;
   state.matched = 0;
   state.primary = null;
-  act?.();
+  node.cancelTimer('heartbeatDue');
+  node.cancelTimer('shipDue');
+  if (checksQuorum(node)) node.cancelTimer('quorumTimeout');
+};
+
+/** Redirects waiting clients rather than failing them, because their writes may still commit and a retry is deduplicated. */
+const releaseClients = (node: Node): void => {
+  const { state } = node;
+  const { pending } = state;
   state.acknowledged = [];
   state.pending = [];
   state.epochStart = 0;
   if (!node.ruleEnabled('primary-backup/store-before-acknowledging')) node.persist();
   for (const { request } of pending) node.reply(request, { kind: 'redirect', to: state.primary });
-  node.become('backup');
-  if (checksQuorum(node)) node.cancelTimer('quorumTimeout');
 };
 
-/** Steps down for a newer epoch, and handles the event as a backup. */
-export const stepDown = <Event>(
-  node: Node,
-  event: Event,
-  act: (node: Node, event: Event) => void,
-): void => {
-  const { state } = node;
-  const { epoch, pending } = state;
-  resign(node, () => act(node, event));
-  note(node, 'step-down', { self: node.id, epoch, newer: state.epoch, waiting: pending.length });
+/** Sends waiting clients to the primary of the newer epoch, if it is known. */
+export const handOver = (node: Node): void => {
+  const { epoch, pending } = node.previousState;
+  releaseClients(node);
+  note(node, 'step-down', {
+    self: node.id,
+    epoch,
+    newer: node.state.epoch,
+    waiting: pending.length,
+  });
 };
 
-/** Steps down because no majority has answered in time. */
-export const onQuorumTimeout = (node: Node): void => {
+/** Sends waiting clients away, because no majority has answered in time. */
+export const giveUp = (node: Node): void => {
   const { epoch, majority, order, responders } = node.state;
-  resign(node);
+  releaseClients(node);
   note(node, 'lose-quorum', {
     self: node.id,
     epoch,
@@ -202,42 +212,25 @@ export const onQuorumTimeout = (node: Node): void => {
   });
 };
 
-/** Wraps a handler so that older epochs are rejected and a primary steps down for a newer one. */
-export const withFencing =
-  <Event extends FromPrimary>(act: (node: Node, event: Event) => void) =>
-  (node: Node, event: Event): void => {
-    const { state, role } = node;
-    const { from, message } = event;
-    if (node.ruleEnabled('primary-backup/fencing') && message.epoch < state.epoch) {
-      node.send(from, { type: 'refuse', epoch: state.epoch });
-      note(node, 'old-primary-refused', {
-        from,
-        epoch: message.epoch,
-        newer: state.epoch,
-        isHeartbeat: message.type === 'heartbeat',
-      });
-    } else if (role === 'primary') {
-      if (message.epoch > state.epoch) stepDown(node, event, act);
-    } else {
-      act(node, event);
-      if (role === 'candidate') node.become('backup');
-    }
-  };
+/** True unless the rule of fencing is switched off. */
+export const usesFencing = (node: View): boolean => node.ruleEnabled('primary-backup/fencing');
 
-/** Handles a vote request, stepping down if its epoch is higher. Without fencing, a primary ignores it. */
-export const onVoteRequest = (node: Node, event: EventOf<PrimaryBackup, 'stand'>): void => {
-  const { state, role } = node;
-  const isAhead = event.message.epoch > state.epoch;
-  if (role !== 'primary') {
-    castVote(node, event);
-    if (isAhead && role === 'candidate') node.become('backup');
-  } else if (node.ruleEnabled('primary-backup/fencing')) {
-    if (isAhead) stepDown(node, event, castVote);
-    else castVote(node, event);
-  }
-};
+/** Whether fencing rejects the sender, because its epoch is over. */
+export const isStalePrimary = (node: View, { message }: FromPrimary): boolean =>
+  usesFencing(node) && message.epoch < node.readonlyState.epoch;
 
-/** Steps down when a rejection reveals a higher epoch. */
-export const onRefuse = (node: Node, event: EventOf<PrimaryBackup, 'refuse'>): void => {
-  if (event.message.epoch > node.state.epoch) stepDown(node, event, adoptHigherEpoch);
+/** Whether fencing admits the sender. */
+export const isCurrentPrimary = (node: View, event: FromPrimary): boolean =>
+  !isStalePrimary(node, event);
+
+/** Tells a stale primary about the newer epoch. */
+export const refusePrimary = (node: Node, { from, message }: FromPrimary): void => {
+  const newer = node.state.epoch;
+  node.send(from, { type: 'refuse', epoch: newer });
+  note(node, 'old-primary-refused', {
+    from,
+    epoch: message.epoch,
+    newer,
+    isHeartbeat: message.type === 'heartbeat',
+  });
 };

@@ -129,7 +129,7 @@ const recordAck = (node: Node, from: NodeId, index: number): void => {
 };
 
 /** Records a backup's acknowledgement and commits any entries that now have enough. */
-export const onAcknowledge = (
+export const countAck = (
   node: Node,
   { from, message }: EventOf<PrimaryBackup, 'acknowledge' | 'heartbeatAck'>,
 ): void => {
@@ -142,7 +142,10 @@ export const onAcknowledge = (
 };
 
 /** Sends a backup the entries after the common prefix, or a snapshot if they are compacted. */
-export const onFetch = (node: Node, { from, message }: EventOf<PrimaryBackup, 'fetch'>): void => {
+export const answerFetch = (
+  node: Node,
+  { from, message }: EventOf<PrimaryBackup, 'fetch'>,
+): void => {
   const { state } = node;
   const { epoch, index, lastEpoch, whole } = message;
   if (epoch !== state.epoch) return;
@@ -184,18 +187,25 @@ export const sendHeartbeat = (node: Node): void => {
   );
 };
 
+/** Replaces a backup's timers with the heartbeat timer. */
+export const startHeartbeats = (node: Node): void => {
+  node.cancelTimer('pullDue');
+  node.cancelTimer('failureTimeout');
+  node.setTimer('heartbeatDue', node.parameters.heartbeatInterval);
+};
+
 /** Sends the periodic heartbeat. */
-export const onHeartbeatDue = (node: Node): void => {
+export const repeatHeartbeat = (node: Node): void => {
   sendHeartbeat(node);
   reviewIsr(node);
   node.setTimer('heartbeatDue', node.parameters.heartbeatInterval);
 };
 
 /** Executes a request at most once and replies when it is committed. */
-export const onRequest = (node: Node, event: EventOf<PrimaryBackup, 'request'>): void => {
+export const serveRequest = (node: Node, event: EventOf<PrimaryBackup, 'request'>): void => {
   const { state } = node;
   const { request } = event.message;
-  const operation = event.message.operation as ReadOrWrite; // `withPromotion` handles the only other kind
+  const operation = event.message.operation as ReadOrWrite; // `answerOperator` handles the only other kind
   const { client, sequence } = request;
   const once = node.ruleEnabled('primary-backup/execute-once');
   const session = once ? state.store.sessions.get(client) : undefined;

@@ -1,9 +1,10 @@
 import {
+  type ActionNode,
   type EventOf,
+  type GuardNode,
   inNodeOrder,
   type Micros,
   majorityOf,
-  type NodeContext,
   type NodeId,
   type OneOf,
   type OperationResult,
@@ -26,10 +27,10 @@ export interface LogEnd {
   lastEpoch: number;
 }
 /** The primary's commit index, and its replication ID unless that is 0. */
-interface PrimaryStatus {
+type PrimaryStatus = {
   stable: number;
   replicationId?: number;
-}
+};
 
 /** The controller's record of the primary and the in-sync replica set (ISR). */
 export interface Metadata {
@@ -175,7 +176,9 @@ export interface PrimaryBackup {
   readonly durable: 'epoch' | 'log' | 'metadata';
 }
 export type Durable = Pick<State, 'epoch' | 'log'>;
-export type Node = NodeContext<PrimaryBackup>;
+export type Node = ActionNode<PrimaryBackup>;
+/** A guard's view of a node. It can neither change the state nor send. */
+export type View = GuardNode<PrimaryBackup>;
 /** A server's state as monitors and views see it. */
 export type Server = ServerState<PrimaryBackup>;
 export type FromPrimary = EventOf<PrimaryBackup, 'heartbeat' | 'replicate' | 'wholeState'>;
@@ -243,7 +246,7 @@ export const initialState = (input: StartInput<PrimaryBackup>): State => {
 };
 
 /** Whether failover uses elections. */
-export const usesElections = ({ parameters }: Node): boolean => parameters.failover === 'election';
+export const usesElections = ({ parameters }: View): boolean => parameters.failover === 'election';
 /** Whether a primary steps down without a majority. Only an election could replace it. */
 export const checksQuorum = (node: Node): boolean =>
   node.parameters.checkQuorum && usesElections(node);
