@@ -29,7 +29,25 @@ test('a chart follows a crash, is copied as XState and leads to the algorithm', 
   await choose(page, 'Chart options', 'Copy as XState');
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
-    .toContain('initial: "follower"');
+    .toMatch(/placeholders.*initial: "follower".*requestVoteResponse/s);
   await page.getByRole('button', { name: /^candidate → leader/ }).press('Enter');
   await expect(page.locator('[data-chosen]')).toBeVisible();
+});
+
+test('the running machine shows a selected server’s last step, and an observer says that it only observes', async ({
+  page,
+}) => {
+  await openLink(page, '#/raft/free-play?t=1&tab=states');
+  await page.locator('[data-in=follower]').first().click();
+  const step = page.getByRole('group', { name: /^Last step of n/ });
+  await expect(step).toContainText(/appendEntries from n.*isIdleHeartbeat.*acknowledgeHeartbeat/);
+  await step.getByRole('button', { name: 'Show pseudocode' }).press('Enter');
+  await expect(page.locator('[data-chosen]')).toBeVisible();
+  await page.getByRole('tab', { name: 'States', exact: true }).click();
+  await page
+    .getByRole('region', { name: 'States' })
+    .getByRole('button', { name: 'Server', exact: true })
+    .click();
+  await page.getByRole('menuitem', { name: 'Log entry' }).click();
+  await expect(page.getByText('This chart only observes')).toBeVisible();
 });

@@ -54,9 +54,12 @@ type Transitions<T extends NodeTypes, All extends EventObject, G, A, Event> = On
   readonly reenter?: boolean;
   /** The arrow's label in States. An arrow without one is drawn only when a server has taken it. */
   readonly description?: string;
+  /** For a transition without an event: the event whose pseudocode its arrow leads to. */
+  readonly meta?: { readonly cause: All['type'] };
 }>;
 
 interface CheckedState<T extends NodeTypes, All extends EventObject, G, A> {
+  readonly description?: string;
   readonly entry?: Actions<T, All, A, unknown>;
   readonly exit?: Actions<T, All, A, unknown>;
   readonly always?: Transitions<T, All, G, A, unknown>;

@@ -14,12 +14,15 @@ export const ancestry = (state: AnyStateNode | undefined): readonly AnyStateNode
 /** The key of a `CompiledChart` in a node's definition. */
 export const COMPILED = Symbol.for('quorate.compiled');
 
+/** The key, in the definition that `defineNode` makes of a machine, of a function that makes it again for a variant. */
+export const WITH_MACHINE = Symbol.for('quorate.withMachine');
+
 /** A chart with the handlers that were compiled from it. */
 export interface CompiledChart {
   readonly machine: AnyStateMachine;
   readonly states: object;
-  /** Creates handlers that step the chart through XState instead. */
-  readonly liveStates: () => object;
+  /** Creates handlers that step the chart, or a variant of it, through XState instead. */
+  readonly liveStates: (machine: AnyStateMachine) => object;
 }
 
 /** Returns a definition's chart, unless its handlers have been replaced since they were compiled. */

@@ -209,6 +209,11 @@ export type CommonStop = 'waiting' | 'lost' | 'behind' | 'diverged' | 'discarded
 /** How a protocol unfolds: its state charts, the phases at which Next stops, and its endings. */
 export interface Phases<Server = unknown> {
   readonly charts?: readonly StateChart<Server>[];
+  /**
+   * The index of the servers' own machine among the charts. States then turns to it when a server changes state.
+   * By default it comes last, and is shown only on request.
+   */
+  readonly machineIndex?: number;
   /** The phases by ID. A note belongs to the first that takes it. */
   readonly stops?: Readonly<Record<string, Phase<Server>>>;
   /** A note with an `outcome` that no phase lists has a stop with its own sentence, unless it is listed here. */

@@ -13,7 +13,8 @@ import { Prose } from '../../common/Prose.tsx';
 import { useArrangement } from '../../common/use-arrangement.ts';
 import { useContentSize } from '../../common/use-content-size.ts';
 import { ChartDrawing } from './ChartDrawing.tsx';
-import { chartGraph, edgeText, withoutConditions } from './chart-graph.ts';
+import { ChartFooter } from './ChartFooter.tsx';
+import { edgeText, graphOf, withoutConditions, withoutEdges } from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
 import {
   describeStates,
@@ -25,9 +26,10 @@ import {
   lastEdge,
   tokensOf,
 } from './chart-view.ts';
+import { lineOfEdge } from './edge-line.ts';
 import type { Chart } from './load-charts.ts';
 import styles from './States.module.css';
-import { useEdgeOpener } from './use-edge-opener.ts';
+import { openerOf, useListing } from './use-listing.ts';
 import { xstateSource } from './xstate-source.ts';
 
 const PRESENTED_FONT_PIXELS = 20;
@@ -36,7 +38,7 @@ const copyAsXState = async ({ machine }: Chart): Promise<void> => {
   const source = xstateSource(machine);
   try {
     await navigator.clipboard.writeText(source);
-    session.announce('Copied the chart as XState source.');
+    session.announce('Copied the chart as XState source. Its guards and actions are placeholders.');
   } catch {
     saveFile('chart.mjs', new Blob([source], { type: 'text/javascript' }));
     session.announce('The browser blocked the clipboard, so the chart was saved as chart.mjs.');
@@ -80,25 +82,25 @@ const InstanceView = ({
   const { servers } = membersOf(run.world);
   const hasChanges = isChanged(run.scenario);
   const graph = useMemo(() => {
-    const original = chartGraph(chart.machine);
+    const original = graphOf(chart);
     return hasChanges ? withoutConditions(original) : original;
   }, [chart, hasChanges]);
-  const openerOf = useEdgeOpener(run, chart, hasAlgorithm);
+  const listing = useListing(run, hasAlgorithm);
   const tokens = tokensOf(run, instance);
   const states = describeStates(graph, tokens);
   // A string, so that the chart is laid out again only when its edges change.
-  const hidden = hiddenEdges(graph, tokens).join(' ');
-  const layouts = useMemo(() => {
-    const edges = graph.edges.filter((_, index) => !hidden.split(' ').includes(`${index}`));
-    return layoutChart({ ...graph, edges }, servers.length);
-  }, [graph, hidden, servers.length]);
+  const hidden = JSON.stringify(hiddenEdges(graph, tokens));
+  const layouts = useMemo(
+    () => layoutChart(withoutEdges(graph, JSON.parse(hidden)), servers.length),
+    [graph, hidden, servers.length],
+  );
   const fitted =
     size && !isText
       ? fitChart(layouts, size, isOnProjector ? PRESENTED_FONT_PIXELS : undefined)
       : null;
   const unlabelled = fitted?.layout.labelWidth === 0 ? lastEdge(graph.edges, tokens) : undefined;
   return (
-    <section className={styles['view']} aria-label="States">
+    <section className={styles['view']} aria-label="States" data-presented={isOnProjector}>
       <div className={styles['heading']}>
         {children}
         <p className={styles['remark']} data-tip={unlabelled && edgeText(unlabelled)}>
@@ -144,10 +146,11 @@ const InstanceView = ({
             servers={servers}
             tokens={tokens}
             colourOf={(node) => tokenColour(run, node)}
-            openerOf={openerOf}
+            openerOf={(edge) => openerOf(lineOfEdge(listing, edge, 'read' in chart))}
           />
         )}
       </div>
+      <ChartFooter run={run} chart={chart} listing={listing} />
     </section>
   );
 };

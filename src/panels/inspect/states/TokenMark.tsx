@@ -68,6 +68,7 @@ export const TokenMark = ({ token, state, seat, colour, layout, isAnimated }: To
   const { isNamed, pitch } = layout.seats;
   const radius = pitch * (isNamed ? 0.46 : 0.4);
   return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard selects a server on the stage
     <g
       ref={mark}
       className={styles['token']}
@@ -77,6 +78,7 @@ export const TokenMark = ({ token, state, seat, colour, layout, isAnimated }: To
       data-status={status}
       data-pointed={isPointedAt}
       data-tip={`${tokenText(token)}: ${stateText(state)}`}
+      onClick={() => session.select({ kind: 'node', id: node })}
       onPointerEnter={() => session.setHover({ kind: 'node', id: node })}
       onPointerLeave={() => session.setHover(null)}
     >

@@ -1,13 +1,8 @@
-import {
-  type AnyStateMachine,
-  type AnyStateNode,
-  type AnyTransitionDefinition,
-  and,
-  not,
-  type StateValue,
-} from 'xstate';
+import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition, StateValue } from 'xstate';
 import { statesIn as nodesIn } from '../../../kit/statechart/structure.ts';
 import { wordsOf } from '../../../session/text/format.ts';
+import type { Chart } from './load-charts.ts';
+import { formatGuard, nameOf, raisedBy } from './references.ts';
 
 /** A state and its substates. */
 export interface ChartState {
@@ -27,7 +22,7 @@ export interface ChartEdge {
   /** Each transition's description, or else `event [guard]`. */
   readonly labels: readonly string[];
   readonly events: readonly string[];
-  /** Whether all its transitions have `meta.isRare`. It is then drawn only while a token has taken it. */
+  /** Whether all its transitions are rare. It is then drawn only while a token has taken it. */
   readonly isRare: boolean;
 }
 
@@ -50,21 +45,11 @@ const idOf = ({ path }: AnyStateNode): string => path.join('.');
 
 const inWords = (name: string): string => (/^[a-z]\w*$/.test(name) ? wordsOf(name) : name);
 
-/** Returns the name of a guard or action, or null for an inline function. */
-export const nameOf = (reference: unknown): string | null => {
-  const name: unknown =
-    typeof reference === 'object' && reference !== null
-      ? Reflect.get(reference, 'type')
-      : reference;
-  return typeof name === 'string' ? name : null;
-};
-
-/** Returns a state's transitions that have a target. */
+/** Returns all of a state's transitions. */
 export const transitionsOf = ({
   always = [],
   transitions,
-}: AnyStateNode): readonly AnyTransitionDefinition[] =>
-  [...transitions.values(), always].flat().filter(({ target }) => target?.length);
+}: AnyStateNode): readonly AnyTransitionDefinition[] => [...transitions.values(), always].flat();
 
 /** Returns the delay of a transition under `after`, or undefined for any other. */
 export const delayOf = ({ eventType, source }: AnyTransitionDefinition): string | undefined =>
@@ -78,30 +63,23 @@ const triggerText = (transition: AnyTransitionDefinition): string => {
   const delay = delayOf(transition);
   if (delay !== undefined)
     return `after ${Number.isNaN(Number(delay)) ? inWords(delay) : `${delay} ms`}`;
-  return isOnDone(transition) ? 'done' : inWords(transition.eventType).replaceAll('-', ' ');
+  return isOnDone(transition) ? 'done' : inWords(transition.eventType).replace(/-|\.(?=\w)/g, ' ');
 };
 
-const guardText = (guard: unknown, isNested = false): string => {
+const guardText = (guard: unknown): string => {
   if (typeof guard !== 'function') return inWords(nameOf(guard) ?? '');
   if ('stateValue' in guard)
     return `in ${activeStates(guard.stateValue as StateValue)
       .map(stateText)
       .join(' and ')}`;
-  if (!('guards' in guard && Array.isArray(guard.guards))) return 'condition';
-  const parts = guard.guards.map((each) => guardText(each, true));
-  // A minifier renames XState's combinators, but each has its own `check`.
-  const is = (other: object): boolean =>
-    Reflect.get(guard, 'check') === Reflect.get(other, 'check');
-  if (is(not(() => true))) return `not ${parts[0]}`;
-  const text = parts.join(is(and([])) ? ' and ' : ' or ');
-  return isNested ? `(${text})` : text;
+  return 'condition';
 };
 
 const transitionText = (transition: AnyTransitionDefinition): string => {
   const { eventType, guard, source } = transition;
   const rivals = eventType === '' ? source.always : source.transitions.get(eventType);
   const isFallback = rivals?.[0]?.guard !== undefined;
-  const condition = guard === undefined ? isFallback && 'else' : guardText(guard);
+  const condition = guard === undefined ? isFallback && 'else' : formatGuard(guard, guardText);
   return `${triggerText(transition)} ${condition ? `[${condition}]` : ''}`.trim() || 'at once';
 };
 
@@ -120,8 +98,23 @@ const stateOf = (node: AnyStateNode): ChartState => ({
 
 const unique = (texts: readonly string[]): readonly string[] => [...new Set(texts)];
 
+/** Returns the messages and timers that lead to a transition. For a raised event, those are the ones that raise it. */
+const causesOf = (transition: AnyTransitionDefinition): readonly string[] => {
+  const { eventType, meta, source } = transition;
+  const raising = transitionsOf(source).filter(({ actions }) =>
+    actions.some((each) => raisedBy(each) === eventType),
+  );
+  return [
+    meta?.cause ?? delayOf(transition) ?? eventType,
+    ...raising.map((each) => each.eventType),
+  ];
+};
+
 /** Reads a machine's graph. Transitions between the same states share an edge, and unlabelled loops are omitted. */
-export const chartGraph = (machine: AnyStateMachine): ChartGraph => {
+export const chartGraph = (
+  machine: AnyStateMachine,
+  isRare = ({ meta }: AnyTransitionDefinition): boolean => Boolean(meta?.isRare),
+): ChartGraph => {
   const arrows = nodesIn(machine.root)
     .flatMap(transitionsOf)
     .flatMap((transition) => {
@@ -138,7 +131,7 @@ export const chartGraph = (machine: AnyStateMachine): ChartGraph => {
     const { from, to } = arrow;
     const same = arrows.filter((each) => each.from === from && each.to === to);
     if (same[0] !== arrow) return [];
-    const usual = same.filter(({ transition }) => !transition.meta?.isRare);
+    const usual = same.filter(({ transition }) => !isRare(transition));
     const labels = (usual.length > 0 ? usual : same).flatMap(({ label }) => label || []);
     return [
       {
@@ -150,13 +143,27 @@ export const chartGraph = (machine: AnyStateMachine): ChartGraph => {
             ? labels
             : same.map(({ transition }) => triggerText(transition) || 'at once'),
         ),
-        events: unique(same.map(({ transition }) => delayOf(transition) ?? transition.eventType)),
+        events: unique([...usual, ...same].flatMap(({ transition }) => causesOf(transition))),
       },
     ];
   });
   const root = stateOf(machine.root);
   const hasAny = edges.some(({ from }) => from === ANY_STATE.id);
   return { root: hasAny ? { ...root, children: [...root.children, ANY_STATE] } : root, edges };
+};
+
+/** Reads a chart's graph. A compiled chart describes the paper's arrows, and its other transitions count as rare. */
+export const graphOf = (chart: Chart): ChartGraph =>
+  'kind' in chart && chart.kind === 'compiled'
+    ? chartGraph(chart.machine, ({ description }) => description === undefined)
+    : chartGraph(chart.machine);
+
+/** Removes the edges at these indices, and "any state" if it then has none. */
+export const withoutEdges = (graph: ChartGraph, indices: readonly number[]): ChartGraph => {
+  const edges = graph.edges.filter((_, index) => !indices.includes(index));
+  const hasAny = edges.some(({ from }) => from === ANY_STATE.id);
+  const children = graph.root.children.filter((state) => hasAny || state !== ANY_STATE);
+  return { edges, root: { ...graph.root, children } };
 };
 
 /** Removes the edges' labels, which state conditions that may not hold in a changed algorithm. */

@@ -8,7 +8,16 @@ import {
   isWithin,
   statesIn,
 } from './chart-graph.ts';
-import { borderTowards, enterTo, loopOn, passRank, type Rectangle, smooth } from './edge-routes.ts';
+import {
+  borderTowards,
+  enterTo,
+  LOOP_REACH,
+  loopBeside,
+  loopOn,
+  passRank,
+  type Rectangle,
+  smooth,
+} from './edge-routes.ts';
 import { arrangeSeats, type Seats } from './seats.ts';
 
 /** Font sizes and spacing, in the chart's units. */
@@ -119,6 +128,9 @@ const labelOf = ({ labels: [first = '', ...others] }: ChartEdge, { labelWidth }:
   };
 };
 
+const isLabelledLoop = ({ from, labels, to }: ChartEdge, { labelWidth }: Style): boolean =>
+  from === to && labels.length > 0 && labelWidth > 0;
+
 /** Draws a state with its substates, at the origin. */
 const drawState = (
   state: ChartState,
@@ -141,6 +153,7 @@ const drawState = (
       : translate(inner, { x: (size.width - inner.width) / 2, y: size.height - inner.height });
   const ownEdges = graph.edges.flatMap((edge): readonly PlacedEdge[] => {
     if (edge.from !== state.id && edge.to !== state.id) return [];
+    if (isLabelledLoop(edge, style)) return [];
     if (edge.from === edge.to) return [{ ...edge, points: smooth(loopOn(box)), label: null }];
     const nested = states.find(({ id }) => id === edge.from || id === edge.to);
     if (nested === undefined) return [];
@@ -149,6 +162,21 @@ const drawState = (
     return [{ ...edge, points: edge.to === state.id ? points.reverse() : points, label: null }];
   });
   return { ...size, states: [box, ...states], edges: [...edges, ...ownEdges] };
+};
+
+/** Draws a loop and its label in the room that Dagre has left beside their state. */
+const placeLoop = (edge: ChartEdge, box: Rectangle, style: Style): PlacedEdge => {
+  const label = labelOf(edge, style);
+  const gap = LOOP_REACH + CHART.padding;
+  const corner =
+    style.direction === 'TB'
+      ? { x: box.x + box.width + gap, y: box.y + (box.height - label.height) / 2 }
+      : { x: box.x + (box.width - label.width) / 2, y: box.y + box.height + gap };
+  return {
+    ...edge,
+    points: smooth(loopBeside(box, style.direction)),
+    label: { ...label, ...corner },
+  };
 };
 
 /** Lays out one level. Dagre cannot end an edge at a group, so each child is a finished box to it. */
@@ -169,14 +197,22 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
     const [from = -1, to = -1] = [edge.from, edge.to].map((end) =>
       children.findIndex(({ id }) => isWithin(end, id)),
     );
-    if (from < 0 || to < 0 || from === to) return [];
+    const isOwnLoop = children[from]?.id === edge.from && isLabelledLoop(edge, style);
+    if (from < 0 || to < 0 || (from === to && !isOwnLoop)) return [];
     return { edge, from, to, key: { v: `${from}`, w: `${to}`, name: `${index}` } };
   });
-  for (const { edge, key } of links) level.setEdge(key, { ...labelOf(edge, style), labelpos: 'c' });
+  for (const { edge, from, key, to } of links) {
+    const label = labelOf(edge, style);
+    const across = direction === 'TB' ? 'width' : 'height';
+    const room = label[across] + (from === to ? LOOP_REACH / 2 : 0);
+    level.setEdge(key, { ...label, [across]: room, labelpos: 'c' });
+  }
   layout(level);
   const placed = parts.map((part, index) => translate(part, cornered(level.node(`${index}`))));
   const boxes = placed.flatMap(({ states: [box] }) => box ?? []);
   const routed = links.map(({ edge, from, key, to }): PlacedEdge => {
+    const box = boxes[from];
+    if (from === to && box) return placeLoop(edge, box, { ...style, direction });
     const { points, ...label } = level.edge(key);
     const middle: readonly Point[] = points.slice(1, -1);
     const bends = [
@@ -276,8 +312,10 @@ export const fitChart = (
       : plain;
   const overflowOf = ({ height, width }: Size): number =>
     Math.max(1, (width * least) / space.width) ** 2 * Math.max(1, (height * least) / space.height);
+  // A chart that scrolls even without its labels gains little by losing them.
+  const maxOverflow = plain.scale < least ? Number.POSITIVE_INFINITY : MAX_OVERFLOW;
   const [scrolling] = layouts
-    .filter((each) => each.labelWidth > 0 && overflowOf(each) <= MAX_OVERFLOW)
+    .filter((each) => each.labelWidth > 0 && overflowOf(each) <= maxOverflow)
     .sort((one, other) => overflowOf(one) - overflowOf(other));
   if (
     best.layout.labelWidth === 0 &&

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { type AnyStateMachine, setup } from 'xstate';
-import { chartGraph, isWithin } from './chart-graph.ts';
+import { type AnyStateMachine, and, not, or, setup } from 'xstate';
+import { type ChartGraph, isWithin } from './chart-graph.ts';
 import { layoutChart } from './chart-layout.ts';
 import type { Rectangle } from './edge-routes.ts';
 import { xstateSource } from './xstate-source.ts';
@@ -8,18 +8,17 @@ import { xstateSource } from './xstate-source.ts';
 /** Evaluates the source that Copy as XState gives, with nothing in scope but its import. */
 export const copyOf = (machine: AnyStateMachine): AnyStateMachine =>
   new Function(
-    'setup',
+    'xstate',
     xstateSource(machine)
-      .replace('import { setup } from "xstate";', '')
+      .replace(/^import (.*) from "xstate";/, 'const $1 = xstate;')
       .replace('export const machine =', 'return'),
-  )(setup);
+  )({ and, not, or, setup });
 
 const overlap = (a: Rectangle, b: Rectangle): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 /** Checks that every layout draws each edge between its states, and that no state or label covers another. */
-export const expectSoundLayouts = (machine: AnyStateMachine, servers: number): void => {
-  const graph = chartGraph(machine);
+export const expectSoundLayouts = (graph: ChartGraph, servers: number): void => {
   for (const { edges, states } of layoutChart(graph, servers)) {
     expect(edges).toHaveLength(graph.edges.length);
     const touches = (id: string, { x, y } = { x: Number.NaN, y: Number.NaN }): boolean =>

@@ -1,5 +1,7 @@
+import { executionOf } from '../../../kit/algorithm/follow.ts';
 import { type Line, type Listing, linesOf } from '../../../kit/algorithm/listing.ts';
-import { type ChartEdge, isWithin } from './chart-graph.ts';
+import type { EventRecord } from '../../../sim/run/record.ts';
+import type { ChartEdge } from './chart-graph.ts';
 
 /** Returns the line of the algorithm that emits one of an edge's notes, or else the handler of one of its events. */
 export const lineOfEdge = (
@@ -13,8 +15,15 @@ export const lineOfEdge = (
       : listing
           .filter(({ triggers }) =>
             triggers.some(
-              ({ event, role }) => event === type && (role === null || isWithin(from, role)),
+              ({ event, role }) =>
+                event === type && (role === null || from.split('.').includes(role)),
             ),
           )
           .map(({ heading }) => heading),
   )[0];
+
+/** Returns the last line that a step has marked, or else the heading of its handler. */
+export const lineOfStep = (listing: Listing, record: EventRecord): Line | undefined => {
+  const execution = executionOf(listing, record);
+  return execution?.lines.at(-1)?.line ?? execution?.blocks[0]?.heading;
+};

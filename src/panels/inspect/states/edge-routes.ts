@@ -115,6 +115,25 @@ export const loopOn = ({ x, y, width }: Rectangle): readonly Point[] =>
     y: y + down * (CORNER - 1),
   }));
 
+/** The distance that a labelled loop reaches out of its box. */
+export const LOOP_REACH = 22;
+
+/** Returns a loop on the side of a box that is free for its label: the right in a column of states, the bottom in a row. */
+export const loopBeside = (
+  { x, y, width, height }: Rectangle,
+  direction: 'TB' | 'LR',
+): readonly Point[] =>
+  [
+    [0, -8],
+    [LOOP_REACH, -13],
+    [LOOP_REACH, 13],
+    [0, 8],
+  ].map(([out = 0, along = 0]) =>
+    direction === 'TB'
+      ? { x: x + width + out, y: y + height / 2 + along }
+      : { x: x + width / 2 + along, y: y + height + out },
+  );
+
 const BEND_RADIUS = 28;
 const BEND_SHARES = [0, 0.17, 0.33, 0.5, 0.67, 0.83, 1];
 

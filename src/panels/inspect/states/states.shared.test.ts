@@ -2,23 +2,31 @@ import { expect, it } from 'vitest';
 import { type AnyStateMachine, createActor } from 'xstate';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
 import { statesIn } from '../../../kit/statechart/structure.ts';
+import { randomRun } from '../../../protocols/testing/every-folder/folders.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
-import { chartGraph, delayOf, isOnDone, transitionsOf } from './chart-graph.ts';
+import { isServerId } from '../../../sim/data/identifiers.ts';
+import { compiledChartOf, statechartOf } from '../../../sim/machine/statechart.ts';
+import { Run } from '../../../sim/run/run.ts';
+import { delayOf, graphOf, isOnDone, withoutEdges } from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
 import { hiddenEdges } from './chart-view.ts';
 import { copyOf, expectSoundLayouts } from './charts.testing.ts';
 import { lineOfEdge } from './edge-line.ts';
 import { loadCharts } from './load-charts.ts';
+import { createTracer } from './trace-step.ts';
 
 const structureOf = ({ root }: AnyStateMachine) =>
   statesIn(root).map((state) => [
     state.path,
     state.type,
-    transitionsOf(state).map((each) => [
-      isOnDone(each) || (delayOf(each) ?? each.eventType),
-      each.guard === undefined,
-      each.target?.map(({ path }) => path),
-    ]),
+    [...state.transitions.values(), state.always ?? []]
+      .flat()
+      .map((each) => [
+        isOnDone(each) || (delayOf(each) ?? each.eventType),
+        each.guard === undefined,
+        each.reenter,
+        each.target?.map(({ path }) => path),
+      ]),
   ]);
 
 export const tests: SharedTests = (protocol) => {
@@ -33,26 +41,54 @@ export const tests: SharedTests = (protocol) => {
   it('leads from every transition of a declared chart to a line of the algorithm', async () => {
     const listing = await loadListing(protocol);
     const declared = (await loadCharts(protocol)).filter((chart) => 'read' in chart);
-    const edges = declared.flatMap(({ machine }) => chartGraph(machine).edges);
+    const edges = declared.flatMap((chart) => graphOf(chart).edges);
     expect(edges.filter((edge) => listing && !lineOfEdge(listing, edge, true))).toEqual([]);
   });
 
+  it('offers the machine that runs, if it has several states', async () => {
+    const running = (await loadCharts(protocol)).filter((chart) => 'kind' in chart);
+    const { statechart = protocol.machine } = protocol.machine.config.meta.definition;
+    const leaves = statesIn(statechart.root).filter(
+      ({ states }) => Object.keys(states).length === 0,
+    );
+    expect(running).toHaveLength(leaves.length > 1 ? 1 : 0);
+  });
+
+  it('leads from every described arrow of a compiled chart to a line of the algorithm', async () => {
+    const listing = await loadListing(protocol);
+    const compiled = (await loadCharts(protocol)).filter(({ kind }) => kind === 'compiled');
+    const edges = compiled.flatMap((chart) => graphOf(chart).edges);
+    expect(edges.filter((edge) => !edge.isRare && !lineOfEdge(listing, edge, false))).toEqual([]);
+  });
+
+  const isChart = (compiledChartOf(protocol.machine) ?? statechartOf(protocol.machine)) !== null;
+  it.runIf(isChart)('finds the guards and actions of every step of a random run', () => {
+    const trace = createTracer(protocol.machine);
+    const run = Run.start(protocol, randomRun(protocol, 1));
+    while (run.eventCount < 400 && !run.advanceSome(run.scenario.untilMicros, 1)) {
+      const record = run.records.at(run.eventCount - 1);
+      if (!['deliver', 'timer'].includes(record.kind) || !isServerId(record.node)) continue;
+      const traced = trace(run, record);
+      expect(
+        traced,
+        `event ${record.index}: ${record.timer ?? record.message.message.type}`,
+      ).not.toBeNull();
+      if (record.before.value !== record.after.value) expect(traced.hasTarget).toBe(true);
+    }
+  });
+
   it('labels the arrows of each chart in the side view of a 1366 × 768 screen', async () => {
-    for (const { machine, title } of await loadCharts(protocol)) {
-      const { edges, root } = chartGraph(machine);
-      const hidden = hiddenEdges({ edges, root }, []);
-      const layouts = layoutChart(
-        { root, edges: edges.filter((_, index) => !hidden.includes(index)) },
-        5,
-      );
+    for (const chart of await loadCharts(protocol)) {
+      const graph = graphOf(chart);
+      const layouts = layoutChart(withoutEdges(graph, hiddenEdges(graph, [])), 5);
       expect(
         fitChart(layouts, { width: 457, height: 396 }).layout.labelWidth,
-        title,
+        chart.title,
       ).toBeGreaterThan(0);
     }
   });
 
   it('lays out each chart without overlaps', async () => {
-    for (const { machine } of await loadCharts(protocol)) expectSoundLayouts(machine, 5);
+    for (const chart of await loadCharts(protocol)) expectSoundLayouts(graphOf(chart), 5);
   });
 };

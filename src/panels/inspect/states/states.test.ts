@@ -74,6 +74,17 @@ it('copies a machine whose delays and guards can be driven', () => {
   expect(active()).toEqual(['retired']);
 });
 
+it('copies combined guards, and a transition without a target that prevents a later one', () => {
+  const vote = [{ guard: and(['is "own"', not('isLate')]), actions: 'count' }, { target: 'b' }];
+  const copy = copyOf(createMachine({ initial: 'a', states: { a: { on: { vote } }, b: {} } }));
+  const actor = createActor(copy).start();
+  actor.send({ type: 'vote', holds: ['is "own"'] });
+  expect(actor.getSnapshot().value).toBe('a');
+  actor.send({ type: 'vote', holds: ['is "own"', 'isLate'] });
+  expect(actor.getSnapshot().value).toBe('b');
+  expect(Object.keys(copy.implementations.actions)).toEqual(['count']);
+});
+
 it('offers a node’s machine only if it has several states', async () => {
   expect(await loadCharts({ machine })).toHaveLength(1);
   expect(
@@ -100,7 +111,7 @@ it('lays out any transitions among nested and parallel states', () => {
         const c = state('c', { initial: 'd', states: { d: state('d'), e: state('e') } });
         const b = state('b', { type: 'parallel', states: { c, f: state('f') } });
         expectSoundLayouts(
-          createMachine({ initial: 'a', states: { a: state('a'), b, g: state('g') } }),
+          chartGraph(createMachine({ initial: 'a', states: { a: state('a'), b, g: state('g') } })),
           servers,
         );
       },

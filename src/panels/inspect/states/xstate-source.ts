@@ -1,6 +1,7 @@
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { statesIn } from '../../../kit/statechart/structure.ts';
-import { delayOf, isOnDone, nameOf, transitionsOf } from './chart-graph.ts';
+import { delayOf, isOnDone, transitionsOf } from './chart-graph.ts';
+import { actionNames, combinationOf, nameOf } from './references.ts';
 
 /** Stands in for a delay that the protocol computes. */
 const COMPUTED_DELAY_MILLIS = 1_000;
@@ -10,22 +11,50 @@ const ROOT_ID = 'chart';
 const targetOf = (source: AnyStateNode, { key, parent, path }: AnyStateNode): string =>
   parent !== undefined && parent === source.parent ? key : [`#${ROOT_ID}`, ...path].join('.');
 
-const guardOf = ({ description, guard, target }: AnyTransitionDefinition): string | undefined =>
-  guard === undefined
-    ? undefined
-    : (nameOf(guard) ?? description ?? `leads to ${target?.[0]?.key}`);
+/** Names an inline guard after its transition. */
+const inlineName = (transition: AnyTransitionDefinition): string => {
+  const { description, eventType, source, target: [target] = [] } = transition;
+  const index = transitionsOf(source)
+    .filter((each) => each.eventType === eventType)
+    .indexOf(transition);
+  return description ?? (target ? `leads to ${target.key}` : `case ${index + 1}`);
+};
+
+/** Returns a guard's source, and the names of the placeholders in it. */
+const copyGuard = (
+  guard: unknown,
+  fallback: string,
+): { source: string; names: readonly string[] } => {
+  const combination = combinationOf(guard);
+  if (combination === null) {
+    const name = nameOf(guard) ?? fallback;
+    return { source: JSON.stringify(name), names: [name] };
+  }
+  const { operands, operator } = combination;
+  const parts = operands.map((each, index) => copyGuard(each, `${fallback}, part ${index + 1}`));
+  const list = parts.map(({ source }) => source).join(', ');
+  return {
+    source: operator === 'not' ? `not(${list})` : `${operator}([${list}])`,
+    names: parts.flatMap(({ names }) => names),
+  };
+};
+
+const guardOf = (transition: AnyTransitionDefinition) =>
+  transition.guard === undefined ? undefined : copyGuard(transition.guard, inlineName(transition));
+
+/** Finds a guard in the JSON of a chart, where its source is still a string. */
+const QUOTED_GUARD = /(?<=^ +"guard": )".*"/gm;
 
 /** Returns nothing for an empty list, and a single item by itself. */
 const compact = <Item>(items: readonly Item[]) => (items.length > 1 ? items : items[0]);
 
-const actionsOf = (actions: readonly unknown[]) =>
-  compact(actions.flatMap((each) => nameOf(each) ?? []));
+const actionsOf = (actions: readonly unknown[]) => compact(actionNames(actions));
 
 const candidatesOf = (transitions: readonly AnyTransitionDefinition[]) =>
   compact(
     transitions.map((each) => ({
       target: compact((each.target ?? []).map((target) => targetOf(each.source, target))),
-      guard: guardOf(each),
+      guard: guardOf(each)?.source,
       actions: actionsOf(each.actions),
       reenter: each.reenter || undefined,
       description: each.description,
@@ -74,8 +103,17 @@ export const xstateSource = ({ implementations, root }: AnyStateMachine): string
   const guards = section(
     'guards',
     'A guard holds if the event lists its name: send({ type, holds: [name] }).',
-    transitions.flatMap((each) => guardOf(each) ?? []),
+    transitions.flatMap((each) => guardOf(each)?.names ?? []),
     (name) => `({ event }) => event.holds?.includes(${JSON.stringify(name)}) ?? false`,
+  );
+  const actions = section(
+    'actions',
+    'An action does nothing. In place of one that raises an event, send that event.',
+    actionNames([
+      ...statesIn(root).flatMap(({ entry, exit }) => [...entry, ...exit]),
+      ...transitions.flatMap((each) => each.actions),
+    ]),
+    () => '() => {}',
   );
   const delays = section(
     'delays',
@@ -86,7 +124,11 @@ export const xstateSource = ({ implementations, root }: AnyStateMachine): string
     (name) =>
       `${typeof implementations.delays[name] === 'number' ? implementations.delays[name] : COMPUTED_DELAY_MILLIS}`,
   );
-  const config = JSON.stringify({ id: ROOT_ID, ...configOf(root) }, null, 2);
-  const source = `import { setup } from "xstate";\n\nexport const machine = setup({\n${guards}${delays}}).createMachine(${config});\n`;
+  const config = JSON.stringify({ id: ROOT_ID, ...configOf(root) }, null, 2).replace(
+    QUOTED_GUARD,
+    (quoted) => JSON.parse(quoted),
+  );
+  const imports = [...['and', 'not', 'or'].filter((name) => config.includes(`${name}(`)), 'setup'];
+  const source = `import { ${imports.join(', ')} } from "xstate";\n\n// Every state and transition is here. The guards and actions are placeholders, without the protocol's code.\nexport const machine = setup({\n${guards}${actions}${delays}}).createMachine(${config});\n`;
   return source.replace(/^( +)"([a-z]\w*)":/gim, '$1$2:');
 };

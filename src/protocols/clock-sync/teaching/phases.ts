@@ -23,7 +23,6 @@ const correction = {
 
 /** The phases of one measurement and correction. */
 export const phases: TypedPhases<Server> = {
-  charts: [],
   condition,
   horizonMicros: seconds(6),
   commonStops: [],

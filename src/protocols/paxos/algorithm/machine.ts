@@ -58,8 +58,8 @@ export const paxosMachine = paxosSetup.createMachine({
             ],
           },
         },
-        // Phase 1
         preparing: {
+          description: 'Phase 1',
           entry: ['sendPrepare', 'askOwnAcceptor', raise({ type: 'ballot.begun' })],
           on: {
             // The node's own promise may already be a quorum.
@@ -79,8 +79,11 @@ export const paxosMachine = paxosSetup.createMachine({
             ...ballotFails,
           },
         },
-        // Phase 2
-        proposing: { entry: ['sendAccept', 'awaitAnswers'], on: ballotFails },
+        proposing: {
+          description: 'Phase 2',
+          entry: ['sendAccept', 'awaitAnswers'],
+          on: ballotFails,
+        },
         holdingOff: {
           entry: 'backOff',
           on: { retryDue: { description: 'higher ballot', target: 'preparing' } },
@@ -91,6 +94,7 @@ export const paxosMachine = paxosSetup.createMachine({
         description: 'a quorum accepted one ballot',
         guard: 'hasLearned',
         target: 'decided',
+        meta: { cause: 'accepted' },
       },
     },
     decided: { entry: 'stopRetrying', on: { request: [query, { actions: 'replyWithChosen' }] } },

@@ -78,46 +78,5 @@ const ballot: StateChart<PaxosNode> = {
   },
 };
 
-const ROLE_STATES = {
-  listening: 'undecided.idle',
-  preparing: 'undecided.phase 1',
-  proposing: 'undecided.phase 2',
-  holdingOff: 'undecided.backing off',
-  decided: 'learned',
-} as const;
-
-const quorum = { target: 'phase 2', description: 'quorum of promises' };
-const fail = { target: 'backing off', description: 'rejected or timed out' };
-const learn = { target: 'learned', description: 'a quorum accepted one ballot' };
-
-const proposer: StateChart<PaxosNode> = {
-  title: 'Proposers',
-  machine: createMachine({
-    id: 'proposer',
-    initial: 'undecided',
-    states: {
-      undecided: {
-        initial: 'idle',
-        on: { learn, 'learn-indirectly': learn },
-        states: {
-          idle: { on: { 'start-proposing': { target: 'phase 1', description: 'sends PREPARE' } } },
-          'phase 1': {
-            on: {
-              'propose-own-value': quorum,
-              'adopt-value': quorum,
-              preempted: fail,
-              'time-out': fail,
-            },
-          },
-          'phase 2': { on: { preempted: fail, 'time-out': fail } },
-          'backing off': { on: { retry: { target: 'phase 1', description: 'higher ballot' } } },
-        },
-      },
-      learned: {},
-    },
-  }),
-  read: ({ audience, role, self }) => (audience.includes(self.id) ? ROLE_STATES[role] : null),
-};
-
-/** An acceptor's part in one ballot, and a proposer's way through its ballots. */
-export const charts: readonly StateChart<PaxosNode>[] = [ballot, proposer];
+/** An acceptor's part in one ballot. */
+export const charts: readonly StateChart<PaxosNode>[] = [ballot];

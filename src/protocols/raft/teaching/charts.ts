@@ -4,45 +4,6 @@ import { startOf, termAt } from '../algorithm/compacted-log.ts';
 import { type Entry, formatEntry } from '../algorithm/log.ts';
 import type { Server } from '../algorithm/state.ts';
 
-const yields = { target: 'follower', description: 'finds the current leader or a higher term' };
-const stepsDown = { target: 'follower', description: 'sees a higher term' };
-const resigns = {
-  target: 'follower',
-  description: 'loses its quorum, or is removed',
-  meta: { isRare: true },
-};
-
-/** Figure 4 of the paper. */
-const election: StateChart<Server> = {
-  title: 'Election',
-  machine: createMachine({
-    id: 'election',
-    initial: 'follower',
-    states: {
-      follower: {
-        on: {
-          'start-election': { target: 'candidate', description: 'times out' },
-          elected: { target: 'leader', description: 'needs no other vote', meta: { isRare: true } },
-        },
-      },
-      candidate: {
-        on: {
-          elected: { target: 'leader', description: 'wins a majority' },
-          'accept-leader': yields,
-          'abandon-election': yields,
-          'start-pre-vote': {
-            target: 'follower',
-            description: 'times out, with PreVote',
-            meta: { isRare: true },
-          },
-        },
-      },
-      leader: { on: { 'step-down': stepsDown, 'lose-quorum': resigns, resign: resigns } },
-    },
-  }),
-  read: ({ role }) => role,
-};
-
 type EntryNote = EmittedNote<
   Server,
   {
@@ -121,5 +82,5 @@ const entry: StateChart<Server> = {
   },
 };
 
-/** A server's role, and the life of one entry in its log. */
-export const charts: readonly StateChart<Server>[] = [election, entry];
+/** The life of one entry in a server's log. */
+export const charts: readonly StateChart<Server>[] = [entry];

@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest';
+import { paxos } from '../../../protocols/paxos/index.ts';
+import { raft } from '../../../protocols/raft/index.ts';
+import { Run } from '../../../sim/run/run.ts';
+import { edgeText, graphOf } from './chart-graph.ts';
+import { layoutChart } from './chart-layout.ts';
+import { findInstance, instancesAt, lastEdge } from './chart-view.ts';
+import { loadCharts } from './load-charts.ts';
+import { describeStep, lastStepOf, machineTokens } from './running-machine.ts';
+
+const charts = await loadCharts(raft);
+const [chart] = charts;
+
+const playUntil = (isDone, script = []) => {
+  const run = Run.start(raft, {
+    protocol: 'raft',
+    seed: 1,
+    nodes: 3,
+    clients: [],
+    script,
+    untilMicros: 2e6,
+  });
+  const last = () => run.records.at(run.eventCount - 1);
+  while (!run.advanceSome(2e6, 1) && !isDone(last().after?.context ?? {}));
+  return { run, node: last().node };
+};
+
+it('draws Raft as Figure 4, with a label on the candidate’s loop', () => {
+  const graph = graphOf(chart);
+  expect(graph.edges.map(edgeText)).toEqual([
+    'follower → candidate: times out, starts election',
+    'candidate → leader: receives votes from majority of servers',
+    'candidate → candidate: times out, new election',
+    'candidate → follower: discovers current leader, or new term',
+    'leader → follower: discovers server with higher term',
+  ]);
+  const loop = layoutChart(graph, 5)[0].edges.find(({ from, to }) => from === to);
+  expect(loop.label.lines.join(' ')).toBe('times out, new election');
+});
+
+it('shows the event, guards and actions that made a leader', () => {
+  const { node, run } = playUntil(({ role }) => role === 'leader');
+  expect(describeStep(run, chart, lastStepOf(run, node))).toEqual({
+    heading: `${node}: candidate → leader`,
+    rows: [
+      ['Event', expect.stringMatching(/^requestVoteResponse from n\d$/)],
+      ['Guard', 'isNewVote, then hasMajority'],
+      ['Actions', 'countVote, raise vote.counted, takeOffice, startHeartbeats'],
+    ],
+  });
+  expect(findInstance(charts, instancesAt(run, charts), null).chart).toBe(chart);
+});
+
+it('highlights the loop when a lone candidate times out again', () => {
+  const script = ['n2', 'n3'].map((node) => ({
+    atMicros: 1,
+    intervention: { kind: 'kill', node },
+  }));
+  const { run } = playUntil(({ currentTerm }) => currentTerm === 2, script);
+  expect(lastEdge(graphOf(chart).edges, machineTokens(run, chart))).toMatchObject({
+    from: 'candidate',
+    to: 'candidate',
+  });
+});
+
+it('puts a machine at the index that links have for the observer that it replaced', async () => {
+  expect(charts.map(({ title }) => title)).toEqual(['Server', 'Log entry']);
+  expect((await loadCharts(paxos)).map(({ title }) => title)).toEqual(['Acceptors', 'Server']);
+});
