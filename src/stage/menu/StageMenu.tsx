@@ -30,7 +30,9 @@ const WIDTH = 204;
 const PRESENTED_WIDTH = 250;
 const ROW = 34;
 const GAP = 8;
-const SUMMARY_HEIGHT = 58;
+/** Room for four lines of the summary. */
+const SUMMARY_HEIGHT = 74;
+const PRESENTED_SUMMARY_HEIGHT = 110;
 
 const SUBMENUS: readonly (readonly [Submenu, label: string])[] = [
   ['byzantine', 'Make Byzantine…'],
@@ -131,10 +133,11 @@ const Menu = ({
     if (item === INTERRUPT) setIsInterrupting(true);
     else if (item !== back && !openers.includes(item)) finish();
   };
+  const summaryHeight = isPresenting ? PRESENTED_SUMMARY_HEIGHT : SUMMARY_HEIGHT;
   const size = {
     width: isPresenting ? PRESENTED_WIDTH : WIDTH,
     height:
-      Math.max(items.length, firstLevel.length) * ROW + 2 * GAP + (summary ? SUMMARY_HEIGHT : 0),
+      Math.max(items.length, firstLevel.length) * ROW + 2 * GAP + (summary ? summaryHeight : 0),
   };
   return (
     <div
