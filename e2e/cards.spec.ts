@@ -15,13 +15,15 @@ test('two clicks write on both sides, and only one client is told that it is sav
   await page.getByRole('button', { name: /^Result/ }).click();
   await expect(page.locator('[data-node] [data-reply="done"]')).toContainText('saved');
   await expect(page.locator('[data-node] [data-reply]:not([data-reply="done"])')).toContainText(
-    /saving…|outcome unknown/,
+    /saving…|gave up/,
   );
 });
 
 test('a stale read is tagged outside its card, and spoken', async ({ page }) => {
   await openLink(page, '#/session-guarantees/new-password?t=0.2');
-  await expect(nodeOf(page, 'c1').locator('[data-reply]')).toHaveText('pwoldread, after new');
+  await expect(nodeOf(page, 'c1').locator('[data-reply]')).toHaveText(
+    /^pwold(read, )?after new · \d+ ms$/,
+  );
   await expect(nodeOf(page, 'c1').locator('[data-tag]')).toHaveText('stale');
   await expect(page.locator('[data-stage-description]')).toContainText(
     'c1 shows pw: old, read, after new. This is stale.',

@@ -16,6 +16,8 @@ export interface ClientCard extends CardData {
   readonly state: 'waiting' | 'done' | 'read' | 'refused' | 'unknown';
   /** The state in the request's own words: `saving…`, `read: 2 versions`. */
   readonly status: string;
+  /** Set if the status is the time of a server's report. */
+  readonly isDated?: true;
   /** What this client last wrote to the key or read from it, if a read now contradicts that. */
   readonly differsFrom: string | null;
   /** The previous request, if it was answered and concerned another key. */
@@ -64,7 +66,7 @@ const VERBS: Readonly<Partial<Record<OperationKind, Verbs>>> = {
 const statusOf = (
   request: OperationRecord,
   versions: number,
-): Pick<ClientCard, 'state' | 'status'> => {
+): Pick<ClientCard, 'state' | 'status' | 'isDated'> => {
   const { completedAtMicros, operation, outcome, result, tellsBelief } = request;
   const isReading = readsKeys(operation) || isQuery(operation);
   const [waiting, done] = VERBS[operation.kind] ?? [
@@ -86,7 +88,7 @@ const statusOf = (
   if (!isReading) return { state: 'done', status: done };
   // A server's belief changes without any request, so its report is dated.
   if (tellsBelief || isQuery(operation))
-    return { state: 'read', status: `at ${momentText(completedAtMicros ?? 0)}` };
+    return { state: 'read', status: `at ${momentText(completedAtMicros ?? 0)}`, isDated: true };
   return { state: 'read', status: versions > 1 ? `read: ${versions} versions` : 'read' };
 };
 

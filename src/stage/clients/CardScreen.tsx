@@ -1,11 +1,18 @@
 import type { ClientCard } from '../../narration/results.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
+import { lazyComponent } from '../../ui/lazy-component.tsx';
 import { REQUEST_ICONS } from '../../ui/request-icons.ts';
 import { useCopy } from '../chips/use-copy.ts';
 import type { ClientPlacement } from '../layout/client-placement.ts';
+import type { CardTimeProps } from './CardTime.tsx';
 import styles from './ClientGlyph.module.css';
 import { type CardText, layoutCard } from './card-layout.ts';
 import type { ClientScreen } from './client-appearance.ts';
+
+const CardTime = lazyComponent<CardTimeProps>(
+  async () => (await import('./CardTime.tsx')).CardTime,
+  ({ children }) => children,
+);
 
 const STATE_ICONS: Readonly<Record<ClientCard['state'], string>> = {
   waiting: 'M14 8a6 6 0 1 1-6-6',
@@ -51,16 +58,21 @@ interface CardScreenProps {
 }
 
 /** A client's last request or reply, and its state. */
-export const CardScreen = ({
-  screen: { card, copies, last },
-  queued,
-  place,
-  showsRegion,
-}: CardScreenProps) => {
-  const { icon, texts } = layoutCard(last.client, card, queued, place, showsRegion);
+export const CardScreen = ({ screen, queued, place, showsRegion }: CardScreenProps) => {
+  const { card, copies, last } = screen;
+  const { icon, statusLine, texts } = layoutCard(last.client, card, queued, place, showsRegion);
+  const status = texts.find(({ part }) => part === 'status');
+  const stateIcon = (
+    <path
+      className={styles['state']}
+      d={STATE_ICONS[card.state]}
+      transform={`translate(${statusLine.x} ${statusLine.y - 11}) scale(0.8)`}
+    />
+  );
   return (
     <g className={styles['screen']} data-reply={card.state}>
       {texts.map((text) => {
+        if (text === status) return null;
         const copy = copies[text.index ?? -1];
         const key = `${text.x} ${text.y}`;
         return copy ? (
@@ -69,13 +81,10 @@ export const CardScreen = ({
           <CardLabel key={key} {...text} />
         );
       })}
-      {icon && (
-        <path
-          className={styles['state']}
-          d={STATE_ICONS[card.state]}
-          transform={`translate(${icon.x} ${icon.y - 11}) scale(0.8)`}
-        />
-      )}
+      <CardTime screen={screen} line={statusLine} icon={stateIcon}>
+        {status && <CardLabel {...status} />}
+        {icon && stateIcon}
+      </CardTime>
     </g>
   );
 };

@@ -19,6 +19,12 @@ export interface CardText extends Point {
 export interface CardLayout {
   readonly texts: readonly CardText[];
   readonly icon: Point | null;
+  readonly statusLine: StatusLine;
+}
+
+/** The line of a card's status, and the ways to word it, longest first. */
+export interface StatusLine extends Line {
+  readonly choices: readonly string[];
 }
 
 /** The start of a baseline, and the width that it may use. */
@@ -42,14 +48,15 @@ const TWO_LINE_TYPE = 17;
 /** A card condenses text further than a label does, because the end of a value is often what differs. */
 const MAX_CONDENSING = 1.35;
 const GAP = 5;
-const ICON_WIDTH = 17;
+export const ICON_WIDTH = 17;
 const DIVIDER_WIDTH = 12;
 /** Plain type is this much narrower than the bold type that `textWidth` measures. */
 const PLAIN_SHARE = 0.9;
 
 const shareOf = (part: CardText['part']): number => (part === 'value' ? 1 : PLAIN_SHARE);
 
-const plainWidth = (text: string): number => textWidth(text) * PLAIN_SHARE;
+/** Returns the width of text in a card's plain type. */
+export const plainWidth = (text: string): number => textWidth(text) * PLAIN_SHARE;
 
 const indent = ({ x, y, room }: Line, by: number): Line => ({ x: x + by, y, room: room - by });
 
@@ -217,5 +224,6 @@ export const layoutCard = (
   return {
     texts: [...data, placeText('status', status, hasIcon ? indent(line, ICON_WIDTH) : line)],
     icon: hasIcon ? line : null,
+    statusLine: { ...line, choices },
   };
 };

@@ -14,7 +14,7 @@ import styles from './Wait.module.css';
 import type { WaitAxis } from './wait-axis.ts';
 
 /** In a wider space the whole diagram is magnified. */
-const BASE_WIDTH = { usual: 560, presented: 280 } as const;
+const BASE_WIDTH = { usual: 560, presented: 240 } as const;
 
 interface WaitDiagramProps {
   readonly wait: RequestWait;

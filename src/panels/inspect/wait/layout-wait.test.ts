@@ -39,7 +39,7 @@ it('folds a long timeout and gives its length, so that messages keep their room'
   run.intervene({ kind: 'kill', node: 'n5' });
   const wait = sendWrite(run, 'c1', 'n5');
   const [request, next] = startsOf(wait);
-  expect(textsOf(wait)).toContain('timeout, 500 ms');
+  expect(textsOf(wait)).toEqual(expect.arrayContaining(['timeout', '500 ms']));
   expect(next - request).toBeGreaterThan(30);
 });
 

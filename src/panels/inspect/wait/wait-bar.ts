@@ -53,7 +53,7 @@ export const drawBar = (
     if (last && (kind === 'disk' || kind === 'queued') && widthOf(step) < MIN_SEGMENT_WIDTH) {
       segments[segments.length - 1] = { ...last, toMicros };
       notches.push(fill(step, NOTCH_HEIGHT, tip));
-    } else if (last?.kind === kind)
+    } else if (last?.kind === kind && kind !== 'timer')
       segments[segments.length - 1] = {
         ...last,
         toMicros,
