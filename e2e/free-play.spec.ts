@@ -122,13 +122,13 @@ test('the first offer plays on, also after Share, and no button moves', { tag: '
   await expect(buttonOf(page, 'Back')).toBeVisible();
 });
 
-test('Play tells a reply, and later only how far the update has spread', async ({ page }) => {
+test('Play tells the reply to an update', async ({ page }) => {
   await openLink(page, '#/crdt/free-play?t=1');
   await page
     .getByRole('button', { name: /^Increment/ })
     .first()
     .click();
-  await expect(captionOf(page)).toContainText('has now reached all 3 running servers');
+  await expect(captionOf(page)).toContainText('succeeds');
 });
 
 test('a phone’s More has Speed and Keep writing, which starts a link playing', async ({ page }) => {

@@ -1,5 +1,6 @@
 import { isFreePlay } from '../../protocols/free-play.ts';
-import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';
+import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import { type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
@@ -7,6 +8,7 @@ import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { World } from '../../sim/world/world.ts';
+import { isUpdate } from '../cluster/updates.ts';
 import type { RecordedNote } from '../forecast/notes.ts';
 import {
   MAX_PAST_EVENTS,
@@ -17,7 +19,7 @@ import {
 import { complete, type Task } from '../forecast/task.ts';
 import type { FateClaim } from '../model/claim.ts';
 import { hasSameStatus, isDropped, judge } from '../model/result.ts';
-import { currentView, viewAt } from './current-fates.ts';
+import { currentView, viewAt } from './current-view.ts';
 import { phasesFor } from './factual-phases.ts';
 import { fatesOf } from './fates.ts';
 import { settledFatesOf } from './settled-fates.ts';
@@ -79,7 +81,8 @@ class ChangeLog {
   readonly changes = new Map<OperationId, readonly FoundChange[]>();
   readonly #run: Run;
   readonly #records: EventRecord[] = [];
-  #notes: readonly RecordedNote[] = [];
+  readonly #notes: RecordedNote[] = [];
+  readonly #unsettled = new Set<OperationId>();
   #lastFault = -1;
   #fork: World | null = null;
   #script: Run['scenario']['script'] | null = null;
@@ -99,7 +102,7 @@ class ChangeLog {
     // Whatever has changed unnoticed is not this action's doing.
     if (isFault) this.#judge(index, index, true);
     this.#records.push(record);
-    if (notes.length > 0) this.#notes = [...this.#notes, ...notes];
+    this.#notes.push(...notes);
     for (const effect of effects)
       if (effect.kind === 'invoke') this.#follow(operationIdOf(effect.request));
     if (isFault) this.#lastFault = index;
@@ -109,13 +112,14 @@ class ChangeLog {
     // A fault that has reached one earlier request may have reached them all.
     const isShared = ({ request, result }: FateClaim): boolean =>
       request.invokedByEvent < this.#lastFault || isDropped(result);
-    if (!isUpheaval && this.changes.size > MAX_WATCHED && changed.some(isShared))
-      this.#judge(index + 1, index, true);
+    if (!isUpheaval && changed.some(isShared)) this.#judge(index + 1, index, true);
     return true;
   }
 
   #follow(id: OperationId): void {
-    if (isFreePlay(this.#run.scenario) || requestedIn(this.#run).has(id)) this.changes.set(id, []);
+    if (!isFreePlay(this.#run.scenario) && !requestedIn(this.#run).has(id)) return;
+    this.changes.set(id, []);
+    this.#unsettled.add(id);
   }
 
   #worldAt(eventCount: number): WorldView {
@@ -135,33 +139,45 @@ class ChangeLog {
     return fork;
   }
 
+  /** Returns the latest requests that are unsettled, and the latest that another request can still undo. */
+  #listWatched(started: readonly OperationRecord[]): readonly OperationRecord[] {
+    const unsettled = [...this.#unsettled].slice(-MAX_WATCHED);
+    return started.filter(({ id, operation }, index) => {
+      if (unsettled.includes(id)) return true;
+      if (index < started.length - MAX_WATCHED || isRead(operation.kind)) return false;
+      const { result } = this.changes.get(id)?.at(-1)?.fate ?? {};
+      return !result?.isOverwritten;
+    });
+  }
+
   /** Judges the requests at a position, and returns the fates that have changed. */
   #judge(eventCount: number, foundAtEvent: number, judgesAll: boolean): readonly FateClaim[] {
     if (this.changes.size === 0) return [];
     const run = this.#run;
-    const lastOf = ({ id }: OperationRecord) => this.changes.get(id)?.at(-1);
+    const started = run.operations.filter(({ id }) => this.changes.has(id));
+    const watched = judgesAll ? started : this.#listWatched(started);
+    if (watched[0] === undefined) return [];
+    // What becomes of an update does not depend on the notes before it.
+    const fromEvent = watched.every(isUpdate) ? watched[0].invokedByEvent : 0;
     const cluster = viewAt(run, {
       world: this.#worldAt(eventCount),
-      requests: run.operations.filter(({ id }) => this.changes.has(id)),
-      notes: this.#notes,
+      requests: started,
+      notes: this.#notes.slice(
+        this.#notes.findLastIndex(({ record }) => record.index < fromEvent) + 1,
+      ),
       eventsBefore: () => this.#records,
     });
-    const unsettled = cluster.requests.filter((each) => {
-      const last = lastOf(each);
-      return last === undefined || isUnsettled(last.fate);
-    });
-    const watched = new Set(
-      [unsettled, cluster.requests].flatMap((all) => all.slice(-MAX_WATCHED)),
-    );
-    const requests = cluster.requests.filter((each) => judgesAll || watched.has(each));
+    const requests = operationsAfter(watched, eventCount);
     return fatesOf(run.protocol, phasesFor(run, this.phases), cluster, requests).filter((fresh) => {
-      const last = lastOf(fresh.request);
+      const last = this.changes.get(fresh.request.id)?.at(-1);
       const fate = withMemory(fresh, last?.fate, requests.length === cluster.requests.length);
       if (!differs(fate, last?.fate)) return false;
       const change =
         foundAtEvent < eventCount
           ? { event: foundAtEvent, atMicros: cluster.world.nowMicros, fate }
           : backdate(run, eventCount, fate, last);
+      if (isUnsettled(fate)) this.#unsettled.add(fate.request.id);
+      else this.#unsettled.delete(fate.request.id);
       const earlier = this.changes.get(fate.request.id) ?? [];
       this.changes.set(fate.request.id, [...earlier, { ...change, foundAtEvent }]);
       return true;

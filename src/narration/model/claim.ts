@@ -1,5 +1,6 @@
 import type { OperationRecord, Written } from '../../sim/clients/operation.ts';
 import type { Conclusion, Condition, Fate } from '../../sim/protocol/phases.ts';
+import { sentencesOf } from '../../text/prose.ts';
 import type { Evidence } from './evidence.ts';
 import type { RequestResult } from './result.ts';
 
@@ -15,6 +16,8 @@ export interface Claim
   readonly result?: RequestResult;
   /** In an ending, where an acknowledged request took effect among the run's events. */
   readonly position?: number;
+  /** In an ending, set for a request that timed out before any server accepted it. */
+  readonly isUnaccepted?: true;
   /** Its text without the remark on the client's reply, which the request's row shows. */
   readonly brief?: string;
   /** The writes whose values its text may quote. */
@@ -37,3 +40,7 @@ export const withClaim = (
   text,
   claim: evidence && { source: 'state', kind: evidence.kind, text, evidence },
 });
+
+/** Returns the sentence that states a claim's fact. Any others elaborate. */
+export const firstSentenceOf = ({ text, writes = [] }: Claim): string =>
+  sentencesOf(text, writes)[0] ?? '';

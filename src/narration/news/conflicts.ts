@@ -16,13 +16,14 @@ import { delayOf } from '../cluster/delay.ts';
 import { gravityOf } from '../model/harm.ts';
 import { PLAIN_STOP } from '../model/stop.ts';
 import { describeReplicas } from '../outcomes/replica-sentences.ts';
+import { loadedGuide } from '../stops/guide.ts';
 import { type Bulletin, type Topic, topicOf } from './topics.ts';
 
 /** A shorter conflict, in message delays, is ended by messages that are already in flight. Only its resolution is told. */
 const DELAYS_TO_LAST = 2;
 const MAX_NAMED_SIBLINGS = 4;
 
-/** Replicas that conflict at a position, or else siblings. */
+/** Replicas that conflict at a position, or else siblings or a split brain. */
 interface Divergence extends Pick<Bulletin, 'text' | 'implies'> {
   readonly position?: Position;
   readonly sides?: readonly Side[];
@@ -100,7 +101,12 @@ const findSiblings = (run: Run): readonly Divergence[] => {
   });
 };
 
-/** A conflict or siblings that exist at the moment shown. */
+const findSplitBrain = (run: Run): readonly Divergence[] => {
+  const { nodes = [], text } = loadedGuide(run)?.splitBrainIn(run) ?? {};
+  return text ? [{ topic: topicOf.splitBrain, text, holdings: [`leaders ${nodes}`] }] : [];
+};
+
+/** A conflict, siblings or a split brain that exist at the moment shown. */
 export interface OpenConflict {
   readonly bulletin: Bulletin;
   /** The time from which it is news. */
@@ -112,7 +118,7 @@ export const openConflictsAt = (
   run: Run,
   before: readonly OpenConflict[],
 ): readonly OpenConflict[] =>
-  [...findConflicts(run), ...findSiblings(run)].map(
+  [...findConflicts(run), ...findSiblings(run), ...findSplitBrain(run)].map(
     ({ position, sides: _, topic, ...wording }) => ({
       bulletin: {
         ...wording,
@@ -129,7 +135,8 @@ export const openConflictsAt = (
       },
       dueMicros:
         before.find(({ bulletin }) => bulletin.topics?.includes(topic))?.dueMicros ??
-        run.nowMicros + (position ? DELAYS_TO_LAST * delayOf(run.scenario) : 0),
+        run.nowMicros +
+          (position || topic === topicOf.splitBrain ? DELAYS_TO_LAST * delayOf(run.scenario) : 0),
     }),
   );
 

@@ -3,7 +3,7 @@ import { gravityOf, harmOf, rankClaims } from '../model/harm.ts';
 import type { Stop } from '../model/stop.ts';
 
 /** Ranks a claim for Play. Siblings harm nothing, but they are a conflict that a client has yet to resolve. */
-export const gravityOfClaim = (claim: Claim): number =>
+const gravityOfClaim = (claim: Claim): number =>
   gravityOf(claim.kind === 'siblings' && !claim.isImplied ? 'divergence' : harmOf(claim));
 
 /** Returns the claim of an ending that Play tells, and its gravity. Other stops have none. */

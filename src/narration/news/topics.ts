@@ -1,5 +1,6 @@
 import type { Position } from '../../check/replicas/difference.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
+import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { Claim } from '../model/claim.ts';
 import type { Stop } from '../model/stop.ts';
 
@@ -12,13 +13,13 @@ export const topicOf = {
   violation: ({ propertyId }: Stop): Topic => `violation ${propertyId}`,
   conflict: ({ kind, name }: Position): Topic => `conflict ${kind} ${name}`,
   siblings: (key: string, count = 2): Topic => `siblings ${count} ${key}`,
-  /** Damage that outlasts a repair, or returns after one, is news again. */
-  damage: ({ kind, nodes, value }: Claim, lastRepair: Stop | undefined): Topic =>
-    JSON.stringify(['damage', kind, nodes, value, lastRepair?.atMicros]),
+  splitBrain: 'split brain',
+  loss: (id: OperationId): Topic => `loss ${id}`,
 };
 
-/** One way to tell a result. */
-export interface Wording {
+/** An action or a result, as Play words it. */
+export interface Bulletin {
+  readonly stop: Stop;
   readonly text: string;
   /** 0 for an ordinary result, and more for a graver one. */
   readonly gravity: number;
@@ -30,31 +31,20 @@ export interface Wording {
   readonly topics?: readonly Topic[];
   /** The lesser results that it tells in passing. */
   readonly implies?: readonly Topic[];
-}
-
-/** An action or a result, as Play words it. */
-export interface Bulletin extends Wording {
-  readonly stop: Stop;
-  /** What to say instead of a repetition, best first. */
-  readonly alternatives?: readonly Wording[];
+  /** Set for an ending that adds nothing to this reply, and so does not replace its caption. */
+  readonly echoes?: Topic;
+  /** Set for an ending to which Play returns after any later news. */
+  readonly hasLastWord?: boolean;
   /** Set for a conflict or siblings: what it says that each server holds. */
   readonly holdings?: readonly string[];
 }
 
 /** Returns everything that a bulletin tells. */
-export const topicsIn = ({ implies = [], topics = [] }: Wording): readonly Topic[] => [
+export const topicsIn = ({ implies = [], topics = [] }: Bulletin): readonly Topic[] => [
   ...topics,
   ...implies,
 ];
 
-/** Words a bulletin so that it repeats nothing. Returns null if it has nothing new to say. */
-export const withoutRepetition = (
-  bulletin: Bulletin,
-  told: ReadonlySet<Topic>,
-): Bulletin | null => {
-  const isNew = ({ topics = [] }: Wording): boolean => !topics.some((topic) => told.has(topic));
-  if (isNew(bulletin)) return bulletin;
-  const { alternatives = [], stop } = bulletin;
-  const wording = alternatives.find(isNew);
-  return wording ? { ...wording, stop, alternatives } : null;
-};
+/** Whether a bulletin tells nothing that has been told. */
+export const isUntold = ({ topics = [] }: Bulletin, told: ReadonlySet<Topic>): boolean =>
+  !topics.some((topic) => told.has(topic));

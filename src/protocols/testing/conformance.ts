@@ -17,6 +17,7 @@ export type SeededSearch =
   | 'usualWalks'
   | 'drawnWalks'
   | 'hastyWalks'
+  | 'splits'
   | 'identity'
   | 'must'
   | 'quorums'

@@ -1,15 +1,22 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { copiesInFlight, holdingsAt } from '../../narration/cluster.ts';
-import { isForecasting, listRunStops, loadedExperiments } from '../../narration/index.ts';
+import {
+  isForecasting,
+  listRunStops,
+  loadedExperiments,
+  outcomesOf,
+} from '../../narration/index.ts';
 import { headlineOf, shortenHistory } from '../../narration/results.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { sendOperation, toggleCrash, writeNow } from '../actions/commands.ts';
 import { setTraffic, startExperiment, takeTurn } from '../free-play/actions.ts';
 import { watchNews } from '../testing/check-news.ts';
 import { FRAME_MILLIS, playFrame, sendTyped } from '../testing/hasty-walk.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
+import { describeScreen, playToRest } from '../testing/split-transcript.ts';
 import { createPick } from '../testing/walks.ts';
 import { historyEntriesOf, omitsOlderRows } from '../view/request-rows.ts';
 import { latestMicrosOf, pauseAt } from './step-through.ts';
@@ -246,43 +253,128 @@ it.each(
     play.session.intervene({ kind: 'heal' });
     const healed = hear(60);
     expect(matching(healed, /^n\d.*x=tea.* as siblings/)).not.toEqual([]);
-    if (!keepsWriting) expect(matching(healed, /siblings|^Earlier/)).toHaveLength(1);
+    if (keepsWriting) return;
+    expect(matching(healed.slice(0, -1), /siblings|^Earlier/)).toHaveLength(1);
+    expect(healed.at(-1)).toMatch(/x=tea and .*x=milk both remain as siblings/);
   },
 );
 
-it.each(['crdt', 'gossip'])('tells only the spread of an acknowledged write in %s', async (id) => {
+it.each(['crdt', 'gossip'])('tells an acknowledged write once in %s', async (id) => {
   const play = await open(id);
   writeNow(undefined, play.session);
   const captions = watch(play);
-  expect(captions.slice(1)).toEqual([
-    expect.stringMatching(/succeeds\.$/),
-    expect.stringMatching(/^Your [^,]* has now reached all \d+ running servers\.$/),
-  ]);
-  play.session.pause();
-  expect(playFor(play, 1)).toBe(captions.at(-1));
+  expect(captions.slice(1)).toEqual([expect.stringMatching(/succeeds\.$/)]);
 });
 
 it.each([
   ['multi-master', {}],
   ['crdt', {}],
   ['dynamo', { versions: 'lww' }],
-])('tells a discarded write once in %s', async (id, mode) => {
+])('rests on a discarded write in %s', async (id, mode) => {
   const play = await openInMode(id, mode);
   send(play, { kind: 'put', value: 'tea' }, 'n1');
   send(play, { kind: 'put', value: 'milk' }, 'n2');
-  expect(matching(listen(play)(20), /discarded/)).toHaveLength(1);
+  const captions = listen(play)(25);
+  expect(captions.pop()).toMatch(/was acknowledged, but is discarded/);
+  expect(matching(captions, /discard/).length).toBeLessThanOrEqual(1);
 });
 
-it.each(['leader-election', 'primary-backup'])('tells a split brain once in %s', async (id) => {
-  const play = await open(id);
-  const hear = listen(play);
-  play.session.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
-  const captions = hear(20);
-  if (id === 'primary-backup') send(play, { kind: 'put', value: 'milk' }, 'n2');
-  expect(matching([...captions, ...hear(15)], /split brain/i)).toHaveLength(1);
+it.each(['leader-election', 'primary-backup'])(
+  'tells a split brain as it arises, and rests on it in %s',
+  async (id) => {
+    const play = await open(id);
+    const { protocol, world } = play.run();
+    const leaders = () =>
+      world.nodeIds.filter(
+        (each) => isServerId(each) && protocol.describeNode(world.node(each).state).leads,
+      );
+    const hear = listen(play);
+    play.session.intervene({ kind: 'partition', groups: [[...leaders(), 'c1']] });
+    // The ending waits for this request.
+    if (id === 'primary-backup') send(play, { kind: 'put', value: 'milk' }, 'n1');
+    for (let left = 300; left > 0 && leaders().length < 2; left--) hear(0.1);
+    expect(matching(hear(9), /split brain/i)).not.toEqual([]);
+    expect(playToRest(play).at(-1)).toMatch(/split brain/i);
+  },
+);
+
+it('says that two liars are more than PBFT tolerates', async () => {
+  const play = await open('pbft');
+  for (const node of ['n2', 'n3'])
+    play.session.intervene({
+      kind: 'betray',
+      node,
+      behaviour: 'silent',
+    });
+  expect(playFor(play, 6)).toMatch(/^n2 and n3 are Byzantine, which exceeds f = 1/);
+  sendTyped(play, 'tea');
+  expect(playToRest(play).at(-1)).toContain('exceeds f = 1');
 });
 
-it('ends each turn of an experiment with its prompt, but does not repeat the siblings', async () => {
+it('warns that the vote of a server that has crashed can still elect a leader', async () => {
+  const play = await open('raft');
+  play.session.interveneAll(['n3', 'n1'].map((node) => ({ kind: 'kill', node })));
+  play.follow();
+  const win = outcomesOf(play.run()).findLast(({ kind }) => kind === 'elected');
+  play.session.seekTo(win.atMicros - 1_000);
+  play.settle();
+  play.session.intervene({ kind: 'kill', node: win.node === 'n2' ? 'n4' : 'n2' });
+  const captions = playToRest(play);
+  expect(captions[0]).toMatch(/cannot elect or commit, although any votes .* still count/);
+  expect(historyEntriesOf(play.run()).at(-1).type).toBe('election');
+  expect(describeScreen(play.run()).join()).not.toContain('cannot elect');
+});
+
+it.each(['raft', 'dynamo'])(
+  'replays no caption when Keep writing is switched on in %s',
+  async (id) => {
+    const play = await open(id);
+    sendTyped(play, 'tea');
+    playToRest(play);
+    setTraffic(play.session, true);
+    play.settle();
+    const captions = listen(play)(20);
+    expect(captions[0]).toBe('A client now keeps sending requests.');
+    expect(matching(captions, /^(Your|Earlier|c1).*tea/)).toEqual([]);
+  },
+);
+
+it('has one row for a partition in which a client changes sides', async () => {
+  const play = await open('raft');
+  for (const side of [['n1'], ['n1', 'c1'], ['n1', 'n2', 'c1']]) {
+    play.session.intervene({ kind: 'partition', groups: [side] });
+    playFor(play, 0.2);
+  }
+  expect(historyEntriesOf(play.run()).map(({ detail }) => detail)).toEqual([
+    'cut off n1',
+    'cut off n1 and n2',
+  ]);
+});
+
+it('calls a blind write an overwrite in both the caption and the row', async () => {
+  const play = await openInMode('dynamo', { versions: 'lww' });
+  const captions = ['c1', 'c2'].flatMap((client) => {
+    play.session.intervene({
+      kind: 'operation',
+      client,
+      operation: { kind: 'put', key: 'x', value: `of ${client}` },
+    });
+    return playToRest(play);
+  });
+  expect(matching(captions, /overwrote|discard/)).toEqual([expect.stringContaining('blind write')]);
+  expect(historyEntriesOf(play.run())[0].row.label).toBe('Overwritten');
+});
+
+it('tags no broadcast as lost that one side has delivered', async () => {
+  const play = await open('plumtree');
+  play.session.intervene({ kind: 'partition', groups: [['n2', 'n3']] });
+  sendTyped(play, 'tea');
+  play.follow();
+  expect(historyEntriesOf(play.run()).at(-1).row.result.effect).toBe('lost');
+  expect(describeScreen(play.run())[0]).toMatch(/tea, sent$/);
+});
+
+it('ends each turn of an experiment with its prompt', async () => {
   const play = await open('dynamo');
   const experiments = loadedExperiments(play.run().protocol);
   startExperiment(
@@ -295,7 +387,12 @@ it('ends each turn of an experiment with its prompt, but does not repeat the sib
     return watch(play);
   });
   for (const captions of turns) expect(captions.at(-1)).toContain('Your turn: ');
-  expect(matching(turns.flat(), /siblings/)).toHaveLength(1);
+  expect(
+    matching(
+      turns.flatMap((captions) => captions.slice(0, -1)),
+      /siblings/,
+    ),
+  ).toHaveLength(1);
 });
 
 it('says that the siblings of one write come from a retry', async () => {
@@ -303,7 +400,7 @@ it('says that the siblings of one write come from a retry', async () => {
   sendTyped(play, 'mango');
   playFor(play, 2);
   play.session.intervene({ kind: 'kill', node: 'n1' });
-  expect(matching(listen(play)(40), /siblings/)).toEqual([expect.stringContaining('was retried')]);
+  expect(matching(listen(play)(40), /siblings/)[0]).toContain('was retried');
 });
 
 it('tells an election and a read once each', async () => {

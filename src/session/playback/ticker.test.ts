@@ -28,11 +28,20 @@ it('replaces a caption that has become false, and skips a false result', () => {
   expect(textOf(advanceTicker(first, arrived, 1, ({ text }) => text === 'true'))).toBe('true');
 });
 
-it('leaves a reply out of its ending only if the reply was shown', () => {
+const ending = { ...result('ending'), stop: { ending: {}, event: 9 } };
+
+it('leaves out an ending that adds nothing to its reply only if the reply is shown', () => {
   const reply = { ...result('reply'), topics: ['reply'] };
-  const ending = { ...result('both'), topics: ['reply'], alternatives: [result('spread')] };
-  expect(textOf(advance(advance(first, [reply], READ), [ending], READ))).toBe('spread');
-  expect(textOf(advance(first, [reply, ending], READ))).toBe('both');
+  const echo = { ...ending, echoes: 'reply' };
+  expect(textOf(advance(advance(first, [reply], READ), [echo], READ))).toBe('reply');
+  expect(textOf(advance(first, [reply, echo], READ))).toBe('ending');
+});
+
+it('returns to a grave ending after later news, unless other traffic has gone on', () => {
+  const ended = advance(first, [{ ...ending, gravity: 4, hasLastWord: true }], READ);
+  const restAfter = (news) => textOf(advance(advance(ended, [news], READ), [], READ));
+  expect(restAfter(result('election'))).toBe('ending');
+  expect(restAfter({ ...result('traffic'), request: { invokedByEvent: 10 } })).toBe('traffic');
 });
 
 it('tells a conflict once while it lasts, and again if it returns', () => {

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { comparedServers, compareReplicas } from '../../check/replicas/comparison.ts';
 import { holdingsAt } from '../../narration/cluster/copies.ts';
 import { delayOf } from '../../narration/cluster/delay.ts';
-import type { Bulletin } from '../../narration/index.ts';
+import { type Bulletin, bulletinsSince } from '../../narration/index.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { FRAME_MILLIS } from './hasty-walk.ts';
@@ -38,6 +38,10 @@ const listDivergences = (run: Run): Record<keyof typeof WORDS, readonly string[]
 /** Sees each frame's caption, which is null in a pause, and its bulletin if that is known. */
 type Check = (run: Run, caption: string | null, bulletin?: Bulletin) => void;
 
+/** The caption at rest describes the state, and so may repeat what has been told in passing. */
+const isAtRest = (run: Run, caption: string | null): boolean =>
+  bulletinsSince(run, null).some(({ stop, text }) => stop.ending && text === caption);
+
 const watchDivergences = (kind: keyof typeof WORDS): Check => {
   let open: readonly string[] = [];
   let untold: readonly { readonly name: string; readonly atMicros: number }[] = [];
@@ -53,7 +57,13 @@ const watchDivergences = (kind: keyof typeof WORDS): Check => {
     ];
     const isTelling = caption !== shown && WORDS[kind].test(caption ?? '');
     // Values also differ while a replica is only behind.
-    if (isTelling && now.length > 0 && !/^(Earlier|The value of)/.test(caption ?? '')) tellings++;
+    if (
+      isTelling &&
+      !isAtRest(run, caption) &&
+      now.length > 0 &&
+      !/^(Earlier|The value of)/.test(caption ?? '')
+    )
+      tellings++;
     expect(tellings, `${kind} told again`).toBeLessThanOrEqual(arisen);
     const isGraver = (bulletin?.gravity ?? 0) > 1 || /split brain/i.test(caption ?? '');
     if (isTelling || caption === null) untold = [];
@@ -72,38 +82,35 @@ const watchDivergences = (kind: keyof typeof WORDS): Check => {
 };
 
 const watchResults = (): Check => {
-  const answered = new Set<string>();
+  const passed = new Set<string>();
   let shown: string | null = null;
-  let hasToldLoss = false;
-  return (run, caption, bulletin) => {
+  return (_, caption, bulletin) => {
     if (caption === null || caption === shown) return;
+    const [, task] = /request to write (.*) succeeds\.$/.exec(shown ?? '') ?? [];
     shown = caption;
     if (bulletin === undefined) return;
     const { claim, gravity, request, stop } = bulletin;
-    if (stop.action) hasToldLoss = false;
-    hasToldLoss ||= run.broken.some(
-      ({ atEvent, monitor }) =>
-        monitor.id === stop.propertyId &&
-        monitor.about === 'acknowledged-writes' &&
-        atEvent >= (run.interventions.at(-1)?.index ?? 0) &&
-        !request,
-    );
-    const losses = stop.ending?.claims.filter(({ result }) =>
-      ['lost', 'discarded', 'inconsistent'].includes(result?.effect ?? ''),
-    );
-    if (hasToldLoss && losses?.length === 1 && gravity > 1 && claim?.result?.holders)
-      expect(losses, 'violation told again').not.toContain(claim);
-    if (!request || request.outcome === 'open') return;
-    // That a write was acknowledged is the point of a sentence about its loss.
-    if (answered.has(request.id) && gravity <= 1 && stop.ending)
-      expect(caption, 'reply told again').not.toMatch(
-        /was acknowledged|succeeded| returned |gave up/,
-      );
-    answered.add(request.id);
+    const isPlainSuccess =
+      gravity === 0 &&
+      claim?.result?.effect === 'done' &&
+      !claim.result.isIncomplete &&
+      claim.kind !== 'confirmed';
+    if (
+      task &&
+      isPlainSuccess &&
+      !stop.ending?.recap &&
+      [...passed].at(-1) === `reply ${request?.id}`
+    )
+      expect(caption, 'success told again').not.toContain(task);
+    const isReply = request !== undefined && stop.type === 'outcome' && stop.kind !== 'violated';
+    if (!isReply && stop.kind !== 'discarded') return;
+    const news = isReply ? `reply ${request.id}` : `${stop.event} ${caption}`;
+    expect([...passed], 'passing news told again').not.toContain(news);
+    passed.add(news);
   };
 };
 
-/** Returns a check for each frame: a conflict or siblings are told when they arise, and no result is told twice. */
+/** Returns a check for each frame: a conflict or siblings are told when they arise, and no passing news is told twice. */
 export const watchNews = (): Check => {
   const checks = [watchDivergences('conflict'), watchDivergences('siblings'), watchResults()];
   return (...frame) => {

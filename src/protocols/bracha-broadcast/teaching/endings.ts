@@ -6,7 +6,8 @@ import {
   type OperationRecord,
 } from '../../../kit/internal.ts';
 import { formatByValue, serversOf } from '../../families/agreement/loyal-servers.ts';
-import { votersFor } from '../../families/agreement/votes.ts';
+import { withFaultBound } from '../../families/agreement/narration.ts';
+import { byzantineLimit, votersFor } from '../../families/agreement/votes.ts';
 import { describeLocalView } from '../../families/epidemic/local-view.ts';
 import { reachOf } from '../../families/stores/reach.ts';
 import { type Broadcast, instanceOf, type Server, thresholdsOf } from '../algorithm/state.ts';
@@ -83,7 +84,7 @@ export const condition = (cluster: ClusterView<Server>): Condition | null => {
   if (first === undefined) return null;
   const value = thresholdsOf(first.state).echo;
   const nodes = cluster.where(({ self }) => cluster.reachableFrom(self.id).length >= value);
-  return {
+  const quorum: Condition = {
     kind: 'quorum',
     label: nodes.length > 0 ? 'Available' : 'No quorum',
     harm: nodes.length > 0 ? null : 'blocked',
@@ -92,4 +93,5 @@ export const condition = (cluster: ClusterView<Server>): Condition | null => {
     isImplied: true,
     text: `A broadcast needs ECHOs from ${value} of the ${cluster.servers.length} servers, and ${formatServers(nodes, 'is', 'are')} connected to that many.`,
   };
+  return withFaultBound(quorum, cluster, byzantineLimit(cluster.servers.length));
 };

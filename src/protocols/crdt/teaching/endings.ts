@@ -112,6 +112,7 @@ export const fate: FateReader<Replica> = (request, cluster) => {
   return losers.length > 0 && !isOverwritten
     ? discardedFate(
         request,
+        cluster,
         losers,
         serversWhere(cluster, stores),
         isInsert

@@ -1,6 +1,7 @@
-import { keysOf, type OperationRecord, operationText } from '../../../kit/internal.ts';
+import { isSameValue, keysOf, type OperationRecord, operationText } from '../../../kit/internal.ts';
 import {
   claimedRequest,
+  discardedCheck,
   readChecks,
   readFacts,
   spreadChecks,
@@ -9,7 +10,7 @@ import {
 } from '../../families/stores/claims.testing.ts';
 import type { Truths } from '../../testing/check-sentence.ts';
 import type { SentenceChecks, ShownClaim } from '../../testing/claim-checks.ts';
-import { formatObject, isEdit, readKey } from '../algorithm/objects.ts';
+import { formatObject, isEdit, objectIdOf, readKey, valuesOf } from '../algorithm/objects.ts';
 import type { Message, Replica } from '../algorithm/state.ts';
 import { contains, covers } from '../algorithm/vectors.ts';
 
@@ -20,6 +21,22 @@ const hasSeen = ({ vector }: Replica, request: OperationRecord, claim: Claim): b
   return (
     source !== undefined && (vector[source.self.id] ?? 0) >= (source.vector[source.self.id] ?? 0)
   );
+};
+
+/** A set knows an element by its value, and a register knows a write by the timestamp that its source gave it. */
+const stores = ({ objects, self }: Replica, request: OperationRecord, claim: Claim): boolean => {
+  const { operation } = request;
+  if (operation.kind !== 'put' && operation.kind !== 'insert') return true;
+  const id = objectIdOf(operation);
+  if (!valuesOf(objects.get(id), self.parameters).includes(operation.value)) return false;
+  if (operation.kind === 'insert') return true;
+  const step = [...claim.run.records.between(request.invokedByEvent, claim.run.eventCount)].find(
+    ({ node, operation: cause }) => cause === request.id && claim.servers.includes(node ?? ''),
+  );
+  const [before, written] = [step?.before, step?.after].map(
+    (state) => (state?.context as Replica | undefined)?.objects.get(id)?.payload,
+  );
+  return !isSameValue(before, written) && isSameValue(objects.get(id)?.payload, written);
 };
 
 const missedUpdates = (claim: Claim): readonly OperationRecord[] => {
@@ -131,6 +148,7 @@ export const checks: SentenceChecks<
       ({ objects, self }, key) => readKey(objects, key, self.parameters)?.split(',') ?? [],
       hasSeen,
     ),
+    discarded: discardedCheck(stores),
     read: (claim) => missedUpdates(claim).length === 0,
     unmerged: ({ running, state }) =>
       running.some((id) => running.some((other) => !covers(state(id).vector, state(other).vector))),

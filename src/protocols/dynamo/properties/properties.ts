@@ -192,8 +192,10 @@ const noLostUpdates = always(
     // A retry at another coordinator gives one update several versions. It is lost only if all of them are.
     const requestOf = new Map<string, string>();
     const attempts = new Map<string | undefined, readonly Dot[]>();
+    let takenEvent = -1;
     return (fact, record) => {
       if (fact.kind === 'taken') {
+        takenEvent = record.index;
         read.set(fact.key, union(read.get(fact.key) ?? {}, fact.context));
         requestOf.set(`${fact.key} ${formatDot(fact.dot)}`, fact.operationId);
         attempts.set(fact.operationId, [...(attempts.get(fact.operationId) ?? []), fact.dot]);
@@ -223,7 +225,9 @@ const noLostUpdates = always(
         ? null
         : violation(
             [node],
-            `${node} discarded ${versionText(key, lost)}, although no later writer had seen it.`,
+            record.index === takenEvent
+              ? `${node} overwrote ${versionText(key, lost)} for a client that had not read it. Such a blind write loses an update.`
+              : `${node} discarded ${versionText(key, lost)}, although no later writer had seen it.`,
           );
     };
   },

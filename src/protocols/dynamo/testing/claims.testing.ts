@@ -8,6 +8,7 @@ import {
 } from '../../../kit/internal.ts';
 import {
   claimedRequest,
+  discardedCheck,
   readFacts,
   spreadChecks,
   spreadFacts,
@@ -30,33 +31,35 @@ import {
 } from '../algorithm/replica.ts';
 import {
   clientValue,
+  type Dot,
   digestOf,
   emptyItem,
   formatDot,
   formatItem,
   includes,
+  isSameDot,
 } from '../algorithm/versions.ts';
 
-const hasSeen = (
-  server: Server,
-  request: OperationRecord,
-  { run, servers }: ShownClaim<Server>,
-): boolean => {
-  const { operation } = request;
-  if (operation.kind !== 'put') return false;
-  const known = server.items.get(operation.key)?.known ?? {};
-  // Two writes can have the same value, so only the coordinator's dot identifies one.
-  return [...run.records.between(request.invokedByEvent, run.eventCount)].some(
-    ({ after, node }) => {
-      if (after === null || !servers.includes(node ?? '')) return false;
-      const { ended, requests } = dynamoNode.of(after);
-      return [requests.get(request.id), ended].some(
-        (each) =>
-          each?.dot && operationIdOf(each.request) === request.id && includes(known, each.dot),
-      );
-    },
+/** Two writes can have the same value, so only the coordinators' dots identify one. */
+const dotsOf = (request: OperationRecord, { run, servers }: ShownClaim<Server>): readonly Dot[] =>
+  [...run.records.between(request.invokedByEvent, run.eventCount)].flatMap(({ after, node }) => {
+    if (after === null || !servers.includes(node ?? '')) return [];
+    const { ended, requests } = dynamoNode.of(after);
+    return [requests.get(request.id), ended].flatMap((each) =>
+      each?.dot && operationIdOf(each.request) === request.id ? [each.dot] : [],
+    );
+  });
+
+const itemOf = ({ items }: Server, { operation }: OperationRecord) =>
+  (operation.kind === 'put' && items.get(operation.key)) || emptyItem;
+
+const hasSeen = (server: Server, request: OperationRecord, claim: ShownClaim<Server>): boolean =>
+  dotsOf(request, claim).some((dot) => includes(itemOf(server, request).known, dot));
+
+const stores = (server: Server, request: OperationRecord, claim: ShownClaim<Server>): boolean =>
+  dotsOf(request, claim).some((dot) =>
+    itemOf(server, request).versions.some((each) => isSameDot(each.dot, dot)),
   );
-};
 
 const holdHints = ({ each }: ShownClaim<Server>): boolean => each(({ hints }) => hints.size > 0);
 
@@ -299,6 +302,7 @@ export const checks: SentenceChecks<Server, Message> = {
           : null,
       hasSeen,
     ),
+    discarded: discardedCheck(stores),
     hinted: holdHints,
     'no-quorum': (claim) =>
       (['W', 'R'] as const).some((name) => mostReached(claim) < quorumOf(claim.state('n1'), name)),

@@ -37,7 +37,7 @@ export const formatSome = (nodes: readonly NodeId[], cluster: Pick<ClusterView, 
 
 /** Says whether a write to a replicated log is committed, merely stored, or gone. */
 export const describeWrite = <Server>(
-  { id: value, operation }: OperationRecord,
+  { id: value, operation, outcome }: OperationRecord,
   cluster: ClusterView<Server>,
   { hasExecuted, holds, label, notes, word = label.toLowerCase() }: Copies<Server>,
 ): Fate | null => {
@@ -86,7 +86,7 @@ export const describeWrite = <Server>(
         label: 'Discarded',
         holders,
         value,
-        ...say`${subject} was discarded, and never ${word}.`,
+        ...say`${subject} was discarded, and never ${word}${outcome === 'ok' ? ', although it was' : ' or'} acknowledged.`,
       }
     : null;
 };

@@ -1,4 +1,11 @@
-import type { ClusterView, Conclusion, NodeId, PhaseStep } from '../../../kit/internal.ts';
+import {
+  type ClusterView,
+  type Conclusion,
+  type Condition,
+  formatServers,
+  type NodeId,
+  type PhaseStep,
+} from '../../../kit/internal.ts';
 
 interface WithRules {
   readonly self: { readonly rules: Readonly<Record<string, boolean | undefined>> };
@@ -42,3 +49,17 @@ export const ofCorrect =
     const last = notes.at(-1);
     return last === undefined ? null : explain({ ...step, ...last, nodes, notes });
   };
+
+/** Adds to a condition that more servers are Byzantine than the `maxFaults` that the protocol tolerates, if they are. */
+export const withFaultBound = (
+  condition: Condition | null,
+  { servers }: Pick<ClusterView, 'servers'>,
+  maxFaults: number,
+): Condition | null => {
+  const liars = servers.flatMap(({ behaviour, id }) => (behaviour === null ? [] : id));
+  if (condition === null || liars.length <= maxFaults) return condition;
+  const excess = `${formatServers(liars, 'is', 'are')} Byzantine, which exceeds f = ${maxFaults}, so neither safety nor liveness is guaranteed.`;
+  const text =
+    condition.harm === 'damage' ? `${condition.text} ${excess}` : `${excess} ${condition.text}`;
+  return { ...condition, isImplied: false, text };
+};

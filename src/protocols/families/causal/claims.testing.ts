@@ -1,6 +1,6 @@
 import { seconds } from '../../../kit/internal.ts';
 import type { ClaimChecks, ShownClaim } from '../../testing/claim-checks.ts';
-import { spreadChecks } from '../stores/claims.testing.ts';
+import { discardedCheck, spreadChecks } from '../stores/claims.testing.ts';
 import type { VersionedStore } from './store.ts';
 
 const hasLogged = ({ log }: VersionedStore, write: unknown): boolean =>
@@ -21,6 +21,9 @@ export const causalChecks = <Server extends VersionedStore>(
   ...spreadChecks<Server>(
     (server, key) => (isReplica(server, key) ? [server.store.get(key)?.value ?? null] : null),
     ({ log }, request) => [...log].some(({ id }) => id === request.id),
+  ),
+  discarded: discardedCheck<Server>(({ store }, request) =>
+    [...store.values()].some(({ id }) => id === request.id),
   ),
   'held-back': ({ each, later, value }) =>
     each((_, id) => !hasLogged(later(id, seconds(1)), value)),

@@ -58,7 +58,13 @@ export const causalFate = <Server extends VersionedStore>(
   for (const { id, state } of cluster.servers) {
     const defeat = findDefeat(state, request.id);
     if (defeat)
-      return discardedFate(request, [id], serversWhere(cluster, stores), explainWinner(...defeat));
+      return discardedFate(
+        request,
+        cluster,
+        [id],
+        serversWhere(cluster, stores),
+        explainWinner(...defeat),
+      );
   }
   return spreadFate(request, cluster, {
     hasApplied: ({ log }) => [...log].some(({ id }) => id === request.id),

@@ -24,3 +24,9 @@ export const reachOf = (
 
 /** The result of a write whose value another has replaced. */
 export const OVERWRITTEN = { effect: 'superseded', label: 'Overwritten' } as const;
+
+/** Returns the verb for a write's loss, which lies in the future while a client can read it from a server that is not down. */
+export const tenseOfLoss = (
+  { world }: Pick<ClusterView, 'world'>,
+  holders: readonly NodeId[],
+): 'is' | 'will be' => (holders.some((id) => world.node(id).status !== 'down') ? 'will be' : 'is');

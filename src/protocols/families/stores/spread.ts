@@ -9,7 +9,7 @@ import {
   say,
 } from '../../../kit/internal.ts';
 import { userWrite } from './fates.ts';
-import { OVERWRITTEN, reachOf, serversWhere } from './reach.ts';
+import { OVERWRITTEN, reachOf, serversWhere, tenseOfLoss } from './reach.ts';
 
 /** Returns the servers that should store a key. */
 type Placement<Server> = (server: Server, key: string) => readonly NodeId[];
@@ -79,6 +79,7 @@ export const spreadFate = <Server>(
 /** Reports a write that has lost a conflict at some servers. */
 export const discardedFate = (
   request: OperationRecord,
+  cluster: Pick<ClusterView, 'world'>,
   servers: readonly NodeId[],
   holders: readonly NodeId[],
   reason: string,
@@ -91,7 +92,8 @@ export const discardedFate = (
     holders,
     nodes,
     value: request.id,
-    ...say`${userWrite(request)} ${request.outcome === 'ok' ? 'was acknowledged, but ' : ''}is discarded: ${reason}.`,
+    cause: reason,
+    ...say`${userWrite(request)} ${request.outcome === 'ok' ? 'was acknowledged, but' : 'was not acknowledged, and'} ${tenseOfLoss(cluster, holders)} discarded: ${reason}.`,
   };
 };
 

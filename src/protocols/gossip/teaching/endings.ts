@@ -11,7 +11,7 @@ import {
   say,
 } from '../../../kit/internal.ts';
 import { staleReadFate } from '../../families/stores/fates.ts';
-import { OVERWRITTEN, reachOf, serversWhere } from '../../families/stores/reach.ts';
+import { OVERWRITTEN, reachOf, serversWhere, tenseOfLoss } from '../../families/stores/reach.ts';
 import { type Entry, formatEntry, hadSeen, isSameUpdate } from '../algorithm/database.ts';
 import type { Site } from '../algorithm/site.ts';
 import type { note } from './notes.ts';
@@ -57,15 +57,18 @@ export const fate = (request: OperationRecord, cluster: ClusterView<Site>): Fate
   const defeat = notesIn(cluster, 'overwrite-concurrent', 'overwrite-tied').find(({ data }) =>
     isSameUpdate(data.loser, entry),
   );
-  if (nodes.length === 0 && defeat)
+  if (nodes.length === 0 && defeat) {
+    const cause = `${hadSeen(entry, defeat.data.winner) ? 'an older' : 'a concurrent'} write has overwritten it`;
     return {
       kind: 'lost',
       effect: 'discarded',
       label: 'Discarded',
       holders,
       value,
-      ...say`${subject} is lost: ${hadSeen(entry, defeat.data.winner) ? 'an older' : 'a concurrent'} write has overwritten it.`,
+      cause,
+      ...say`${subject} ${request.outcome === 'ok' ? 'was acknowledged, but' : 'was not acknowledged, and'} ${tenseOfLoss(cluster, holders)} discarded: ${cause}.`,
     };
+  }
   const replaces = (other: Entry): boolean =>
     other.key === entry.key && !isSameUpdate(other, entry) && hadSeen(other, entry);
   const isOverwritten =

@@ -28,6 +28,7 @@ export const fate: FateReader<Server> = (request, cluster) => {
   if (defeat)
     return discardedFate(
       request,
+      cluster,
       defeats.map(({ node }) => node),
       serversWhere(cluster, stores),
       `it lost to ${formatWrite(defeat.key, defeat.winner)} under last writer wins`,

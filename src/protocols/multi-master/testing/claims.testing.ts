@@ -1,6 +1,6 @@
 import { type OperationRecord, operationIdOf } from '../../../kit/internal.ts';
 import {
-  claimedRequest,
+  discardedCheck,
   spreadChecks,
   statesDuring,
 } from '../../families/stores/claims.testing.ts';
@@ -41,12 +41,10 @@ export const checks: ClaimChecks<Server> = {
       ({ items }, key) => items.get(key)?.versions.map(({ value }) => value) ?? [],
       hasSeen,
     ),
-    // A later write can have the same value.
-    discarded: (claim) =>
-      claim.each((server) => {
-        const request = claimedRequest(claim);
-        const stored = [...server.items.values()].flatMap(({ versions }) => versions);
-        return stored.every((version) => operationIdOf(version.request) !== request.id);
-      }),
+    discarded: discardedCheck<Server>(({ items }, { id }) =>
+      [...items.values()].some(({ versions }) =>
+        versions.some(({ request }) => operationIdOf(request) === id),
+      ),
+    ),
   },
 };

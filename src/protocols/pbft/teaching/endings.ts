@@ -10,7 +10,7 @@ import {
   withVerb,
 } from '../../../kit/internal.ts';
 import { describeShortage, describeWrite } from '../../families/agreement/endings.ts';
-import { correctPart } from '../../families/agreement/narration.ts';
+import { correctPart, withFaultBound } from '../../families/agreement/narration.ts';
 import { digestOf, primaryOf, type Request } from '../algorithm/certificates.ts';
 import type { PbftNode } from '../algorithm/replica.ts';
 import type { note } from './notes.ts';
@@ -44,7 +44,7 @@ export const findConflict = ({ servers }: ClusterView<PbftNode>): number | undef
 };
 
 /** Says whether the primary can order requests, or what the correct replicas wait for. */
-export const condition = (whole: ClusterView<PbftNode>): Condition | null => {
+const describeProgress = (whole: ClusterView<PbftNode>): Condition | null => {
   const cluster = correctPart(whole);
   const { running } = cluster;
   const group = running[0]?.state.group;
@@ -110,3 +110,7 @@ export const condition = (whole: ClusterView<PbftNode>): Condition | null => {
     ...say`The primary ${{ primary }} is ${status === 'up' ? fault : status}, but a backup suspects it only while a request waits. Write a value to see what the backups do.`,
   };
 };
+
+/** Gives the cluster's condition, and says if more replicas are Byzantine than PBFT tolerates. */
+export const condition = (cluster: ClusterView<PbftNode>): Condition | null =>
+  withFaultBound(describeProgress(cluster), cluster, cluster.servers[0]?.state.group.faulty ?? 0);

@@ -6,7 +6,8 @@ import {
   type OperationRecord,
 } from '../../../kit/internal.ts';
 import { describeShortage } from '../../families/agreement/endings.ts';
-import { correctPart } from '../../families/agreement/narration.ts';
+import { correctPart, withFaultBound } from '../../families/agreement/narration.ts';
+import { byzantineLimit } from '../../families/agreement/votes.ts';
 import { serversWhere } from '../../families/stores/reach.ts';
 import { quorumOf } from '../algorithm/rounds.ts';
 import type { Server } from '../algorithm/state.ts';
@@ -30,7 +31,7 @@ export const fate = ({ operation }: OperationRecord, whole: ClusterView<Server>)
 };
 
 /** Says what the correct servers have decided, or what they wait for. */
-export const condition = (whole: ClusterView<Server>): Condition | null => {
+const describeProgress = (whole: ClusterView<Server>): Condition | null => {
   const cluster = correctPart(whole);
   const [first] = cluster.running;
   if (first === undefined) return null;
@@ -78,3 +79,9 @@ export const condition = (whole: ClusterView<Server>): Condition | null => {
         text: `${formatServers(nodes, 'has', 'have')} decided ${value}, and a decision is final.`,
       };
 };
+
+/** Gives the cluster's condition, and says if more servers are Byzantine than Bracha's algorithm tolerates. */
+export const condition = (cluster: ClusterView<Server>): Condition | null =>
+  cluster.servers[0]?.state.self.parameters.algorithm === 'bracha'
+    ? withFaultBound(describeProgress(cluster), cluster, byzantineLimit(cluster.servers.length))
+    : describeProgress(cluster);

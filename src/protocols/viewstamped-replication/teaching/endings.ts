@@ -46,7 +46,7 @@ export const fate = (record: OperationRecord, cluster: ClusterView<Replica>): Fa
       holders,
       nodes: result.holders,
       value: record.id,
-      text: `${write} was ${isCommitted ? 'committed, but is' : 'not committed, and is'} now in no log: a crash erased it from the memory of ${formatServers(result.holders)}, and no other replica has kept it.`,
+      text: `${write} was ${isCommitted ? 'committed, but is' : 'neither committed nor acknowledged, and is'} now in no log: a crash erased it from the memory of ${formatServers(result.holders)}, and no other replica has kept it.`,
     };
   return isCommitted
     ? { ...result, holders }

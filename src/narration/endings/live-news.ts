@@ -1,0 +1,83 @@
+/** The news that needs a protocol's phases, and so loads with its guide. */
+
+import { groupBy } from '../../check/replicas/difference.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import type { Phases } from '../../sim/protocol/phases.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { descriptionOf } from '../cluster/descriptions.ts';
+import { isUpdate } from '../cluster/updates.ts';
+import { complete } from '../forecast/task.ts';
+import type { Claim, FateClaim } from '../model/claim.ts';
+import { isDropped, judge } from '../model/result.ts';
+import { PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { viewAt } from './current-view.ts';
+import { phasesFor } from './factual-phases.ts';
+import { conditionOf } from './fates.ts';
+import { describeAlike } from './recap.ts';
+import { followResults } from './result-history.ts';
+
+/** The moment at which some writes were dropped, or doomed by a failover. */
+export interface Loss {
+  readonly stop: Stop<'outcome'>;
+  readonly fates: readonly FateClaim[];
+}
+
+const isNewLoss = ({ request, result }: FateClaim, before: FateClaim | undefined): boolean => {
+  const { status } = judge(result);
+  // A client that still waits will send its write again, and one that no server held has only timed out.
+  if (
+    !isUpdate(request) ||
+    !isDropped(result) ||
+    result.reply === 'open' ||
+    !before?.result.holders
+  )
+    return false;
+  const { crashed, running } = before.result.holders;
+  if (status === judge(before.result).status || crashed.length + running.length === 0) return false;
+  return status !== 'will-be-lost' || (result.effect === 'lost' && !isDropped(before.result));
+};
+
+/** Returns the losses from an event up to the moment shown. */
+export const findLosses = (run: Run, phases: Phases<never>, fromEvent: number): readonly Loss[] => {
+  const histories = complete(followResults(run, phases, run.eventCount));
+  const losses = [...histories.values()].flatMap((changes) =>
+    changes.filter(
+      ({ event, fate, foundAtEvent }, index) =>
+        event >= fromEvent &&
+        foundAtEvent < run.eventCount &&
+        isNewLoss(fate, changes[index - 1]?.fate),
+    ),
+  );
+  return groupBy(
+    losses,
+    ({ event, fate: { result } }) => `${event} ${judge(result).status} ${result.reply}`,
+  ).flatMap((group) => {
+    const fates = group.map(({ fate }) => fate);
+    return group.slice(0, 1).map(
+      ({ atMicros, event }): Loss => ({
+        fates,
+        stop: {
+          ...PLAIN_STOP,
+          type: 'outcome',
+          kind: 'discarded',
+          atMicros,
+          event,
+          text: describeAlike(fates),
+        },
+      }),
+    );
+  });
+};
+
+/** Returns the protocol's report of a split brain at the moment shown, if there is one. */
+export const findSplitBrain = (run: Run, phases: Phases<never>): Claim | null => {
+  const { protocol, world } = run;
+  const leaders = world.nodeIds.filter(isServerId).filter((id) => {
+    const { state, status } = world.node(id);
+    return status === 'up' && descriptionOf(protocol, state).leads;
+  });
+  if (leaders.length < 2) return null;
+  const cluster = viewAt(run, { world, requests: [], notes: [], eventsBefore: () => [] });
+  const condition = conditionOf(phasesFor(run, phases), cluster);
+  return condition?.kind === 'split-brain' ? condition : null;
+};

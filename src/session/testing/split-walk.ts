@@ -1,0 +1,173 @@
+/** Checks what is said of a partition's writes against the clients' history and the servers' copies. */
+import { expect } from 'vitest';
+import { holdingsAt, membersOf } from '../../narration/cluster.ts';
+import { MAX_PAST_EVENTS } from '../../narration/forecast/retained-events.ts';
+import { bulletinsSince, episodeAt, loadGuide } from '../../narration/index.ts';
+import { headlineOf, judge, listHistory, resultsOf } from '../../narration/results.ts';
+import type { Operation, OperationRecord } from '../../sim/clients/operation.ts';
+import { streamKey } from '../../sim/data/random.ts';
+import { seconds } from '../../sim/data/time.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { requestRowsOf } from '../view/request-rows.ts';
+import { describeScreen } from './split-transcript.ts';
+import { createPick, drawSetup } from './walks.ts';
+
+const WAITS_MICROS = [15_000, 60_000, 400_000, 1_500_000, 5_000_000];
+const WORDS = ['tea', 'milk', 'cocoa'];
+const READ: Operation = { kind: 'get', key: 'x' };
+
+const wordOf = ({ operation }: OperationRecord): string =>
+  operation.kind === 'put' ? operation.value : '';
+const writesOf = ({ operations }: Run) => operations.filter(wordOf);
+const returns = ({ result }: OperationRecord, write: OperationRecord): boolean =>
+  result?.kind === 'value' && (result.value ?? '').includes(wordOf(write));
+
+const isApplied = (run: Run, write: OperationRecord): boolean =>
+  membersOf(run.world).servers.some(
+    (id) =>
+      run.world.node(id).status === 'up' &&
+      holdingsAt(run, id).copies.some(
+        ({ state, value }) => state === 'applied' && value === wordOf(write),
+      ),
+  );
+
+/** Goes on until the last action is no longer among the recent events, if the cluster is busy enough for that. */
+const outwait = (run: Run): void => {
+  const [untilEvent, untilMicros] = [
+    run.eventCount + MAX_PAST_EVENTS + 500,
+    run.nowMicros + seconds(1_200),
+  ];
+  while (run.eventCount < untilEvent && run.nowMicros < untilMicros)
+    run.advanceTo(run.nowMicros + seconds(5));
+};
+
+/** Goes to the ending, and returns its captions: paused, and under Play. */
+const finish = (run: Run): readonly string[] => {
+  const stop = episodeAt(run)?.stops.at(-1);
+  if (stop === undefined) throw new Error('The action has no ending.');
+  run.advanceTo(Math.max(run.nowMicros, stop.atMicros));
+  return [
+    headlineOf(stop),
+    ...bulletinsSince(run, null).flatMap((each) => (each.stop === stop ? each.text : [])),
+  ];
+};
+
+/** Takes an action to its ending, and checks that each row that it changes stands below it. */
+const actAndCheckRows = (run: Run, action: Intervention): readonly string[] => {
+  const before = requestRowsOf(run);
+  const { eventCount } = run;
+  run.intervene(action);
+  const captions = finish(run);
+  const entries = listHistory(run, requestRowsOf(run));
+  const own = entries.findIndex(({ event }) => event === eventCount);
+  expect(own).toBeGreaterThanOrEqual(0);
+  for (const entry of entries.slice(0, own)) {
+    if (entry.type !== 'request') continue;
+    const { name, request, result } = entry.row;
+    const old = before.find((each) => each.request.id === request.id)?.result;
+    expect(
+      [judge(result).tone, result.missing.length > 0],
+      `${name} stands above its cause`,
+    ).toEqual([judge(old).tone, Boolean(old?.missing.length)]);
+  }
+  return captions;
+};
+
+const checkRecap = (run: Run, caption: string): void => {
+  for (const write of writesOf(run)) {
+    const sentence =
+      caption.split('. ').find((each) => new RegExp(`’s (write )?x=${wordOf(write)}`).test(each)) ??
+      '';
+    expect(sentence, `${wordOf(write)} is not mentioned`).not.toBe('');
+    if (/(is|are|be) (lost|discarded)/.test(sentence))
+      expect(sentence).toMatch(
+        write.outcome === 'ok' ? /(was|were) acknowledged/ : /(never|not been) acknowledged/,
+      );
+    if (/(is|are) (lost|discarded)|not taken effect/.test(sentence))
+      expect(isApplied(run, write), sentence).toBe(false);
+    if (/(is|are) kept|as siblings/.test(sentence))
+      expect(isApplied(run, write), sentence).toBe(true);
+  }
+  // The walk writes one key, which keeps several values only as siblings.
+  expect(caption).not.toMatch(/are kept/);
+};
+
+/** Splits a cluster of some mode and size, writes and reads on both sides, heals it early or late, and crashes a server. */
+export const checkSplitWalk = async (
+  protocol: Protocol,
+  seed: number,
+  lines: string[],
+): Promise<void> => {
+  const { phases } = await loadGuide(protocol);
+  const pick = createPick(streamKey(seed, protocol.id));
+  const run = Run.start(protocol, { ...drawSetup(protocol, pick), seed }, { monitors: false });
+  lines.push(JSON.stringify([run.scenario.nodes, run.scenario.parameters]));
+  run.advanceTo(seconds(1.5));
+  const { servers } = membersOf(run.world);
+  const leader = servers.find((id) => protocol.describeNode(run.world.node(id).state).leads);
+  const side = [...new Set([leader ?? pick(servers), pick(servers)])].slice(0, servers.length - 1);
+  const sides = { c1: side, c2: servers.filter((id) => !side.includes(id)) };
+  const wait = (): void => {
+    run.advanceTo(run.nowMicros + pick(WAITS_MICROS));
+    for (const { fate } of resultsOf(run, phases).values())
+      if (['lost', 'discarded'].includes(judge(fate.result).status))
+        expect(isApplied(run, fate.request), fate.text).toBe(false);
+  };
+  const ask = (client: 'c1' | 'c2', operation: Operation): void => {
+    run.intervene({ kind: 'operation', client, operation, to: pick(sides[client]) });
+    wait();
+  };
+
+  run.intervene({ kind: 'partition', groups: [[...side, 'c1']] });
+  wait();
+  for (const [index, value] of WORDS.slice(0, pick([2, 2, 3])).entries())
+    ask((index + seed) % 2 ? 'c1' : 'c2', { kind: 'put', key: 'x', value });
+  for (let left = pick([0, 1, 5]); left > 0; left--) ask(pick(['c1', 'c2', 'c2']), READ);
+  if (seed % 4 === 0) outwait(run);
+  const captions = actAndCheckRows(run, { kind: 'heal' });
+  lines.push(...new Set(captions), ...describeScreen(run));
+  expect(captions).toHaveLength(2);
+  for (const caption of captions) checkRecap(run, caption);
+
+  ask('c1', READ);
+  finish(run);
+  const gone = requestRowsOf(run).filter(({ result }) =>
+    ['lost', 'discarded'].includes(judge(result).status),
+  );
+  for (const caption of actAndCheckRows(run, { kind: 'kill', node: pick(servers) }))
+    for (const { name } of gone)
+      expect(caption, 'an old loss is retold').not.toContain(`write ${name}`);
+
+  const listAnomalies = () =>
+    [...resultsOf(run, phases).values()].flatMap(({ fate: { request, result } }) =>
+      judge(result).tone === 'bad' ? request.id : [],
+    );
+  const anomalies = listAnomalies();
+  if (seed % 4 === 1) outwait(run);
+  expect(listAnomalies()).toEqual(expect.arrayContaining(anomalies));
+
+  for (const { changes, fate } of resultsOf(run, phases).values())
+    for (const read of run.operations.filter(
+      (each) => wordOf(fate.request) && returns(each, fate.request),
+    )) {
+      const first = changes.findLastIndex(({ event }) => event <= read.invokedByEvent);
+      const during = changes.filter(
+        ({ event }, index) => index >= first && event <= Number(read.completedByEvent),
+      );
+      expect(
+        during.some((each) => !['lost', 'discarded'].includes(judge(each.fate.result).status)),
+        `${read.id} returns a lost write`,
+      ).toBe(true);
+    }
+
+  const linked = Run.start(protocol, run.scenario, { monitors: false });
+  linked.advanceTo(run.nowMicros);
+  const listChanges = (each: Run) =>
+    [...resultsOf(each, phases).values()].map(({ changes }) =>
+      changes.map(({ atMicros, event, fate }) => [event, atMicros, fate.result]),
+    );
+  expect(listChanges(linked)).toEqual(listChanges(run));
+  expect(describeScreen(linked)).toEqual(describeScreen(run));
+};
