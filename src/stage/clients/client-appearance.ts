@@ -10,6 +10,7 @@ import { describeClient } from '../../sim/clients/client.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { ReplyMessage, RequestMessage } from '../../sim/machine/wire.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
@@ -53,8 +54,8 @@ const copiesOf = (
     const message: RequestMessage | ReplyMessage = isReturned
       ? { type: 'reply', request, outcome: { kind: 'ok', result: { kind: 'value', value } } }
       : { type: 'request', request, operation };
-    const [copy = null, other] = copiesIn(protocol, message, operation);
-    return other ? null : copy;
+    const [copy = null, ...others] = copiesIn(protocol, message, operation);
+    return others.every(({ colour }) => isSameValue(colour, copy?.colour)) ? copy : null;
   });
 
 /** Returns the screens at the moment shown. The client with the latest request comes first. */

@@ -43,7 +43,7 @@ export const OWN_WORDS: Readonly<Record<string, Words>> = {
     waits: 'the write is not applied while a cache may still serve the old value',
   },
   'byzantine-generals': { battle: 'one run of the protocol, which settles one order' },
-  plumtree: { message: 'the number of a broadcast, whose colour shows how far it has spread' },
+  plumtree: { message: 'the number of a broadcast, counted by the server that began it' },
   casper: { proposer: 'the validator whose turn it is to add a block' },
   'chain-reaction': {
     head: 'the first server in the key’s chain, which takes its writes',

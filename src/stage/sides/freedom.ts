@@ -4,12 +4,12 @@ import type { StageView } from '../stage-view.ts';
 /** How far a partition may rearrange the servers. */
 export type Freedom = 'any' | 'turn' | 'none';
 
-/** Chains and grids keep their places, as do stored positions unless they only group regions. A hash ring keeps its order. */
+/** Grids keep their places, as do stored positions unless they only group regions. A ring or a chain keeps its order. */
 export const freedomOf = (
   { members, topology }: Pick<StageView, 'members' | 'topology'>,
   { positions = {}, regions }: Pick<Scenario, 'positions' | 'regions'>,
 ): Freedom => {
   if (regions === undefined && members.servers.some((id) => id in positions)) return 'none';
-  if (topology?.kind === 'ring') return 'turn';
-  return topology?.isDirected || topology?.columns ? 'none' : 'any';
+  if (topology?.kind === 'ring' || topology?.isDirected) return 'turn';
+  return topology?.columns ? 'none' : 'any';
 };

@@ -16,7 +16,9 @@ export const nameServedKeys = (
   const [served, others] = [servedKeys, sorted.filter((key) => !servedKeys.includes(key))].map(
     (list) => formatTruncatedList(list, MAX_NAMED_KEYS),
   );
-  const briefs = served ? [`${verb}s ${served}`, `only ${served}`] : [`not ${others}`];
+  const briefs = served
+    ? [`serves ${served}`, `only ${served}`]
+    : [`${others} blocked`, `not ${others}`];
   return {
     ...general,
     servedKeys,

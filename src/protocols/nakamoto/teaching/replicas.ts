@@ -18,7 +18,8 @@ import { nakamotoNode } from '../algorithm/nakamoto.ts';
 const describeEntry = (block: Block): ReplicaEntry => ({
   id: block.name,
   label: formatBlock(block),
-  shortLabel: blockLabel(`#${block.height} ${block.miner}`, block.commands),
+  // Rival blocks often hold the same write, and then differ only in their miners.
+  shortLabel: `${blockLabel(`#${block.height}`, block.commands)} ${block.miner}`,
   longLabel:
     block.commands.map(({ operation }) => commandText(operation)).join(', ') ||
     `block #${block.height}`,

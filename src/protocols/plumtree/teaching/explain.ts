@@ -27,7 +27,6 @@ const describeNode = (state: NodeState) => {
   const { delivered, lazy, missing } = peer;
   return nodeDescription({
     role: missing.length > 0 ? 'Waiting' : 'Peer',
-    ...(missing.length > 0 && { tone: 'active' }),
     belief: `has delivered ${formatCount(delivered.length, 'message')} and pushes to ${formatList(eagerPeers(peer)) || 'nobody'}`,
     value: lastItems(delivered, SHOWN_VALUES)
       .map(({ value }) => value)
