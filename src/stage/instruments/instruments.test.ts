@@ -2,10 +2,14 @@ import { expect, it } from 'vitest';
 import { TrueClocks } from '../../protocols/clock-sync/properties/true-clocks.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
+import { boxesOverlap } from '../layout/geometry.ts';
 import { textBoxesOf } from '../layout/text-boxes.ts';
 import { StageViewBuilder } from '../stage-view.ts';
-import { layOut, SCREENS } from '../testing/screens.ts';
+import { compose } from '../testing/compose.ts';
+import { playMessily } from '../testing/messy-run.ts';
+import { layOut, SCREENS, WINDOWS } from '../testing/screens.ts';
 import { placeInstruments } from './place-instruments.ts';
 import { readInstruments } from './readings.ts';
 
@@ -76,3 +80,21 @@ it.each([
     expect([...boxes.keys()], screen.name).toEqual(members.servers);
   }
 });
+
+it.each(['clock-sync', 'spanner'])(
+  'keeps the clocks of %s off the gap and the headings',
+  async (id) => {
+    const { session } = await playMessily(await loadProtocol(id), 1, { crashes: false });
+    for (const screen of WINDOWS) {
+      const { layout } = compose(session.store.getState(), screen);
+      const wanted = [...layout.points.keys()]
+        .filter(isServerId)
+        .map((each) => ({ id: each, kind: 'clock' }));
+      const boxes = [...placeInstruments(wanted, layout, []).values()];
+      expect(boxes, screen.name).toHaveLength(wanted.length);
+      expect(
+        boxes.filter((box) => layout.reserved.some((other) => boxesOverlap(box, other))),
+      ).toEqual([]);
+    }
+  },
+);

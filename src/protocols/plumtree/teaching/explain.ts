@@ -27,6 +27,8 @@ const describeNode = (state: NodeState) => {
   const { delivered, lazy, missing } = peer;
   return nodeDescription({
     role: missing.length > 0 ? 'Waiting' : 'Peer',
+    epoch: delivered.last?.id.number ?? null,
+    ...(delivered.length > 0 && missing.length === 0 && { tone: 'done' }),
     belief: `has delivered ${formatCount(delivered.length, 'message')} and pushes to ${formatList(eagerPeers(peer)) || 'nobody'}`,
     value: lastItems(delivered, SHOWN_VALUES)
       .map(({ value }) => value)
@@ -105,6 +107,9 @@ export const presentation = {
   epochName: 'message',
   ringTimer: 'graftTimeout',
   describeNode,
+  // Each origin counts from 1, so on the stage a number's colour would make different broadcasts look alike.
+  rolesForKeys: (_keys: readonly string[], servers: readonly NodeState[]) =>
+    servers.map((state) => ({ role: describeNode(state).role, epoch: null })),
   describeMessage: colouredByValue<Message>(
     messageDescriber<Message>({
       gossip: ({ id }) => ['data', `GOSSIP ${id.number}`],
