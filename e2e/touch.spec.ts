@@ -17,7 +17,7 @@ test('a phone user crashes, partitions, writes and heals by touch', async ({ pag
   await expect(stageOf(page)).toContainText('2 of 5');
   await toolOf(page, /^Write/).tap();
   await page.getByRole('menuitem').first().tap();
-  await expect(stageOf(page).getByRole('button', { name: /^c1.*x=100/ })).toBeVisible();
+  await expect(stageOf(page).getByRole('button', { name: /^client c1.*x=100/ })).toBeVisible();
   await toolOf(page, /^Heal/).tap();
   await expect(stageOf(page)).not.toContainText('2 of 5');
 });
