@@ -1,8 +1,8 @@
 import { placementOf, type ScenarioChanges, timeoutScaleOf } from '../../../narration/setup.ts';
 import { moveNode, regionChoicesOf } from '../../../session/setup/region-choices.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import options from '../setup/SetupPopover.module.css';
 import styles from './RegionChooser.module.css';
+import options from './SetupPopover.module.css';
 import { WorldMap } from './WorldMap.tsx';
 
 interface RegionChooserProps extends Pick<Run, 'protocol' | 'scenario'> {
