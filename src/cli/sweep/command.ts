@@ -9,7 +9,8 @@ import { trialsTable } from '../../compare/sweeps/trials-table.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { decodeText } from '../../scenario/files/decode-text.ts';
-import { normalizeLink, unusedParameterNotices } from '../../scenario/links/link-text.ts';
+import { unusedParameterNotices } from '../../scenario/links/link-query.ts';
+import { normalizeLink } from '../../scenario/links/link-text.ts';
 import { csvTable, textTable } from '../../scenario/table.ts';
 import type { Sweep } from '../../sim/protocol/sweep.ts';
 import {

@@ -4,30 +4,10 @@ import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { listSends } from './reaction.ts';
 import type { StepPair } from './shadow.ts';
+import { CHANGE_SIDES, describeTrigger, type Sides } from './step-words.ts';
 
 const MAX_FACTS = 2;
 const MAX_VALUE_LENGTH = 40;
-
-/** The words that introduce the step taken and the original's. */
-interface Sides {
-  readonly taken: string;
-  readonly original: string;
-}
-
-export const RULE_SIDES: Sides = { taken: 'Without the rule', original: 'With the rule' };
-export const CHANGE_SIDES: Sides = {
-  taken: 'With your change',
-  original: 'In the paper’s algorithm',
-};
-
-/** Says what prompts a server's step, without the server's name: `receives “vote” from n2`. */
-export const describeTrigger = (protocol: Protocol, record: EventRecord): string => {
-  if (record.kind === 'deliver')
-    return `receives “${protocol.describeMessage(record.message.message).label}” from ${record.message.from}`;
-  if (record.kind === 'timer') return `handles its ${wordsOf(record.timer)} timer`;
-  if (record.kind === 'start') return record.incarnation > 0 ? 'restarts' : 'starts';
-  return 'takes this step';
-};
 
 const listNotes = ({ effects }: EventRecord): readonly string[] =>
   effects.flatMap((effect) => (effect.kind === 'note' && effect.text) || []);

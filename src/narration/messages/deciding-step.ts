@@ -7,7 +7,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { PLAIN_STOP, type Stop } from '../model/stop.ts';
 import { deliveredBy } from '../model/subjects.ts';
-import { CHANGE_SIDES, describeTrigger } from './contrast.ts';
+import { CHANGE_SIDES, describeTrigger } from './step-words.ts';
 
 const MAX_FIELDS = 2;
 /** A word or a pair. A list would be hard to tell from the sentence around it. */

@@ -4,7 +4,8 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { isSoak } from '../../sim/testing/soak.ts';
-import { explainUncommitted, waitsOf } from './why-not.ts';
+import { waitsOf } from './why-not.ts';
+import { explainUncommitted } from './why-uncommitted.ts';
 
 /** The number of events between checks. Checking every event would be slow. */
 const EVENTS_BETWEEN = 23;

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { explainUncommitted, explainUnreached, waitsOf } from './why-not.ts';
+import { explainUnreached, waitsOf } from './why-not.ts';
+import { explainUncommitted } from './why-uncommitted.ts';
 
 describe('a client’s reason for waiting', () => {
   const cluster = (): Run => {

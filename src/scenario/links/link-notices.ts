@@ -4,7 +4,8 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { excerpt } from '../../text/characters.ts';
 import { describeRevised, newerRevisionNotice, reproductionOf } from '../revisions.ts';
 import type { DecodedLink } from './link.ts';
-import { normalizeLink, salvageQuery, unusedParameterNotices } from './link-text.ts';
+import { salvageQuery, unusedParameterNotices } from './link-query.ts';
+import { normalizeLink } from './link-text.ts';
 import { withView } from './view.ts';
 
 interface OpenedRun {

@@ -14,7 +14,8 @@ import { uncapitalised } from '../wording.ts';
 import { parseTree, plainTree, type SharedTree } from './branch-tree.ts';
 import { type Difference, differenceBetween, parseDifference } from './difference.ts';
 import { type LinkFailure, libraryChanged, linkFailure } from './link-problem.ts';
-import { normalizeLink, salvageQuery } from './link-text.ts';
+import { salvageQuery } from './link-query.ts';
+import { normalizeLink } from './link-text.ts';
 import { fitsPayload, packText, unpackText } from './payload.ts';
 import { formatSeconds, parseSeconds } from './seconds.ts';
 

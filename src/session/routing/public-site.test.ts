@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, it } from 'vitest';
-import { findPastedLink } from '../../scenario/links/link-text.ts';
+import { findPastedLink } from '../../scenario/links/pasted-link.ts';
 import { parseSite, shareUrl } from './public-site.ts';
 
 it.each([

@@ -1,0 +1,24 @@
+import { wordsOf } from '../../kit/presentation/words.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+
+/** The words that introduce the step taken and the original's. */
+export interface Sides {
+  readonly taken: string;
+  readonly original: string;
+}
+
+export const RULE_SIDES: Sides = { taken: 'Without the rule', original: 'With the rule' };
+export const CHANGE_SIDES: Sides = {
+  taken: 'With your change',
+  original: 'In the paper’s algorithm',
+};
+
+/** Says what prompts a server's step, without the server's name: `receives “vote” from n2`. */
+export const describeTrigger = (protocol: Protocol, record: EventRecord): string => {
+  if (record.kind === 'deliver')
+    return `receives “${protocol.describeMessage(record.message.message).label}” from ${record.message.from}`;
+  if (record.kind === 'timer') return `handles its ${wordsOf(record.timer)} timer`;
+  if (record.kind === 'start') return record.incarnation > 0 ? 'restarts' : 'starts';
+  return 'takes this step';
+};
