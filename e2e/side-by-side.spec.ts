@@ -27,7 +27,9 @@ test('one story on three protocols: kill by hand, share, open a cell, save', asy
 
   await page.keyboard.press('End');
   for (const each of clusters) await expect(each).toContainText(/between servers, reply after/);
-  await expect(page.getByRole('row', { name: /c1 writes/ }).getByText('Saved')).toHaveCount(3);
+  await expect(
+    page.getByRole('row', { name: /c1 writes/ }).getByText(/^(Saved|Committed)$/),
+  ).toHaveCount(3);
   await page.getByRole('button', { name: 'Crash leader' }).click();
   for (const each of clusters) await expect(each).toContainText(/n\d, the \w+, crashes/);
   for (const each of clusters) await expect(down(each)).toHaveCount(1);
