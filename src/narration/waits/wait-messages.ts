@@ -132,15 +132,18 @@ export const listWaitMessages = (
       const { delayed, from, message, to } = flight.message;
       const id = messageIdOf(flight.message);
       const times = timesOf(flight, run.nowMicros);
+      const role = roleOf(id, flight);
+      // A late answer that was held must not seem to arrive before its quorum.
+      const toMicros = role === 'late' ? (flight.end?.atMicros ?? run.nowMicros) : times.toMicros;
       return {
         id,
         from,
         to,
         label: run.protocol.describeMessage(message).label,
-        role: roleOf(id, flight),
+        role,
         ...times,
-        toMicros: critical.get(id)?.toMicros ?? times.toMicros,
-        isDelayed: delayed !== undefined,
+        toMicros: critical.get(id)?.toMicros ?? toMicros,
+        isDelayed: delayed !== undefined || toMicros > times.toMicros,
       };
     })
     .sort((one, other) => one.fromMicros - other.fromMicros || one.toMicros - other.toMicros);
