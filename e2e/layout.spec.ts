@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { choose, jumpToNextStop, openDockTab, openLink, openPanels, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
+import { waitUntilSettled } from './settled.ts';
 
 /**
  * Every size that the page is made for: phones upright and sideways, a projector, a laptop (as it is
@@ -364,7 +365,7 @@ for (const [width, height, keys] of [
   [1024, 768, ['p']],
   [1024, 768, ['p', 'a']],
 ] as const) {
-  test(`the stage keeps its size through a question at ${width} × ${height} ${keys.join(' ')}`, async ({
+  test(`the stage and the figure keep their sizes through a question at ${width} × ${height} ${keys.join(' ')}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -374,13 +375,19 @@ for (const [width, height, keys] of [
       await expect(
         page.getByRole('button', { name: 'Both', pressed: keys.length === 1 }),
       ).toBeVisible();
+    await waitUntilSettled(page);
     const size = await stageOf(page).boundingBox();
+    const figureBox = () =>
+      page
+        .getByRole('tabpanel')
+        .evaluateAll((panels) => panels.map(({ clientHeight }) => clientHeight));
+    const figure = await figureBox();
     const question = page.getByRole('region', { name: 'Question' });
     await jumpToNextStop(page);
     await jumpToNextStop(page);
     await expect(question).toBeInViewport({ ratio: 1 });
-    // In Present, the open question is the largest thing on the screen, and the stage yields until it is answered.
-    if (keys.length === 0) expect(await stageOf(page).boundingBox()).toEqual(size);
+    expect(await figureBox()).toEqual(figure);
+    expect(await stageOf(page).boundingBox()).toEqual(size);
     await page.keyboard.press('1');
     await jumpToNextStop(page);
     await expect(page.getByRole('region', { name: 'Feedback' })).toBeVisible();

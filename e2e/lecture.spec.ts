@@ -8,7 +8,7 @@ import { COMPARISONS, CUSTOM, type Manifest } from '../src/standalone/format.ts'
 import { createLinker, toClassicScript } from '../src/standalone/link-modules.ts';
 import { root } from '../src/tools/tooling/process.mjs';
 import { seriousAxeViolations } from './axe.ts';
-import { choose, openLink, stageOf, toldOf, waitForRun } from './cluster.ts';
+import { choose, openLink, toldOf, waitForRun } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { openOffline } from './navigation.ts';
 
@@ -175,21 +175,14 @@ for (const [width, height] of [
   [1024, 768],
   [1920, 1080],
 ] as const)
-  test(`a presented question is the largest thing at ${width} × ${height}`, async ({ page }) => {
+  test(`a presented question has the largest type at ${width} × ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openLink(page, '?present#/multi-paxos/first-visit?t=0.249');
     const question = page.getByRole('region', { name: 'Question' });
     await expect(question).toBeInViewport({ ratio: 1 });
     const typeOf = (part: Locator) =>
       part.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
-    const areaOf = async (part: Locator) => {
-      const box = await part.boundingBox();
-      return (box?.width ?? 0) * (box?.height ?? 0);
-    };
     const captionType = await typeOf(captionOf(page).locator('p').first());
     expect(await typeOf(question.getByRole('heading'))).toBeGreaterThan(captionType);
-    expect(await typeOf(question.getByRole('listitem').first())).toBe(captionType);
-    const panel = await areaOf(page.locator('[data-asking="true"]'));
-    for (const picture of [stageOf(page), page.getByRole('tabpanel')])
-      expect(panel).toBeGreaterThan(await areaOf(picture));
+    expect(await typeOf(question.getByRole('listitem').first())).toBeGreaterThanOrEqual(20);
   });

@@ -52,7 +52,7 @@ const leastScale = (pixels: Size, servers: number, isPresenting: boolean): numbe
   // A wide stage that lends some height to a question shrinks its type only in proportion.
   if (pixels.width >= USUAL.width) return clamp(pixels.height / MIN_CIRCLE_HEIGHT, 1, legible);
   const room = Math.min(pixels.width / MIN_PRESENTED.width, pixels.height / MIN_PRESENTED.height);
-  return room >= LEGIBLE_IN_HALL ? legible : 1;
+  return pixels.width >= LEGIBLE_IN_HALL * MIN_PRESENTED.width ? clamp(room, 1, legible) : 1;
 };
 
 /** The size in units that a circle needs with ample rows beside it, and with the shorter rows of a presentation. */

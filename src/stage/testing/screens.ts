@@ -1,6 +1,7 @@
 import { homeServers } from '../../session/network/home-servers.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { actingClients } from '../clients/acting-clients.ts';
 import { arrangeStage, frameStage, plannedMembers } from '../layout/arrange-stage.ts';
 import { withGridPositions } from '../layout/grid-positions.ts';
 import { layoutStage } from '../layout/layout.ts';
@@ -31,7 +32,8 @@ export const layOut = (
   { pixels, isPresenting }: (typeof SCREENS | typeof WINDOWS)[number],
   addedAt?: NodeId,
 ) => {
-  const { servers, clients: given } = view.members;
+  const { servers } = view.members;
+  const given = actingClients(view.members.clients, opened);
   const { topology } = view;
   const added = addedAt === undefined ? [] : [{ prefers: addedAt, byHand: true as const }];
   const scenario = { ...opened, clients: [...opened.clients, ...added] };

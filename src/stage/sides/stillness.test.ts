@@ -1,0 +1,98 @@
+import { expect, it } from 'vitest';
+import { loadProtocol } from '../../protocols/index.ts';
+import type { SessionState } from '../../session/state.ts';
+import { openFreePlay } from '../../session/testing/open-free-play.ts';
+import { actingClients } from '../clients/acting-clients.ts';
+import { compose } from '../testing/compose.ts';
+import { playMessily } from '../testing/messy-run.ts';
+import { WINDOWS } from '../testing/screens.ts';
+import { stageViewOf } from '../use-stage.ts';
+
+/** The frames after each action, while its quorum gathers and any election follows. */
+const FRAME_MILLIS = [1, 12, 24, 36, 250];
+
+/** Compares each picture with those before it, back to the last change of the network or membership. */
+const watch = (screen: (typeof WINDOWS)[number]) => {
+  const faults = new Set<string>();
+  const texts = new Set<string>();
+  const places = new Map<string, string>();
+  const look = (state: SessionState): void => {
+    const { cuts, members } = stageViewOf(state);
+    const { layout, pictures, sides, words } = compose(state, screen);
+    const expectStill = (name: string, place: unknown): void => {
+      const [key, here] = [JSON.stringify([name, members, [...cuts]]), JSON.stringify(place)];
+      if ((places.get(key) ?? here) !== here) faults.add(`${name} moves`);
+      places.set(key, here);
+    };
+    for (const [id, point] of layout.points)
+      expectStill(id, layout.clients.get(id) ?? [point, layout.metrics]);
+    const counted = pictures.filter(({ counts, isEarlier }) => counts.length > 0 && !isEarlier);
+    for (const { servers } of sides) {
+      const own = counted.find(({ node }) => servers.includes(node));
+      if (own === undefined) continue;
+      const { box, text } = words.find(({ picture }) => picture === own);
+      expectStill(`the count of ${servers}`, [box.left, box.top]);
+      texts.add(text);
+    }
+    if (
+      state.mode === 'playing' &&
+      pictures.some(({ isComplete, overlap }) => overlap && !isComplete)
+    )
+      faults.add('the earlier quorum appears before the later one is complete');
+  };
+  return { faults, look, texts };
+};
+
+it.each(
+  [
+    'raft',
+    'multi-paxos',
+    'zab',
+    'pbft',
+    'abd',
+    'dynamo',
+    'two-phase-commit',
+    'mutual-exclusion',
+  ].map((id, seed) => [id, seed] as const),
+)(
+  'no card, disc or count of %s moves from frame to frame (seed %i)',
+  async (id, seed) => {
+    const { run, session, settle } = await playMessily(await loadProtocol(id), seed);
+    const { faults, look, texts } = watch(WINDOWS[seed % WINDOWS.length]);
+    for (const action of new Set(run().scenario.script.map(({ atMicros }) => atMicros)))
+      for (const millis of FRAME_MILLIS) {
+        session.seekTo(action + 1_000 * millis);
+        settle();
+        look({ ...session.store.getState(), mode: 'playing' });
+      }
+    expect([...faults]).toEqual([]);
+    expect(texts.size).toBeGreaterThan(1);
+  },
+  120_000,
+);
+
+it.each(['raft', 'paxos', 'abd'])(
+  'no card, disc or count moves from stop to stop in the first story of %s',
+  async (id) => {
+    const protocol = await loadProtocol(id);
+    const [{ scenario }] = protocol.scenarios;
+    const { session, settle } = await openFreePlay(protocol);
+    session.open(protocol, scenario, 0);
+    const { faults, look, texts } = watch(WINDOWS[2]);
+    for (const { atMicros } of scenario.captions) {
+      session.seekTo(atMicros);
+      settle();
+      look(session.store.getState());
+    }
+    expect([...faults]).toEqual([]);
+    expect(texts.size).toBeGreaterThan(1);
+  },
+  120_000,
+);
+
+it('gives no card to a client that never acts in a story', async () => {
+  const { scenarios } = await loadProtocol('two-phase-commit');
+  const { scenario } = scenarios.find(({ id }) => id === 'commit');
+  expect(actingClients(['c1', 'c2'], scenario)).toEqual(['c1']);
+  expect(actingClients(['c1', 'c2'], { ...scenario, captions: [] })).toEqual(['c1', 'c2']);
+});
