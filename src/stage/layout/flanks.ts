@@ -7,7 +7,7 @@ import type { Cards, CardTarget } from './place-cards.ts';
 /** The height of a flank's card as a fraction of the stage's. It is above the middle, so that both cards slide the same way. */
 const FLANK_LEVEL = 0.46;
 /** The least distance between a card and the links round the cluster. */
-const CLUSTER_CLEARANCE = 14;
+const CLUSTER_CLEARANCE = 28;
 
 /** Returns the part of a stage in which nodes stand. */
 export const insideMargins = ({ width, height }: Size): Box =>
