@@ -9,7 +9,7 @@ test('an election is shown with its quorum and the votes that filled it', async 
   await expect(captionOf(page)).toContainText('has crashed');
   await nextUntil(page, /wins term 2/);
   await expect(stageOf(page).locator('[data-quorum]')).toContainText([
-    /^Elected n\d3 of 5 votes/,
+    /^Elected n\d: 3 of the 3 needed/,
     /^Committed/,
   ]);
   await expect(

@@ -4,8 +4,8 @@ import { MARGIN } from './client-placement.ts';
 import { type Box, convexHull, growBox, isClearOf, type Point, type Size } from './geometry.ts';
 import type { Cards, CardTarget } from './place-cards.ts';
 
-/** The height of a flank's card as a fraction of the stage's. It is above the middle, so that both cards slide the same way. */
-const FLANK_LEVEL = 0.46;
+/** The height of a flank's card as a fraction of the stage's. It is above the middle, which leaves room below for another card. */
+const FLANK_LEVEL = 0.36;
 /** The least distance between a card and the links round the cluster. */
 const CLUSTER_CLEARANCE = 28;
 

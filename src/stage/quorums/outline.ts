@@ -111,12 +111,14 @@ const singleOutline = (
   const intruders = others.filter(
     (point) => signedDistance(point, hull) < radius + BEND_GAP - MIN_GAP,
   );
-  if (intruders.length === 0) return hull;
+  const enclosesAll = (outline: Outline): boolean =>
+    members.every((point) => signedDistance(point, outline) <= -radius - MIN_GAP);
+  // The hull's fixed directions can miss a member that is nearly in line with two others.
+  if (intruders.length === 0 && enclosesAll(hull)) return hull;
   if (members.length === 1) return null;
   const bent = bentHull(members, intruders, radius + padding, radius + BEND_GAP);
   const isExact =
-    members.every((point) => signedDistance(point, bent) <= -radius - MIN_GAP) &&
-    others.every((point) => signedDistance(point, bent) >= radius + MIN_GAP);
+    enclosesAll(bent) && others.every((point) => signedDistance(point, bent) >= radius + MIN_GAP);
   return isExact && !crossesItself(bent) ? bent : null;
 };
 

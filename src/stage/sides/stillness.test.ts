@@ -75,7 +75,7 @@ it.each(['raft', 'paxos', 'abd'])(
   'no card, disc or count moves from stop to stop in the first story of %s',
   async (id) => {
     const protocol = await loadProtocol(id);
-    const [{ scenario }] = protocol.scenarios;
+    const { scenario } = protocol.scenarios.find((story) => story.id === 'first-visit');
     const { session, settle } = await openFreePlay(protocol);
     session.open(protocol, scenario, 0);
     const { faults, look, texts } = watch(WINDOWS[2]);

@@ -1,0 +1,105 @@
+import type { Members } from '../../narration/cluster.ts';
+import type { HomeServers } from '../../session/network/home-servers.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { MAX_ON_CIRCLE } from './circle.ts';
+import { serverParts } from './docks.ts';
+import { flankTargets } from './flanks.ts';
+import { type Box, convexHull, distanceToBox, growBox, insidePolygon } from './geometry.ts';
+import { fromStageFraction, layoutStage, positionArea } from './layout.ts';
+import { SPACE_BETWEEN } from './node-metrics.ts';
+import { addCards, type Cards, type CardTarget, placeCards } from './place-cards.ts';
+import type { CardRoom, StagePlan } from './stage-plan.ts';
+
+/** The nodes that a scenario opens with, and their stored positions. */
+interface StoredNodes {
+  readonly planned: Members;
+  readonly homes: HomeServers;
+  readonly positions: NonNullable<Scenario['positions']>;
+}
+
+/** A card shrinks rather than stand further than this from its stored position. */
+const MAX_CARD_SHIFT = 60;
+
+/** Returns the servers' boxes at their stored positions, and a function that finds clients their targets among them. */
+export const surroundingsOf = (
+  plan: StagePlan,
+  { homes, positions }: Pick<StoredNodes, 'homes' | 'positions'>,
+  covered: readonly Box[],
+) => {
+  const layout = layoutStage({ ...plan, clients: new Map() }, positions, covered);
+  const { points: servers, size } = layout;
+  const area = positionArea(plan, covered);
+  const hull = convexHull([...servers.values()]);
+  const parts = [...servers.keys()].flatMap((id) => serverParts(layout, id));
+  const targetsOf = (ids: readonly NodeId[], placed?: Cards): readonly CardTarget[] =>
+    flankTargets(ids, { size, homes, servers }, placed).map((target) => {
+      const stored = positions[target.id];
+      if (stored === undefined) return target;
+      const point = fromStageFraction(stored, area);
+      const accepts: CardTarget['accepts'] = (card) =>
+        (distanceToBox(point, card.box) <= MAX_CARD_SHIFT || card.box.bottom > area.bottom) &&
+        (insidePolygon(point, hull) || !insidePolygon(card.point, hull));
+      return { ...target, point, accepts };
+    });
+  return {
+    targetsOf,
+    obstacles: [...covered, ...parts].map((box) => growBox(box, SPACE_BETWEEN / 2)),
+  };
+};
+
+const VACANCY = 'vacancy';
+const NO_VACANCY_COST = 300;
+
+/** Places the opening clients' cards, if possible so that one more can be added without moving them. */
+export const openingCards = (
+  { obstacles, targetsOf }: ReturnType<typeof surroundingsOf>,
+  ids: readonly NodeId[],
+): ReturnType<typeof placeCards> => {
+  const largest = placeCards(targetsOf(ids), obstacles);
+  if (largest === null || ids.length === 0) return largest;
+  if (addCards(largest.cards, targetsOf([VACANCY], largest.cards), obstacles).has(VACANCY))
+    return largest;
+  const smaller = placeCards(
+    targetsOf([...ids, VACANCY]),
+    obstacles,
+    largest.cost + NO_VACANCY_COST,
+  );
+  return smaller
+    ? { ...smaller, cards: new Map([...smaller.cards].slice(0, -1)) }
+    : { ...largest, cost: largest.cost + NO_VACANCY_COST };
+};
+
+/** The ways to make room for cards, with their costs beside those of the cards. */
+const CARD_ROOMS = [
+  { left: 0, right: 0, foot: 0, cost: 0, minWidth: 0 },
+  { left: 156, right: 156, foot: 0, cost: 90, minWidth: 790 },
+  { left: 112, right: 112, foot: 0, cost: 60, minWidth: 700 },
+  { left: 0, right: 0, foot: 52, cost: 90, minWidth: 0 },
+  { left: 0, right: 0, foot: 102, cost: 200, minWidth: 0 },
+  { left: 116, right: 0, foot: 0, cost: 160, minWidth: 500 },
+  { left: 76, right: 0, foot: 0, cost: 160, minWidth: 0 },
+] as const;
+
+/** Moves servers at stored positions together if the cards would otherwise be too small. */
+export const chooseCardRoom = (
+  plan: StagePlan,
+  nodes: StoredNodes,
+  covered: readonly Box[],
+): CardRoom => {
+  let best: CardRoom = CARD_ROOMS[0];
+  let least = Number.POSITIVE_INFINITY;
+  for (const cardRoom of CARD_ROOMS) {
+    const { cost, foot, minWidth } = cardRoom;
+    // Below a large grid, a card could not join a side that has only the upper rows.
+    const isRemote = foot > 0 && plan.servers.size > MAX_ON_CIRCLE;
+    if (cost >= least || plan.size.width < minWidth || isRemote) continue;
+    const placed = openingCards(
+      surroundingsOf({ ...plan, cardRoom }, nodes, covered),
+      nodes.planned.clients,
+    );
+    if (placed !== null && cost + placed.cost < least)
+      [best, least] = [cardRoom, cost + placed.cost];
+  }
+  return best;
+};
