@@ -1,25 +1,16 @@
-import type { EventOf } from '../../../kit/internal.ts';
+import type { EventOf, NodeId } from '../../../kit/internal.ts';
 import { note } from '../teaching/notes.ts';
-import { grantLease, isBoundByLease } from './lease.ts';
+import { follow } from './leadership.ts';
+import { grantLease, isLeasedToOther } from './lease.ts';
 import { learnUpTo, withCheckpoint } from './replica.ts';
-import { type MultiPaxos, type Node, type State, slotOutOf, type View } from './server.ts';
+import { type MultiPaxos, type Node, type State, slotOutOf } from './server.ts';
 import type { Pvalue } from './slots.ts';
 
-type WithBallot = EventOf<MultiPaxos, 'prepare' | 'accept' | 'ping' | 'preempted'>;
-
-/** Whether a message's ballot is below the promised one. */
-export const hasLowerBallot = (node: View, { message }: WithBallot): boolean =>
-  message.ballot < node.readonlyState.ballot;
-
-/** Whether a message's ballot is above the promised one. */
-export const hasHigherBallot = (node: View, { message }: WithBallot): boolean =>
-  message.ballot > node.readonlyState.ballot;
-
 /** Tells a proposer that a higher ballot has been promised. */
-export const rejectBallot = (node: Node, { from, message: { ballot } }: WithBallot): void => {
+export const rejectBallot = (node: Node, to: NodeId, ballot: number): void => {
   const promised = node.state.ballot;
-  node.send(from, { type: 'preempted', ballot: promised });
-  note(node, 'reject-ballot', { from, ballot, promised });
+  node.send(to, { type: 'preempted', ballot: promised });
+  note(node, 'reject-ballot', { from: to, ballot, promised });
 };
 
 /** Returns the contents of a promise: the accepted and decided pvalues from a slot onwards. */
@@ -42,25 +33,16 @@ export const withAccepted = (state: State, pvalue: Pvalue): State['accepted'] =>
   return new Map(open).set(pvalue.slot, pvalue);
 };
 
-const promisedFor = (node: View, slot: number): number =>
-  node.ruleEnabled('multi-paxos/one-ballot-for-all-slots')
-    ? node.readonlyState.ballot
-    : (node.readonlyState.accepted.get(slot)?.ballot ?? 0);
-
-/** Whether no promise rules out a proposal. Only a broken rule admits a lower ballot. */
-export const mayAccept = (node: View, { message }: EventOf<MultiPaxos, 'accept'>): boolean =>
-  message.ballot >= promisedFor(node, message.slot);
-
-/** Reports an acceptance, with the promise as it was before. */
-export const noteAccept = (node: Node, { from, message }: EventOf<MultiPaxos, 'accept'>): void => {
-  const { ballot, command, slot } = message;
-  note(node, 'accept', { ballot, slot, command, from, promised: promisedFor(node, slot) });
-};
-
 /** Phase 2 (b). */
-export const accept = (node: Node, { from, message }: EventOf<MultiPaxos, 'accept'>): void => {
+export const onAccept = (node: Node, { from, message }: EventOf<MultiPaxos, 'accept'>): void => {
   const { ballot, command, decidedUpTo, slot } = message;
   const { state } = node;
+  const bound = node.ruleEnabled('multi-paxos/one-ballot-for-all-slots')
+    ? state.ballot
+    : (state.accepted.get(slot)?.ballot ?? 0);
+  if (ballot < bound) return rejectBallot(node, from, ballot);
+  note(node, 'accept', { ballot, slot, command, from, promised: bound });
+  if (ballot >= state.ballot) follow(node, from, ballot);
   const isRetransmission = state.accepted.get(slot)?.ballot === ballot;
   if (slot >= slotOutOf(state) && !isRetransmission)
     state.accepted = withAccepted(state, { ballot, slot, command });
@@ -69,10 +51,14 @@ export const accept = (node: Node, { from, message }: EventOf<MultiPaxos, 'accep
 };
 
 /** Handles a heartbeat: renews the lease, learns decisions and requests missing ones. */
-export const answerPing = (node: Node, { from, message }: EventOf<MultiPaxos, 'ping'>): void => {
+export const onPing = (node: Node, { from, message }: EventOf<MultiPaxos, 'ping'>): void => {
   const { ballot, decidedUpTo, sentAt } = message;
+  if (ballot < node.state.ballot) return rejectBallot(node, from, ballot);
+  follow(node, from, ballot);
   // A leader elected by an old configuration can appear while another leader's lease is still valid.
-  if (node.parameters.reads === 'lease' && !isBoundByLease(node, from)) {
+  const isLeaseTaken =
+    isLeasedToOther(node, from) && node.ruleEnabled('multi-paxos/refuse-under-lease');
+  if (node.parameters.reads === 'lease' && !isLeaseTaken) {
     grantLease(node, from);
     node.send(from, { type: 'pong', ballot, sentAt });
   }

@@ -1,4 +1,4 @@
-import type { EventOf, MicrosRange } from '../../../kit/internal.ts';
+import type { EventOf, MicrosRange, NodeId } from '../../../kit/internal.ts';
 import { note } from '../teaching/notes.ts';
 import {
   emptyLeaderState,
@@ -6,7 +6,6 @@ import {
   type Node,
   openConfigurations,
   slotOutOf,
-  type View,
 } from './server.ts';
 
 /** Restarts the randomised leader timeout. Auxiliaries have none. */
@@ -18,28 +17,13 @@ export const resetLeaderTimeout = (node: Node): void => {
   node.setTimer('leaderTimeout', range);
 };
 
-/** Starts a follower's timer. */
-export const awaitLeader = (node: Node): void => resetLeaderTimeout(node);
-
-/** Starts the timer of phase 1. */
-export const awaitPromises = (node: Node): void => resetLeaderTimeout(node);
-
-/** Replaces the leader timeout with the leader's heartbeat timer. */
-export const startPings = (node: Node): void => {
-  node.cancelTimer('leaderTimeout');
-  node.setTimer('pingDue', node.parameters.pingInterval);
-};
-
-/** Whether the server takes itself for the leader. One that has lost its ballot without backing off does not. */
-export const isOwnLeader = (node: View): boolean => node.readonlyState.leader === node.id;
-
 /** Recognises the sender of a current or higher ballot as the leader. */
-export const recogniseLeader = (
-  { state }: Node,
-  { from, message }: EventOf<MultiPaxos, 'accept' | 'ping'>,
-): void => {
-  state.ballot = message.ballot;
-  state.leader = from;
+export const follow = (node: Node, from: NodeId, ballot: number): void => {
+  const { state } = node;
+  if (ballot > state.ballot) node.state.ballot = ballot;
+  if (state.leader !== from) node.state.leader = from;
+  if (node.role === 'following') resetLeaderTimeout(node);
+  else stepDown(node);
 };
 
 /** Redirects a client to the known leader, if any. */
@@ -49,18 +33,15 @@ export const redirectToLeader = (node: Node, { message }: EventOf<MultiPaxos, 'r
   node.redirect(message.request, leader === null || leader === node.id ? [] : [leader]);
 };
 
-/** Drops a proposer's work, and redirects its clients. Open proposals may still be chosen. */
-export const abandonBallot = (node: Node, cause: 'step-down' | 'superseded'): void => {
+/** Returns to the follower role. Open proposals may still be chosen. */
+export const stepDown = (node: Node, cause: 'step-down' | 'superseded' = 'step-down'): void => {
   const { state, role } = node;
   for (const request of state.pending)
     node.redirect(request, state.leader === null ? [] : [state.leader]);
   Object.assign(state, emptyLeaderState);
-  node.cancelTimer('pingDue');
+  node.become('following');
   note(node, cause, { ballot: state.ballot, wasLeader: role === 'leading' });
 };
-
-/** Abandons the ballot for a higher one. */
-export const stepDown = (node: Node): void => abandonBallot(node, 'step-down');
 
 /** Phase 1a: sends PREPARE to the acceptors that have not promised yet. */
 export const sendPrepares = (node: Node): void => {

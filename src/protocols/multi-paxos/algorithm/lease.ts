@@ -9,36 +9,11 @@ import {
 } from '../../../kit/internal.ts';
 import { note } from '../teaching/notes.ts';
 import { isQuorum } from './quorums.ts';
-import {
-  type MultiPaxos,
-  type Node,
-  openConfigurations,
-  type State,
-  slotOutOf,
-  type View,
-} from './server.ts';
+import { type MultiPaxos, type Node, openConfigurations, type State, slotOutOf } from './server.ts';
 
 /** Whether an unexpired lease may belong to a server other than `from`. */
-export const isBoundByLease = (node: View, from: NodeId): boolean => {
-  const { lease } = node.readonlyState;
-  return lease !== null && lease.to !== from && node.ruleEnabled('multi-paxos/refuse-under-lease');
-};
-
-/** Reports that a PREPARE is ignored because of a lease. */
-export const noteLease = (node: Node, { from }: EventOf<MultiPaxos, 'prepare'>): void =>
-  note(node, 'honour-lease', { from, holder: node.state.lease?.to ?? null });
-
-/** Forgets an expired lease. */
-export const endLease = (node: Node): void => {
-  node.state.lease = null;
-};
-
-/** Leases are not stored, so a restarted server waits out any that it granted before the crash. */
-export const outwaitForgottenLease = (node: Node): void => {
-  if (node.incarnation === 0 || node.parameters.reads !== 'lease') return;
-  node.state.lease = { to: null };
-  node.setTimer('leaseEnds', node.parameters.lease);
-};
+export const isLeasedToOther = ({ state }: Node, from: NodeId): boolean =>
+  state.lease !== null && state.lease.to !== from;
 
 /** Grants a lease, which blocks other candidates until it expires on the local clock. */
 export const grantLease = (node: Node, to: NodeId): void => {
@@ -54,10 +29,7 @@ const isLeaseQuorum = (state: Readonly<State>, grantors: readonly NodeId[]): boo
  * Counts a lease grant. The lease runs from the time of the request, so it ends first at the
  * leader.
  */
-export const countLeaseGrant = (
-  node: Node,
-  { from, message }: EventOf<MultiPaxos, 'pong'>,
-): void => {
+export const onPong = (node: Node, { from, message }: EventOf<MultiPaxos, 'pong'>): void => {
   const { ballot, leaseRound } = node.state;
   if (message.ballot !== ballot || message.sentAt !== leaseRound.sentAt) return;
   const { now, parameters, state } = node;

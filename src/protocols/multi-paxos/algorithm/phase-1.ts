@@ -1,10 +1,10 @@
 import { type EventOf, including, type NodeId } from '../../../kit/internal.ts';
 import { note } from '../teaching/notes.ts';
-import { hasLowerBallot, reportFrom } from './acceptor.ts';
-import { resetLeaderTimeout, sendPrepares } from './leadership.ts';
-import { isBoundByLease } from './lease.ts';
-import { startPhase2 } from './phase-2.ts';
-import { learn } from './replica.ts';
+import { rejectBallot, reportFrom } from './acceptor.ts';
+import { resetLeaderTimeout, sendPrepares, stepDown } from './leadership.ts';
+import { isLeasedToOther } from './lease.ts';
+import { becomeLeader, proposeNext } from './phase-2.ts';
+import { learnFromPeer } from './replica.ts';
 import {
   acceptorsAt,
   emptyLeaderState,
@@ -13,18 +13,16 @@ import {
   type MultiPaxos,
   type Node,
   slotOutOf,
-  type View,
 } from './server.ts';
 
-/** Whether neither a higher promise nor another leader's lease rules out a PREPARE. */
-export const mayPromise = (node: View, event: EventOf<MultiPaxos, 'prepare'>): boolean =>
-  !hasLowerBallot(node, event) && !isBoundByLease(node, event.from);
-
 /** Phase 1b: promises to reject lower ballots in every slot, and reports earlier votes. */
-export const promise = (node: Node, { from, message }: EventOf<MultiPaxos, 'prepare'>): void => {
+export const onPrepare = (node: Node, { from, message }: EventOf<MultiPaxos, 'prepare'>): void => {
   const { ballot, fromSlot } = message;
   const { state } = node;
   const promised = state.ballot;
+  if (ballot < promised) return rejectBallot(node, from, ballot);
+  if (isLeasedToOther(node, from) && node.ruleEnabled('multi-paxos/refuse-under-lease'))
+    return note(node, 'honour-lease', { from, holder: state.lease?.to ?? null });
   const isNew = ballot > promised;
   state.ballot = ballot;
   const report = reportFrom(node, fromSlot);
@@ -33,19 +31,19 @@ export const promise = (node: Node, { from, message }: EventOf<MultiPaxos, 'prep
     state.leader = null;
     note(node, 'promise', { ballot, promised, from, fromSlot, report });
   }
+  if (node.role === 'following') resetLeaderTimeout(node);
+  else if (isNew) backOff(node);
 };
 
-/** True unless the rule to back off is switched off. */
-export const backsOff = (node: View): boolean => node.ruleEnabled('multi-paxos/back-off');
-
-/** Widens the leader timeout, so that the higher ballot can finish. */
-export const doubleBackoff = ({ state }: Node): void => {
-  state.backoffFactor = Math.min(16, state.backoffFactor * 2);
-};
-
-/** Reports that a preempted proposer does not back off. */
-export const noteRetry = (node: Node): void =>
+/** Backs off so that the higher ballot can finish. */
+const backOff = (node: Node): void => {
+  if (node.ruleEnabled('multi-paxos/back-off')) {
+    node.state.backoffFactor = Math.min(16, node.state.backoffFactor * 2);
+    return stepDown(node);
+  }
   note(node, 'retry-at-once', { ballot: node.state.ballot });
+  startPhase1(node);
+};
 
 /** Returns this server's lowest ballot above the promised one. */
 const nextBallot = ({ id, state: { ballot, servers } }: Node): number => {
@@ -54,34 +52,31 @@ const nextBallot = ({ id, state: { ballot, servers } }: Node): number => {
   return first + Math.max(0, rounds) * servers.length;
 };
 
-/** Whether no other leader's lease keeps the server from starting a ballot. */
-export const mayCampaign = (node: View): boolean => !isBoundByLease(node, node.id);
-
-/** Postpones a ballot by another timeout. */
-export const waitForLease = (node: Node): void => {
-  note(node, 'wait-for-lease', { holder: node.state.lease?.to ?? null });
-  resetLeaderTimeout(node);
-};
-
-/** Phase 1a: promises itself a new ballot, and asks the other acceptors unless that is enough. */
-export const startBallot = (node: Node): void => {
+/** Starts phase 1 with a new ballot. */
+export const startPhase1 = (node: Node): void => {
   const { id, state } = node;
+  if (isLeasedToOther(node, id) && node.ruleEnabled('multi-paxos/refuse-under-lease')) {
+    note(node, 'wait-for-lease', { holder: state.lease?.to ?? null });
+    return resetLeaderTimeout(node);
+  }
   Object.assign(state, { ...emptyLeaderState, waiting: state.waiting, pending: state.pending });
   state.ballot = nextBallot(node);
   state.leader = null;
+  node.become('preparing');
   note(node, 'start-phase-1', { ballot: state.ballot, fromSlot: slotOutOf(state) });
-  addPromise(node, id, reportFrom(node, slotOutOf(state)));
-  if (hasQuorum(node)) return;
-  noteMissingPromises(node);
-  sendPrepares(node);
+  countPromise(node, id, reportFrom(node, slotOutOf(state)));
+  if (!isPrepared(state, slotOutOf(state))) sendPrepares(node);
 };
 
-/** Reports that the previous ballot has not gathered a quorum in time. */
-export const noteStall = (node: Node): void =>
-  note(node, 'phase-1-stalls', { ballot: node.previousState.ballot });
+/** Abandons a ballot that has not gathered a quorum in time. */
+export const retryPhase1 = (node: Node): void => {
+  const { ballot } = node.state;
+  startPhase1(node);
+  if (node.state.ballot > ballot) note(node, 'phase-1-stalls', { ballot });
+};
 
 /** Counts a promise, keeping the highest-ballot pvalue for each slot. */
-const addPromise = (
+const countPromise = (
   node: Node,
   from: NodeId,
   {
@@ -108,48 +103,29 @@ const addPromise = (
     state.reportedUpTo,
     ...[...accepted, ...decided].map(({ slot }) => slot),
   );
-  learn(node, decided, checkpoint);
-};
-
-/** Whether a promise is the acceptor's first for the current ballot. */
-export const isNewPromise = (
-  { readonlyState: state }: View,
-  { from, message }: EventOf<MultiPaxos, 'promise'>,
-): boolean => message.ballot === state.ballot && !state.promises.includes(from);
-
-/** Counts another acceptor's promise, and learns the decisions in it. */
-export const countPromise = (node: Node, { from, message }: EventOf<MultiPaxos, 'promise'>): void =>
-  addPromise(node, from, message);
-
-/** Whether phase 1 is complete for the first open slot. */
-export const hasQuorum = ({ readonlyState: state }: View): boolean =>
-  isPrepared(state, slotOutOf(state));
-
-const votesOf = ({ state }: Node) => {
+  if (learnFromPeer(node, decided, checkpoint) === 'deposed') return;
+  if (state.leader === node.id) return proposeNext(node);
   const { ballot, promises: voters, quorums } = state;
-  return { ballot, voters, quorums, acceptors: acceptorsAt(state, slotOutOf(state)) };
+  const votes = { ballot, voters, quorums, acceptors: acceptorsAt(state, slotOutOf(state)) };
+  if (!isPrepared(state, slotOutOf(state))) return note(node, 'await-promises', votes);
+  note(node, 'become-leader', votes);
+  becomeLeader(node);
 };
 
-/** Reports that the promises are not yet a quorum. */
-export const noteMissingPromises = (node: Node): void =>
-  note(node, 'await-promises', votesOf(node));
-
-/** Reports the quorum, and starts to propose. */
-export const takeOffice = (node: Node): void => {
-  note(node, 'become-leader', votesOf(node));
-  startPhase2(node);
+/** Counts the first promise from each acceptor for the current ballot. */
+export const onPromise = (node: Node, { from, message }: EventOf<MultiPaxos, 'promise'>): void => {
+  if (message.ballot === node.state.ballot && !node.state.promises.includes(from)) {
+    countPromise(node, from, message);
+  }
 };
 
-/** Extends phase 1 to a configuration that a lone leader has decided while taking office. */
-export const prepareNewMembers = (node: Node): void => {
-  if (!hasQuorum(node)) sendPrepares(node);
-};
-
-/** Adopts the higher ballot that an acceptor has promised. */
-export const adoptBallot = (
-  { state }: Node,
-  { message }: EventOf<MultiPaxos, 'preempted'>,
+/** Abandons a ballot that an acceptor has rejected. */
+export const onPreempted = (
+  node: Node,
+  { message: { ballot } }: EventOf<MultiPaxos, 'preempted'>,
 ): void => {
-  state.ballot = message.ballot;
-  state.leader = null;
+  if (ballot <= node.state.ballot) return;
+  node.state.ballot = ballot;
+  node.state.leader = null;
+  backOff(node);
 };

@@ -13,7 +13,7 @@ import { withAccepted } from './acceptor.ts';
 import { sendPrepares } from './leadership.ts';
 import { grantLease, tryLeaseRead } from './lease.ts';
 import { isQuorum } from './quorums.ts';
-import { learn } from './replica.ts';
+import { learn, onDecision } from './replica.ts';
 import {
   acceptorsAt,
   isPrepared,
@@ -26,10 +26,11 @@ import {
 import { type Command, hasEffect } from './slots.ts';
 
 /** Becomes the leader and re-proposes the commands reported in phase 1. */
-export const startPhase2 = (node: Node): void => {
+export const becomeLeader = (node: Node): void => {
   const { id, state } = node;
   state.leader = id;
   state.nextSlot = slotOutOf(state);
+  node.become('leading');
   proposeNext(node);
   if (state.proposals.size === 0) sendHeartbeat(node);
 };
@@ -92,6 +93,12 @@ const propose = (node: Node, slot: number, command: Command): void => {
   decideIfAccepted(node, slot);
 };
 
+/** A previous leader's decision can close an open proposal, which frees room in the window. */
+export const onDecisionAsLeader = (node: Node, event: EventOf<MultiPaxos, 'decision'>): void => {
+  onDecision(node, event);
+  if (node.state.leader === node.id) proposeNext(node);
+};
+
 /** Returns the data of a note about a proposal's votes. */
 const votesOn = ({ state }: Node, { acceptedBy, acceptors, pvalue }: Proposal) => ({
   slot: pvalue.slot,
@@ -102,7 +109,7 @@ const votesOn = ({ state }: Node, { acceptedBy, acceptors, pvalue }: Proposal) =
 });
 
 /** Counts a phase 2 vote. */
-export const countAcceptance = (
+export const onAccepted = (
   node: Node,
   { from, message }: EventOf<MultiPaxos, 'accepted'>,
 ): void => {
@@ -164,7 +171,7 @@ const removeUnresponsive = (node: Node, missing: readonly NodeId[]): void => {
 };
 
 /** Sends a heartbeat and retransmits unanswered messages. */
-export const pingAndRetransmit = (node: Node): void => {
+export const onPingDue = (node: Node): void => {
   const { state } = node;
   node.setTimer('pingDue', node.parameters.pingInterval);
   sendHeartbeat(node);
@@ -185,7 +192,7 @@ export const pingAndRetransmit = (node: Node): void => {
 };
 
 /** Queues a client command until the window has a free slot. */
-export const takeRequest = (
+export const onRequest = (
   node: Node,
   { message: { operation, request } }: EventOf<MultiPaxos, 'request'>,
 ): void => {

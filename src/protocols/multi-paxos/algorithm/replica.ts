@@ -7,8 +7,8 @@ import {
   type ExecutedLog,
   TrimmedLog,
 } from './checkpoint.ts';
-import { abandonBallot, isOwnLeader, sendPrepares } from './leadership.ts';
-import { type MultiPaxos, type Node, slotOutOf, type View } from './server.ts';
+import { sendPrepares, stepDown } from './leadership.ts';
+import { type MultiPaxos, type Node, slotOutOf } from './server.ts';
 import { applyCommand, type Pvalue } from './slots.ts';
 
 /** Returns a message's `checkpoint` field if the slot has been discarded. */
@@ -91,41 +91,38 @@ export const learnUpTo = (node: Node, ballot: number, decidedUpTo: number): void
   learn(node, known);
 };
 
-type Report = EventOf<MultiPaxos, 'decision' | 'promise'>;
-
-const highestBallotIn = ({ message: { checkpoint, decided } }: Report): number =>
-  decided.reduce((most, each) => Math.max(most, each.ballot), checkpoint?.last.ballot ?? 0);
-
 /**
- * Whether another server's decisions depose this leader. Followers read a leader's `decidedUpTo` as "my proposals up to
+ * Learns decisions reported by another server. Followers read a leader's `decidedUpTo` as "my proposals up to
  * here were chosen", so a leader steps down if a higher ballot may have chosen something else.
  */
-export const isSuperseded = (node: View, event: Report): boolean => {
-  if (!isOwnLeader(node)) return false;
-  const { ballot, proposals } = node.readonlyState;
-  const { checkpoint } = event.message;
+export const learnFromPeer = (
+  node: Node,
+  decided: readonly Pvalue[],
+  checkpoint?: Checkpoint,
+): 'deposed' | 'learned' => {
+  const { ballot, leader, proposals } = node.state;
+  const highest = decided.reduce(
+    (most, each) => Math.max(most, each.ballot),
+    checkpoint?.last.ballot ?? 0,
+  );
   // A checkpoint does not say which ballots decided its earlier slots.
   const hidesProposal =
     checkpoint !== undefined && [...proposals.keys()].some((slot) => slot <= checkpoint.last.slot);
-  return highestBallotIn(event) > ballot || hidesProposal;
-};
-
-/** Abandons the ballot for the one that made these decisions. */
-export const yieldToDecisions = (node: Node, event: Report): void => {
-  node.state.ballot = Math.max(node.state.ballot, highestBallotIn(event));
+  const isDeposed = leader === node.id && (highest > ballot || hidesProposal);
+  learn(node, decided, checkpoint);
+  if (!isDeposed) return 'learned';
+  node.state.ballot = Math.max(ballot, highest);
   node.state.leader = null;
-  abandonBallot(node, 'superseded');
+  stepDown(node, 'superseded');
+  return 'deposed';
 };
 
 /** Learns the decisions in a DECISION message. */
-export const learnDecisions = (node: Node, { message }: Report): void =>
-  learn(node, message.decided, message.checkpoint);
-
-/** Reports the slots that this step has executed, or the hole at which it waits. */
-export const noteExecution = (node: Node, { message }: Report): void => {
+export const onDecision = (node: Node, { message }: EventOf<MultiPaxos, 'decision'>): void => {
   const { checkpoint, decided } = message;
   // Slots covered by a checkpoint are not executed.
-  const before = Math.max(slotOutOf(node.previousState), (checkpoint?.last.slot ?? 0) + 1);
+  const before = Math.max(slotOutOf(node.state), (checkpoint?.last.slot ?? 0) + 1);
+  learnFromPeer(node, decided, checkpoint);
   const after = slotOutOf(node.state);
   const last = decided.at(-1);
   if (after > before) note(node, 'execute', { first: before, last: after - 1 });
@@ -134,10 +131,7 @@ export const noteExecution = (node: Node, { message }: Report): void => {
 };
 
 /** Sends a lagging replica its next batch of decisions. */
-export const sendDecisions = (
-  node: Node,
-  { from, message }: EventOf<MultiPaxos, 'catchUp'>,
-): void => {
+export const onCatchUp = (node: Node, { from, message }: EventOf<MultiPaxos, 'catchUp'>): void => {
   const { log } = node.state;
   const part = withCheckpoint(log, message.fromSlot);
   const first = part.checkpoint?.last.slot ?? message.fromSlot - 1;

@@ -1,6 +1,39 @@
+import { createMachine } from 'xstate';
 import type { EmittedNote, StateChart } from '../../../kit/internal.ts';
 import { createEntryChart } from '../../families/agreement/entry-chart.ts';
 import { type Server, slotOutOf } from '../algorithm/server.ts';
+
+const yields = { target: 'follower', description: 'higher ballot' };
+const ROLE_STATES = { following: 'follower', preparing: 'phase 1', leading: 'leader' } as const;
+
+const leadership: StateChart<Server> = {
+  title: 'Leadership',
+  machine: createMachine({
+    id: 'leadership',
+    initial: 'follower',
+    states: {
+      follower: { on: { 'start-phase-1': { target: 'phase 1', description: 'times out' } } },
+      'phase 1': {
+        on: {
+          'become-leader': { target: 'leader', description: 'quorum of promises' },
+          'step-down': yields,
+        },
+      },
+      leader: {
+        on: {
+          'step-down': yields,
+          superseded: yields,
+          'start-phase-1': {
+            target: 'phase 1',
+            description: 'retries at once',
+            meta: { isRare: true },
+          },
+        },
+      },
+    },
+  }),
+  read: ({ role }) => ROLE_STATES[role],
+};
 
 const slot = createEntryChart<Server>({
   title: 'Slot',
@@ -16,5 +49,5 @@ const slot = createEntryChart<Server>({
   },
 });
 
-/** A server's knowledge of one slot. */
-export const charts: readonly StateChart<Server>[] = [slot];
+/** A server's role, and what it knows about one slot. */
+export const charts: readonly StateChart<Server>[] = [leadership, slot];

@@ -61,7 +61,6 @@ const isRetry = ({ log }: Server, { command, slot }: Pvalue): boolean =>
 /** Phase 1 of a ballot, phase 2 of a slot, and catching up. */
 export const phases: TypedPhases<Server> = {
   charts,
-  machineIndex: 0,
   fate,
   condition,
   stops: {
