@@ -52,10 +52,13 @@ type Transitions<T extends NodeTypes, All extends EventObject, G, A, Event> = On
   readonly actions?: Actions<T, All, A, Event>;
   readonly target?: string;
   readonly reenter?: boolean;
-  /** The arrow's label in States. An arrow without one is drawn only when a server has taken it. */
+  /** The cause of a transition with a target, which labels its arrow in States. */
   readonly description?: string;
-  /** For a transition without an event: the event whose pseudocode its arrow leads to. */
-  readonly meta?: { readonly cause: All['type'] };
+  readonly meta?: {
+    /** For a transition without an event: the event whose pseudocode its arrow leads to. */
+    readonly cause?: All['type'];
+    readonly isRare?: boolean;
+  };
 }>;
 
 interface CheckedState<T extends NodeTypes, All extends EventObject, G, A> {

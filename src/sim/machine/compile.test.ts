@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { and, assign, createActor, createMachine, not, or, raise, sendTo, stateIn } from 'xstate';
-import { CompileError, compile, type Dialect, takeStep } from './compile.ts';
+import { CompileError, compile, type Dialect, takeStep, targetsOf } from './compile.ts';
 import { compiledDriver } from './compiled.ts';
 import { generalDriver } from './general.ts';
 
@@ -23,7 +23,7 @@ const logging =
   ({ context, event }: Arguments): number =>
     context.log.push(`${name} on ${event.type}`);
 
-const eventType = fc.constantFrom('x', 'y', 'z');
+const eventType = fc.constantFrom('x.raised', 'y.raised', 'z');
 // A guard logs its call too, and its result depends on everything that ran before it.
 const simpleGuard = fc
   .integer({ min: 2, max: 5 })
@@ -37,7 +37,11 @@ const actions = fc.array(
   fc.oneof(
     { weight: 5, arbitrary: fc.nat(99).map((number) => logging(`action ${number}`)) },
     eventType.map((type) => raise({ type })),
-    fc.constant(raise(({ context }: Arguments) => ({ type: context.log.length % 2 ? 'x' : 'y' }))),
+    fc.constant(
+      raise(({ context }: Arguments) => ({
+        type: context.log.length % 2 ? 'x.raised' : 'y.raised',
+      })),
+    ),
   ),
   { maxLength: 2 },
 );
@@ -101,6 +105,10 @@ it('runs the same guards and actions as an XState actor, in the same order, on r
         const leaf = leaves.get(activeKey());
         actor.send({ type });
         expect(takeStep(leaf, leaf.on.get(type), log, { type })).toBe(activeKey());
+        expect([
+          leaf.state.key,
+          ...Object.keys(targetsOf(leaf, leaf.on.get(type) ?? [])),
+        ]).toContain(activeKey());
         expect(log).toEqual(actor.getSnapshot().context.log);
       }
     }),

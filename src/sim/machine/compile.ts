@@ -30,6 +30,8 @@ interface Action<Host> {
   readonly run: HostFunction<Host>;
   /** Whether `run` returns an event to raise. */
   readonly isRaise: boolean;
+  /** The type of that event, unless a function computes it. */
+  readonly raisedType?: string | undefined;
 }
 
 interface Candidate<Host> {
@@ -37,6 +39,7 @@ interface Candidate<Host> {
   /** Exit, transition and entry actions, in XState's order. */
   readonly actions: readonly Action<Host>[];
   readonly target: Leaf<Host>;
+  readonly description: string | undefined;
 }
 
 /** An innermost state, with its own transitions followed by those of its ancestors. */
@@ -103,7 +106,7 @@ const compileAction = <Host>(
   if (delay !== undefined || action.params !== undefined) refuse('raise with a delay or params');
   const run: HostFunction<Host> = (host, event) =>
     typeof raised === 'function' ? raised({ context: dialect.contextOf(host), event }) : raised;
-  return { run, isRaise: true };
+  return { run, isRaise: true, raisedType: raised.type };
 };
 
 const checkState = ({ after, config, invoke, transitions, type }: AnyStateNode): void => {
@@ -144,7 +147,9 @@ export const compile = <Host>(machine: AnyStateMachine, dialect: Dialect<Host>):
     guard: unknown,
     actions: readonly unknown[],
     to: AnyStateNode,
+    description?: string,
   ): Candidate<Host> => ({
+    description,
     guard: guard === undefined ? null : compileGuard(machine, dialect, guard),
     actions: actions.map((action) => compileAction(machine, dialect, action)),
     target: leaves.get(to.key) as Leaf<Host>, // every innermost state has one
@@ -160,7 +165,12 @@ export const compile = <Host>(machine: AnyStateMachine, dialect: Dialect<Host>):
       const crossed = (leaf: AnyStateNode) => ancestry(leaf).filter((each) => !kept.includes(each));
       const to = initialLeaf(target);
       const exits = crossed(from).flatMap(({ exit }) => exit);
-      return candidate(guard, [...exits, ...actions, ...entryActions(crossed(to))], to);
+      return candidate(
+        guard,
+        [...exits, ...actions, ...entryActions(crossed(to))],
+        to,
+        transition.description,
+      );
     };
     for (const state of ancestry(from)) {
       always.push(...(state.always ?? []).map(candidateOf));
@@ -172,6 +182,37 @@ export const compile = <Host>(machine: AnyStateMachine, dialect: Dialect<Host>):
   }
   const first = initialLeaf(machine.root);
   return { leaves, start: candidate(undefined, entryActions(ancestry(first)), first) };
+};
+
+/**
+ * Maps each other state in which a step may end to the descriptions of the transitions into it. It assumes that any
+ * guard can hold, and that a computed `raise` can raise any event with a dot in its name.
+ */
+export const targetsOf = <Host>(
+  from: Leaf<Host>,
+  first: readonly Candidate<Host>[],
+): Record<string, string> => {
+  const reached = new Set([...first, ...from.always]);
+  const isRaised = (type: string): boolean =>
+    [...reached].some(({ actions }) =>
+      actions.some(({ isRaise, raisedType }) =>
+        raisedType ? raisedType === type : isRaise && type.includes('.'),
+      ),
+    );
+  const followUps = ({ always, on }: Leaf<Host>) =>
+    [...on].flatMap(([type, candidates]) => (isRaised(type) ? candidates : [])).concat(always);
+  for (let size = 0; size < reached.size; ) {
+    size = reached.size;
+    for (const { target } of reached) for (const next of followUps(target)) reached.add(next);
+  }
+  const targets: Record<string, string> = {};
+  // The most direct transitions give the label.
+  for (const group of [first, followUps(from), [...reached]])
+    for (const { target } of group) {
+      const causes = group.flatMap((each) => (each.target === target && each.description) || []);
+      if (target !== from) targets[target.state.key] ||= [...new Set(causes)].join(', or ');
+    }
+  return targets;
 };
 
 const firstEnabled = <Host>(

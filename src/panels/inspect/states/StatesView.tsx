@@ -14,9 +14,16 @@ import { useArrangement } from '../../common/use-arrangement.ts';
 import { useContentSize } from '../../common/use-content-size.ts';
 import { ChartDrawing } from './ChartDrawing.tsx';
 import { ChartFooter } from './ChartFooter.tsx';
-import { edgeText, graphOf, withoutConditions, withoutEdges } from './chart-graph.ts';
+import {
+  chartGraph,
+  edgeText,
+  withLabels,
+  withoutConditions,
+  withoutEdges,
+} from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
 import {
+  currentLabels,
   describeStates,
   findInstance,
   hiddenEdges,
@@ -81,14 +88,16 @@ const InstanceView = ({
   const isOnProjector = useArrangement() === 'wide' && isPresenting;
   const { servers } = membersOf(run.world);
   const hasChanges = isChanged(run.scenario);
-  const graph = useMemo(() => {
-    const original = graphOf(chart);
+  const declared = useMemo(() => {
+    const original = chartGraph(chart.machine);
     return hasChanges ? withoutConditions(original) : original;
   }, [chart, hasChanges]);
   const listing = useListing(run, hasAlgorithm);
   const tokens = tokensOf(run, instance);
+  // Strings, so that the chart is laid out again only when its edges change.
+  const labels = JSON.stringify(currentLabels(declared, tokens));
+  const graph = useMemo(() => withLabels(declared, JSON.parse(labels)), [declared, labels]);
   const states = describeStates(graph, tokens);
-  // A string, so that the chart is laid out again only when its edges change.
   const hidden = JSON.stringify(hiddenEdges(graph, tokens));
   const layouts = useMemo(
     () => layoutChart(withoutEdges(graph, JSON.parse(hidden)), servers.length),

@@ -1,7 +1,6 @@
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition, StateValue } from 'xstate';
 import { statesIn as nodesIn } from '../../../kit/statechart/structure.ts';
 import { wordsOf } from '../../../session/text/format.ts';
-import type { Chart } from './load-charts.ts';
 import { formatGuard, nameOf, raisedBy } from './references.ts';
 
 /** A state and its substates. */
@@ -111,10 +110,7 @@ const causesOf = (transition: AnyTransitionDefinition): readonly string[] => {
 };
 
 /** Reads a machine's graph. Transitions between the same states share an edge, and unlabelled loops are omitted. */
-export const chartGraph = (
-  machine: AnyStateMachine,
-  isRare = ({ meta }: AnyTransitionDefinition): boolean => Boolean(meta?.isRare),
-): ChartGraph => {
+export const chartGraph = (machine: AnyStateMachine): ChartGraph => {
   const arrows = nodesIn(machine.root)
     .flatMap(transitionsOf)
     .flatMap((transition) => {
@@ -131,7 +127,7 @@ export const chartGraph = (
     const { from, to } = arrow;
     const same = arrows.filter((each) => each.from === from && each.to === to);
     if (same[0] !== arrow) return [];
-    const usual = same.filter(({ transition }) => !isRare(transition));
+    const usual = same.filter(({ transition }) => !transition.meta?.isRare);
     const labels = (usual.length > 0 ? usual : same).flatMap(({ label }) => label || []);
     return [
       {
@@ -152,12 +148,6 @@ export const chartGraph = (
   return { root: hasAny ? { ...root, children: [...root.children, ANY_STATE] } : root, edges };
 };
 
-/** Reads a chart's graph. A compiled chart describes the paper's arrows, and its other transitions count as rare. */
-export const graphOf = (chart: Chart): ChartGraph =>
-  'kind' in chart && chart.kind === 'compiled'
-    ? chartGraph(chart.machine, ({ description }) => description === undefined)
-    : chartGraph(chart.machine);
-
 /** Removes the edges at these indices, and "any state" if it then has none. */
 export const withoutEdges = (graph: ChartGraph, indices: readonly number[]): ChartGraph => {
   const edges = graph.edges.filter((_, index) => !indices.includes(index));
@@ -166,11 +156,17 @@ export const withoutEdges = (graph: ChartGraph, indices: readonly number[]): Cha
   return { edges, root: { ...graph.root, children } };
 };
 
-/** Removes the edges' labels, which state conditions that may not hold in a changed algorithm. */
-export const withoutConditions = ({ edges, root }: ChartGraph): ChartGraph => ({
+/** Gives each edge the labels at its index. */
+export const withLabels = (
+  { edges, root }: ChartGraph,
+  labels: readonly (readonly string[])[],
+): ChartGraph => ({
   root,
-  edges: edges.map((edge) => ({ ...edge, labels: [] })),
+  edges: edges.map((edge, index) => ({ ...edge, labels: labels[index] ?? [] })),
 });
+
+/** Removes the edges' labels, which state conditions that may not hold in a changed algorithm. */
+export const withoutConditions = (graph: ChartGraph): ChartGraph => withLabels(graph, []);
 
 /** Returns a state's descendants, each before its own substates. */
 export const statesIn = ({ children }: ChartState): readonly ChartState[] =>

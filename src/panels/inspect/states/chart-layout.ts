@@ -278,12 +278,14 @@ export const layoutChart = (graph: ChartGraph, servers: number): readonly ChartL
 const WORTHWHILE = 1.08;
 const MAX_ENLARGEMENT = 2;
 const MIN_FONT_PIXELS = 12;
+/** Labels may shrink to this share of the wanted size before they are left out. */
+const MIN_LABEL_SHARE = 0.75;
 /** A chart may be this many times the height of its space, and scroll, rather than lose its labels. Width counts twice. */
 const MAX_OVERFLOW = 2;
 /** A narrower space, as on a phone, shows the chart whole. */
 const MIN_SCROLLING_PIXELS = 400;
 
-/** Chooses the layout that is largest in a space. Labels go if their type would be under `fontPixels`, or if at 12 px much of the chart would be out of view. */
+/** Chooses the layout that is largest in a space. Labels go if their type would be well under `fontPixels`, or if at 12 px much of the chart would be out of view. */
 export const fitChart = (
   layouts: readonly ChartLayout[],
   space: Size,
@@ -307,7 +309,7 @@ export const fitChart = (
   const least = MIN_FONT_PIXELS / CHART.labelFont;
   const plain = largest(layouts);
   const best =
-    labelled.scale >= Math.min(wanted, Math.max(least, plain.scale / WORTHWHILE))
+    labelled.scale >= Math.max(least, Math.min(wanted * MIN_LABEL_SHARE, plain.scale / WORTHWHILE))
       ? labelled
       : plain;
   const overflowOf = ({ height, width }: Size): number =>

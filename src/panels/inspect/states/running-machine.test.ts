@@ -2,22 +2,23 @@ import { expect, it } from 'vitest';
 import { paxos } from '../../../protocols/paxos/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { edgeText, graphOf } from './chart-graph.ts';
-import { layoutChart } from './chart-layout.ts';
-import { findInstance, instancesAt, lastEdge } from './chart-view.ts';
+import { chartGraph, edgeText } from './chart-graph.ts';
+import { fitChart, layoutChart } from './chart-layout.ts';
+import { currentLabels, findInstance, instancesAt, lastEdge } from './chart-view.ts';
 import { loadCharts } from './load-charts.ts';
 import { describeStep, lastStepOf, machineTokens } from './running-machine.ts';
 
 const charts = await loadCharts(raft);
 const [chart] = charts;
 
-const playUntil = (isDone, script = []) => {
+const playUntil = (isDone, script = [], parameters = {}) => {
   const run = Run.start(raft, {
     protocol: 'raft',
     seed: 1,
     nodes: 3,
     clients: [],
     script,
+    parameters,
     untilMicros: 2e6,
   });
   const last = () => run.records.at(run.eventCount - 1);
@@ -26,7 +27,7 @@ const playUntil = (isDone, script = []) => {
 };
 
 it('draws Raft as Figure 4, with a label on the candidate’s loop', () => {
-  const graph = graphOf(chart);
+  const graph = chartGraph(chart.machine);
   expect(graph.edges.map(edgeText)).toEqual([
     'follower → candidate: times out, starts election',
     'candidate → leader: receives votes from majority of servers',
@@ -41,7 +42,7 @@ it('draws Raft as Figure 4, with a label on the candidate’s loop', () => {
 it('shows the event, guards and actions that made a leader', () => {
   const { node, run } = playUntil(({ role }) => role === 'leader');
   expect(describeStep(run, chart, lastStepOf(run, node))).toEqual({
-    heading: `${node}: candidate → leader`,
+    heading: `${node}: candidate → leader (receives votes from majority of servers)`,
     rows: [
       ['Event', expect.stringMatching(/^requestVoteResponse from n\d$/)],
       ['Guard', 'isNewVote, then hasMajority'],
@@ -57,13 +58,32 @@ it('highlights the loop when a lone candidate times out again', () => {
     intervention: { kind: 'kill', node },
   }));
   const { run } = playUntil(({ currentTerm }) => currentTerm === 2, script);
-  expect(lastEdge(graphOf(chart).edges, machineTokens(run, chart))).toMatchObject({
+  expect(lastEdge(chartGraph(chart.machine).edges, machineTokens(run, chart))).toMatchObject({
     from: 'candidate',
     to: 'candidate',
   });
 });
 
+it('labels an arrow with the cause for which a server took it', () => {
+  const { node, run } = playUntil(({ role }) => role === 'candidate', [], { preVote: true });
+  expect(currentLabels(chartGraph(chart.machine), machineTokens(run, chart))[0]).toEqual([
+    'wins pre-vote',
+  ]);
+  expect(describeStep(run, chart, lastStepOf(run, node)).heading).toContain('(wins pre-vote)');
+});
+
+it('gives the released machine labelled arrows, and none from leader to candidate', () => {
+  const arrows = chartGraph(raft.machine).edges.map(edgeText).join('\n');
+  expect(arrows).toMatch(/leader → follower: .*loses its quorum/);
+  expect(arrows).not.toContain('leader → candidate');
+});
+
 it('puts a machine at the index that links have for the observer that it replaced', async () => {
   expect(charts.map(({ title }) => title)).toEqual(['Server', 'Log entry']);
   expect((await loadCharts(paxos)).map(({ title }) => title)).toEqual(['Acceptors', 'Server']);
+});
+
+it.each([435, 1280])('keeps Raft’s labels on a projector, in a figure %i px wide', (width) => {
+  const layouts = layoutChart(chartGraph(chart.machine), 5);
+  expect(fitChart(layouts, { width, height: 455 }, 20).layout.labelWidth).toBeGreaterThan(0);
 });

@@ -7,7 +7,7 @@ import type { SharedTests } from '../../../protocols/testing/every-folder/shared
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import { compiledChartOf, statechartOf } from '../../../sim/machine/statechart.ts';
 import { Run } from '../../../sim/run/run.ts';
-import { delayOf, graphOf, isOnDone, withoutEdges } from './chart-graph.ts';
+import { chartGraph, delayOf, isOnDone, transitionsOf, withoutEdges } from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
 import { hiddenEdges } from './chart-view.ts';
 import { copyOf, expectSoundLayouts } from './charts.testing.ts';
@@ -41,7 +41,7 @@ export const tests: SharedTests = (protocol) => {
   it('leads from every transition of a declared chart to a line of the algorithm', async () => {
     const listing = await loadListing(protocol);
     const declared = (await loadCharts(protocol)).filter((chart) => 'read' in chart);
-    const edges = declared.flatMap((chart) => graphOf(chart).edges);
+    const edges = declared.flatMap((chart) => chartGraph(chart.machine).edges);
     expect(edges.filter((edge) => listing && !lineOfEdge(listing, edge, true))).toEqual([]);
   });
 
@@ -57,9 +57,21 @@ export const tests: SharedTests = (protocol) => {
   it('leads from every described arrow of a compiled chart to a line of the algorithm', async () => {
     const listing = await loadListing(protocol);
     const compiled = (await loadCharts(protocol)).filter(({ kind }) => kind === 'compiled');
-    const edges = compiled.flatMap((chart) => graphOf(chart).edges);
+    const edges = compiled.flatMap((chart) => chartGraph(chart.machine).edges);
     expect(edges.filter((edge) => !edge.isRare && !lineOfEdge(listing, edge, false))).toEqual([]);
   });
+
+  it.runIf(compiledChartOf(protocol.machine))(
+    'describes every change of state in a compiled chart',
+    () => {
+      const transitions = statesIn(compiledChartOf(protocol.machine).root).flatMap(transitionsOf);
+      expect(
+        transitions
+          .filter(({ description, target }) => target && !description)
+          .map(({ eventType }) => eventType),
+      ).toEqual([]);
+    },
+  );
 
   const isChart = (compiledChartOf(protocol.machine) ?? statechartOf(protocol.machine)) !== null;
   it.runIf(isChart)('finds the guards and actions of every step of a random run', () => {
@@ -79,7 +91,7 @@ export const tests: SharedTests = (protocol) => {
 
   it('labels the arrows of each chart in the side view of a 1366 × 768 screen', async () => {
     for (const chart of await loadCharts(protocol)) {
-      const graph = graphOf(chart);
+      const graph = chartGraph(chart.machine);
       const layouts = layoutChart(withoutEdges(graph, hiddenEdges(graph, [])), 5);
       expect(
         fitChart(layouts, { width: 457, height: 396 }).layout.labelWidth,
@@ -89,6 +101,7 @@ export const tests: SharedTests = (protocol) => {
   });
 
   it('lays out each chart without overlaps', async () => {
-    for (const chart of await loadCharts(protocol)) expectSoundLayouts(graphOf(chart), 5);
+    for (const chart of await loadCharts(protocol))
+      expectSoundLayouts(chartGraph(chart.machine), 5);
   });
 };

@@ -19,6 +19,8 @@ import { actionNames, formatGuard, nameOf } from './references.ts';
 export interface Trace {
   readonly guards: readonly string[];
   readonly actions: readonly string[];
+  /** The descriptions of the transitions taken. */
+  readonly causes: readonly string[];
   /** Whether a transition had a target, which may be the state that it left. */
   readonly hasTarget: boolean;
 }
@@ -44,7 +46,11 @@ const tracedTransitions = (transitions: unknown): readonly object[] =>
     const guard = transition.guard
       ? formatGuard(transition.guard, (simple) => nameOf(simple) ?? 'an unnamed guard')
       : null;
-    const taken = report({ guard, hasTarget: transition.target !== undefined });
+    const taken = report({
+      guard,
+      cause: transition.description ?? null,
+      hasTarget: transition.target !== undefined,
+    });
     return { ...transition, actions: [taken, ...tracedActions(transition.actions)] };
   });
 
@@ -111,7 +117,7 @@ export const createTracer = (wrapper: AnyStateMachine): Tracer => {
     const type = triggerOf(record)?.event ?? '';
     const on = handlers.get(before.value);
     const transition = on?.get(type) ?? on?.get('*');
-    if (transition === undefined) return { guards: [], actions: [], hasTarget: false };
+    if (transition === undefined) return { guards: [], actions: [], causes: [], hasTarget: false };
     try {
       const { effects, state } = transition.step(
         before.context as AnyState,
@@ -128,6 +134,7 @@ export const createTracer = (wrapper: AnyStateMachine): Tracer => {
       return {
         guards: listed('guard'),
         actions: listed('action'),
+        causes: listed('cause'),
         hasTarget: listed('hasTarget').length > 0,
       };
     } catch {

@@ -1,4 +1,5 @@
 import { and, raise } from 'xstate';
+import { rare } from '../../../kit/internal.ts';
 import { type PaxosChart, paxosSetup } from './setup.ts';
 
 const query = { guard: 'isQuery', actions: 'answerQuery' } as const;
@@ -13,6 +14,7 @@ const ballotFails = {
       actions: ['recordRival', 'abandonBallot'],
     },
     {
+      ...rare('rejected, without backoff'),
       guard: 'refusesThisPhase',
       target: 'preparing',
       reenter: true,
@@ -27,7 +29,12 @@ const ballotFails = {
       target: 'holdingOff',
       actions: ['noteTimeout', 'abandonBallot'],
     },
-    { target: 'preparing', reenter: true, actions: ['noteTimeout', 'abandonBallot'] },
+    {
+      ...rare('timed out, without backoff'),
+      target: 'preparing',
+      reenter: true,
+      actions: ['noteTimeout', 'abandonBallot'],
+    },
   ],
 } as const satisfies PaxosChart['on'];
 
@@ -49,7 +56,7 @@ export const paxosMachine = paxosSetup.createMachine({
             request: [
               query,
               {
-                description: 'sends PREPARE',
+                description: 'client request',
                 guard: 'isProposer',
                 target: 'preparing',
                 actions: 'takeRequest',
@@ -64,7 +71,7 @@ export const paxosMachine = paxosSetup.createMachine({
           on: {
             // The node's own promise may already be a quorum.
             'ballot.begun': [
-              { guard: 'hasQuorum', target: 'proposing' },
+              { ...rare('own promise is a quorum'), guard: 'hasQuorum', target: 'proposing' },
               { actions: 'awaitAnswers' },
             ],
             promise: {
@@ -86,7 +93,7 @@ export const paxosMachine = paxosSetup.createMachine({
         },
         holdingOff: {
           entry: 'backOff',
-          on: { retryDue: { description: 'higher ballot', target: 'preparing' } },
+          on: { retryDue: { description: 'backoff expires', target: 'preparing' } },
         },
       },
       on: { learn: { actions: 'learn' }, request: [query, { actions: 'queueClient' }] },

@@ -1,4 +1,5 @@
 import { and, not, raise } from 'xstate';
+import { rare } from '../../../kit/internal.ts';
 import { type PrimaryBackupChart, primaryBackupSetup } from './setup.ts';
 
 /** Fencing: in every role, a replica refuses the primary of an earlier epoch. */
@@ -31,7 +32,11 @@ export const primaryBackupMachine = primaryBackupSetup.createMachine({
       on: {
         // Failover by timeout. The controller and the configured primary start with a timeout of zero.
         failureTimeout: [
-          { description: 'is configured', guard: 'isController', target: 'controller' },
+          {
+            description: 'is configured as controller',
+            guard: 'isController',
+            target: 'controller',
+          },
           {
             description: 'takes over',
             guard: not('needsElection'),
@@ -45,18 +50,24 @@ export const primaryBackupMachine = primaryBackupSetup.createMachine({
           guard: 'isNewPreVote',
           actions: ['countPreVote', raise({ type: 'preVote.counted' })],
         },
-        'preVote.counted': { guard: 'hasPreVoteMajority', target: 'candidate' },
+        'preVote.counted': {
+          ...rare('wins pre-vote'),
+          guard: 'hasPreVoteMajority',
+          target: 'candidate',
+        },
         preVote: { actions: 'answerPreVote' },
         stand: { actions: 'castVote' },
 
         // Failover by appointment, from an operator or from the controller
         request: {
+          ...rare('is promoted by an operator'),
           guard: 'isOwnPromotion',
           target: 'primary',
           actions: ['acceptPromotion', 'answerOperator'],
         },
         metadata: [
           {
+            ...rare('is appointed by the controller'),
             guard: 'isOwnAppointment',
             target: 'primary',
             actions: ['storeMetadata', 'acceptAppointment'],
@@ -88,7 +99,12 @@ export const primaryBackupMachine = primaryBackupSetup.createMachine({
             actions: 'winElection',
           },
           { guard: 'isNewVote', actions: 'countVote' },
-          { guard: 'hasHigherEpoch', target: 'backup', actions: 'adoptHigherEpoch' },
+          {
+            description: 'sees a higher epoch',
+            guard: 'hasHigherEpoch',
+            target: 'backup',
+            actions: 'adoptHigherEpoch',
+          },
         ],
         failureTimeout: [
           {
@@ -97,7 +113,12 @@ export const primaryBackupMachine = primaryBackupSetup.createMachine({
             target: 'candidate',
             reenter: true,
           },
-          { guard: 'usesPreVote', target: 'backup', actions: 'requestPreVotes' },
+          {
+            ...rare('times out, starts pre-vote'),
+            guard: 'usesPreVote',
+            target: 'backup',
+            actions: 'requestPreVotes',
+          },
         ],
         stand: [
           {
@@ -136,6 +157,7 @@ export const primaryBackupMachine = primaryBackupSetup.createMachine({
         // Elections. Without fencing, a primary ignores candidates.
         stand: [
           {
+            description: 'sees a higher epoch',
             guard: and(['usesFencing', 'hasHigherEpoch']),
             target: 'backup',
             actions: ['castVote', 'handOver'],
@@ -152,6 +174,7 @@ export const primaryBackupMachine = primaryBackupSetup.createMachine({
             actions: ['storeMetadata', 'acceptAppointment', 'startHeartbeats'],
           },
           {
+            description: 'sees a higher epoch',
             guard: and(['isNewMetadata', 'hasHigherEpoch']),
             target: 'backup',
             actions: ['storeMetadata', 'followAppointed', 'handOver'],

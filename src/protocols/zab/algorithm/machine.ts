@@ -69,7 +69,7 @@ export const zabMachine = zabSetup.createMachine({
       on: {
         syncTimeout: [
           {
-            description: 'loses its quorum',
+            description: 'times out without a quorum',
             guard: 'hasLostQuorum',
             target: 'looking',
             actions: 'noteLostQuorum',
