@@ -78,6 +78,9 @@ export const findSplitBrain = (run: Run, phases: Phases<never>): Claim | null =>
   });
   if (leaders.length < 2) return null;
   const cluster = viewAt(run, { world, requests: [], notes: [], eventsBefore: () => [] });
+  // A stale leader that reaches one of its rival's servers is about to step down.
+  const reached = leaders.flatMap((id) => cluster.reachableFrom(id));
+  if (new Set(reached).size < reached.length) return null;
   const condition = conditionOf(phasesFor(run, phases), cluster);
   return condition?.kind === 'split-brain' ? condition : null;
 };
