@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Figure } from '../sim/protocol/figure.ts';
-import { fitFigure } from './fit.ts';
+import { countCellLinesInHall, fitFigure } from './fit.ts';
 import { layoutGrid } from './grid.ts';
 import { PAGER_PIXELS, paginateFigure } from './pages.ts';
 import { box } from './shapes.ts';
@@ -113,4 +113,20 @@ it('merges equal logs rather than shrink the type of nine servers', () => {
   expect(layout.sections[0].shapes.map(({ text }) => text)).toEqual(
     expect.arrayContaining(['n1–n3', 'n4', 'n5–n9']),
   );
+});
+
+it('shows a presented log’s terms alike with its notes and without them', () => {
+  const rows = ['n1', 'n2', 'n3', 'n4', 'n5'].map((label) => ({
+    label,
+    cells: [{ text: 'x=a', details: ['term 2'] }],
+  }));
+  const logs = { diagrams: [{ kind: 'grid', columns: [{ label: '1' }], rows }] };
+  const notes = ['nextIndex for n4 is 3: it has no entry 2, so the check fails.'];
+  const counts = [300, 340, 380, 420, 460, 500].map((height) => {
+    const space = { width: 410, height };
+    const [page] = paginateFigure({ ...logs, notes }, space);
+    expect(countCellLinesInHall(page, space)).toBe(countCellLinesInHall(logs, space));
+    return countCellLinesInHall(page, space);
+  });
+  expect(new Set(counts)).toEqual(new Set([5, 10]));
 });

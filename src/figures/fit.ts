@@ -83,6 +83,12 @@ export const fitsInHall = (figure: Figure, space: Size, maxShortened = Infinity)
   return fitsIn(fitted, space) && shortenedText(fitted.layout).length <= maxShortened;
 };
 
+/** Returns the number of lines in a figure's cells with type of 20 px. Low cells drop their details, such as an entry's term. */
+export const countCellLinesInHall = (figure: Figure, space: Size): number =>
+  layoutAt(figure, space, PRESENTED_SCALE)
+    .layout.sections.flatMap(({ shapes }) => shapes)
+    .flatMap((shape) => (shape.kind === 'box' ? shape.lines : [])).length;
+
 /** Returns the number of lines that a figure shortens with type of 20 px. */
 export const countShortenedInHall = (figure: Figure, space: Size): number =>
   shortenedText(layoutAt(figure, space, PRESENTED_SCALE).layout).length;

@@ -1,5 +1,5 @@
 import type { Diagram, Figure } from '../sim/protocol/figure.ts';
-import { countShortenedInHall, fitsInHall, PRESENTED_SCALE } from './fit.ts';
+import { countCellLinesInHall, countShortenedInHall, fitsInHall, PRESENTED_SCALE } from './fit.ts';
 import { orientGrid } from './grid.ts';
 import type { Size } from './shapes.ts';
 
@@ -33,6 +33,12 @@ export const paginateFigure = (whole: Figure, space: Size): readonly Figure[] =>
     ),
   };
   const bare = (diagrams: readonly Diagram[]): Figure => ({ ...figure, diagrams, notes: [] });
+  // A question hides the notes, so cells that gave way to them would change when it opens.
+  const notesCostDetails =
+    figure.diagrams[0]?.kind === 'grid' &&
+    Boolean(figure.notes?.length) &&
+    countCellLinesInHall(figure, space) < countCellLinesInHall(bare(figure.diagrams), space);
+  if (notesCostDetails) return paginateFigure({ ...whole, notes: [] }, space);
   if (figure.diagrams.length === 0 || fitsInHall(figure, space, 0)) return [figure];
   const page = { ...space, height: space.height - PAGER_PIXELS };
   const fits = (part: Figure, room: Size): boolean =>

@@ -25,7 +25,7 @@ const cardsOf = ({ isPresenting, pixels }, count: number, planned: readonly stri
   }));
 };
 
-it.each(WINDOWS)(
+it.each([...WINDOWS, { name: 'half of 1366x657', pixels: { width: 450, height: 380 } }])(
   'two clients of one server have equal cards, one on each flank, at $name',
   (screen) => {
     for (let count = 2; count <= 9; count++) {
