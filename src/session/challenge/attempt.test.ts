@@ -62,3 +62,14 @@ it('sends the allowed request from a client’s card, as often as it is allowed'
   for (const client of ['c1', 'c2', 'c2']) sendFrom(view, client, named);
   expect(attempt.store.getState().moves).toEqual(['c2 put x=b to n3']);
 });
+
+it('offers a request on a card only while the challenge allows it', async () => {
+  const attempt = createAttempt(await loadChallenge('longest-log'), [], vi.fn());
+  const view = createAttemptView(attempt, false);
+  const writers = () => ['c1', 'c2'].filter((id) => view.allowsRequest(id, 'put'));
+  expect(writers()).toEqual(['c2']);
+  attempt.play('c2 put x=b to n3');
+  expect(writers()).toEqual([]);
+  attempt.undo();
+  expect(writers()).toEqual(['c2']);
+});

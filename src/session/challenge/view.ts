@@ -1,6 +1,7 @@
 import type { Game } from '../../course/challenges/game.ts';
 import { listActions } from '../../course/challenges/moves.ts';
-import { isServerId } from '../../sim/data/identifiers.ts';
+import type { OperationKind } from '../../sim/clients/operation.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { printMove } from '../../story/print-challenge.ts';
@@ -21,16 +22,16 @@ const withoutClients = (action: Intervention): Intervention =>
       }
     : action;
 
+const allowedRequests = (game: Game, client: NodeId, kind: OperationKind) =>
+  game.challenge.allowances
+    .flatMap((each, index) => (game.remaining(index) > 0 ? listActions(game.run.world, each) : []))
+    .filter((each) => each.kind === 'operation')
+    .filter((each) => each.client === client && each.operation.kind === kind);
+
 /** The stage chooses a request's data itself, so it stands for the closest request of its kind that the challenge allows that client. */
 const asAllowed = (game: Game, action: Intervention): Intervention => {
   if (action.kind !== 'operation') return action;
-  const allowed = game.challenge.allowances
-    .flatMap((each, index) => (game.remaining(index) > 0 ? listActions(game.run.world, each) : []))
-    .filter((each) => each.kind === 'operation')
-    .filter(
-      ({ client, operation }) =>
-        client === action.client && operation.kind === action.operation.kind,
-    );
+  const allowed = allowedRequests(game, action.client, action.operation.kind);
   return (
     allowed.find((each) => isSameValue(each, action)) ??
     allowed.find(({ to }) => to === action.to) ??
@@ -76,6 +77,14 @@ export const createAttemptView = (attempt: Attempt, isAnimated: boolean): Sessio
     ...view,
     interveneAll,
     intervene: (action) => interveneAll([action]),
+    allowsRequest(client, kind) {
+      const { attack, game } = attempt.store.getState();
+      return (
+        attack === null &&
+        game.status === 'playing' &&
+        allowedRequests(game, client, kind).length > 0
+      );
+    },
     draft: () => attempt.refuse(USE_THE_LIST),
     frame(elapsedMillis) {
       const { fromMicros, toMicros, progress } = animation;

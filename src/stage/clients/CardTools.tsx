@@ -1,4 +1,5 @@
 import { memo, useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { chosenObjectOf } from '../../session/actions/chosen-object.ts';
 import { cardOperations, sendFrom } from '../../session/actions/client-requests.ts';
 import { useOwnSession, useSession } from '../../session/store.ts';
@@ -13,9 +14,12 @@ export const CardTools = memo(({ client }: { readonly client: NodeId }) => {
   const protocol = useSession(({ run }) => run?.protocol);
   const scenario = useSession(({ run }) => run?.scenario);
   const object = useSession(chosenObjectOf);
-  const tools = useMemo(
+  const offered = useMemo(
     () => (protocol && scenario ? cardOperations({ protocol, scenario }, object) : []),
     [protocol, scenario, object],
+  );
+  const tools = useSession(
+    useShallow(() => offered.filter(({ named }) => own.allowsRequest(client, named.kind))),
   );
   return tools.map(({ named, purpose }, index) => (
     // biome-ignore lint/a11y/noStaticElementInteractions: the client's menu has the same commands
