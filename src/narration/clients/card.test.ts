@@ -33,7 +33,21 @@ it.each([
   ['x: “cat”, read', [get([...'cat'], 'text')]],
   ['x: “the cat”, read', [get(['the', 'cat'], 'text')]],
 ])('shows %s', (text, history) => {
-  expect(formatCard(clientCardOf(history)!)).toBe(text);
+  expect(formatCard(clientCardOf(history, {})!)).toBe(text);
+});
+
+it('does not mark work as done when it has only started', () => {
+  expect(clientCardOf([{ ...put(''), operation: { kind: 'sync()' } }], {}).state).toBe('started');
+});
+
+it.each([
+  ['two-phase-commit', 'aborted'],
+  ['three-phase-commit', 'aborted'],
+  ['paxos-commit', 'aborted'],
+  ['spanner', 'aborted'],
+  ['dynamo', 'refused'],
+])('calls a failed write in %s %s', async (id, status) => {
+  expect(clientCardOf([put('milk', 'fail')], await loadProtocol(id)).status).toBe(status);
 });
 
 const playStory = async (address: string): Promise<Run> => {
@@ -52,8 +66,15 @@ it.each([
   ['session-guarantees/library-and-application', 'c2', 'lib: empty, read, earlier app: v2'],
   ['dynamo/removed-item-returns', 'c1', 'cart: book+cup+pen, read, after book'],
 ])('shows the anomaly of %s on one card', async (address, id, text) => {
-  const { operations } = await playStory(address);
-  expect(formatCard(clientCardOf(operations.filter(({ client }) => client === id))!)).toBe(text);
+  const { operations, protocol } = await playStory(address);
+  expect(
+    formatCard(
+      clientCardOf(
+        operations.filter(({ client }) => client === id),
+        protocol,
+      )!,
+    ),
+  ).toBe(text);
 });
 
 it.each([

@@ -8,12 +8,13 @@ import {
   writtenBy,
 } from '../../sim/clients/operation.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isQuery } from '../text/operations.ts';
 import { type CardData, dataOf, formatCardData, NO_VALUE, readsKeys } from './card-data.ts';
 
 /** What a client has asked and been told. It says nothing that the client could not know. */
 export interface ClientCard extends CardData {
-  readonly state: 'waiting' | 'done' | 'read' | 'refused' | 'unknown';
+  readonly state: 'waiting' | 'started' | 'done' | 'read' | 'refused' | 'unknown';
   /** The state in the request's own words: `saving…`, `read: 2 versions`. */
   readonly status: string;
   /** Set if the status is the time of a server's report. */
@@ -66,6 +67,7 @@ const VERBS: Readonly<Partial<Record<OperationKind, Verbs>>> = {
 const statusOf = (
   request: OperationRecord,
   versions: number,
+  isTransactional = false,
 ): Pick<ClientCard, 'state' | 'status' | 'isDated'> => {
   const { completedAtMicros, operation, outcome, result, tellsBelief } = request;
   const isReading = readsKeys(operation) || isQuery(operation);
@@ -77,7 +79,10 @@ const statusOf = (
   if (outcome === 'fail')
     return {
       state: 'refused',
-      status: VERBS[operation.kind] === COMMITTING ? 'aborted' : 'refused',
+      status:
+        VERBS[operation.kind] === COMMITTING || (isTransactional && writtenBy(operation).length > 0)
+          ? 'aborted'
+          : 'refused',
     };
   if (outcome === 'unknown')
     return { state: 'unknown', status: isReading ? 'no reply' : 'outcome unknown' };
@@ -85,7 +90,8 @@ const statusOf = (
     return { state: 'refused', status: 'not swapped' };
   if (operation.kind === 'propose' && result?.kind === 'value')
     return { state: 'done', status: 'chosen' };
-  if (!isReading) return { state: 'done', status: done };
+  if (!isReading)
+    return { state: VERBS[operation.kind] === STARTING ? 'started' : 'done', status: done };
   // A server's belief changes without any request, so its report is dated.
   if (tellsBelief || isQuery(operation))
     return { state: 'read', status: `at ${momentText(completedAtMicros ?? 0)}`, isDated: true };
@@ -148,14 +154,19 @@ const findEarlier = (
 };
 
 /** Returns the card for the last of one client's requests, which are given oldest first. Null if it has made none. */
-export const clientCardOf = (history: readonly OperationRecord[]): ClientCard | null => {
+export const clientCardOf = (
+  history: readonly OperationRecord[],
+  { namedOperations = [] }: Pick<Protocol, 'namedOperations'>,
+): ClientCard | null => {
   const last = history.at(-1);
   if (last === undefined) return null;
   const before = history.slice(-MAX_REMEMBERED, -1);
   const data = dataOf(last);
+  // A protocol that offers transactions runs a single write as one too.
+  const isTransactional = namedOperations.some(({ kind }) => kind === 'transaction');
   return {
     ...data,
-    ...statusOf(last, data.values.length),
+    ...statusOf(last, data.values.length, isTransactional),
     differsFrom: findDifference(last, before),
     earlier: findEarlier(last, before.at(-1)),
     reason: last.outcome === 'fail' && last.reason ? formatFailureReason(last.reason) : null,

@@ -34,7 +34,7 @@ export const playToRest = (play: FreePlay): readonly string[] => {
 export const describeScreen = (run: Run): readonly string[] => [
   ...run.world.nodeIds.flatMap((id) => {
     const own = run.operations.filter(({ client }) => client === id);
-    const card = clientCardOf(own);
+    const card = clientCardOf(own, run.protocol);
     const [tag] = loadedTags(run, own.slice(-1)).values();
     return card ? `card ${id}: ${formatCard(card)}${tag ? ` [${tag.label}]` : ''}` : [];
   }),

@@ -16,6 +16,7 @@ const CardTime = lazyComponent<CardTimeProps>(
 
 const STATE_ICONS: Readonly<Record<ClientCard['state'], string>> = {
   waiting: 'M14 8a6 6 0 1 1-6-6',
+  started: 'M2 8h12M9 3l5 5-5 5',
   done: 'm2 8.5 4 4 8-9',
   read: REQUEST_ICONS.read,
   refused: 'm3 3 10 10M13 3 3 13',

@@ -20,7 +20,9 @@ const checkCards = (run: Run, builder: StageViewBuilder): void => {
   const view = builder.look(run);
   for (const { id, screen } of view.clients.values()) {
     const history = historyAt(run, id);
-    expect(screen?.card ?? null, `${id} at ${run.nowMicros} µs`).toEqual(clientCardOf(history));
+    expect(screen?.card ?? null, `${id} at ${run.nowMicros} µs`).toEqual(
+      clientCardOf(history, run.protocol),
+    );
     if (screen === null) continue;
     const { outcome } = history.at(-1)!;
     expect(formatCard(screen.card)).not.toMatch(/undefined|NaN|\[object/);

@@ -82,7 +82,7 @@ export const clientScreensOf = ({
   return new Map(
     [...histories].flatMap(([id, records]) => {
       const history = operationsAfter(records, eventCount);
-      const [last, card] = [history.at(-1), clientCardOf(history)];
+      const [last, card] = [history.at(-1), clientCardOf(history, protocol)];
       return last && card
         ? [[id, { last, card, copies: copiesOf(protocol, last, card) }] as const]
         : [];
