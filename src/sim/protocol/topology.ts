@@ -61,4 +61,6 @@ export interface Hop {
   readonly to: NodeId;
   readonly label: string;
   readonly kind: 'request' | 'reply' | 'lost';
+  /** Set if the request arrived, but its receiver can neither answer nor forward it. */
+  readonly isDeadEnd?: boolean;
 }

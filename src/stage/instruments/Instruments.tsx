@@ -2,15 +2,16 @@ import { useMemo } from 'react';
 import { type SessionState, useSession } from '../../session/store.ts';
 import { useIsAsking } from '../../session/story/use-is-asking.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { type Box, ORIGIN, type Point, pathThrough } from '../layout/geometry.ts';
+import { type Box, ORIGIN, type Point, pathThrough, type Segment } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { pointAt } from '../quorums/outline.ts';
 import { stageViewOf } from '../use-stage.ts';
 import styles from './Instruments.module.css';
-import { placeInstruments } from './place-instruments.ts';
+import { type InstrumentBox, placeInstruments } from './place-instruments.ts';
 import { type ClockReading, type LockReading, type Reading, readInstruments } from './readings.ts';
 
 const LABEL_HEIGHT = 18;
+const LABEL_GAP = 4;
 /** The side of the square in which the lock's icons are drawn. */
 const ICON_SIZE = 32;
 const HOURS = Array.from({ length: 12 }, (_, hour) => hour * 30);
@@ -71,17 +72,18 @@ const readingsOf = (state: SessionState): readonly Reading[] => {
 export const useInstrumentBoxes = (
   layout: StageLayout,
   texts: readonly Box[],
-): ReadonlyMap<NodeId, Box> => {
+  links: readonly Segment[],
+): ReadonlyMap<NodeId, InstrumentBox> => {
   // Serialised, so that a moving hand places nothing again.
   const wanted = useSession((state) => JSON.stringify(readingsOf(state), ['id', 'kind']));
   return useMemo(
-    () => placeInstruments(JSON.parse(wanted), layout, texts),
-    [wanted, layout, texts],
+    () => placeInstruments(JSON.parse(wanted), layout, texts, links),
+    [wanted, layout, texts, links],
   );
 };
 
 /** Draws the servers' clocks and locks. During a question, which may ask for an offset, clocks have no labels. */
-export const Instruments = ({ boxes }: { readonly boxes: ReadonlyMap<NodeId, Box> }) => {
+export const Instruments = ({ boxes }: { readonly boxes: ReadonlyMap<NodeId, InstrumentBox> }) => {
   const readings: readonly Reading[] = JSON.parse(
     useSession((state) => JSON.stringify(readingsOf(state))),
   );
@@ -90,12 +92,13 @@ export const Instruments = ({ boxes }: { readonly boxes: ReadonlyMap<NodeId, Box
     const box = boxes.get(reading.id);
     if (box === undefined) return null;
     const [width, height] = [box.right - box.left, box.bottom - box.top];
-    const hasLabel = width > height + 1;
-    const radius = (hasLabel ? height - LABEL_HEIGHT : height) / 2;
+    const radius = (box.label === 'below' ? height - LABEL_HEIGHT : height) / 2;
+    const side = { left: -1, below: 0, right: 1 }[box.label ?? 'below'];
+    const x = box.left + width / 2 - side * (width / 2 - radius);
     return (
       <g
         key={reading.id}
-        transform={`translate(${box.left + width / 2} ${box.top + radius})`}
+        transform={`translate(${x} ${box.top + radius})`}
         data-instrument={reading.id}
         data-tip={isAsking ? undefined : reading.text}
       >
@@ -104,8 +107,13 @@ export const Instruments = ({ boxes }: { readonly boxes: ReadonlyMap<NodeId, Box
         ) : (
           <Dial {...reading} radius={radius} />
         )}
-        {reading.kind === 'clock' && hasLabel && !isAsking && (
-          <text className={styles['label']} y={radius + LABEL_HEIGHT - 3}>
+        {reading.kind === 'clock' && box.label && !isAsking && (
+          <text
+            className={styles['label']}
+            data-side={box.label}
+            x={side * (radius + LABEL_GAP)}
+            y={side === 0 ? radius + LABEL_HEIGHT - 3 : 5}
+          >
             {reading.label}
           </text>
         )}

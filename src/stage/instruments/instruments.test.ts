@@ -76,6 +76,7 @@ it.each([
       members.servers.map((each) => ({ id: each, kind })),
       layout,
       textBoxesOf(layout, widths),
+      [],
     );
     expect([...boxes.keys()], screen.name).toEqual(members.servers);
   }
@@ -90,7 +91,7 @@ it.each(['clock-sync', 'spanner'])(
       const wanted = [...layout.points.keys()]
         .filter(isServerId)
         .map((each) => ({ id: each, kind: 'clock' }));
-      const boxes = [...placeInstruments(wanted, layout, []).values()];
+      const boxes = [...placeInstruments(wanted, layout, [], []).values()];
       expect(boxes, screen.name).toHaveLength(wanted.length);
       expect(
         boxes.filter((box) => layout.reserved.some((other) => boxesOverlap(box, other))),

@@ -1,40 +1,62 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import { type Box, distance, distanceToBox, type Size } from '../layout/geometry.ts';
+import {
+  type Box,
+  distance,
+  distanceToBox,
+  type Segment,
+  type Size,
+  segmentMeetsBox,
+} from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { pointAt } from '../quorums/outline.ts';
 import { boxBeyond, centreOf, centroidOf, isFree } from '../quorums/place-label.ts';
 import type { Reading } from './readings.ts';
 
-/** The sizes to try. Only a clock's first two have room for its label. */
-const SIZES: Readonly<Record<Reading['kind'], readonly Size[]>> = {
+/** The room for an instrument, and the side of a clock's dial on which its label stands. */
+export interface InstrumentBox extends Box {
+  readonly label: 'below' | 'left' | 'right' | undefined;
+}
+
+interface Form extends Size {
+  readonly label?: 'below' | 'beside';
+}
+
+/** The forms to try, best first. */
+const FORMS: Readonly<Record<Reading['kind'], readonly Form[]>> = {
   clock: [
-    { width: 80, height: 74 },
-    { width: 80, height: 56 },
-    { width: 30, height: 30 },
+    { width: 80, height: 74, label: 'below' },
+    { width: 80, height: 56, label: 'below' },
+    { width: 118, height: 34, label: 'beside' },
+    { width: 114, height: 30, label: 'beside' },
   ],
-  lock: [
-    { width: 32, height: 32 },
-    { width: 22, height: 22 },
-  ],
+  lock: [{ width: 32, height: 32 }],
 };
+/** The form for a server that has room for no other. */
+const SMALLEST: Readonly<Record<Reading['kind'], Form>> = {
+  clock: { width: 30, height: 30 },
+  lock: { width: 22, height: 22 },
+};
+/** An instrument plainly belongs to its server if every other server is this much further from it. */
+const CLEAR_MARGIN = 24;
 /** The gaps from the disc to try. */
 const GAPS = [5, 16];
-const DIRECTIONS = 24;
+const DIRECTIONS = 40;
 /** The turns away from the outward direction, smallest first. */
 const TURNS = Array.from(
   { length: DIRECTIONS },
   (_, index) => ((index % 2 === 0 ? 1 : -1) * Math.ceil(index / 2) * 2 * Math.PI) / DIRECTIONS,
 );
 
-/** Places each server's instrument against its disc, as far outside the cluster as the text leaves room. */
+/** Places each server's instrument against its disc, and where there is room, off the links and away from other servers. */
 export const placeInstruments = (
   wanted: readonly Pick<Reading, 'id' | 'kind'>[],
   { clients, metrics: { radius }, points, reserved = [], size }: StageLayout,
   texts: readonly Box[],
-): ReadonlyMap<NodeId, Box> => {
+  links: readonly Segment[],
+): ReadonlyMap<NodeId, InstrumentBox> => {
   const servers = [...points].flatMap(([id, point]) => (clients.has(id) ? [] : point));
   const middle = centroidOf(servers);
-  const placed = new Map<NodeId, Box>();
+  const placed = new Map<NodeId, InstrumentBox>();
   for (const { id, kind } of wanted) {
     const centre = points.get(id);
     if (centre === undefined) continue;
@@ -44,17 +66,26 @@ export const placeInstruments = (
       ...reserved,
       ...placed.values(),
     ];
-    const isOwn = (box: Box): boolean =>
-      servers.every((point) => distanceToBox(point, box) >= distanceToBox(centre, box));
-    const box = SIZES[kind]
-      .flatMap((extent) =>
-        TURNS.flatMap((turn) =>
-          GAPS.map((gap) =>
-            boxBeyond(pointAt(centre, radius + gap, outwards + turn), outwards + turn, extent),
-          ),
-        ),
-      )
-      .find((each) => isFree(each, taken, size) && isOwn(each));
+    const isOwn = (box: Box, margin: number): boolean =>
+      servers.every(
+        (point) =>
+          point === centre || distanceToBox(point, box) >= distanceToBox(centre, box) + margin,
+      );
+    const isClear = (box: Box): boolean =>
+      isOwn(box, CLEAR_MARGIN) && !links.some(([from, to]) => segmentMeetsBox(from, to, box));
+    const placesFor = (form: Form): readonly InstrumentBox[] =>
+      TURNS.flatMap((turn) =>
+        GAPS.map((gap): InstrumentBox => {
+          const angle = outwards + turn;
+          const outerSide = Math.cos(angle) < 0 ? 'left' : 'right';
+          return {
+            ...boxBeyond(pointAt(centre, radius + gap, angle), angle, form),
+            label: form.label === 'beside' ? outerSide : form.label,
+          };
+        }),
+      ).filter((box) => isFree(box, taken, size) && isOwn(box, 0));
+    const choose = (places: readonly InstrumentBox[]) => places.find(isClear) ?? places[0];
+    const box = choose(FORMS[kind].flatMap(placesFor)) ?? choose(placesFor(SMALLEST[kind]));
     if (box !== undefined) placed.set(id, box);
   }
   return placed;

@@ -19,10 +19,15 @@ interface DrawnHop extends LabelRequest, Pick<Hop, 'kind'> {
 
 const routeOf = (run: SessionState['run']): readonly Hop[] => {
   if (run?.protocol.route === undefined) return [];
-  const { eventCount, interventions, records } = run;
+  const { eventCount, interventions, operations, records } = run;
+  // A request that still waits keeps its route through later actions.
+  const waiting = operations.find(
+    ({ completedByEvent }) => (completedByEvent ?? eventCount) >= eventCount,
+  );
   const lastAction = interventions.findLast(({ index }) => index < eventCount)?.index ?? 0;
+  const start = Math.min(lastAction, waiting?.invokedByEvent ?? lastAction);
   return run.protocol.route([
-    ...records.between(Math.max(lastAction, eventCount - RECENT_EVENTS), eventCount),
+    ...records.between(Math.max(start, eventCount - RECENT_EVENTS), eventCount),
   ]);
 };
 
@@ -46,11 +51,11 @@ export const useRoute = (
   return useMemo(() => {
     const hops = (JSON.parse(serialised) as readonly Hop[]) // serialised just above
       .filter(({ from, to }) => from !== to && layout.points.has(from) && layout.points.has(to))
-      .map(({ from, to, kind, label }, index) => {
+      .map(({ from, to, kind, label, isDeadEnd }, index) => {
         const lane = laneBetween(layout, from, to);
         return {
           id: `${index} ${from} ${to}`,
-          kind,
+          kind: isDeadEnd ? 'lost' : kind,
           text: label,
           lane: kind === 'lost' ? laneUpTo(lane, LOST_SHARE) : lane,
         };

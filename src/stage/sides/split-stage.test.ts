@@ -3,6 +3,7 @@ import { serverParts } from '../layout/docks.ts';
 import { boxesOverlap, distanceToBox, growBox, insideBox, type Size } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { planStage } from '../layout/stage-plan.ts';
+import { MIN_FOR_TWO_LINES } from '../nodes/glyph-geometry.ts';
 import { gapBetween } from './areas.ts';
 import { destinationAt } from './drop.ts';
 import { type SplitRequest, splitStage } from './split-stage.ts';
@@ -28,7 +29,7 @@ const split = (
     homes,
     planned: clients,
     bridging: [],
-    keepsOrder: false,
+    freedom: 'any',
     covered: [],
     ...changes,
   });
@@ -77,12 +78,12 @@ it('turns the ring so that a lone server goes to the nearer of the top and the b
 });
 
 it('keeps a hash ring in order, and leaves it alone if no line parts it', () => {
-  const { points } = split(LOW, 5, ['n1', 'n5'], { keepsOrder: true }).layout;
+  const { points } = split(LOW, 5, ['n1', 'n5'], { freedom: 'turn' }).layout;
   const angles = [...points.values()]
     .slice(0, 5)
     .map(({ x, y }) => Math.atan2(y - LOW.height / 2, x - LOW.width / 2));
   expect(angles.filter((angle, index) => angle < angles.at(index - 1))).toHaveLength(1);
-  expect(split(LOW, 5, ['n1', 'n3'], { keepsOrder: true })).toBeNull();
+  expect(split(LOW, 5, ['n1', 'n3'], { freedom: 'turn' })).toBeNull();
   expect(split(LOW, 5, ['n1', 'n3'])).not.toBeNull();
 });
 
@@ -99,3 +100,13 @@ it.each([LOW, PHONE])('moves nothing when a side gets its first client at $width
   const after = split(size, 5, ['n3'], { planned: ['c1'] }).layout.points;
   expect([...after].slice(0, -1)).toEqual([...before]);
 });
+
+it.each([3, 4])(
+  'leaves room for identifiers in the discs when %i of a ring of 8 pointers are cut off',
+  (few) => {
+    const { metrics } = split(LOW, 8, ['n5', 'n6', 'n7', 'n8'].slice(-few), {
+      freedom: 'open',
+    }).layout;
+    expect(metrics.radius).toBeGreaterThanOrEqual(MIN_FOR_TWO_LINES);
+  },
+);

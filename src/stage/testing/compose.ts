@@ -33,8 +33,7 @@ export const compose = (state: SessionState, screen: (typeof WINDOWS)[number]) =
   const freedom = freedomOf(view, scenario);
   const bridging = bridgingClients(members, cuts, parts);
   const request = { whole, parts, homes, bridging, planned: planned.clients, covered: [] };
-  const split =
-    freedom === 'none' ? null : splitStage({ ...request, keepsOrder: freedom === 'turn' });
+  const split = freedom === 'none' ? null : splitStage({ ...request, freedom });
   const layout =
     split?.layout ??
     gatherClients(whole, parts, Object.keys(scenario.positions ?? {}), frame.covered);
