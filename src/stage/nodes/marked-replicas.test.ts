@@ -153,3 +153,33 @@ it.each(['raft', 'multi-paxos', 'zab', 'viewstamped-replication'])(
     }
   },
 );
+
+it.each([
+  ['chain-replication', 'x'],
+  ['chain-reaction', 'x'],
+  ['chain-reaction', 'y'],
+])(
+  'marks a server of %s beyond a slow link only if its chain for %s is broken',
+  async (id, key) => {
+    const run = await play(id, `with nodes 6\n1 s c1 get ${key}`);
+    run.seekTo(milliseconds(1_500));
+    const [[head, second], [, third]] = new StageViewBuilder().look(run).topology.edges;
+    run.intervene({
+      kind: 'setLink',
+      from: head,
+      to: second,
+      settings: { latencyMicros: [200_000, 200_000] },
+    });
+    run.intervene({
+      kind: 'operation',
+      client: 'c1',
+      to: head,
+      operation: { kind: 'put', key, value: '1' },
+    });
+    for (let millis = 1_500; millis < 1_800; millis += 3)
+      expect(marksAt(run, millis).behind, `${millis} ms`).toEqual([]);
+    run.seekTo(milliseconds(1_690));
+    run.intervene({ kind: 'cut', from: second, to: third });
+    expect(marksAt(run, 1_695).behind).toContain(third);
+  },
+);
