@@ -2,9 +2,11 @@ import { expect, it } from 'vitest';
 import { TrueClocks } from '../../protocols/clock-sync/properties/true-clocks.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { partitionServers } from '../../session/network/create-partition.ts';
+import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
-import { boxesOverlap } from '../layout/geometry.ts';
+import { boxesOverlap, segmentMeetsBox } from '../layout/geometry.ts';
 import { textBoxesOf } from '../layout/text-boxes.ts';
 import { StageViewBuilder } from '../stage-view.ts';
 import { compose } from '../testing/compose.ts';
@@ -95,6 +97,30 @@ it.each(['clock-sync', 'spanner'])(
       expect(boxes, screen.name).toHaveLength(wanted.length);
       expect(
         boxes.filter((box) => layout.reserved.some((other) => boxesOverlap(box, other))),
+      ).toEqual([]);
+    }
+  },
+);
+
+it.each(['n2', 'n3', 'n4'])(
+  'keeps the clocks off the links to the time server when %s is cut off',
+  async (lone) => {
+    const { session, settle } = await openFreePlay(await loadProtocol('clock-sync'));
+    partitionServers([lone], session);
+    settle();
+    for (const screen of WINDOWS.slice(0, 3)) {
+      const { layout, texts } = compose(session.store.getState(), screen);
+      const servers = ['n1', 'n2', 'n3', 'n4'].filter((id) => id !== lone);
+      const links = servers.slice(1).map((id) => [layout.points.get('n1'), layout.points.get(id)]);
+      const boxes = placeInstruments(
+        servers.map((id) => ({ id, kind: 'clock' })),
+        layout,
+        texts,
+        links,
+      );
+      expect(
+        servers.filter((id) => links.some((link) => segmentMeetsBox(...link, boxes.get(id)))),
+        screen.name,
       ).toEqual([]);
     }
   },

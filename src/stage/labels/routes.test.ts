@@ -3,6 +3,7 @@ import { parseActions } from '../../narration/experiments/experiment.ts';
 import { chord } from '../../protocols/chord/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { swim } from '../../protocols/swim/index.ts';
+import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 
@@ -34,4 +35,19 @@ it('traces a SWIM probe around a cut link', () => {
     '4. ACK',
     '5. ACK',
   ]);
+});
+
+it('shows where the Chord lookup on each side of a partition is stuck', () => {
+  const run = storyRun(
+    chord,
+    '# (ends 2100 ms)\nwith nodes 8\n1 s partition n6 n7 n8 c2\n2 s c1 lookup 54 to n1, c2 lookup 20 to n6',
+  );
+  const ends = chord
+    .route([...run.records.between(0, run.eventCount)])
+    .filter(({ isDeadEnd }) => isDeadEnd);
+  expect(ends).toHaveLength(2);
+  for (const { label, to } of ends) {
+    expect(label).toBe(`stuck at ${to}`);
+    expect(run.world.node(to).state.context.successors).toEqual([]);
+  }
 });
