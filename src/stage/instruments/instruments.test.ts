@@ -108,7 +108,7 @@ it.each(['n2', 'n3', 'n4'])(
     const { session, settle } = await openFreePlay(await loadProtocol('clock-sync'));
     partitionServers([lone], session);
     settle();
-    for (const screen of WINDOWS.slice(0, 3)) {
+    for (const screen of WINDOWS) {
       const { layout, texts } = compose(session.store.getState(), screen);
       const servers = ['n1', 'n2', 'n3', 'n4'].filter((id) => id !== lone);
       const links = servers.slice(1).map((id) => [layout.points.get('n1'), layout.points.get(id)]);

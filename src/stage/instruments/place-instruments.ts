@@ -71,8 +71,8 @@ export const placeInstruments = (
         (point) =>
           point === centre || distanceToBox(point, box) >= distanceToBox(centre, box) + margin,
       );
-    const isClear = (box: Box): boolean =>
-      isOwn(box, CLEAR_MARGIN) && !links.some(([from, to]) => segmentMeetsBox(from, to, box));
+    const missesLinks = (box: Box): boolean =>
+      !links.some(([from, to]) => segmentMeetsBox(from, to, box));
     const placesFor = (form: Form): readonly InstrumentBox[] =>
       TURNS.flatMap((turn) =>
         GAPS.map((gap): InstrumentBox => {
@@ -84,8 +84,12 @@ export const placeInstruments = (
           };
         }),
       ).filter((box) => isFree(box, taken, size) && isOwn(box, 0));
-    const choose = (places: readonly InstrumentBox[]) => places.find(isClear) ?? places[0];
-    const box = choose(FORMS[kind].flatMap(placesFor)) ?? choose(placesFor(SMALLEST[kind]));
+    const places = FORMS[kind].flatMap(placesFor);
+    const all = [...places, ...placesFor(SMALLEST[kind])];
+    const box =
+      places.find((each) => missesLinks(each) && isOwn(each, CLEAR_MARGIN)) ??
+      all.find(missesLinks) ??
+      all[0];
     if (box !== undefined) placed.set(id, box);
   }
   return placed;
