@@ -120,7 +120,13 @@ export const checkSplitWalk = async (
     wait();
   };
 
-  run.intervene({ kind: 'partition', groups: [[...side, 'c1']] });
+  run.intervene({
+    kind: 'partition',
+    groups: [
+      [...sides.c1, 'c1'],
+      [...sides.c2, 'c2'],
+    ],
+  });
   wait();
   for (const [index, value] of WORDS.slice(0, pick([2, 2, 3])).entries())
     ask((index + seed) % 2 ? 'c1' : 'c2', { kind: 'put', key: 'x', value });
