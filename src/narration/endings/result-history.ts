@@ -15,6 +15,7 @@ import {
   type RetainedEvent,
   requestedIn,
   retainEvents,
+  retainedSoFar,
 } from '../forecast/retained-events.ts';
 import { complete, type Task } from '../forecast/task.ts';
 import type { FateClaim } from '../model/claim.ts';
@@ -79,6 +80,8 @@ class ChangeLog {
   readonly events: readonly RetainedEvent[];
   readonly phases: Phases<never>;
   readonly changes = new Map<OperationId, readonly FoundChange[]>();
+  /** The position up to which the changes are complete. */
+  eventCount = 0;
   readonly #run: Run;
   readonly #records: EventRecord[] = [];
   readonly #notes: RecordedNote[] = [];
@@ -214,8 +217,15 @@ export function* followResults(
       : new ChangeLog(run, phases, events);
   logs.set(run, log);
   while (log.advance(eventCount)) yield;
+  log.eventCount = Math.max(log.eventCount, eventCount);
   return log.changes;
 }
+
+/** Returns the position up to which `followResults` has nothing left to do. */
+export const countFollowedEvents = (run: Run): number => {
+  const log = logs.get(run);
+  return log?.events === retainedSoFar(run) ? log.eventCount : 0;
+};
 
 const computeResults = (
   run: Run,

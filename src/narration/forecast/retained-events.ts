@@ -120,6 +120,9 @@ const readerOf = (run: Run): Reader => {
   return reader;
 };
 
+/** Returns the list of `retainEvents` without reading any further. */
+export const retainedSoFar = (run: Run): readonly RetainedEvent[] => readerOf(run).events;
+
 /**
  * Returns the events that concern requests, in order and at least up to a position. The list only grows, and is replaced
  * if the run's past changes. It does not depend on how the run was played.

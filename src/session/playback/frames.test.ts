@@ -1,8 +1,14 @@
 import { describe, expect, it, vi } from 'vitest';
-import { episodeAt, isForecasting, shownEpisode } from '../../narration/stops/guide.ts';
+import {
+  awaitsResults,
+  episodeAt,
+  isForecasting,
+  shownEpisode,
+} from '../../narration/stops/guide.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { writeNow } from '../actions/commands.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
+import { describeScreen } from '../testing/split-transcript.ts';
 
 /** Opens the same run twice. Only the first is being drawn, so only its forecasts are deferred. */
 const openBoth = async (id: string) => {
@@ -78,3 +84,31 @@ describe.each(['raft', 'two-phase-commit'])(
     });
   },
 );
+
+it.each([
+  ['a short run', 0],
+  ['a run whose log begins after its actions', 10_500],
+])('computes the results of %s over frames, with the same rows and tags', async (_, events) => {
+  const [drawn, plain] = await openBoth('primary-backup');
+  const run = plain.run();
+  const wait = () => run.advanceTo(run.nowMicros + 300_000);
+  for (let index = 0; index < 15; index++) {
+    const operation = { kind: 'put', key: 'x', value: `v${index}` } as const;
+    run.intervene({ kind: 'operation', client: 'c1', operation });
+    if (index === 12) run.intervene({ kind: 'kill', node: 'n1' });
+    wait();
+  }
+  while (run.eventCount < events) wait();
+  drawn.session.animate();
+  drawn.session.play();
+  drawn.session.open(run.protocol, run.scenario, run.nowMicros);
+  drawn.settle();
+  expect(awaitsResults(drawn.run())).toBe(true);
+  drawn.session.play();
+  while (awaitsResults(drawn.run())) drawn.session.frame(16);
+  expect(drawn.run().nowMicros).toBe(run.nowMicros);
+  expect(drawn.session.store.getState().playCaption).not.toBeNull();
+  expect(describeScreen(drawn.run())).toEqual(describeScreen(run));
+  writeNow(undefined, drawn.session);
+  expect(awaitsResults(drawn.run())).toBe(false);
+});

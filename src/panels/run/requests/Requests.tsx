@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { awaitsResults } from '../../../narration/index.ts';
 import { shortenHistory } from '../../../narration/results.ts';
 import { isSeekingFar } from '../../../session/history/run-reader.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
@@ -22,7 +23,7 @@ export const Requests = () => {
   const size = useIsSpacious() && !isPresenting && view !== 'states' ? 'spacious' : 'compact';
   const [showsAll, setShowsAll] = useState(false);
   const stepThrough = useStepThrough();
-  if (run === null || isSeekingFar(run)) return null;
+  if (run === null || isSeekingFar(run) || awaitsResults(run)) return null;
   const all = historyEntriesOf(run);
   const omitsOlder = omitsOlderRows(run, all);
   if (all.length === 0 && !omitsOlder) return null;

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { currentOutcome } from '../../../narration/index.ts';
+import { awaitsResults, currentOutcome } from '../../../narration/index.ts';
 import { beginningOfEnding, formatRow, omittedFrom } from '../../../narration/results.ts';
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
 import { session, useSession } from '../../../session/store.ts';
@@ -44,7 +44,8 @@ export const Summary = () => {
   const omitted = stop ? omittedFrom(stop) : [];
   const spoken = stop ? rowsAt(run, stop) : [];
   if (omitted.length === 0 && !hasHistory(run)) return null;
-  const rows = anchor?.isConnected && !isSeeking ? historyEntriesOf(run) : [];
+  const rows =
+    anchor?.isConnected && !isSeeking && !awaitsResults(run) ? historyEntriesOf(run) : [];
   const beganAtMicros = stop && beginningOfEnding(run, stop);
   return (
     <>

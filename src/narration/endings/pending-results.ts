@@ -1,0 +1,51 @@
+/** After a link, a far seek or an undo, a long run has more results to compute than fit in a frame. */
+import type { Phases } from '../../sim/protocol/phases.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { Task } from '../forecast/task.ts';
+import { lacksOlderLog, readOlderLog } from '../outcomes/older-log.ts';
+import { outcomeLogOf } from '../outcomes/run-outcomes.ts';
+import { countFollowedEvents, followResults, resultsOf } from './result-history.ts';
+
+/** Up to this many actions and requests are read at once, so that rows do not flicker in ordinary use. */
+const MAX_UNREAD = 24;
+
+interface Backlog {
+  readonly eventCount: number;
+  readonly revision: number;
+  steps: Task<void> | null;
+}
+
+const backlogs = new WeakMap<Run, Backlog>();
+
+const isFarBehind = (run: Run): boolean => {
+  const fromEvent = lacksOlderLog(run) ? 0 : countFollowedEvents(run);
+  const isUnread = (event: number): boolean => event >= fromEvent && event < run.eventCount;
+  const actions = run.interventions.filter(({ index }) => isUnread(index));
+  // Other traffic is followed only near an action.
+  if (actions.length === 0) return false;
+  const requests = run.operations.filter(({ invokedByEvent }) => isUnread(invokedByEvent));
+  return actions.length + requests.length > MAX_UNREAD;
+};
+
+function* catchUp(run: Run, phases: Phases<never>, backlog: Backlog): Task<void> {
+  try {
+    yield* followResults(run, phases, backlog.eventCount);
+    yield* readOlderLog(run, outcomeLogOf(run));
+    yield;
+    resultsOf(run, phases);
+  } finally {
+    backlog.steps = null;
+  }
+}
+
+/** Returns the remaining steps to the results at the moment shown, or null if they can be read at once. */
+export const pendingResultsOf = (run: Run, phases: Phases<never>): Task<void> | null => {
+  const { eventCount } = run;
+  const { revision } = run.records;
+  const known = backlogs.get(run);
+  if (known?.eventCount === eventCount && known.revision === revision) return known.steps;
+  const backlog: Backlog = { eventCount, revision, steps: null };
+  if (isFarBehind(run)) backlog.steps = catchUp(run, phases, backlog);
+  backlogs.set(run, backlog);
+  return backlog.steps;
+};
