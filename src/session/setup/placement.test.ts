@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { currentLeader } from '../../narration/cluster.ts';
+import { compareForTags, currentLeader } from '../../narration/cluster.ts';
 import { differencesOf, placementOf, timeoutScaleOf } from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
@@ -152,4 +152,18 @@ it.each([
         .map((each) => each.id)
         .join(),
     ).not.toMatch(/regions|Interval|Timeout/);
+});
+
+it('tags every replica that a partition leaves behind, and not only those that lack a commit', async () => {
+  const { run, session, settle } = await open('primary-backup');
+  writeNow({ client: 'c1', server: null }, session);
+  session.seekTo(run().nowMicros + 76_000);
+  settle();
+  named(regionPartitions(run(), session), 'Cut off Virginia').onSelect();
+  const servers = ['n1', 'n2', 'n3'].map((id) => run().world.node(id));
+  expect([...compareForTags(run(), servers).standings.values()]).toEqual([
+    'current',
+    'behind',
+    'behind',
+  ]);
 });
