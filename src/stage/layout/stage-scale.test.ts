@@ -29,7 +29,7 @@ describe('the scale of type and marks', () => {
   });
 
   it('stays near a hall’s size above a question on a 720p projector', () => {
-    expect(14 * circleScale({ width: 844, height: 400 }, 5, true)).toBeGreaterThan(17);
+    expect(14 * circleScale({ width: 844, height: 469 }, 5, true)).toBeGreaterThan(19);
   });
 
   it('grows only as far as every node can still show its value', () => {

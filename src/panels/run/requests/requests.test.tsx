@@ -39,6 +39,7 @@ it('tells a screen reader of a message’s fate, a chip’s server and a row’s
   const spoken = () => readPage(session.store.getState()).parts.map(({ text }) => text);
   const page = await openPage('#/raft/free-play?t=1');
   await page.press(/^Write/, /^Next/);
+  await expect.poll(() => spoken().join(), { timeout: 60_000 }).toContain('appends x=1');
   const [id = ''] = session.store.getState().run?.world.messages().map(messageIdOf).slice(-1) ?? [];
   session.select({ kind: 'message', id });
   await find('button', 'Drop', await find('group', /^Selected message: AppendEntries x=1 from n3/));
