@@ -64,6 +64,7 @@ Object.assign(globalThis, {
   location: window.location,
   history: window.history,
   matchMedia: window.matchMedia,
+  getComputedStyle: window.getComputedStyle.bind(window),
   addEventListener: window.addEventListener.bind(window),
   // Whatever waits for a painted frame is not part of the first one.
   requestAnimationFrame: () => 0,
