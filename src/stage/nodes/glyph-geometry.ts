@@ -16,7 +16,7 @@ export const ringPath = (radius: number): string =>
 /** Returns the font size of the name in a disc. */
 export const nameSize = (radius: number): string => {
   if (radius >= 34) return 'var(--stage-name)';
-  if (radius >= 28) return 'var(--stage-label)';
+  if (radius >= 26) return 'var(--stage-label)';
   return radius >= 24 ? 'var(--stage-text)' : 'var(--stage-small)';
 };
 
