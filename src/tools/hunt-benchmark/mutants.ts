@@ -34,6 +34,6 @@ export const MUTANTS: readonly Mutant[] = [
   safety(
     'raft/stale-snapshot-acknowledged',
     'lastIncludedIndex',
-    'message.snapshot.lastIncludedIndex',
+    'event.message.snapshot.lastIncludedIndex',
   ),
 ];
