@@ -176,7 +176,7 @@ test.describe('on a host whose own policy refuses inline scripts and styles', ()
     await page.goto('./');
     await expect(page.locator('#root .Stage-scene')).toHaveCSS('position', 'absolute');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await button(page, /^Crash/).click();
+    await button(page, /^Crash leader/).click();
     await expect(crashed(page)).toHaveCount(1);
   });
 });
