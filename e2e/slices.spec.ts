@@ -33,7 +33,8 @@ const onEdge = (around: number): Place => {
     [share, 0.015],
     [0.985, share],
     [share, 0.985],
-    [0.015, share],
+    // A drag that began on a card would move the card.
+    [0.004, share],
   ];
   return places[Math.floor(around) % 4] ?? [share, 0.015];
 };
