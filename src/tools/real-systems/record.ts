@@ -1,6 +1,7 @@
 /* The first process in the tool's namespaces. It runs the experiments and records their outcomes. */
 
 import { fileURLToPath } from 'node:url';
+import { measureDistances } from './distances.ts';
 import { type Experiment, runExperiment, sizeOf } from './experiments.ts';
 import { startRouter } from './host/network.ts';
 import { withRealCluster } from './host/real-cluster.ts';
@@ -53,6 +54,7 @@ if (typeof selection === 'string') throw new Error(selection);
 await startRouter();
 // The pipe closes however the command ends, even if it is killed.
 process.stdin.on('end', () => process.exit(1)).resume();
+if (selection.isDistances) await measureDistances();
 const results = await Promise.all(
   selection.programs.map((program, index) => record(program, index, selection.experiments)),
 );

@@ -9,6 +9,7 @@ import { zookeeper } from './programs/zookeeper.ts';
 const PROGRAMS = [etcd, mongodb, redis, zookeeper, postgresql];
 
 const USAGE = `Usage: npm run real-systems -- [SYSTEM...] [EXPERIMENT...]
+       npm run real-systems -- distances
 Systems: ${PROGRAMS.map(({ id }) => id).join(', ')}
 Experiments: ${EXPERIMENTS.map(({ id }) => id).join(', ')}`;
 
@@ -16,9 +17,14 @@ Experiments: ${EXPERIMENTS.map(({ id }) => id).join(', ')}`;
 export const parseSelection = (
   names: readonly string[],
 ):
-  | { readonly programs: readonly Program[]; readonly experiments: readonly Experiment[] }
+  | {
+      readonly programs: readonly Program[];
+      readonly experiments: readonly Experiment[];
+      readonly isDistances?: true;
+    }
   | string => {
   if (names.includes('--help')) return USAGE;
+  if (`${names}` === 'distances') return { programs: [], experiments: [], isDistances: true };
   const unknown = names.find(
     (name) => ![...PROGRAMS, ...EXPERIMENTS].some(({ id }) => id === name),
   );

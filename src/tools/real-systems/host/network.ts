@@ -13,7 +13,8 @@ export const NAMESPACES = ['--net', '--ipc', '--pid', '--mount-proc', '--kill-ch
 /** A folder in memory that only the tool sees. `ip netns` keeps its names here too. */
 export const PRIVATE_FOLDER = '/run';
 
-const ROUTER = '10.0.0.1';
+/** The tool's own address. */
+export const ROUTER = '10.0.0.1';
 
 const ip = (commands: readonly string[], ...options: readonly string[]): Promise<string> =>
   execute(['ip', ...options, '-batch', '-'], commands.map((each) => `${each}\n`).join(''));

@@ -21,8 +21,14 @@ const post = async (host: Host, path: string, body: object): Promise<Reply> => {
   return response.json();
 };
 
-/** etcd, through its JSON gateway. */
-export const etcd: Program = {
+/** Asks the leader to hand over to another member. */
+export const moveLeader = async (leader: Host, to: Host): Promise<void> => {
+  const { header } = await post(to, 'maintenance/status', {});
+  await post(leader, 'maintenance/transfer-leadership', { targetID: header.member_id });
+};
+
+/** Returns etcd, whose members reach each other at the given addresses. */
+export const etcdAt = (advertisedUrl: (host: Host) => string): Program => ({
   id: 'etcd',
   needs: ['etcd'],
   settings: '--pre-vote (the default since 3.5), --election-timeout=2000, --heartbeat-interval=200',
@@ -38,8 +44,8 @@ export const etcd: Program = {
       `--listen-client-urls=${clientUrl(host)}`,
       `--advertise-client-urls=${clientUrl(host)}`,
       `--listen-peer-urls=${peerUrl(host)}`,
-      `--initial-advertise-peer-urls=${peerUrl(host)}`,
-      `--initial-cluster=${hosts.map((each) => `n${each.number}=${peerUrl(each)}`).join(',')}`,
+      `--initial-advertise-peer-urls=${advertisedUrl(host)}`,
+      `--initial-cluster=${hosts.map((each) => `n${each.number}=${advertisedUrl(each)}`).join(',')}`,
     ],
   ],
   status: async (host) => {
@@ -49,4 +55,7 @@ export const etcd: Program = {
   write: (host, value) => post(host, 'kv/put', { key: btoa('x'), value: btoa(value) }),
   read: async (host) =>
     atob((await post(host, 'kv/range', { key: btoa('x') })).kvs?.[0]?.value ?? ''),
-};
+});
+
+/** etcd, through its JSON gateway. */
+export const etcd: Program = etcdAt(peerUrl);
