@@ -20,7 +20,7 @@ export const STARTING_POINTS = [
   },
   {
     id: 'world',
-    topic: 'Primary/backup around the world',
+    topic: 'Primary/backup',
     question: 'Wait for none, a majority or all?',
     address: '#/primary-backup/free-play?try=wait-for-none-a-majority-or-all',
   },
