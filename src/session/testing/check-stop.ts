@@ -2,11 +2,13 @@ import { expect } from 'vitest';
 import type { RecordedNote } from '../../narration/forecast/notes.ts';
 import type { Claim } from '../../narration/model/claim.ts';
 import { type Stop, stepOf } from '../../narration/model/stop.ts';
+import { timeoutScaleOf } from '../../narration/setup.ts';
 import type { ClaimChecks, ShownClaim } from '../../protocols/testing/claim-checks.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Conclusion } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { isPlaced } from '../../sim/scenario/regions.ts';
 import { checkClaim, checkProof } from './check-claims.ts';
 import { checkEndingFacts, checkStepFacts, type FactChecks } from './check-facts.ts';
 import { checkRecoveryStop, checkRetry, checkReturn } from './check-recovery.ts';
@@ -47,7 +49,9 @@ export const shownClaim = (
     holders: (key, stored) => holdersOf(run, key, stored),
     later(id, micros) {
       const future = run.fork(eventCount);
-      future.advanceTo(run.nowMicros + micros);
+      // The checks' times are for the usual timeouts.
+      const scale = isPlaced(run.scenario) ? timeoutScaleOf(run.protocol, run.scenario) : 1;
+      future.advanceTo(run.nowMicros + scale * micros);
       return future.node(id).state.context;
     },
   };
