@@ -1,8 +1,8 @@
 /** After a link, a far seek or an undo, a long run has more results to compute than fit in a frame. */
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { lacksOlderLog, readOlderLog } from '../forecast/older-log.ts';
 import type { Task } from '../forecast/task.ts';
-import { lacksOlderLog, readOlderLog } from '../outcomes/older-log.ts';
 import { outcomeLogOf } from '../outcomes/run-outcomes.ts';
 import { countFollowedEvents, followResults, resultsOf } from './result-history.ts';
 

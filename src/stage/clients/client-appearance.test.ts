@@ -26,7 +26,7 @@ const afterRequest = (protocol: Protocol, operation: Operation) => {
 it('says that a request failed, and why', () => {
   const { clients } = afterRequest(twoPhaseCommit, { kind: 'put', key: 'b', value: '1' });
   expect(clients.get('c1')?.screen?.card).toMatchObject({
-    status: 'refused',
+    status: 'aborted',
     reason: expect.stringMatching(/^no vote from n2/),
   });
 });

@@ -1,10 +1,10 @@
 /** After a long seek, a run's log begins in mid-run. An older log has the actions, elections and commits before that. */
 import type { Run } from '../../sim/run/run.ts';
-import { retainedBefore } from '../forecast/retained-events.ts';
-import type { Task } from '../forecast/task.ts';
-import { logBefore } from './log-from.ts';
-import type { OutcomeLog } from './outcome-log.ts';
-import { findUsableLog, MOST_EVENTS_READ } from './run-outcomes.ts';
+import { logBefore } from '../outcomes/log-from.ts';
+import type { OutcomeLog } from '../outcomes/outcome-log.ts';
+import { findUsableLog, MOST_EVENTS_READ } from '../outcomes/run-outcomes.ts';
+import { retainedBefore } from './retained-events.ts';
+import type { Task } from './task.ts';
 
 const cache = new WeakMap<OutcomeLog, OutcomeLog>();
 
