@@ -35,9 +35,14 @@ it.each([
     await vi.dynamicImportSettled();
   };
   const close = async () => {
+    // Share holds the run at once, but may be drawn a little after its code has loaded.
+    if (session.store.getState().dialog === 'share')
+      await eventually(() => select(OVERLAYS).length).toBeGreaterThan(0);
     for (let left = 3; left > 0 && select(OVERLAYS).length > 0; left--) await page.keys('{Escape}');
     expect(select(OVERLAYS).map(nameOf), visited.join(', ')).toEqual([]);
-    expect(session.store.getState().mode, visited.join(', ')).toBe(mode);
+    await expect
+      .poll(() => session.store.getState().mode, { message: visited.join(', ') })
+      .toBe(mode);
   };
 
   await page.keys('m');
