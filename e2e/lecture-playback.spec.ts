@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { storyLink } from '../src/course/testing/homework.ts';
 import { freePlayOf } from '../src/protocols/free-play.ts';
 import { loadProtocol } from '../src/protocols/index.ts';
-import { pairLink } from '../src/scenario/links/pair-link.ts';
+import { comparisonLink } from '../src/scenario/links/comparison-link.ts';
 import { choose, openLink } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { OUTGOING_PAGE, openOffline } from './navigation.ts';
@@ -133,7 +133,7 @@ test(
         { label: 'Crash', scenario: { ...scenario, script } },
         { label: 'No crash', scenario },
       ];
-      await page.goto(`./${pairLink({ protocol, sides, untilMicros: 2_000_000 }).hash}`);
+      await page.goto(`./${comparisonLink({ protocol, sides, untilMicros: 2_000_000 }).hash}`);
       await rehearseSides('[data-modal]');
       await add(false);
     });

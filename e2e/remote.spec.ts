@@ -19,7 +19,7 @@ const expectBlanking = async (page: Page, blank: string, restore: string): Promi
   await expect.poll(coverColour).not.toBe('rgb(0, 0, 0)');
 };
 
-/** Presses Page Down at every step of a paired view, including the last. */
+/** Presses Page Down at every step of a comparison, including the last. */
 const stepThrough = async (scope: Locator): Promise<void> => {
   const position = scope.locator('small', { hasText: /^\d+ of \d+$/ });
   await expect(position).toHaveText(/^1 of/);

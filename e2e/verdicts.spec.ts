@@ -283,8 +283,8 @@ test('“Why?” names the fault that matters, and plays the run without it', as
   await expect(why).toContainText('Not needed: jump n2');
   expect(await seriousAxeViolations(page)).toEqual([]);
   await why.getByRole('button', { name: /^Play without it.* 2\.000 s/ }).press('Enter');
-  const paired = page.getByRole('dialog', { name: 'Play without it' });
-  await expect(paired).toContainText('Without the fault');
-  await paired.getByRole('button', { name: 'Close', exact: true }).click();
+  const compared = page.getByRole('dialog', { name: 'Play without it' });
+  await expect(compared).toContainText('Without the fault');
+  await compared.getByRole('button', { name: 'Close', exact: true }).click();
   await expect(why).toContainText('Not needed: jump n2');
 });

@@ -4,9 +4,9 @@ import { concurrencyControl as protocol } from '../protocols/concurrency-control
 import { printStory, storyOfScenario } from '../story/print-story.ts';
 import { formatScenario } from './files/file.ts';
 import { fileVocabulary, readRunnableFile, readScenarioFile } from './files/read-file.ts';
+import { comparisonLink } from './links/comparison-link.ts';
 import { decodeLink, encodeLink } from './links/link.ts';
 import { linkNotices } from './links/link-notices.ts';
-import { pairLink } from './links/pair-link.ts';
 import { packText, unpackText } from './links/payload.ts';
 import { resolveLink } from './links/resolve-link.ts';
 import { withRevision } from './revisions.ts';
@@ -73,7 +73,7 @@ describe('a link', () => {
   const hashes = [
     encodeLink({ scenario, ...position }, []),
     encodeLink({ scenario: story, ...position }, protocol.scenarios),
-    pairLink({ protocol, sides, untilMicros: 500_000 }),
+    comparisonLink({ protocol, sides, untilMicros: 500_000 }),
   ].map(({ hash }) => hash);
   const open = async (text: string) => {
     const resolved = await resolveLink(decodeLink(text), load);

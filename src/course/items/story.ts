@@ -4,7 +4,7 @@ import { findProblems } from '../../scenario/files/find-problems.ts';
 import { withoutFreePlayPrefix } from '../../scenario/free-play-label.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
-import { isPairLink, readView } from '../../scenario/links/view.ts';
+import { isComparisonLink, readView } from '../../scenario/links/view.ts';
 import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
 import { type Solution, solutionOf } from '../../scenario/stories/run-question.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
@@ -107,7 +107,9 @@ export const loadStoryItem = async (link: string, newTitle: string): Promise<Ite
       : resolved.scenario;
   const [problem] = id === null ? findProblems(protocol, scenario, () => 0) : [];
   if (problem !== undefined) throw new CourseError(problem.sentence);
-  const sides = isPairLink(link) ? resolved.tree?.branches.map(({ name }) => name) : undefined;
+  const sides = isComparisonLink(link)
+    ? resolved.tree?.branches.map(({ name }) => name)
+    : undefined;
   if (
     sides ||
     ((isSaved || PRESET.test(link)) && !scenario.captions?.length && !scenario.challenge)

@@ -21,10 +21,10 @@ import { findName } from '../../story/names.ts';
 import { readQuestion } from '../../story/stop-words.ts';
 import { Reader, StorySyntaxError, tokenize } from '../../story/tokens.ts';
 import { excerpt } from '../../text/characters.ts';
-import { findParting, stepsFromParting } from '../paired/pair-steps.ts';
-import { createPairedPlayer, openSide, type PairedPlayer } from '../paired/player.ts';
-import { recordRun } from '../paired/record-run.ts';
-import type { RunStop } from '../paired/steps.ts';
+import { findParting, stepsFromParting } from '../comparison/parting-steps.ts';
+import { type ComparisonPlayer, createComparisonPlayer, openSide } from '../comparison/player.ts';
+import { recordRun } from '../comparison/record-run.ts';
+import type { RunStop } from '../comparison/steps.ts';
 import { describeResult } from './figure-result.ts';
 
 /** A figure's run and the stops that the reader steps through. */
@@ -128,11 +128,11 @@ export const changeFigure = async (
 };
 
 /** Opens the original and the changed run where they part. The last step has both results. Throws a `CourseError`. */
-export const pairFigure = async (
+export const compareFigure = async (
   figure: ControlledFigure,
   part: FigurePart,
   positions: readonly number[],
-): Promise<PairedPlayer> => {
+): Promise<ComparisonPlayer> => {
   const { controls, run: story, stops } = figure;
   const endMicros = endOfChange(figure, part);
   const initial = controls.map((control) => control.initial);
@@ -154,7 +154,7 @@ export const pairFigure = async (
     ],
     stopsOf(stops),
   );
-  return createPairedPlayer({
+  return createComparisonPlayer({
     sides: [
       openSide('Original', original),
       openSide(describeChange(controls, positions), changed.run),

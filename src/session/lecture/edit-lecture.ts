@@ -9,7 +9,7 @@ import { formatCourse, parseCourse } from '../../course/course-text.ts';
 import { addItem } from '../../course/edits.ts';
 import { textSlidesOf } from '../../course/lecture/text-slides.ts';
 import { loadItem } from '../../course/load-course.ts';
-import { isPairLink, readView } from '../../scenario/links/view.ts';
+import { isComparisonLink, readView } from '../../scenario/links/view.ts';
 import { slideIndexOfItem } from '../../standalone/slides.ts';
 import { createDraftSaver, listVersions, unusedTitle } from '../course/drafts.ts';
 import type { ShownRun } from './beginning.ts';
@@ -80,7 +80,7 @@ export const loadRunBefore = async (
 ): Promise<ShownRun | undefined> => {
   const course = listLectures().find((each) => each.id === id)?.course;
   const block = course && itemBlocksOf(course).slice(0, index).at(-1);
-  if (block === undefined || isPairLink(block.link)) return undefined;
+  if (block === undefined || isComparisonLink(block.link)) return undefined;
   // An item that no longer opens must not keep another from being added.
   const scenario = (await loadItem(block).catch(() => null))?.story?.scenario;
   return (
@@ -89,7 +89,7 @@ export const loadRunBefore = async (
 };
 
 /** Returns a link's protocol, or its kind of page. */
-const subjectOf = (link: string): string => `${link.split(/[/?]/)[1]} ${isPairLink(link)}`;
+const subjectOf = (link: string): string => `${link.split(/[/?]/)[1]} ${isComparisonLink(link)}`;
 
 /** Lists the items of a lecture that have a link's protocol or kind of page, and so could be an earlier version of it. */
 export const listSimilarItems = (

@@ -69,7 +69,7 @@ export const SLOW_TESTS = [
   'src/course/exercises/failures/failures.test.ts',
   'src/panels/analyse/compare/open-clusters.test.ts',
   'src/hunt/why/explain.test.ts',
-  'src/session/paired/paired.test.ts',
+  'src/session/comparison/comparison.test.ts',
   'src/narration/phases/surprising-reads.test.ts',
   'src/narration/stops/run-stops.test.ts',
   'src/narration/endings/fates.test.ts',

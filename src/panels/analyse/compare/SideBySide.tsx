@@ -4,9 +4,9 @@ import { storyOf } from '../../../compare/runs/setup.ts';
 import type { ComparisonView as Shown } from '../../../compare/table/address.ts';
 import { TOUR_ADDRESS } from '../../../compare/table/address.ts';
 import { sceneOf } from '../../../compare/table/replication.ts';
+import { toolCommandsOf } from '../../../session/comparison/commands.ts';
 import { shownSlide, useSlideIndex } from '../../../session/lecture/slides.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
-import { toolCommandsOf } from '../../../session/paired/commands.ts';
 import { SessionProvider, useOwnSession } from '../../../session/store.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -16,9 +16,9 @@ import { useCommands } from '../../common/use-commands.ts';
 import { ActionTable } from '../../run/pair/ActionTable.tsx';
 import { PresentButtons } from '../../run/playback/Presentation.tsx';
 import { ToolRow } from '../../run/tools/ToolRow.tsx';
-import { PairedView } from '../paired/PairedView.tsx';
-import { StepButtons, StepControls } from '../paired/StepControls.tsx';
-import { Violations } from '../paired/Violations.tsx';
+import { ComparisonView } from '../comparison/ComparisonView.tsx';
+import { StepButtons, StepControls } from '../comparison/StepControls.tsx';
+import { Violations } from '../comparison/Violations.tsx';
 import { Head } from './Head.tsx';
 import { MeasuredTable } from './MeasuredTable.tsx';
 import type { Clusters } from './open-clusters.ts';
@@ -113,7 +113,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
           <Stale when={isStale}>
             <section className={styles['clusters']} aria-label="Clusters">
               <h2 className="unseen">Clusters</h2>
-              <PairedView
+              <ComparisonView
                 player={clusters.player}
                 picture={<SeatedStage clusters={clusters} stage={stage} />}
                 showsCaptions={!isPresenting || clusters.results.length === 0}

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { encodeLink } from '../../../scenario/links/link.ts';
-import type { PairedPlayer } from '../../../session/paired/player.ts';
+import type { ComparisonPlayer } from '../../../session/comparison/player.ts';
 import styles from './SideBySide.module.css';
 
 /** Opens one cluster at the step shown. It uses a new tab, so that the comparison keeps its step and actions. */
@@ -8,7 +8,7 @@ export const SimulatorLink = ({
   player,
   side,
 }: {
-  readonly player: PairedPlayer;
+  readonly player: ComparisonPlayer;
   readonly side: number;
 }) => {
   const atMicros = useStore(

@@ -12,12 +12,16 @@ import {
   type ClusterSteps,
   stepBusyClusters,
   stepQuietClusters,
-} from '../../../session/paired/cluster-steps.ts';
-import { findNumberedStep } from '../../../session/paired/numbered-steps.ts';
-import { createPairedPlayer, openSide, type PairedPlayer } from '../../../session/paired/player.ts';
-import { recordRun } from '../../../session/paired/record-run.ts';
-import { seatScene } from '../../../session/paired/seat-scene.ts';
-import { isStepAt } from '../../../session/paired/steps.ts';
+} from '../../../session/comparison/cluster-steps.ts';
+import { findNumberedStep } from '../../../session/comparison/numbered-steps.ts';
+import {
+  type ComparisonPlayer,
+  createComparisonPlayer,
+  openSide,
+} from '../../../session/comparison/player.ts';
+import { recordRun } from '../../../session/comparison/record-run.ts';
+import { seatScene } from '../../../session/comparison/seat-scene.ts';
+import { isStepAt } from '../../../session/comparison/steps.ts';
 import { createSession, type Session } from '../../../session/store.ts';
 import { shareChoices } from '../../../session/view/share-choices.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
@@ -35,7 +39,7 @@ export interface ClustersView extends ComparisonView {
 
 /** One story, ready to be played on several clusters. */
 export interface Clusters extends Pick<ClusterSteps, 'results'> {
-  readonly player: PairedPlayer;
+  readonly player: ComparisonPlayer;
   /** Returns the page's state with the step shown, for a link. */
   readonly viewNow: () => ComparisonView;
   /** The session that the toolbar and the keys act on. An action in any cluster reaches all. */
@@ -146,7 +150,7 @@ export const openClusters = async (
     shareChoices(main, member, (id) => counterpartOf(mapOf(mainSide, side), id));
     shareChoices(member, main, (id) => counterpartOf(mapOf(side, mainSide), id));
   }
-  const player: PairedPlayer = createPairedPlayer({ sides, ...stepped });
+  const player: ComparisonPlayer = createComparisonPlayer({ sides, ...stepped });
   const reached = stepped.steps.findIndex((stops) =>
     times
       ? isStepAt(stops, times)

@@ -7,12 +7,12 @@ import {
   TOUR_ADDRESS,
 } from '../../../compare/table/address.ts';
 import { replicationTour, sceneOf } from '../../../compare/table/replication.ts';
+import { commandsOf } from '../../../session/comparison/commands.ts';
+import { isStepAt } from '../../../session/comparison/steps.ts';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { openSlide, shownSlide } from '../../../session/lecture/slides.ts';
 import type { Commands } from '../../../session/page/controls.ts';
 import { lectureExit } from '../../../session/page/stepping.ts';
-import { commandsOf } from '../../../session/paired/commands.ts';
-import { isStepAt } from '../../../session/paired/steps.ts';
 import { replaceAddress } from '../../../session/routing/browser-history.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { session } from '../../../session/store.ts';

@@ -2,19 +2,19 @@ import { Fragment, useState } from 'react';
 import { type Explanation, WHY_BUDGET } from '../../../hunt/why/explanation.ts';
 import {
   closingSentences,
+  comparisonOf,
+  comparisonOfSetups,
   describeAlternative,
   describeCause,
   describeEnding,
   describeSet,
-  pairOf,
-  pairOfSetups,
   shownCauses,
   shownSets,
 } from '../../../hunt/why/sentences.ts';
-import { pairLink } from '../../../scenario/links/pair-link.ts';
+import { comparisonLink } from '../../../scenario/links/comparison-link.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
-import type { RunPair } from '../../../session/state.ts';
+import type { RunComparison } from '../../../session/state.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -47,24 +47,26 @@ interface AnswerProps {
 interface FindingProps {
   readonly label: string;
   readonly sentence: string;
-  readonly pair: RunPair;
+  readonly comparison: RunComparison;
 }
 
-const play = (pair: RunPair): void => {
-  session.compare(pair);
-  // The explanation waits behind the paired view.
+const play = (comparison: RunComparison): void => {
+  session.compare(comparison);
+  // The explanation waits behind the comparison.
   session.openDialog('why');
 };
 
-const firstPairOf = (explanation: Explanation): Omit<RunPair, 'protocol'> | undefined => {
+const firstComparisonOf = (
+  explanation: Explanation,
+): Omit<RunComparison, 'protocol'> | undefined => {
   const [cause] = shownSets(explanation).flatMap((set) => shownCauses(explanation, set));
   const [alternative] = explanation.alternatives;
-  return cause ? pairOf(explanation, cause) : alternative && pairOfSetups(alternative);
+  return cause ? comparisonOf(explanation, cause) : alternative && comparisonOfSetups(alternative);
 };
 
 /** A fault, setting or mode, with the two runs that show its effect. */
-const Finding = ({ label, pair, sentence }: FindingProps) => {
-  const link = pairLink(pair);
+const Finding = ({ label, comparison, sentence }: FindingProps) => {
+  const link = comparisonLink(comparison);
   return (
     <li className={styles['cause']}>
       <p>
@@ -73,8 +75,8 @@ const Finding = ({ label, pair, sentence }: FindingProps) => {
         </b>{' '}
         <Prose text={sentence} />
       </p>
-      <Button aria-label={`${pair.title}: ${label}`} onClick={() => play(pair)}>
-        {pair.title}
+      <Button aria-label={`${comparison.title}: ${label}`} onClick={() => play(comparison)}>
+        {comparison.title}
       </Button>
       {link.kind === 'link' && (
         <a
@@ -104,7 +106,7 @@ const Answer = ({ explanation, heading, protocol }: AnswerProps) => (
                 key={cause.label}
                 label={cause.label}
                 sentence={describeCause(cause, set)}
-                pair={{ protocol, ...pairOf(explanation, cause) }}
+                comparison={{ protocol, ...comparisonOf(explanation, cause) }}
               />
             ))}
           </ul>
@@ -123,7 +125,7 @@ const Answer = ({ explanation, heading, protocol }: AnswerProps) => (
           <Finding
             key={each.other}
             {...describeAlternative(each)}
-            pair={{ protocol, ...pairOfSetups(each) }}
+            comparison={{ protocol, ...comparisonOfSetups(each) }}
           />
         ))}
       </ul>
@@ -140,10 +142,11 @@ const Why = ({ run }: { readonly run: Run }) => {
   const hasRemote = usePageLayout(({ isEmbedded, isPresenting }) => isEmbedded || isPresenting);
   const [hasCompared, setHasCompared] = useState(false);
   if (isComparing && !hasCompared) setHasCompared(true);
-  // A remote goes through the first pair, and then back to the run.
+  // A remote goes through the first comparison, and then back to the run.
   const next = (): void => {
-    const pair = progress.kind === 'done' && !hasCompared && firstPairOf(progress.explanation);
-    if (pair) play({ protocol: run.protocol, ...pair });
+    const comparison =
+      progress.kind === 'done' && !hasCompared && firstComparisonOf(progress.explanation);
+    if (comparison) play({ protocol: run.protocol, ...comparison });
     else if (progress.kind !== 'replaying') session.closeDialog();
   };
   useCommands(hasRemote && !isComparing ? { next, back: session.closeDialog } : null, {

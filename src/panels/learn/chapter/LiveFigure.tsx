@@ -1,10 +1,10 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import type { FigurePart } from '../../../course/chapters/chapter.ts';
-import type { PairedPlayer } from '../../../session/paired/player.ts';
+import type { ComparisonPlayer } from '../../../session/comparison/player.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Stale } from '../../../ui/Stale.tsx';
-import { PairedView } from '../../analyse/paired/PairedView.tsx';
-import { StepControls } from '../../analyse/paired/StepControls.tsx';
+import { ComparisonView } from '../../analyse/comparison/ComparisonView.tsx';
+import { StepControls } from '../../analyse/comparison/StepControls.tsx';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { openRun } from '../../common/open-run.ts';
 import { useAsync } from '../../common/use-async.ts';
@@ -40,7 +40,7 @@ export const FigurePictures = ({ part, pictures }: FigureProps) => (
 /** Opens the changed run at the step shown, or else the whole story. */
 const openInSimulator = (
   { run, stops }: LoadedFigure,
-  { sides: [, changed] }: PairedPlayer,
+  { sides: [, changed] }: ComparisonPlayer,
 ): void =>
   openRun(
     run.protocol,
@@ -63,10 +63,10 @@ const Player = ({
     useCallback(() => openFigure(figure, part, positions), [figure, part, positions]),
   );
   // Two runs leave room for one picture each.
-  const [pairsStages, setPairsStages] = useState(
+  const [comparesStages, setPairsStages] = useState(
     part.whatIf.view?.isStage ?? part.shows === 'stage',
   );
-  const paired = { ...part, shows: pairsStages ? 'stage' : 'diagram' } as const;
+  const compared = { ...part, shows: comparesStages ? 'stage' : 'diagram' } as const;
   return (
     <>
       {figure.controls.length > 0 && (
@@ -75,12 +75,12 @@ const Player = ({
       {error !== undefined && <ErrorMessage text={error} />}
       {latest && (
         <Stale when={isStale}>
-          <PairedView
+          <ComparisonView
             player={latest.player}
             picture={
               <FigurePictures
                 key={latest.change}
-                part={latest.change ? paired : part}
+                part={latest.change ? compared : part}
                 pictures={pictures}
               />
             }
@@ -90,8 +90,8 @@ const Player = ({
           <div className={styles['controls']} data-changed={latest.change !== ''}>
             <StepControls player={latest.player} isBrief>
               {latest.change !== '' && (
-                <Button onClick={() => setPairsStages(!pairsStages)}>
-                  {pairsStages ? 'Show figures' : 'Show clusters'}
+                <Button onClick={() => setPairsStages(!comparesStages)}>
+                  {comparesStages ? 'Show figures' : 'Show clusters'}
                 </Button>
               )}
               <Button look="link" onClick={() => openInSimulator(figure, latest.player)}>

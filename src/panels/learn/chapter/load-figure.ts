@@ -10,16 +10,16 @@ import { CourseError } from '../../../course/course.ts';
 import { figureInput } from '../../../kit/figures/input.ts';
 import { formatDuration } from '../../../kit/presentation/words.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
+import { createComparisonPlayer } from '../../../session/comparison/player.ts';
 import {
   type ControlledFigure,
   changeFigure,
+  compareFigure,
   endOfChange,
-  pairFigure,
   readQuery,
   type ShownFigure,
 } from '../../../session/course/changed-figure.ts';
 import { createFigureSession, figureStops } from '../../../session/course/chapter-figure.ts';
-import { createPairedPlayer } from '../../../session/paired/player.ts';
 import type { SideView } from '../../../session/state.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { findName, unknownName } from '../../../story/names.ts';
@@ -29,7 +29,7 @@ import { chooseSideView } from '../../inspect/figure/choose-figure.ts';
 export interface LoadedFigure extends ControlledFigure {
   readonly tab: SideView;
   /** The tab in which a change is shown. */
-  readonly pairedTab: SideView;
+  readonly comparedTab: SideView;
 }
 
 const findTab = async ({ run, stops }: ShownFigure, name: string): Promise<SideView> => {
@@ -65,7 +65,12 @@ export const loadFigure = async (part: FigurePart): Promise<LoadedFigure> => {
   }
   const tab = await findTab(figure, part.tab);
   const { view } = part.whatIf;
-  return { ...figure, controls, tab, pairedTab: view?.tab ? await findTab(figure, view.tab) : tab };
+  return {
+    ...figure,
+    controls,
+    tab,
+    comparedTab: view?.tab ? await findTab(figure, view.tab) : tab,
+  };
 };
 
 /** Opens a figure with its controls in these positions: the story at its start, or a changed run beside it, playing to its result. */
@@ -74,17 +79,17 @@ export const openFigure = async (
   part: FigurePart,
   positions: readonly number[],
 ) => {
-  const { controls, pairedTab, run, stops, tab } = figure;
+  const { controls, comparedTab, run, stops, tab } = figure;
   const change = describeChange(controls, positions);
   if (change === '') {
     const sides = [{ label: '', session: createFigureSession(run, stops, 0, tab) }];
     return {
       change,
-      player: createPairedPlayer({ sides, steps: stopsOf(stops).map((stop) => [stop]) }),
+      player: createComparisonPlayer({ sides, steps: stopsOf(stops).map((stop) => [stop]) }),
     };
   }
-  const player = await pairFigure(figure, part, positions);
-  for (const { session } of player.sides) session.chooseSideView(pairedTab);
+  const player = await compareFigure(figure, part, positions);
+  for (const { session } of player.sides) session.chooseSideView(comparedTab);
   player.playTo(player.steps.length - 1);
   return { change, player };
 };

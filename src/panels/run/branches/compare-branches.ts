@@ -1,7 +1,7 @@
 import type { Branch } from '../../../session/branches/branches.ts';
 import { currentBranch } from '../../../session/branches/branches.ts';
 import { session } from '../../../session/store.ts';
-import { comparedUntil } from '../../analyse/paired/compare-rule.ts';
+import { comparedUntil } from '../../analyse/comparison/compare-rule.ts';
 
 const goTo = (branch: number, micros: number): void => {
   session.switchTo(branch);

@@ -2,7 +2,7 @@ import { useLayoutEffect } from 'react';
 import type { Subject } from '../../../scenario/stories/subject.ts';
 import { useOwnSession } from '../../../session/store.ts';
 
-/** Tells the stage the subject of a caption that was prepared in advance, as in a pair or on paper. */
+/** Tells the stage the subject of a caption that was prepared in advance, as in a comparison or on paper. */
 export const FixedSubject = ({ subject }: { readonly subject: Subject | undefined }): null => {
   const session = useOwnSession();
   useLayoutEffect(() => session.followSubject(() => subject), [session, subject]);

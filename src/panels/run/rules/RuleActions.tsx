@@ -3,7 +3,7 @@ import type { Rule } from '../../../sim/protocol/paper.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { compareRule } from '../../analyse/paired/compare-rule.ts';
+import { compareRule } from '../../analyse/comparison/compare-rule.ts';
 import styles from './RuleActions.module.css';
 import { seeRuleBreak } from './see-rule-break.ts';
 

@@ -10,7 +10,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { Field } from '../../../ui/Field.tsx';
 import { Switch } from '../../../ui/Switch.tsx';
-import { compareRule } from '../../analyse/paired/compare-rule.ts';
+import { compareRule } from '../../analyse/comparison/compare-rule.ts';
 import styles from './RulesDialog.module.css';
 
 const RuleRow = ({ rule, run: { protocol } }: { readonly rule: Rule; readonly run: Run }) => {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { describeChange } from '../../../session/setup/describe-change.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
-import { comparedUntil } from '../../analyse/paired/compare-rule.ts';
+import { comparedUntil } from '../../analyse/comparison/compare-rule.ts';
 import { Prose } from '../../common/Prose.tsx';
 import styles from './SetupChangeLine.module.css';
 

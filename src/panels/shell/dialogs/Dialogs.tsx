@@ -1,7 +1,7 @@
 import { useSession } from '../../../session/store.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import type { PairPictures } from '../../analyse/paired/PairDialog.tsx';
+import type { ComparisonPictures } from '../../analyse/comparison/ComparisonDialog.tsx';
 import { LazyLibrary } from '../../learn/library/LazyLibrary.tsx';
 
 const KeysDialog = lazyComponent(async () => (await import('./KeysDialog.tsx')).default);
@@ -15,7 +15,7 @@ export const ClusterDialogs = lazyComponent(
 );
 
 /** Renders the open dialog. */
-export const Dialogs = (pictures: PairPictures) => {
+export const Dialogs = (pictures: ComparisonPictures) => {
   const dialog = useSession((state) => state.dialog);
   const hasRun = useSession(({ compared, run }) => run !== null || compared !== null);
   return (

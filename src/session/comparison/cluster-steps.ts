@@ -7,10 +7,10 @@ import { listStops } from './run-stops.ts';
 import { nameStagedCrash } from './staged-crash.ts';
 import {
   alignStops,
+  type ComparisonStep,
   isStepAt,
   matchActions,
   NO_STOP,
-  type PairedStep,
   stepsThrough,
   unionOf,
 } from './steps.ts';
@@ -18,7 +18,7 @@ import { loadWriteCosts } from './write-costs.ts';
 
 /** How several protocols are stepped through the same actions. */
 export interface ClusterSteps {
-  readonly steps: readonly PairedStep[];
+  readonly steps: readonly ComparisonStep[];
   readonly difference: number | null;
   /** For each step, the table and what the latest write has cost in each cluster. Busy runs have neither. */
   readonly results: readonly {
@@ -58,10 +58,10 @@ const findDifference = (results: ClusterSteps['results']): number | null => {
 
 /** Keeps the actions, decisions and endings, the phase that each fault interrupts, and the step at `shownMicros`. */
 const keepDecisive = (
-  steps: readonly PairedStep[],
+  steps: readonly ComparisonStep[],
   shownMicros: readonly Micros[] = [],
-): readonly PairedStep[] => {
-  const newsAt = (index: number): PairedStep =>
+): readonly ComparisonStep[] => {
+  const newsAt = (index: number): ComparisonStep =>
     steps[index]?.filter((stop, side) => stop !== steps[index - 1]?.[side]) ?? [];
   return steps.filter(
     (step, index) =>

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { PairedPlayer } from '../../../session/paired/player.ts';
+import type { ComparisonPlayer } from '../../../session/comparison/player.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { useShownRun } from '../../common/use-shown-run.ts';
 import { VerdictChip } from '../../inspect/verdicts/VerdictChip.tsx';
@@ -11,7 +11,7 @@ import {
 import { useJudged } from './use-judged.ts';
 
 interface ViolationsProps {
-  readonly player: PairedPlayer;
+  readonly player: ComparisonPlayer;
   readonly side: number;
 }
 
@@ -27,7 +27,7 @@ const Chips = ({ player, run, side }: ViolationsProps & { readonly run: Run }) =
   ));
 };
 
-/** The properties that one run of a paired view has violated so far. Each leads to its step. */
+/** The properties that one run of a comparison has violated so far. Each leads to its step. */
 export const Violations = (props: ViolationsProps) => {
   const run = useShownRun();
   return run && <Chips run={run} {...props} />;

@@ -15,7 +15,7 @@ export interface RunStop {
 }
 
 /** One stop of each run. The runs keep their own times, so that every caption is shown over its own frame. */
-export type PairedStep = readonly RunStop[];
+export type ComparisonStep = readonly RunStop[];
 
 /** A run's stops, and the times at which it waits for the other runs. All runs have equally many of those. */
 interface StopTrack {
@@ -35,9 +35,12 @@ const keyOf = ({ key, text }: RunStop): string => key ?? text;
  * Advances the runs together, one stop each. A run waits if another has yet to reach the same phase, and during
  * another's violation. Endings are shown together.
  */
-const zipStops = (first: PairedStep, lists: readonly (readonly RunStop[])[]): PairedStep[] => {
+const zipStops = (
+  first: ComparisonStep,
+  lists: readonly (readonly RunStop[])[],
+): ComparisonStep[] => {
   const queues = lists.map((stops) => [...stops]);
-  const steps: PairedStep[] = [];
+  const steps: ComparisonStep[] = [];
   while (queues.some((queue) => queue.length > 0)) {
     const hasViolation = queues.some(([head]) => head?.role === 'violation');
     const isReady = queues.map(([head]) =>
@@ -58,8 +61,8 @@ const zipStops = (first: PairedStep, lists: readonly (readonly RunStop[])[]): Pa
   return steps;
 };
 
-/** Pairs the stops of several runs phase by phase, with one round of steps for each sync time. */
-export const alignStops = (tracks: readonly StopTrack[]): readonly (readonly PairedStep[])[] =>
+/** Aligns the stops of several runs phase by phase, with one round of steps for each sync time. */
+export const alignStops = (tracks: readonly StopTrack[]): readonly (readonly ComparisonStep[])[] =>
   (tracks[0]?.syncMicros ?? []).map((_, round) => {
     const rounds = tracks.map(({ stops, syncMicros }) => {
       const [fromMicros = 0, toMicros = Number.POSITIVE_INFINITY] = syncMicros.slice(
@@ -86,7 +89,7 @@ export const alignStops = (tracks: readonly StopTrack[]): readonly (readonly Pai
   });
 
 /** Whether a step shows each run at the given time. */
-export const isStepAt = (step: PairedStep, times: readonly Micros[]): boolean =>
+export const isStepAt = (step: ComparisonStep, times: readonly Micros[]): boolean =>
   step.every(({ atMicros }, side) => atMicros === times[side]);
 
 /**
@@ -94,16 +97,16 @@ export const isStepAt = (step: PairedStep, times: readonly Micros[]): boolean =>
  * waits at its time until the others have reached theirs. A time between stops has the earlier stop's caption.
  */
 export const stepsThrough = (
-  steps: readonly PairedStep[],
+  steps: readonly ComparisonStep[],
   times: readonly Micros[] | undefined,
-): readonly PairedStep[] => {
+): readonly ComparisonStep[] => {
   if (times === undefined || steps.some((step) => isStepAt(step, times))) return steps;
   const linked = times.map((atMicros, side) => ({
     text: NO_STOP,
     ...steps.findLast((step) => (step[side]?.atMicros ?? 0) <= atMicros)?.[side],
     atMicros,
   }));
-  const limit = (sign: number): readonly PairedStep[] =>
+  const limit = (sign: number): readonly ComparisonStep[] =>
     steps.map((step) =>
       linked.map((own, side) => {
         const stop = step[side] ?? own;
@@ -126,7 +129,7 @@ export const unionOf = (lists: readonly (readonly Micros[])[]): readonly Micros[
   [...new Set(lists.flat())].sort((one, other) => one - other);
 
 /** Whether the runs have different captions at a step. */
-export const differs = (step: PairedStep): boolean =>
+export const differs = (step: ComparisonStep): boolean =>
   step.some(({ text }) => text !== step[0]?.text);
 
 /**
@@ -134,19 +137,19 @@ export const differs = (step: PairedStep): boolean =>
  * only some runs go through. Another winner of the same election is no such phase.
  */
 export const findKeyStep = (
-  rounds: readonly (readonly PairedStep[])[],
+  rounds: readonly (readonly ComparisonStep[])[],
   resultMicros: readonly Micros[],
-): PairedStep | undefined => {
+): ComparisonStep | undefined => {
   const steps = rounds.flat();
   const result = steps.find((step) =>
     step.some(({ atMicros }, side) => atMicros >= (resultMicros[side] ?? 0)),
   );
   const earlier = new Set(result ? steps.slice(0, steps.indexOf(result) + 1) : steps);
-  const countOf = (some: readonly PairedStep[], side: number, { key }: RunStop): number =>
+  const countOf = (some: readonly ComparisonStep[], side: number, { key }: RunStop): number =>
     new Set(some.map((step) => step[side]).filter((stop) => stop?.key === key)).size;
   const candidates = rounds.flatMap((round) => {
     // A phase that another run goes through as often has only moved to another round.
-    const isOwn = (stop: RunStop, own: number, step: PairedStep): boolean =>
+    const isOwn = (stop: RunStop, own: number, step: ComparisonStep): boolean =>
       stop.role === 'phase' &&
       !isCommon(stop) &&
       step.some(

@@ -6,11 +6,11 @@ import { firstDifference, visibleStateIn } from './first-difference.ts';
 import { findOwnResults, listStops } from './run-stops.ts';
 import {
   alignStops,
+  type ComparisonStep,
   differs,
   findKeyStep,
   matchActions,
   NO_STOP,
-  type PairedStep,
   type RunStop,
   unionOf,
 } from './steps.ts';
@@ -29,7 +29,7 @@ export const findParting = (one: Run, other: Run): Micros | null => {
 };
 
 /** Returns where each run starts, and its actions from there on. The same actions are matched even at other times. */
-const syncTimesOf = (runs: readonly Run[], partingMicros: Micros, last: PairedStep) => {
+const syncTimesOf = (runs: readonly Run[], partingMicros: Micros, last: ComparisonStep) => {
   const endMicros = Math.min(...last.map(({ atMicros }) => atMicros));
   const actions = runs.map(({ interventions }, side) =>
     interventions.filter(
@@ -59,11 +59,11 @@ const syncTimesOf = (runs: readonly Run[], partingMicros: Micros, last: PairedSt
 
 /** Chooses the steps that differ, each once, and if `hasFaults` is set the fault that precedes them. */
 const selectSteps = (
-  rounds: readonly (readonly PairedStep[])[],
+  rounds: readonly (readonly ComparisonStep[])[],
   hasFaults: boolean,
-): readonly PairedStep[] =>
+): readonly ComparisonStep[] =>
   rounds.flatMap((round, number) => {
-    const isNews = (step: PairedStep, index: number): boolean =>
+    const isNews = (step: ComparisonStep, index: number): boolean =>
       step.some(
         (stop, side) =>
           stop !== round[index - 1]?.[side] &&
@@ -77,16 +77,16 @@ const selectSteps = (
     );
   });
 
-/** A longer pair leaves out details. */
+/** A longer comparison leaves out details. */
 const MAX_DETAILED_STEPS = 12;
 
 /** Whether the runs are in the same phase, with other servers or values. */
-const isDetail = (step: PairedStep): boolean =>
+const isDetail = (step: ComparisonStep): boolean =>
   step.every(({ key, role }) => role === 'phase' && key === step[0]?.key);
 
 /** Gives the first run its author's captions. Each takes the place of the step that the runs have reached by then. */
-const placeCaptions = (steps: readonly PairedStep[], captions: readonly RunStop[]) => {
-  const startOf = (step: PairedStep, index: number): Micros =>
+const placeCaptions = (steps: readonly ComparisonStep[], captions: readonly RunStop[]) => {
+  const startOf = (step: ComparisonStep, index: number): Micros =>
     Math.max(
       step[0]?.atMicros ?? 0,
       Math.min(
@@ -95,7 +95,7 @@ const placeCaptions = (steps: readonly PairedStep[], captions: readonly RunStop[
           .map(({ atMicros }) => atMicros),
       ),
     );
-  const placed = new Map<PairedStep, PairedStep[]>();
+  const placed = new Map<ComparisonStep, ComparisonStep[]>();
   for (const { atMicros, subject, text } of captions) {
     const step = steps.findLast((each, index) => startOf(each, index) <= atMicros) ?? [];
     const others = step.slice(1).map((stop) => (stop.role ? stop : { ...stop, text: NO_STOP }));
@@ -105,8 +105,11 @@ const placeCaptions = (steps: readonly PairedStep[], captions: readonly RunStop[
 };
 
 /** Makes a run wait rather than go back in time, or past its last stop. */
-const inOrder = (steps: readonly PairedStep[], last: PairedStep): readonly PairedStep[] => {
-  const ordered: PairedStep[] = [];
+const inOrder = (
+  steps: readonly ComparisonStep[],
+  last: ComparisonStep,
+): readonly ComparisonStep[] => {
+  const ordered: ComparisonStep[] = [];
   for (const step of steps)
     ordered.push(
       step.map((stop, side) => {
@@ -126,9 +129,9 @@ const inOrder = (steps: readonly PairedStep[], last: PairedStep): readonly Paire
 export const stepsFromParting = async (
   runs: readonly Run[],
   partingMicros: Micros,
-  last: PairedStep,
+  last: ComparisonStep,
   captions: readonly RunStop[] = [],
-): Promise<{ readonly steps: readonly PairedStep[]; readonly difference: number | null }> => {
+): Promise<{ readonly steps: readonly ComparisonStep[]; readonly difference: number | null }> => {
   const syncs = syncTimesOf(runs, partingMicros, last);
   const start = syncs.map(([atMicros = 0]) => {
     const text = atMicros === 0 ? 'The run starts.' : 'The cluster before the first action.';

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
+import { comparisonLink } from '../../scenario/links/comparison-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { pairLink } from '../../scenario/links/pair-link.ts';
-import { openPair } from './open-pair.ts';
+import { openComparison } from './open-comparison.ts';
 import { alignStops, findKeyStep } from './steps.ts';
 
 const stop = (atMicros, text) => ({ atMicros, text });
@@ -12,7 +12,7 @@ const align = (syncMicros, ...lists) =>
   alignStops(lists.map((stops) => ({ stops, syncMicros }))).flat();
 const texts = (steps) => steps.slice(1).map((step) => step.map(({ text }) => text).join(''));
 
-describe('paired steps', () => {
+describe('a comparison’s steps', () => {
   it('advance every run by one phase, and wait for a run with an extra one', () => {
     const steps = align(
       [0],
@@ -61,7 +61,7 @@ describe('two scripts', () => {
       label: '',
       scenario: storyRun(protocol, `# (ends 2 s)\n${story}`).scenario,
     }));
-    return openPair({ protocol, sides, about: '', untilMicros: 2_000_000 });
+    return openComparison({ protocol, sides, about: '', untilMicros: 2_000_000 });
   };
   const transaction = (nodes, millis) =>
     `with nodes ${nodes}, latency 10 ms\n${millis} ms c1 transaction a=1 b=2 c=3 d=4 to n1`;
@@ -89,10 +89,10 @@ describe('two scripts', () => {
   });
 });
 
-describe('a pair of runs', () => {
+describe('a comparison of runs', () => {
   const rule = 'raft/up-to-date-check';
   const { scenario } = raft.ruleScenarios().find((each) => each.rule === rule);
-  const pairWith = (change, label = 'Changed') => ({
+  const comparisonWith = (change, label = 'Changed') => ({
     protocol: raft,
     about: 'One run is changed.',
     sides: [
@@ -102,10 +102,12 @@ describe('a pair of runs', () => {
     untilMicros: scenario.untilMicros,
   });
   const withEntry = (intervention) =>
-    pairWith({ script: [...scenario.script, { atMicros: scenario.untilMicros, intervention }] });
+    comparisonWith({
+      script: [...scenario.script, { atMicros: scenario.untilMicros, intervention }],
+    });
 
   it('starts in equal states, and Play takes each run to each of its stops', async () => {
-    const { player } = await openPair(pairWith({ rulesOff: [rule] }));
+    const { player } = await openComparison(comparisonWith({ rulesOff: [rule] }));
     const runs = player.sides.map(({ session }) => session.playback.theRun());
     expect(runs[0].eventCount).toBe(runs[1].eventCount);
     expect(player.difference).toBeGreaterThan(0);
@@ -122,25 +124,30 @@ describe('a pair of runs', () => {
   });
 
   it('does not repeat a time that its introduction gives', async () => {
-    const pair = withEntry({ kind: 'heal' });
-    const about = (await openPair(pair)).summary.replace('The runs part', 'The network heals');
-    expect((await openPair({ ...pair, about })).summary).toBe('');
+    const comparison = withEntry({ kind: 'heal' });
+    const about = (await openComparison(comparison)).summary.replace(
+      'The runs part',
+      'The network heals',
+    );
+    expect((await openComparison({ ...comparison, about })).summary).toBe('');
   });
 
   it('parts at an extra final event, and never from itself', async () => {
-    expect((await openPair(withEntry({ kind: 'heal' }))).summary).toMatch(/^The runs part/);
-    expect((await openPair(pairWith({}))).summary).toMatch(/^Both runs are the same/);
+    expect((await openComparison(withEntry({ kind: 'heal' }))).summary).toMatch(/^The runs part/);
+    expect((await openComparison(comparisonWith({}))).summary).toMatch(/^Both runs are the same/);
   });
 
   it('says why a run cannot start', async () => {
-    expect(await openPair(pairWith({ nodes: 0 }))).toEqual({
+    expect(await openComparison(comparisonWith({ nodes: 0 }))).toEqual({
       player: null,
       summary: expect.stringContaining('cannot be played'),
     });
   });
 
   it('has a link with both runs, however long a label is', () => {
-    const { tree } = decodeLink(pairLink(pairWith({ seed: 9 }, 'Without it '.repeat(30))).hash);
+    const { tree } = decodeLink(
+      comparisonLink(comparisonWith({ seed: 9 }, 'Without it '.repeat(30))).hash,
+    );
     expect(tree.branches.map((each) => each.scenario.seed)).toEqual([scenario.seed, 9]);
   });
 });

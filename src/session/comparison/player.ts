@@ -7,7 +7,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { type Glide, glidePosition } from '../playback/glide.ts';
 import { LONGEST_FRAME_MILLIS } from '../playback/player.ts';
 import { createSession, type Session } from '../store.ts';
-import type { PairedStep } from './steps.ts';
+import type { ComparisonStep } from './steps.ts';
 
 /** Several steps at once are played this many times more slowly than one. */
 const SLOWDOWN = 2;
@@ -15,7 +15,7 @@ const SLOWDOWN = 2;
 const MAX_MOVE_MICROS = seconds(2);
 
 /** One of the runs that are shown together. */
-export interface PairedSide {
+export interface ComparisonSide {
   readonly label: string;
   readonly session: Session;
 }
@@ -29,8 +29,8 @@ export interface PlayerState {
 }
 
 interface PlayerSetup {
-  readonly sides: readonly PairedSide[];
-  readonly steps: readonly PairedStep[];
+  readonly sides: readonly ComparisonSide[];
+  readonly steps: readonly ComparisonStep[];
   /** The index of the step with the first difference that matters. */
   readonly difference?: number | null;
 }
@@ -40,7 +40,7 @@ export const openSide = (
   label: string,
   run: Run,
   session: Session = createSession(),
-): PairedSide => {
+): ComparisonSide => {
   session.open(run.protocol, run.scenario, run.nowMicros, { run, remember: false, isEdit: true });
   return { label, session };
 };
@@ -52,7 +52,7 @@ const advance = ({ playback }: Session, positionMicros: number): void => {
 };
 
 /** Creates the player that steps through one or more runs together. It starts at the first step. */
-export const createPairedPlayer = ({ difference = null, sides, steps }: PlayerSetup) => {
+export const createComparisonPlayer = ({ difference = null, sides, steps }: PlayerSetup) => {
   const store = createStore<PlayerState>()(() => ({ index: 0, isMoving: false, isPlaying: false }));
   const { getState: get, setState: set } = store;
   const lastIndex = steps.length - 1;
@@ -150,4 +150,4 @@ export const createPairedPlayer = ({ difference = null, sides, steps }: PlayerSe
   };
 };
 
-export type PairedPlayer = ReturnType<typeof createPairedPlayer>;
+export type ComparisonPlayer = ReturnType<typeof createComparisonPlayer>;

@@ -55,7 +55,7 @@ const toRunStop = (run: Run, stop: Stop, hasEndings: boolean): RunStop => {
 };
 
 /**
- * Lists a run's stops for a paired view, one for each instant. Without `hasEndings`, an ending keeps only the
+ * Lists a run's stops for a comparison, one for each instant. Without `hasEndings`, an ending keeps only the
  * replies that it reports, since a script that goes on has not ended.
  */
 export const listStops = async (run: Run, hasEndings: boolean): Promise<readonly RunStop[]> => {
@@ -68,7 +68,7 @@ export const listStops = async (run: Run, hasEndings: boolean): Promise<readonly
   const unmatched = run.interventions.filter(({ selected }) => selected?.isDone === false);
   const stops = listRunStops(run)
     .filter(({ action, event }) => !action || unmatched.every(({ index }) => index !== event))
-    // The sides of a pair show their phases together, and then their endings.
+    // The sides of a comparison show their phases together, and then their endings.
     .flatMap((stop) => (stop.lastStep ? [stop.lastStep, stop] : stop))
     .map((stop) => toRunStop(run, stop, hasEndings))
     .filter(({ text }) => text !== '');

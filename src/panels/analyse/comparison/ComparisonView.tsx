@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
+import type { ComparisonPlayer } from '../../../session/comparison/player.ts';
 import { prefersReducedMotion } from '../../../session/page/reduced-motion.ts';
-import type { PairedPlayer } from '../../../session/paired/player.ts';
 import { startFrameLoop } from '../../../session/playback/frame-loop.ts';
 import { SessionProvider } from '../../../session/store.ts';
 import { momentText } from '../../../session/text/format.ts';
@@ -10,10 +10,10 @@ import { ChangedLine } from '../../common/ChangedLine.tsx';
 import { useArrangement } from '../../common/use-arrangement.ts';
 import { FixedSubject } from '../../run/caption/FixedSubject.tsx';
 import { LinkedText } from '../../run/caption/LinkedText.tsx';
-import styles from './PairedView.module.css';
+import styles from './ComparisonView.module.css';
 
-interface PairedViewProps {
-  readonly player: PairedPlayer;
+interface ComparisonViewProps {
+  readonly player: ComparisonPlayer;
   /** Draws the run of the session that it is in. */
   readonly picture: ReactNode;
   /** Returns what follows a run's caption. It is rendered in that run's session. */
@@ -26,7 +26,7 @@ interface PairedViewProps {
   readonly isAnimated?: boolean;
 }
 
-const Frames = ({ player }: Pick<PairedViewProps, 'player'>) => {
+const Frames = ({ player }: Pick<ComparisonViewProps, 'player'>) => {
   useEffect(
     () =>
       startFrameLoop({
@@ -40,14 +40,14 @@ const Frames = ({ player }: Pick<PairedViewProps, 'player'>) => {
 };
 
 /** Runs side by side, each with its caption. A phone shows one at a time, in the same place. */
-export const PairedView = ({
+export const ComparisonView = ({
   firstShown = 0,
   footer,
   isAnimated = true,
   picture,
   player,
   showsCaptions = true,
-}: PairedViewProps) => {
+}: ComparisonViewProps) => {
   const { difference, sides, steps } = player;
   const index = useStore(player.store, (state) => state.index);
   const isAlone = sides.length === 1;

@@ -10,18 +10,18 @@ import {
 import { quoteEnding } from '../../narration/text.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
-import type { RunPair } from '../state.ts';
+import type { RunComparison } from '../state.ts';
 import { momentText } from '../text/format.ts';
 import { accountOf, stepsByAccount } from './account-steps.ts';
-import { describePair } from './describe-pair.ts';
-import { findParting, stepsFromParting } from './pair-steps.ts';
-import { createPairedPlayer, openSide, type PairedPlayer } from './player.ts';
+import { describeComparison } from './describe-comparison.ts';
+import { findParting, stepsFromParting } from './parting-steps.ts';
+import { type ComparisonPlayer, createComparisonPlayer, openSide } from './player.ts';
 import { type RecordedRun, recordRun } from './record-run.ts';
 import type { RunStop } from './steps.ts';
 
 /** Two runs that are ready to play, and where they part. Without a player, the summary says what is wrong. */
-interface OpenedPair {
-  readonly player: PairedPlayer | null;
+interface OpenedComparison {
+  readonly player: ComparisonPlayer | null;
   readonly summary: string;
 }
 
@@ -70,9 +70,12 @@ const finishOrder = ({ halt, run }: RecordedRun): RunStop | null =>
     : null;
 
 /** Simulates two runs with their actions up to a time, and opens them just before they part. Each closes with its ending. */
-export const openPair = async (pair: RunPair, signal?: AbortSignal): Promise<OpenedPair> => {
-  const { about, protocol, sides, untilMicros } = pair;
-  const record = ({ scenario }: RunPair['sides'][number]) => {
+export const openComparison = async (
+  comparison: RunComparison,
+  signal?: AbortSignal,
+): Promise<OpenedComparison> => {
+  const { about, protocol, sides, untilMicros } = comparison;
+  const record = ({ scenario }: RunComparison['sides'][number]) => {
     const script = scenario.script.filter(({ atMicros }) => atMicros <= untilMicros);
     return recordRun(protocol, { ...scenario, script }, untilMicros, signal);
   };
@@ -100,9 +103,9 @@ export const openPair = async (pair: RunPair, signal?: AbortSignal): Promise<Ope
         ? `Both runs are the same up to ${momentText(untilMicros)}, event for event.`
         : `The runs part at ${momentText(partingMicros)}.`;
     const isRepeated = partingMicros !== null && about.includes(` ${momentText(partingMicros)}`);
-    const sentences = [about === '' && describePair(pair), !isRepeated && parting];
+    const sentences = [about === '' && describeComparison(comparison), !isRepeated && parting];
     return {
-      player: createPairedPlayer({
+      player: createComparisonPlayer({
         sides: [openSide(sides[0].label, one.run), openSide(sides[1].label, other.run)],
         ...stepped,
       }),

@@ -3,7 +3,7 @@ import { describeEvent, narration } from '../../narration/text.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { toSentence } from '../text/format.ts';
-import { NO_STOP, type PairedStep, type RunStop, unionOf } from './steps.ts';
+import { type ComparisonStep, NO_STOP, type RunStop, unionOf } from './steps.ts';
 
 const MAX_SENTENCES = 3;
 
@@ -41,8 +41,8 @@ export const stepsByAccount = (
   runs: readonly Run[],
   accounts: readonly (readonly Stop[])[],
   partingMicros: Micros,
-  last: PairedStep,
-): { readonly steps: readonly PairedStep[]; readonly difference: number } => {
+  last: ComparisonStep,
+): { readonly steps: readonly ComparisonStep[]; readonly difference: number } => {
   const stops = accounts.map((account) => account.filter(({ ending }) => !ending));
   const all = unionOf(stops.map((own) => own.map(({ atMicros }) => atMicros)));
   const startMicros = all.findLast((atMicros) => atMicros < partingMicros) ?? 0;

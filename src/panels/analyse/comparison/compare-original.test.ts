@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { openPair } from '../../../session/paired/open-pair.ts';
+import { openComparison } from '../../../session/comparison/open-comparison.ts';
 import { HALF_QUORUMS, startScript } from '../../../session/testing/changed-scripts.ts';
-import { pairWithOriginal } from './compare-original.ts';
+import { comparisonWithOriginal } from './compare-original.ts';
 
 it('pairs an order of deliveries with those that the original also has', async () => {
-  const pair = pairWithOriginal(await startScript(HALF_QUORUMS));
-  const [changed, original] = pair.sides;
+  const comparison = comparisonWithOriginal(await startScript(HALF_QUORUMS));
+  const [changed, original] = comparison.sides;
   expect(original.scenario.changes).toBeUndefined();
   expect(original.scenario.script.length).toBeLessThan(changed.scenario.script.length);
-  const { player, summary } = await openPair(pair);
+  const { player, summary } = await openComparison(comparison);
   expect(player?.steps.at(-1)?.map(({ text }) => text)).toEqual([
     expect.stringMatching(/^“Agreement” is violated/),
     expect.stringMatching(/^No property is violated/),

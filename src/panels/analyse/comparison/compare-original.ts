@@ -1,11 +1,15 @@
 import { findStaleInterventions } from '../../../session/branches/stale-interventions.ts';
-import type { RunPair } from '../../../session/state.ts';
+import type { RunComparison } from '../../../session/state.ts';
 import { withoutChanges } from '../../../sim/changes/changes.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { comparedUntil } from './compare-rule.ts';
 
-/** Pairs a changed run with the same actions under the paper's algorithm, as far as they apply there. */
-export const pairWithOriginal = ({ nowMicros, protocol, scenario: shown }: Run): RunPair => {
+/** Compares a changed run with the same actions under the paper's algorithm, as far as they apply there. */
+export const comparisonWithOriginal = ({
+  nowMicros,
+  protocol,
+  scenario: shown,
+}: Run): RunComparison => {
   const { expectations: _expectations, expectedValues: _expectedValues, ...scenario } = shown;
   const original = withoutChanges(scenario);
   const stale = findStaleInterventions(protocol, original);

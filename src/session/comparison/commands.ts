@@ -9,11 +9,11 @@ import type { Commands, Direction } from '../page/controls.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
 import { viewExit } from '../page/stepping.ts';
 import type { Session } from '../store.ts';
-import type { PairedPlayer } from './player.ts';
+import type { ComparisonPlayer } from './player.ts';
 
 /** Returns a player's commands. `beyond` says where Next leads after the last step, and Back before the first. */
 export const commandsOf = (
-  player: PairedPlayer,
+  player: ComparisonPlayer,
   beyond: Pick<Commands, Direction>,
   firstIndex = 0,
 ): Commands => {

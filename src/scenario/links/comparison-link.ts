@@ -4,14 +4,14 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { MAXIMUM_BRANCH_NAME } from './branch-limits.ts';
 import { type EncodedLink, encodeTreeLink } from './link.ts';
 
-interface LinkedPair {
+interface LinkedComparison {
   readonly protocol: Pick<Protocol, 'revision'>;
   readonly sides: readonly { readonly label: string; readonly scenario: Scenario }[];
   readonly untilMicros: Micros;
 }
 
 /** Encodes two runs as a link that opens them side by side: two branches, the end of the comparison and `view=paired`. */
-export const pairLink = ({ protocol, sides, untilMicros }: LinkedPair): EncodedLink => {
+export const comparisonLink = ({ protocol, sides, untilMicros }: LinkedComparison): EncodedLink => {
   const branches = sides.map(({ label, scenario }) => ({
     name:
       label.length > MAXIMUM_BRANCH_NAME ? `${label.slice(0, MAXIMUM_BRANCH_NAME - 1)}…` : label,

@@ -3,7 +3,7 @@ import { differencesOf } from '../../narration/setup.ts';
 import { describeIntervention } from '../../narration/text.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { RunPair } from '../state.ts';
+import type { RunComparison } from '../state.ts';
 
 const MAX_ACTIONS = 3;
 
@@ -29,10 +29,10 @@ const describeOwnActions = (
 };
 
 /** Says in which settings two scenarios differ, or else in which actions. A link carries no such sentence. */
-export const describePair = ({
+export const describeComparison = ({
   protocol,
   sides: [{ scenario: one }, { scenario: other }],
-}: RunPair): string => {
+}: RunComparison): string => {
   const settings = differencesOf(protocol, one, other);
   return settings.length > 0
     ? `The first run has ${formatList(settings.map(({ phrase }) => phrase))}, and the second has ${formatList(settings.map(({ basePhrase }) => basePhrase))}.`

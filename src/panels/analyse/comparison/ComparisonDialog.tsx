@@ -1,15 +1,15 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import { useStore } from 'zustand';
-import { pairLink } from '../../../scenario/links/pair-link.ts';
-import { isPairLink } from '../../../scenario/links/view.ts';
+import { comparisonLink } from '../../../scenario/links/comparison-link.ts';
+import { isComparisonLink } from '../../../scenario/links/view.ts';
+import { commandsOf } from '../../../session/comparison/commands.ts';
+import { openComparison } from '../../../session/comparison/open-comparison.ts';
+import type { ComparisonPlayer } from '../../../session/comparison/player.ts';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { shownSlide } from '../../../session/lecture/slides.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { lectureExit } from '../../../session/page/stepping.ts';
-import { commandsOf } from '../../../session/paired/commands.ts';
-import { openPair } from '../../../session/paired/open-pair.ts';
-import type { PairedPlayer } from '../../../session/paired/player.ts';
-import type { RunPair } from '../../../session/state.ts';
+import type { RunComparison } from '../../../session/state.ts';
 import { session } from '../../../session/store.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -19,14 +19,14 @@ import { Status } from '../../../ui/Status.tsx';
 import { CopyLink } from '../../common/CopyLink.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import { useCommands } from '../../common/use-commands.ts';
+import styles from './ComparisonDialog.module.css';
+import { ComparisonView } from './ComparisonView.tsx';
 import { NodeDifferences } from './NodeDifferences.tsx';
-import styles from './PairDialog.module.css';
-import { PairedView } from './PairedView.tsx';
 import { StepControls } from './StepControls.tsx';
 import { Violations } from './Violations.tsx';
 
 /** The page's pictures, which draw whichever session they are in. */
-export interface PairPictures {
+export interface ComparisonPictures {
   readonly stage: ReactNode;
   readonly figure: ReactNode;
 }
@@ -35,21 +35,23 @@ const AddToMenu = lazyComponent(
   async () => (await import('../../author/share/AddToMenu.tsx')).AddToMenu,
 );
 
-const isSlide = (): boolean => isPairLink(shownSlide()?.address ?? '');
+const isSlide = (): boolean => isComparisonLink(shownSlide()?.address ?? '');
 
-const loadPair: typeof openPair = async (pair, signal) => {
-  const opened = await openPair(pair, signal);
+const loadComparison: typeof openComparison = async (comparison, signal) => {
+  const opened = await openComparison(comparison, signal);
   if (isSlide() && useCourseContext.getState().isReturning)
     opened.player?.jumpTo(opened.player.steps.length);
   return opened;
 };
 
-const useOpenedPair = (pair: RunPair) => {
-  const { value, error } = useAsync(useCallback((signal) => loadPair(pair, signal), [pair]));
+const useOpenedComparison = (comparison: RunComparison) => {
+  const { value, error } = useAsync(
+    useCallback((signal) => loadComparison(comparison, signal), [comparison]),
+  );
   return value ?? { player: null, summary: error ?? 'Simulating both runs…' };
 };
 
-const Differences = ({ player }: { readonly player: PairedPlayer }) => {
+const Differences = ({ player }: { readonly player: ComparisonPlayer }) => {
   useStore(player.store);
   const [one, other] = player.sides;
   if (one === undefined || other === undefined) return null;
@@ -65,8 +67,8 @@ const Differences = ({ player }: { readonly player: PairedPlayer }) => {
 };
 
 const openInSimulator = (
-  { protocol, sides }: RunPair,
-  player: PairedPlayer,
+  { protocol, sides }: RunComparison,
+  player: ComparisonPlayer,
   index: number,
 ): void => {
   const side = sides[index];
@@ -78,11 +80,15 @@ const openInSimulator = (
 };
 
 /** Two runs of one protocol over the page, from where they part. */
-export const PairDialog = ({ figure, pair, stage }: PairPictures & { readonly pair: RunPair }) => {
-  const { player, summary } = useOpenedPair(pair);
+export const ComparisonDialog = ({
+  figure,
+  comparison,
+  stage,
+}: ComparisonPictures & { readonly comparison: RunComparison }) => {
+  const { player, summary } = useOpenedComparison(comparison);
   const [showsFigure, setShowsFigure] = useState(false);
   const focus = useCallback((button: HTMLButtonElement | null) => button?.focus(), []);
-  const link = pairLink(pair);
+  const link = comparisonLink(comparison);
   const isPresenting = usePageLayout((state) => state.isPresenting);
   // A remote has no key that closes a dialog.
   const close =
@@ -96,7 +102,7 @@ export const PairDialog = ({ figure, pair, stage }: PairPictures & { readonly pa
   useCommands(commands, { isDialog: true });
   return (
     <Dialog
-      title={pair.title}
+      title={comparison.title}
       roomy
       onClose={session.closeComparison}
       foot={
@@ -120,18 +126,18 @@ export const PairDialog = ({ figure, pair, stage }: PairPictures & { readonly pa
         )
       }
     >
-      <div className={styles['pair']} data-presented={isPresenting}>
+      <div className={styles['comparison']} data-presented={isPresenting}>
         <Status>
-          {pair.about} {summary}
+          {comparison.about} {summary}
         </Status>
         {player && (
           <>
-            <PairedView
+            <ComparisonView
               player={player}
               picture={showsFigure ? figure : stage}
               footer={(side) => (
                 <>
-                  <Button onClick={() => openInSimulator(pair, player, side)}>
+                  <Button onClick={() => openInSimulator(comparison, player, side)}>
                     Open in the simulator
                   </Button>
                   <Violations player={player} side={side} />

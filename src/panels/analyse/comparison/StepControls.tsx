@@ -1,15 +1,15 @@
 import type { ReactNode, Ref } from 'react';
 import { useStore } from 'zustand';
+import type { ComparisonPlayer } from '../../../session/comparison/player.ts';
 import { prefersReducedMotion } from '../../../session/page/reduced-motion.ts';
-import type { PairedPlayer } from '../../../session/paired/player.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { PauseIcon, PlayIcon } from '../../../ui/icons.tsx';
 import { Slider } from '../../../ui/Slider.tsx';
-import styles from './PairedView.module.css';
+import styles from './ComparisonView.module.css';
 
 interface StepControlsProps {
-  readonly player: PairedPlayer;
+  readonly player: ComparisonPlayer;
   /** Leaves out Play and the slider, for a few steps. */
   readonly isBrief?: boolean;
   /** False where the page shows `StepButtons` elsewhere. */
@@ -49,7 +49,7 @@ export const StepButtons = ({
   );
 };
 
-/** The controls of a paired view. */
+/** The controls of a comparison. */
 export const StepControls = ({
   children,
   isBrief = false,
