@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import type { Locator, Page } from '@playwright/test';
 import { protocols } from '../src/protocols/index.ts';
-import { COMPARISONS, CUSTOM, type Manifest } from '../src/standalone/format.ts';
+import { COMPARISONS, CUSTOM, type Manifest, SLIDE_BLOCKS } from '../src/standalone/format.ts';
 import { createLinker, toClassicScript } from '../src/standalone/link-modules.ts';
 import { root } from '../src/tools/tooling/process.mjs';
 import { seriousAxeViolations } from './axe.ts';
@@ -130,7 +130,12 @@ test('every protocol’s file has all the modules that they import, without cycl
   const read = (path: string): string => readFileSync(join(root, 'dist', path), 'utf8');
   const manifest: Manifest = JSON.parse(read('standalone.json'));
   for (const { entry, shared, protocols: parts } of [manifest.page, manifest.worker])
-    for (const id of [...protocols.map((each) => each.id), CUSTOM, COMPARISONS]) {
+    for (const id of [
+      ...protocols.map((each) => each.id),
+      CUSTOM,
+      COMPARISONS,
+      ...(entry === manifest.page.entry ? [SLIDE_BLOCKS] : []),
+    ]) {
       expect(parts[id], id).not.toHaveLength(0);
       const names = [...shared, ...parts[id]].filter((name) => name.endsWith('.js'));
       const modules = Object.fromEntries(names.map((name) => [name, read(`assets/${name}`)]));

@@ -3,6 +3,7 @@ import { normalizeLink } from '../scenario/links/link-text.ts';
 import { capitalised, quoted } from '../scenario/wording.ts';
 import { unknownName } from '../story/names.ts';
 import { cleanText } from '../text/clean-text.ts';
+import { isFence } from '../text/document.ts';
 import { isChapterReference } from './chapters/library.ts';
 import {
   type Block,
@@ -11,8 +12,10 @@ import {
   CourseError,
   courseLimits,
   itemBlocksOf,
+  type SlideBlock,
   type Unit,
 } from './course.ts';
+import { extractSlides, formatSlide } from './lecture/slide-block.ts';
 import { widgetNames } from './lessons/widget-names.ts';
 
 const KINDS = ['course', 'assignment', 'lesson'] as const;
@@ -45,6 +48,8 @@ export const itemLink = (text: string): string =>
 interface Line {
   readonly number: number;
   readonly text: string;
+  /** The slide that starts on this line. */
+  readonly slide?: SlideBlock | undefined;
 }
 
 const lineError = ({ number }: Line, message: string): CourseError =>
@@ -70,7 +75,8 @@ const splitLines = (source: string): readonly Line[] => {
 };
 
 const parseBlock = (line: Line): Block => {
-  const { text, number } = line;
+  const { text, number, slide } = line;
+  if (slide !== undefined) return slide;
   if (text.startsWith('\\')) return { kind: 'text', text: text.slice(1) };
   if (HEADING.test(text))
     throw lineError(line, 'A file holds one course. Start each unit with "##".');
@@ -127,6 +133,17 @@ export const checkLimit = (
 
 const NOT_A_COURSE = 'A course starts with "# Course: Title" or "# Assignment: Title".';
 
+/** Other fences are taken to enclose the course, so those below its heading hide that heading. */
+const strayFenceError = (source: string): CourseError | undefined => {
+  const [heading, ...lines] = splitLines(source);
+  const fence = lines.find(({ text }) => isFence(text));
+  if (fence === undefined || !HEADING.test(heading?.text ?? '')) return undefined;
+  return lineError(
+    fence,
+    'This fence starts no slide. Write "```slide Title", or "````slide Title" if the slide contains code.',
+  );
+};
+
 /**
  * Parses a course file, without loading its items. Throws a `CourseError` that names the line.
  * @param explain returns a sentence to add to the error if the text is no course at all
@@ -136,14 +153,21 @@ export const parseCourse = (
   explain?: (source: string) => string | null,
 ): Course => {
   checkLimit('characters', source.length);
-  const all = splitLines(cleanText(source));
+  const { rest, slides } = extractSlides(source);
+  const all = splitLines(cleanText(rest)).map((line) => ({
+    ...line,
+    slide: slides.get(line.number),
+  }));
   // Other headings above the course's own are comments.
   const start = all.findIndex(({ text }) => HEADING.test(text) || !text.startsWith('# '));
   const [heading, ...lines] = all.slice(start);
   const [, word = '', title = ''] = HEADING.exec(heading?.text ?? '') ?? [];
   const kind = KINDS.find((each) => each === word.toLowerCase());
   if (heading === undefined || kind === undefined)
-    throw new CourseError(`${NOT_A_COURSE} ${explain?.(source) ?? ''}`.trimEnd());
+    throw (
+      strayFenceError(rest) ??
+      new CourseError(`${NOT_A_COURSE} ${explain?.(source) ?? ''}`.trimEnd())
+    );
   const starts = [...lines.entries()].filter(([, { text }]) => text.startsWith('##'));
   const preamble = parseUnit('', lines.slice(0, starts[0]?.[0]));
   const units = starts.map(([index, line], unit) =>
@@ -179,6 +203,7 @@ const formatParagraphs = (text: string): readonly string[] =>
 
 const formatBlock = (block: Block): readonly string[] => {
   if (block.kind === 'text') return formatParagraphs(block.text);
+  if (block.kind === 'slide') return formatSlide(block);
   if (block.kind === 'widget') return [`widget: ${block.name}`];
   return [`- ${filledLines([block.link.slice(2), block.title]).join(' | ')}`];
 };

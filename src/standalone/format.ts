@@ -10,7 +10,7 @@ export const PAYLOAD_ID = 'payload';
 export interface BundleParts {
   readonly entry: string;
   readonly shared: readonly string[];
-  /** The further files of each built-in protocol, of `CUSTOM` and of `COMPARISONS`. */
+  /** The further files of each built-in protocol, `CUSTOM`, `COMPARISONS` and `SLIDE_BLOCKS`. */
   readonly protocols: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -19,6 +19,9 @@ export const CUSTOM = '*';
 
 /** Stands for the page that compares protocols. */
 export const COMPARISONS = ':compare';
+
+/** Stands for the code that draws slide blocks. */
+export const SLIDE_BLOCKS = ':slides';
 
 /** The contents of `MANIFEST_PATH`. */
 export interface Manifest {

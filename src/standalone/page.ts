@@ -8,6 +8,8 @@ export interface Slide {
   readonly topic: string;
   /** Set for a plain slide, whose title is its heading and may be empty. */
   readonly paragraphs?: readonly string[];
+  /** The content of a slide block, which has no `paragraphs` of its own. */
+  readonly markdown?: string;
 }
 
 /** What an exported file opens with: a run or a lecture. */

@@ -1,9 +1,11 @@
 import type { Slide } from './page.ts';
 
-/** A heading with the text below it, or the text between two items. */
+/** A heading with the text below it, the text between two items, or a slide block. */
 export interface TextSlide {
   readonly title: string;
   readonly paragraphs: readonly string[];
+  /** The content of a slide block, which has no `paragraphs` of its own. */
+  readonly markdown?: string;
   /** The number of items that come before it. */
   readonly itemCount: number;
 }

@@ -242,9 +242,6 @@ export const parseChapter = (source: string, origin: Origin = 'file'): Chapter =
   };
 };
 
-/** Splits a line of Markdown into words, emphasis, code and links. */
-export const inlineTokens = (text: string): readonly Token[] => Lexer.lexInline(text);
-
 /** Returns a question's model answer, or its correct option with the reason. */
 export const answerOf = (part: Extract<Part, { question: string }>): string => {
   if (part.kind === 'explain') return part.answer;

@@ -27,7 +27,8 @@ export interface FigureRun {
   readonly played: Scenario;
 }
 
-const requireProtocol = async (id: string): Promise<Protocol> => {
+/** Loads a protocol. Throws a `CourseError` if there is none with this ID. */
+export const requireProtocol = async (id: string): Promise<Protocol> => {
   const protocol = await loadProtocol(id);
   if (protocol === null) throw new CourseError(`There is no protocol "${id}".`);
   return protocol;

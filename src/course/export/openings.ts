@@ -7,7 +7,7 @@ import type { Opening } from '../../standalone/page.ts';
 import { mergeSlides } from '../../standalone/slides.ts';
 import { CourseError } from '../course.ts';
 import { slideOf } from '../items/item.ts';
-import { fitsInFile } from '../lecture/omitted.ts';
+import { fitsInFile, hasFileContent } from '../lecture/omitted.ts';
 import { textSlidesOf } from '../lecture/text-slides.ts';
 import type { LoadedCourse } from '../load-course.ts';
 
@@ -36,13 +36,15 @@ export const openingOfRun = ({
 
 /** Describes the file of a lecture. Throws a `CourseError` if it would be empty. */
 export const openingOfLecture = (course: LoadedCourse): Opening => {
-  const { items, title } = course;
+  const { figureProtocols, items, title } = course;
   const included = items.filter(fitsInFile);
-  if (included.length === 0)
+  if (!hasFileContent(course))
     throw new CourseError(`“${title}” has no run, table or comparison to put in an HTML file.`);
   return {
     title,
-    protocols: [...new Set(included.flatMap(({ protocols = [] }) => protocols))],
+    protocols: [
+      ...new Set([...included.flatMap(({ protocols = [] }) => protocols), ...figureProtocols]),
+    ],
     hasComparisons: included.some(({ kind }) => kind === 'comparison'),
     slides: mergeSlides(
       items.map((item) => (fitsInFile(item) ? slideOf(item) : undefined)),

@@ -60,7 +60,7 @@ export const createScormPackage = (
   passMark: number | null = null,
 ): Uint8Array => {
   if (course.items.length === 0)
-    throw new CourseError('The course is empty. Add an item before exporting it.');
+    throw new CourseError('The course has no items. Add an item before exporting it.');
   const files = Object.fromEntries(
     [...site]
       .filter(([path]) => isPackaged(path, course))

@@ -8,6 +8,7 @@ import {
   type Manifest,
   PAYLOAD_ID,
   type Payload,
+  SLIDE_BLOCKS,
 } from '../../standalone/format.ts';
 import type { Opening } from '../../standalone/page.ts';
 import { escapeHtml } from './escape-html.ts';
@@ -63,12 +64,13 @@ export const exportHtml = async (source: ExportSource, opening: Opening): Promis
   const { loader, page, worker }: Manifest = JSON.parse(
     strFromU8(await source.read(MANIFEST_PATH)),
   );
-  const { hasComparisons, protocols, title } = opening;
+  const { hasComparisons, protocols, slides, title } = opening;
   const ids = [
     ...protocols.map((id) =>
       source.custom?.catalogue.some((each) => each.id === id) ? CUSTOM : id,
     ),
     ...(hasComparisons ? [COMPARISONS] : []),
+    ...(slides?.some(({ markdown }) => markdown !== undefined) ? [SLIDE_BLOCKS] : []),
   ];
   const custom = ids.includes(CUSTOM) && source.custom;
   const workerModules = scriptsOf(worker, ids);

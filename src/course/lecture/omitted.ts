@@ -1,12 +1,16 @@
 import { formatList } from '../../kit/presentation/words.ts';
 import { slideIndexOfItem } from '../../standalone/slides.ts';
-import type { Course } from '../course.ts';
+import { type Course, slideBlocksOf } from '../course.ts';
 import type { Item } from '../items/item.ts';
 import type { LoadedCourse } from '../load-course.ts';
 import { textSlidesOf } from './text-slides.ts';
 
 /** Returns whether an exported file can play an item. */
 export const fitsInFile = ({ protocols }: Item): boolean => protocols !== undefined;
+
+/** Returns whether a course has anything to put in an exported file. */
+export const hasFileContent = (course: LoadedCourse): boolean =>
+  course.items.some(fitsInFile) || slideBlocksOf(course).length > 0;
 
 const nameItems = (course: LoadedCourse, isKept: (item: Item) => boolean): readonly string[] => {
   const texts = textSlidesOf(course);

@@ -1,9 +1,10 @@
 import type { TextSlide } from '../../standalone/slides.ts';
 import type { Course } from '../course.ts';
+import { splitSlide } from './slide-block.ts';
 
-/** Lists a lecture's plain slides. Its own title gets one if it has an introduction. */
+/** Lists a lecture's text slides. Its own title gets one if it has an introduction. */
 export const textSlidesOf = ({ description, title, units }: Course): readonly TextSlide[] => {
-  const slides =
+  const slides: (TextSlide & { readonly paragraphs: string[] })[] =
     description === '' ? [] : [{ title, paragraphs: description.split('\n'), itemCount: 0 }];
   let itemCount = 0;
   for (const unit of units) {
@@ -11,6 +12,15 @@ export const textSlidesOf = ({ description, title, units }: Course): readonly Te
     for (const block of unit.blocks) {
       if (block.kind === 'text') slides.at(-1)?.paragraphs.push(block.text);
       if (block.kind === 'item') slides.push({ title: '', paragraphs: [], itemCount: ++itemCount });
+      if (block.kind !== 'slide') continue;
+      const { markdown, title: ownTitle } = splitSlide(block.text);
+      const heading = ownTitle || unit.title || title;
+      // The unit's heading needs no slide of its own if the next one repeats it.
+      if (block === unit.blocks[0] && heading === unit.title) slides.pop();
+      slides.push(
+        { title: heading, paragraphs: [], markdown, itemCount },
+        { title: '', paragraphs: [], itemCount },
+      );
     }
   }
   return slides.filter((slide) => slide.title !== '' || slide.paragraphs.length > 0);

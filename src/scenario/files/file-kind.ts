@@ -23,6 +23,8 @@ export type FileKind =
 
 const LAB_BLOCK = /^(?:`{3,}|~{3,}) ?(?:starter|judge)\b/im;
 const CHAPTER_BLOCK = /^(?:`{3,}|~{3,}) ?(?:question|explain|figure|widget)\b/im;
+const SLIDE_BLOCK = /^[^\S\r\n]*(?:`{3,}|~{3,})\s*slide/im;
+const COURSE_HEADING = /^[^\S\n]*#\s*(?:course|assignment|lesson)\s*:/im;
 const EVENT = String.raw`[\p{L}\p{N}_.^']{1,12}`;
 const MESSAGE = new RegExp(`(${EVENT}) ?(?:${ARROW.source}| to )`, 'gu');
 
@@ -48,6 +50,11 @@ const hasMessage = (text: string): boolean => {
 /** Recognises a file by its content, even if it contains errors. */
 export const detectFileKind = (raw: string): FileKind => {
   if (/^(?:%PDF|\{\\rtf)|\0/.test(raw.slice(0, 2_000))) return 'binary';
+  const top = raw.slice(0, 10_000);
+  const titled = (['chapter', 'lab'] as const).find((kind) => splitHeading(top, kind) !== null);
+  const hasCourseHeading = titled === undefined && COURSE_HEADING.test(top);
+  // A slide can contain anything, and cleaning would keep only its content.
+  if (hasCourseHeading && SLIDE_BLOCK.test(raw)) return 'course';
   const text = cleanText(raw.slice(0, 2_000_000));
   const start = skipComments(text);
   if (/^<?(?:https?:\/\/[^\s#]*)?#\/\w/.test(text.trimStart()) && !/\(.*ends/.test(text))
@@ -62,12 +69,10 @@ export const detectFileKind = (raw: string): FileKind => {
   if (CHAPTER_BLOCK.test(raw)) return 'chapter';
   if (/^def \w+\(/m.test(text)) return 'solution';
   if (/^[ \t]*(?:#.{0,500}\(.{0,50}ends|(?:on|protocol:?) +[\w-]+ *$)/im.test(text)) return 'story';
-  if (/^[^\S\n]*#\s*(?:course|assignment|lesson)\s*:/im.test(text)) return 'course';
+  if (COURSE_HEADING.test(text)) return 'course';
   if (/^(?:export (?:default|const|function)\b|import .* from ['"‘“]quorate)/m.test(text))
     return 'solution';
   if (isNotation(raw)) return 'history';
-  const top = raw.slice(0, 10_000);
-  const titled = (['chapter', 'lab'] as const).find((kind) => splitHeading(top, kind) !== null);
   if (/invoke/i.test(start) && (titled === undefined || /[":]invoke\b/.test(start)))
     return 'history';
   if (
@@ -77,7 +82,8 @@ export const detectFileKind = (raw: string): FileKind => {
   )
     return 'story';
   if (hasMessage(top)) return 'diagram';
-  return titled ?? (resemblesSchedule(raw) ? 'history' : 'unknown');
+  if (titled === undefined && resemblesSchedule(raw)) return 'history';
+  return titled ?? (hasCourseHeading ? 'course' : 'unknown');
 };
 
 const RUN_IT = 'Drop it on the page or run it with the "sim" command.';

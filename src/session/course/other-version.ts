@@ -21,7 +21,7 @@ export const tryParseCourse = (text: string): Course | null => {
 };
 
 const keyOf = (block: Block): string =>
-  block.kind === 'item' ? block.link : JSON.stringify(block);
+  block.kind === 'item' ? block.link : JSON.stringify({ ...block, line: undefined });
 
 /** Lists, for each unit of `other`, the blocks that a course lacks. A repeated block counts each time. */
 const findMissing = (course: Course, other: Course): readonly (readonly Block[])[] => {
@@ -35,7 +35,7 @@ const findMissing = (course: Course, other: Course): readonly (readonly Block[])
   );
 };
 
-/** Counts the items, texts and widgets of `other` that a course lacks. */
+/** Counts the items, texts, slides and widgets of `other` that a course lacks. */
 export const countMissing = (course: Course, other: Course): number =>
   findMissing(course, other).flat().length;
 

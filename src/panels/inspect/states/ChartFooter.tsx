@@ -1,12 +1,12 @@
 import { Fragment, useMemo } from 'react';
 import type { Listing } from '../../../kit/algorithm/listing.ts';
+import type { Chart, RunningChart } from '../../../kit/statechart/load-charts.ts';
 import { useSession } from '../../../session/store.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lineOfStep } from './edge-line.ts';
-import type { Chart, RunningChart } from './load-charts.ts';
 import { describeStep, lastStepOf } from './running-machine.ts';
 import styles from './States.module.css';
 import { openerOf } from './use-listing.ts';

@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo, useState } from 'react';
+import type { Chart } from '../../../kit/statechart/load-charts.ts';
 import { descriptionOf, membersOf } from '../../../narration/cluster.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { session, useOwnSession, useSession } from '../../../session/store.ts';
@@ -34,7 +35,6 @@ import {
   tokensOf,
 } from './chart-view.ts';
 import { lineOfEdge } from './edge-line.ts';
-import type { Chart } from './load-charts.ts';
 import styles from './States.module.css';
 import { openerOf, useListing } from './use-listing.ts';
 import { xstateSource } from './xstate-source.ts';

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
+import { loadCharts } from '../../../kit/statechart/load-charts.ts';
 import { paxos } from '../../../protocols/paxos/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { chartGraph, edgeText } from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
 import { currentLabels, findInstance, instancesAt, lastEdge } from './chart-view.ts';
-import { loadCharts } from './load-charts.ts';
 import { describeStep, lastStepOf, machineTokens } from './running-machine.ts';
 
 const charts = await loadCharts(raft);

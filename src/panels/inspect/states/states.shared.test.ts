@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { type AnyStateMachine, createActor } from 'xstate';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
+import { loadCharts } from '../../../kit/statechart/load-charts.ts';
 import { statesIn } from '../../../kit/statechart/structure.ts';
 import { randomRun } from '../../../protocols/testing/every-folder/folders.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
@@ -12,7 +13,6 @@ import { fitChart, layoutChart } from './chart-layout.ts';
 import { hiddenEdges } from './chart-view.ts';
 import { copyOf, expectSoundLayouts } from './charts.testing.ts';
 import { lineOfEdge } from './edge-line.ts';
-import { loadCharts } from './load-charts.ts';
 import { createTracer } from './trace-step.ts';
 
 const structureOf = ({ root }: AnyStateMachine) =>

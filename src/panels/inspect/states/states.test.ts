@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { and, createActor, createMachine, not, or, SimulatedClock } from 'xstate';
+import { loadCharts } from '../../../kit/statechart/load-charts.ts';
 import { activeStates, chartGraph, edgeText } from './chart-graph.ts';
 import { CHART, fitChart, layoutChart } from './chart-layout.ts';
 import { copyOf, expectSoundLayouts } from './charts.testing.ts';
-import { loadCharts } from './load-charts.ts';
 
 const machine = createMachine(
   {

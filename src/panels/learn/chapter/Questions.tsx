@@ -3,8 +3,8 @@ import { answerOf, type Part } from '../../../course/chapters/chapter.ts';
 import type { QuestionPart } from '../../../course/chapters/question.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Status } from '../../../ui/Status.tsx';
+import { Inline } from '../../common/Markdown.tsx';
 import styles from './Chapter.module.css';
-import { Inline } from './Markdown.tsx';
 
 interface Answerable {
   /** Whether it opens with its answer, for a reader who searched for that. */

@@ -6,6 +6,7 @@ import {
 } from '../../../course/chapters/changes.ts';
 import type { FigurePart } from '../../../course/chapters/chapter.ts';
 import { loadFigureRun } from '../../../course/chapters/embeds.ts';
+import { figureStops } from '../../../course/chapters/figure-stops.ts';
 import { CourseError } from '../../../course/course.ts';
 import { figureInput } from '../../../kit/figures/input.ts';
 import { formatDuration } from '../../../kit/presentation/words.ts';
@@ -19,7 +20,7 @@ import {
   readQuery,
   type ShownFigure,
 } from '../../../session/course/changed-figure.ts';
-import { createFigureSession, figureStops } from '../../../session/course/chapter-figure.ts';
+import { createFigureSession } from '../../../session/course/chapter-figure.ts';
 import type { SideView } from '../../../session/state.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { findName, unknownName } from '../../../story/names.ts';

@@ -7,9 +7,9 @@ import type {
 } from '../../../course/checks/questions.ts';
 import { workedExampleAddress } from '../../../course/exercises/library.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
+import { Inline } from '../../common/Markdown.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import { Listing } from '../chapter/Listing.tsx';
-import { Inline } from '../chapter/Markdown.tsx';
 import exercise from '../course/exercises/Exercise.module.css';
 import { Field } from '../course/exercises/Field.tsx';
 import { Given } from '../course/exercises/Given.tsx';

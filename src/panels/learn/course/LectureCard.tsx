@@ -2,7 +2,7 @@ import { type Course, isLecture } from '../../../course/course.ts';
 import {
   describeOmitted,
   describeUnpresented,
-  fitsInFile,
+  hasFileContent,
 } from '../../../course/lecture/omitted.ts';
 import type { LoadedCourse } from '../../../course/load-course.ts';
 import { LectureFileButton } from '../../author/share/LectureFileButton.tsx';
@@ -25,7 +25,7 @@ export const LectureCard = ({ address, course, loaded }: LectureCardProps) => {
     <Card title="Lecture">
       <PresentButton address={address} look={isLecture(course) ? 'accent' : 'plain'} />
       {unpresented !== null && <p className={frame['note']}>{unpresented}</p>}
-      {loaded.items.some(fitsInFile) && <LectureFileButton course={course} />}
+      {hasFileContent(loaded) && <LectureFileButton course={course} />}
       {omitted !== null && <p className={frame['note']}>{omitted}</p>}
     </Card>
   );

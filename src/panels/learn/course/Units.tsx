@@ -20,6 +20,8 @@ const TextWithTerms = lazyComponent<MarkedText>(
   ({ text }) => text,
 );
 
+const SlideCard = lazyComponent(async () => (await import('../slides/SlideCard.tsx')).SlideCard);
+
 interface UnitProps {
   readonly view: CourseView;
   readonly standing: UnitProgress;
@@ -32,6 +34,7 @@ const BlockView = ({ block, standing, view }: UnitProps & { readonly block: Bloc
         <TextWithTerms text={block.text} />
       </p>
     );
+  if (block.kind === 'slide') return <SlideCard text={block.text} />;
   if (block.kind === 'widget') {
     const Widget = widgets[block.name];
     return <div className={frame['card']}>{Widget && <Widget />}</div>;

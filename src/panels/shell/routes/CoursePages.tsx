@@ -1,5 +1,6 @@
 import type { Pictures } from '../../learn/chapter/LiveFigure.tsx';
 import { CoursePage } from '../../learn/course/CoursePage.tsx';
+import { StageContext } from '../../learn/slides/stage-context.ts';
 import { lazyPage } from './lazy-page.tsx';
 
 const EditorPage = lazyPage(
@@ -64,5 +65,16 @@ export const CoursePages = ({
   if (hash.startsWith('#/exercise/check/')) return <CheckPage key={hash} hash={hash} />;
   if (hash.startsWith('#/exercise/review')) return <ReviewPage />;
   if (hash.startsWith('#/exercise')) return <ExercisePage key={hash} hash={hash} />;
-  return <CoursePage key={hash} hash={hash} />;
+  return (
+    <StageContext
+      value={
+        <>
+          {pictures.stage}
+          {pictures.frameLoop}
+        </>
+      }
+    >
+      <CoursePage key={hash} hash={hash} />
+    </StageContext>
+  );
 };

@@ -1,41 +1,58 @@
-import { useEffect } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { slidesOf, useSlideIndex } from '../../../session/lecture/slides.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
 import { step } from '../../../session/page/stepping.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import styles from './TextSlide.module.css';
+
+const BlockSlide = lazyComponent(
+  async () => (await import('./BlockSlide.tsx')).BlockSlide,
+  () => <main data-loading />,
+);
 
 /** A text that needs scrolling is left at its end, so the remote returns there. */
 const enter = (main: HTMLElement | null): void => {
   if (main && useCourseContext.getState().isReturning) main.scrollTop = main.scrollHeight;
 };
 
-/** A lecture's heading or text. */
-export const TextSlide = ({ hash }: { readonly hash: string }) => {
+/** A lecture's heading, text or slide block. */
+export const TextSlide = ({
+  hash,
+  stage,
+}: {
+  readonly hash: string;
+  readonly stage: ReactNode;
+}) => {
   const context = useCourseContext();
   const isGiven = useSlideIndex() !== null;
   const slide = slidesOf(context).find(({ address }) => address === hash);
   const {
     title = 'This slide’s lecture is not open',
     paragraphs = ['Open the lecture by its own link or from Teach, and choose Present.'],
+    markdown,
   } = slide ?? {};
   useEffect(() => {
     document.title = `${title || 'Lecture'} · Quorate`;
   }, [title]);
   return (
     <div className={styles['page']}>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard */}
-      <main key={hash} ref={enter} className={styles['slide']} tabIndex={0}>
-        <div data-spoken>
-          <h1 className={title === '' ? 'unseen' : undefined}>{title || 'Slide'}</h1>
-          {[...paragraphs.entries()].map(([index, text]) => (
-            <p key={index} dir="auto">
-              {text}
-            </p>
-          ))}
-        </div>
-      </main>
+      {markdown === undefined ? (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
+        <main key={hash} ref={enter} className={styles['slide']} tabIndex={0}>
+          <div data-spoken>
+            <h1 className={title === '' ? 'unseen' : undefined}>{title || 'Slide'}</h1>
+            {[...paragraphs.entries()].map(([index, text]) => (
+              <p key={index} dir="auto">
+                {text}
+              </p>
+            ))}
+          </div>
+        </main>
+      ) : (
+        <BlockSlide key={hash} title={title} markdown={markdown} stage={stage} onEnter={enter} />
+      )}
       <footer className={styles['buttons']}>
         {isGiven ? (
           <>

@@ -1,6 +1,5 @@
-import { lexer, type MarkedToken, type Token, type Tokens } from 'marked';
+import { Lexer, lexer, type MarkedToken, type Token, type Tokens } from 'marked';
 import { Fragment, type ReactNode } from 'react';
-import { inlineTokens } from '../../../course/chapters/chapter.ts';
 
 /** Only addresses on this site and on the web become links. */
 const isSafe = (href: string): boolean => /^(?:#\/|https?:\/\/)/i.test(href);
@@ -16,16 +15,16 @@ const renderTable = ({ header, rows }: Tokens.Table): ReactNode => (
   <table tabIndex={0}>
     <thead>
       <tr>
-        {each(header, ({ tokens }) => (
-          <th>{renderAll(tokens)}</th>
+        {each(header, ({ align, tokens }) => (
+          <th data-align={align}>{renderAll(tokens)}</th>
         ))}
       </tr>
     </thead>
     <tbody>
       {each(rows, (row) => (
         <tr>
-          {each(row, ({ tokens }) => (
-            <td>{renderAll(tokens)}</td>
+          {each(row, ({ align, tokens }) => (
+            <td data-align={align}>{renderAll(tokens)}</td>
           ))}
         </tr>
       ))}
@@ -85,4 +84,4 @@ export const renderToken = (given: Token): ReactNode => {
 export const Blocks = ({ text }: { readonly text: string }) => renderAll(lexer(text));
 
 /** One line of Markdown. */
-export const Inline = ({ text }: { readonly text: string }) => renderAll(inlineTokens(text));
+export const Inline = ({ text }: { readonly text: string }) => renderAll(Lexer.lexInline(text));

@@ -1,7 +1,7 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
-import { compiledChartOf, statechartOf } from '../../../sim/machine/statechart.ts';
-import type { StateChart } from '../../../sim/protocol/phases.ts';
-import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { compiledChartOf, statechartOf } from '../../sim/machine/statechart.ts';
+import type { StateChart } from '../../sim/protocol/phases.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 /** The machine that a protocol's servers run. */
 export interface RunningChart {

@@ -1,0 +1,36 @@
+import { useMemo } from 'react';
+import type { Size } from '../../../figures/shapes.ts';
+import type { Chart } from '../../../kit/statechart/load-charts.ts';
+import { ChartDrawing } from './ChartDrawing.tsx';
+import { chartGraph, edgeText, withoutEdges } from './chart-graph.ts';
+import { fitChart, layoutChart } from './chart-layout.ts';
+import { hiddenEdges } from './chart-view.ts';
+import styles from './States.module.css';
+
+/** Shows a state chart that belongs to no run: its usual transitions with their labels, and no tokens. */
+export const StillChart = ({ chart, size }: { readonly chart: Chart; readonly size: Size }) => {
+  const layouts = useMemo(() => {
+    const graph = chartGraph(chart.machine);
+    return layoutChart(withoutEdges(graph, hiddenEdges(graph, [])), 0).filter(
+      ({ isInline, labelWidth }) => labelWidth > 0 && !isInline,
+    );
+  }, [chart]);
+  const fitted = fitChart(layouts, size);
+  return (
+    <div className={styles['still']}>
+      <ChartDrawing
+        {...fitted}
+        title={chart.title}
+        servers={[]}
+        tokens={[]}
+        colourOf={() => ''}
+        openerOf={() => undefined}
+      />
+      <ul className="unseen" aria-label="Transitions">
+        {fitted.layout.edges.map(edgeText).map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+    </div>
+  );
+};

@@ -1,0 +1,36 @@
+import { useCallback } from 'react';
+import { useAsync } from '../../../common/use-async.ts';
+import frame from '../Frame.module.css';
+import { Problem } from '../Frame.tsx';
+
+const EXAMPLE = 'Three roles\n- A **leader** handles every write.\nfigure: states raft';
+const MIN_ROWS = 4;
+
+interface SlideSourceProps {
+  readonly text: string;
+  readonly onChange: (text: string) => void;
+}
+
+/** A slide block as text, with its first mistake. */
+export const SlideSource = ({ onChange, text }: SlideSourceProps) => {
+  const { latest, error } = useAsync(
+    useCallback(
+      async () => (await import('../../../../course/lecture/check-slide.ts')).checkSlide({ text }),
+      [text],
+    ),
+  );
+  return (
+    <div>
+      <label className={frame['field']}>
+        <span>Slide: a title, then Markdown</span>
+        <textarea
+          rows={Math.max(MIN_ROWS, text.split('\n').length + 1)}
+          placeholder={EXAMPLE}
+          value={text}
+          onChange={({ target }) => onChange(target.value)}
+        />
+      </label>
+      <Problem text={error ?? latest?.problem} />
+    </div>
+  );
+};

@@ -1,0 +1,40 @@
+import { parseSlide } from '../../../course/lecture/slide-content.ts';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
+import { Blocks, Inline } from '../../common/Markdown.tsx';
+import styles from './Slide.module.css';
+
+const SlideFigure = lazyComponent(async () => (await import('./SlideFigure.tsx')).SlideFigure);
+
+interface SlideBodyProps {
+  readonly markdown: string;
+  /** Whether a screen reader reads the text when it appears. */
+  readonly isSpoken?: true;
+  /** Whether to reserve the figure's space without loading it. */
+  readonly isFigureDeferred?: boolean;
+}
+
+/** A slide's text beside its figure. */
+export const SlideBody = ({ isFigureDeferred, isSpoken, markdown }: SlideBodyProps) => {
+  const { captions, figures, prose } = parseSlide(markdown);
+  return (
+    <div className={styles['body']}>
+      {prose.trim() !== '' && (
+        <div className={styles['prose']} dir="auto" data-spoken={isSpoken}>
+          <Blocks text={prose} />
+        </div>
+      )}
+      {figures[0] && (
+        <figure>
+          <div className={styles['picture']}>
+            {!isFigureDeferred && <SlideFigure source={figures[0].value} />}
+          </div>
+          {captions[0] && (
+            <figcaption dir="auto" data-spoken={isSpoken}>
+              <Inline text={captions[0].value} />
+            </figcaption>
+          )}
+        </figure>
+      )}
+    </div>
+  );
+};
