@@ -9,6 +9,7 @@ import { startRouter } from '../../session/routing/address.ts';
 import { session } from '../../session/store.ts';
 import { useAuthoring } from '../../session/story/authoring.ts';
 import { Stage } from '../../stage/Stage.tsx';
+import type { LayoutProps } from '../shell/layout/run-parts.tsx';
 import { CourseBarSlot } from '../shell/routes/CourseBarSlot.tsx';
 import { RunPage, Shell } from '../shell/Shell.tsx';
 import { mount } from './mount.tsx';
@@ -96,7 +97,7 @@ const resetStores = (): void => {
 };
 
 /** Opens the page at an address until the test ends, and returns what a user can do there. */
-export const openPage = async (hash: string, layout: Layout = {}) => {
+export const openPage = async (hash: string, layout: Layout = {}, stage: LayoutProps['stage'] = (options) => <Stage {...options} />) => {
   await RunPage.preload();
   stubLayout();
   silenceHistoryWrites();
@@ -107,7 +108,7 @@ export const openPage = async (hash: string, layout: Layout = {}) => {
   const { user } = mount(
     <>
       <CourseBarSlot />
-      <Shell stage={(wishes) => <Stage {...wishes} />} />
+      <Shell stage={stage} />
     </>,
   );
   onTestFinished(startRouter({ loadProtocol, home: { protocol: 'raft', scenario: FREE_PLAY } }));

@@ -81,8 +81,13 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
 
 it('asks the class afresh after a rehearsal', async () => {
   const page = await present(lectures[0]);
+  const { items } = await loadCourse(lectures[0]);
+  const slides = slidesOf(useCourseContext.getState());
   const ask = async () => {
-    await show(1);
+    for (const item of items.filter(({ questions }) => questions.length > 0)) {
+      await show(slides.findIndex(({ address }) => address === item.address));
+      if (findQuestion()) break;
+    }
     session.seekTo(findQuestion().atMicros);
     return find('region', 'Question');
   };

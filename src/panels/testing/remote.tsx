@@ -1,0 +1,124 @@
+/* Gives a lecture by its remote, and reads what the class sees. */
+import { fireEvent } from '@testing-library/react';
+import { vi } from 'vitest';
+import { findDecidingStep } from '../../narration/what-if/deciding-step.ts';
+import { fillTable } from '../../narration/what-if/fill-table.ts';
+import { useCourseContext } from '../../session/course/context.ts';
+import { isSlideRequested, shownSlide } from '../../session/lecture/slides.ts';
+import { session } from '../../session/store.ts';
+import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import { useStageView } from '../../stage/use-stage.ts';
+import { stubWorkers } from './mount.tsx';
+import { find, openPage } from './open-page.tsx';
+
+/** Stands in for the stage, whose layout would take most of a test's time. */
+const SideHeadings = () => {
+  const sides = useStageView(({ outlooks }) => outlooks) ?? [];
+  const isShown = !useIsNearQuestion() && sides.length > 1;
+  return (
+    <div data-node>
+      {isShown &&
+        sides.map(({ part: { clients, servers }, sentence }) => (
+          <p key={servers[0] ?? clients[0]} data-heading>
+            {sentence}
+          </p>
+        ))}
+    </div>
+  );
+};
+
+const textOf = (element: Element): string =>
+  (element.matches('tr') ? [...element.children].map(textOf).join(' ¦ ') : element.textContent)
+    .replace(/\s+/g, ' ')
+    .trim();
+
+const read = (selector: string): string =>
+  [...document.querySelectorAll(selector)]
+    .filter((each) => each.closest('[hidden], [inert]') === null)
+    .map(textOf)
+    .filter(Boolean)
+    .join(' / ');
+
+const PARTS = {
+  Caption: '[aria-label="Story"] p',
+  Answer: '[aria-label="Answer"] [data-correct="true"] > span',
+  Question: '[aria-label="Question"] h2',
+  Options: '[aria-label="Question"] li span',
+  Sides: '[data-heading]',
+  Table: 'section[aria-label="What happened"] tr',
+  Cases: '[aria-label="What if"] tbody th',
+  Reason: '[aria-label="Reason"] p',
+};
+
+/** Describes the screen in one line. */
+const describeScreen = (): string => {
+  const { markdown, paragraphs, title }: Record<string, unknown> = { ...shownSlide() };
+  if (paragraphs)
+    return `# ${[title, paragraphs, markdown].flat().filter(Boolean).join(' / ').replace(/\n+/g, ' / ')}`;
+  const isPair = session.store.getState().companion !== null;
+  const parts = Object.entries(PARTS).flatMap(([name, selector]) => {
+    const isRepeated = name === 'Cases' ? read(PARTS.Reason) !== '' : name === 'Table' && !isPair;
+    const text = isRepeated ? '' : read(selector);
+    return text === '' ? [] : `${name}: ${text}`;
+  });
+  return [`[${read('[aria-label="Lecture"] b')}]`, ...parts].join(' | ');
+};
+
+const isMoving = (): boolean => {
+  const { mode, pendingSeek } = session.store.getState();
+  return mode !== 'paused' || pendingSeek !== null;
+};
+
+const isBusy = (): boolean =>
+  isMoving() ||
+  isSlideRequested() ||
+  session.store.getState().isOpeningLink ||
+  document.querySelector('[aria-busy="true"]') !== null ||
+  read(PARTS.Reason).endsWith('…');
+
+/** Low-priority renders have no signal, so the screen must stay the same for this many rounds of the event loop. */
+const QUIET_ROUNDS = 4;
+
+const settle = async (): Promise<string> => {
+  let screen = '';
+  for (let quiet = 0; quiet < QUIET_ROUNDS; ) {
+    // React renders once for all of these frames.
+    session.frame(100);
+    for (let frame = 0; frame < 100 && isMoving(); frame++) session.frame(100);
+    await vi.dynamicImportSettled();
+    const before = screen;
+    screen = describeScreen();
+    quiet = isBusy() || screen !== before ? 0 : quiet + 1;
+  }
+  return screen;
+};
+
+/** Presents the lecture at an address until the test ends. */
+export const presentLecture = async (address: string): Promise<void> => {
+  const protocol = () => session.playback.theRun().protocol;
+  stubWorkers({
+    fillTable: (request) => fillTable(protocol(), request, () => {}),
+    findDecidingStep: (request) => findDecidingStep(protocol(), request),
+    judge: () => new Promise(() => {}),
+  });
+  const page = await openPage(address, {}, () => <SideHeadings />);
+  await page.press('Present');
+  await find('navigation', 'Lecture');
+};
+
+const MAX_PRESSES_PER_ITEM = 80;
+
+/** Presses a key until the lecture ends. Returns the screen at the start and after each press. */
+export const pageThrough = async (key: 'PageDown' | 'PageUp'): Promise<readonly string[]> => {
+  const screens = [await settle()];
+  session.announce('');
+  for (let presses = 0; presses < MAX_PRESSES_PER_ITEM; presses++) {
+    const { opened } = useCourseContext.getState();
+    fireEvent.keyDown(document.body, { key });
+    const screen = await settle();
+    if (session.store.getState().announcement.endsWith('of the lecture.')) return screens;
+    screens.push(screen);
+    if (useCourseContext.getState().opened !== opened) presses = 0;
+  }
+  throw new Error(`The remote is stuck at: ${screens.at(-1)}`);
+};
