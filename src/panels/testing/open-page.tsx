@@ -97,7 +97,11 @@ const resetStores = (): void => {
 };
 
 /** Opens the page at an address until the test ends, and returns what a user can do there. */
-export const openPage = async (hash: string, layout: Layout = {}, stage: LayoutProps['stage'] = (options) => <Stage {...options} />) => {
+export const openPage = async (
+  hash: string,
+  layout: Layout = {},
+  stage: LayoutProps['stage'] = (options) => <Stage {...options} />,
+) => {
   await RunPage.preload();
   stubLayout();
   silenceHistoryWrites();

@@ -86,6 +86,8 @@ const settle = async (): Promise<string> => {
     session.frame(100);
     for (let frame = 0; frame < 100 && isMoving(); frame++) session.frame(100);
     await vi.dynamicImportSettled();
+    const { route } = session.store.getState();
+    if (route.kind === 'problem') throw new Error(route.problem.sentence);
     const before = screen;
     screen = describeScreen();
     quiet = isBusy() || screen !== before ? 0 : quiet + 1;

@@ -1,9 +1,11 @@
 import { formatViolation } from '../../narration/text.ts';
-import type { StoryStop } from '../../scenario/stories/story-stops.ts';
+import { type StoryStop, stopsOf } from '../../scenario/stories/story-stops.ts';
 import { parseSubject } from '../../scenario/stories/subject.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Finding, Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { shownSlide } from '../lecture/slides.ts';
+import { usePageLayout } from '../page/layout.ts';
 
 /** What a replay adds to a story's captions. */
 export interface Commentary {
@@ -96,11 +98,27 @@ const stopOfViolation = (finding: Finding): StoryStop => {
 export const selectsViolations = (run: Run): boolean =>
   commentaryOf(run)?.selectsViolations === true;
 
+/**
+ * Returns whether a story may add a stop at a time. Before an audience, none comes between a question and its written
+ * answer, and a lecture keeps only those that explain a missing rule or a change.
+ */
+export const allowsAddedStop = (
+  run: Run,
+  atMicros: Micros,
+  written: readonly StoryStop[] = stopsOf(run.scenario.captions),
+): boolean => {
+  const isInLecture = shownSlide() !== undefined;
+  if (!isInLecture && !usePageLayout.getState().isPresenting) return true;
+  if (written.findLast((stop) => stop.atMicros <= atMicros)?.ask) return false;
+  return !isInLecture || commentaryOf(run)?.isAccount === true;
+};
+
 /** Merges a story's written stops with its commentary and the violations found so far. */
 export const withAddedStops = (run: Run, written: readonly StoryStop[]): readonly StoryStop[] => {
   const findings = selectsViolations(run) ? [] : run.broken;
   const added = [...(commentaryOf(run)?.stops ?? []), ...findings.map(stopOfViolation)].filter(
-    ({ atMicros }) => atMicros < run.scenario.untilMicros,
+    ({ atMicros }) =>
+      atMicros < run.scenario.untilMicros && allowsAddedStop(run, atMicros, written),
   );
   if (added.length === 0 || written.length === 0) return written;
   return [...written, ...added]

@@ -48,3 +48,15 @@ export const predictionsAt = (
     all: [],
   };
 };
+
+/**
+ * Returns the question whose right option an audience sees: from the press that leaves it, and through the next stop.
+ * One before `startMicros` was never asked.
+ */
+export const markedQuestionAt = (
+  { index, isAtStop, stops }: StoryPosition,
+  startMicros = 0,
+): Prediction | null => {
+  const stop = stops[isAtStop ? index - 1 : index];
+  return stop && stop.atMicros >= startMicros ? stop.ask : null;
+};

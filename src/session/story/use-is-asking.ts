@@ -1,37 +1,75 @@
+import type { Prediction } from '../../sim/scenario/scenario.ts';
+import { useItemQuestion, useShownItemQuestion } from '../lecture/item-question.ts';
+import { useSlideIndex } from '../lecture/slides.ts';
+import { shownSpan } from '../lecture/span.ts';
+import { usePageLayout } from '../page/layout.ts';
 import { useSession } from '../store.ts';
-import { predictionsAt } from './predictions.ts';
+import { markedQuestionAt, predictionsAt } from './predictions.ts';
 import { storyPositionOf } from './story-state.ts';
 
 /** Returns whether a question is open, in which case the page hides conclusions that would answer it. */
-export const useIsAsking = (): boolean =>
-  useSession(({ run }) => {
+export const useIsAsking = (): boolean => {
+  const question = useShownItemQuestion();
+  return useSession(({ run }) => {
+    if (question) return !question.isMarked;
     const place = run === null ? null : storyPositionOf(run);
     return place !== null && predictionsAt(place, {}).asked !== null;
   });
+};
+
+/** Returns the question whose right option is marked for an audience. One that was answered at this device gets feedback instead. */
+export const useMarkedQuestion = (): Prediction | null => {
+  const question = useShownItemQuestion();
+  const isPresenting = usePageLayout((layout) => layout.isPresenting);
+  const hasAudience = useSlideIndex() !== null || isPresenting;
+  return useSession(({ answers, run }) => {
+    if (question?.isMarked) return question.ask ?? null;
+    const position = run && hasAudience ? storyPositionOf(run) : null;
+    const ask =
+      run && position && markedQuestionAt(position, shownSpan(run.scenario)?.start.atMicros);
+    return ask && answers[ask.question] === undefined ? ask : null;
+  });
+};
 
 /** Returns whether a question, feedback on an answer or the story's score is shown. */
-export const useShowsQuestions = (): boolean =>
-  useSession(({ run, answers }) => {
+export const useShowsQuestions = (): boolean => {
+  const question = useShownItemQuestion();
+  const marked = useMarkedQuestion();
+  return useSession(({ run, answers }) => {
+    if (question?.ask || marked) return true;
     const position = run === null ? null : storyPositionOf(run);
     if (position === null) return false;
     const { asked, shown, all } = predictionsAt(position, answers);
     return asked !== null || shown !== null || all.length > 0;
   });
+};
 
-/** Returns whether the open story has questions. */
-export const useHasQuestions = (): boolean =>
-  useSession(({ run }) => run?.scenario.captions?.some(({ ask }) => ask !== undefined) === true);
+/** Returns whether the open story or the lecture's item has questions. */
+export const useHasQuestions = (): boolean => {
+  const isAsked = useItemQuestion()?.ask !== undefined;
+  return (
+    useSession(
+      ({ run }) => run?.scenario.captions?.some(({ ask }) => ask !== undefined) === true,
+    ) || isAsked
+  );
+};
 
 /** Stops this close before a question usually set up the situation that it asks about. */
 const SET_UP_MICROS = 200_000;
 
 /** Returns whether a question is open or imminent, in which case the page hides availability labels. */
-export const useIsNearQuestion = (): boolean =>
-  useSession(({ run }) => {
+export const useIsNearQuestion = (): boolean => {
+  const question = useShownItemQuestion();
+  return useSession(({ run }) => {
+    if (question) return !question.isMarked;
     const position = run === null ? null : storyPositionOf(run);
     if (run === null || position === null || position.isOver) return false;
+    const endMicros = shownSpan(run.scenario)?.end?.atMicros ?? run.scenario.untilMicros;
     return position.stops.some(
       ({ ask, atMicros }) =>
-        ask !== null && atMicros >= run.nowMicros && atMicros - run.nowMicros <= SET_UP_MICROS,
+        ask !== null &&
+        atMicros >= run.nowMicros &&
+        atMicros <= Math.min(run.nowMicros + SET_UP_MICROS, Math.max(run.nowMicros, endMicros)),
     );
   });
+};

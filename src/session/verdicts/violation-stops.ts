@@ -1,6 +1,6 @@
 import { causeOf } from '../../check/violation-cause.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { selectsViolations } from '../story/added-stops.ts';
+import { allowsAddedStop, selectsViolations } from '../story/added-stops.ts';
 import { isStory } from '../story/story-state.ts';
 
 /** A violated property and the event that violated it. */
@@ -52,10 +52,12 @@ export const monitorViolations = (run: Pick<Run, 'broken'>): readonly PropertyVi
   }));
 
 /** Whether Play pauses at a violation: of safety, unless the protocol allows the anomaly. A story or a lab pauses at any. */
-export const pausesPlay = (run: Run, { id }: PropertyViolation): boolean => {
+export const pausesPlay = (run: Run, { atEvent, id }: PropertyViolation): boolean => {
   // A counterexample pauses at stops of its own.
   if (selectsViolations(run)) return false;
-  if (isStory(run.scenario) || 'submission' in run.protocol) return true;
+  if (isStory(run.scenario))
+    return allowsAddedStop(run, run.events.atMicrosOf(atEvent) ?? run.nowMicros);
+  if ('submission' in run.protocol) return true;
   const monitor = run.broken.find((each) => each.monitor.id === id)?.monitor;
   const isSafety = monitor === undefined || (monitor.kind === 'always' && !monitor.isAboutTime);
   return isSafety && causeOf(run, { id, promised: true }) !== 'allows';

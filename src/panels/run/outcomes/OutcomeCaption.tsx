@@ -1,5 +1,6 @@
 import { awaitsGuide, captionOf, currentOutcome, isForecasting } from '../../../narration/index.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
+import { addressViewer } from '../../../session/text/address-viewer.ts';
 import { usePending } from '../../../ui/pending.ts';
 import { useShownRun } from '../../common/use-shown-run.ts';
 import { LinkedText } from '../caption/LinkedText.tsx';
@@ -15,9 +16,11 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   // Through the store, because React drops the effects of a render in which no state has changed.
   const isComputing = useSession(() => run !== null && (awaitsGuide(run) || isForecasting(run)));
   usePending(isComputing);
+  const caption = playCaption ?? (outcome && run ? captionOf(outcome, run) : fallback);
+  const text = useSession((state) => addressViewer(caption, outcome, state));
   return (
     <span data-outcome={outcome?.kind} aria-busy={isSeeking || isMoving || isComputing}>
-      <LinkedText text={playCaption ?? (outcome && run ? captionOf(outcome, run) : fallback)} />
+      <LinkedText text={text} />
     </span>
   );
 };

@@ -1,6 +1,9 @@
 import { useCourseContext } from '../../../session/course/context.ts';
+import { mayTitleSpoil, promptOf } from '../../../session/lecture/item-title.ts';
 import { openSlide, resumeSlide, slidesOf } from '../../../session/lecture/slides.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
+import { useSession } from '../../../session/store.ts';
+import { useIsAsking } from '../../../session/story/use-is-asking.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
@@ -17,9 +20,22 @@ export const LectureBar = ({ hasExit, index }: LectureBarProps) => {
   const context = useCourseContext();
   const slides = slidesOf(context);
   const { paragraphs, topic, ...slide } = slides[index] ?? { title: '', topic: '' };
+  const isAsking = useIsAsking();
+  // A table has no caption that could repeat its title.
+  const isWithheld = useSession(
+    (state) =>
+      // Until its run has opened, nothing says whether the title is safe.
+      state.isOpeningLink ||
+      (state.run !== null &&
+        (isAsking ||
+          mayTitleSpoil(state.run) ||
+          (state.sideView !== 'what-if' && promptOf(state) !== undefined))),
+  );
   // A plain slide shows its own heading, and so does a detour.
   const title =
-    (paragraphs || context.isDetour ? (standalone ?? context.course)?.title : slide.title) ?? '';
+    (paragraphs || context.isDetour || isWithheld
+      ? (standalone ?? context.course)?.title
+      : slide.title) ?? '';
   return (
     <nav className={styles['bar']} aria-label="Lecture">
       <p data-spoken data-tip={topic ? `${topic}: ${title}` : title} data-tip-when-cut>

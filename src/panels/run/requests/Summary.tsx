@@ -3,6 +3,7 @@ import { awaitsResults, currentOutcome } from '../../../narration/index.ts';
 import { beginningOfEnding, formatRow, omittedFrom } from '../../../narration/results.ts';
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
 import { session, useSession } from '../../../session/store.ts';
+import { addressViewer } from '../../../session/text/address-viewer.ts';
 import {
   hasHistory,
   historyEntriesOf,
@@ -41,7 +42,8 @@ export const Summary = () => {
   const stepThrough = useStepThrough();
   if (run === null) return null;
   const stop = isSeeking ? null : currentOutcome(run);
-  const omitted = stop ? omittedFrom(stop) : [];
+  const address = (text: string): string => addressViewer(text, stop, session.store.getState());
+  const omitted = stop ? omittedFrom(stop).map(address) : [];
   const spoken = stop ? rowsAt(run, stop) : [];
   if (omitted.length === 0 && !hasHistory(run)) return null;
   const rows =
@@ -82,7 +84,7 @@ export const Summary = () => {
         <Popover title="Summary" anchor={anchor} align="end" large={isPresenting} onClose={close}>
           {stop && (omitted.length > 0 || rows.length === 0) && (
             <p data-spoken>
-              <Prose text={stop.text} />
+              <Prose text={address(stop.text)} />
             </p>
           )}
           {rows.length > 0 && (

@@ -64,8 +64,10 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
       await eventually(() => textOf('[aria-label="Question"] h2')).toContain(stop.ask.question);
     } else if (tab === 'what-if') expect(state().hiddenCases.revealed, title).toEqual([]);
     else
-      await eventually(
-        () => textOf('[aria-label="Lecture"] b') + textOf('[aria-label="Story"] p'),
+      await eventually(() =>
+        ['[aria-label="Lecture"] b', '[aria-label="Story"] p', '[aria-label="Question"] h2']
+          .map(textOf)
+          .join(),
       ).toContain('?');
     expect(
       state().run.broken.filter(({ atEvent }) => atEvent < state().run.eventCount),
@@ -73,7 +75,7 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
     ).toEqual([]);
   }
   // The last run is a cluster in which nothing has been done yet.
-  expect(textOf('[aria-label="Lecture"] b')).toMatch(/^Over to the class/);
+  await eventually(() => textOf('[aria-label="Story"] p')).toMatch(/^Over to the class/);
   expect(state().run.scenario.script).toEqual([]);
   await find('button', /^Partition/);
   expect(describeOmitted(await loadCourse(lecture))).toBeNull();

@@ -9,10 +9,14 @@ import { pageThrough, presentLecture } from '../../testing/remote.tsx';
 afterEach(() => useCourseContext.setState(NO_COURSE));
 
 // After a change, run this file with -u and read the difference: a class will see it.
-it.each(listBuiltInLectures())('shows the transcript of $title', { timeout: 600_000 }, async (lecture) => {
-  await presentLecture(courseAddress(lecture));
-  const screens = await pageThrough('PageDown');
-  await expect(`${screens.join('\n')}\n`).toMatchFileSnapshot(
-    `../../../course/lecture/transcripts/${slugOf(lecture.title)}.txt`,
-  );
-});
+it.each(listBuiltInLectures())(
+  'shows the transcript of $title',
+  { timeout: 600_000 },
+  async (lecture) => {
+    await presentLecture(courseAddress(lecture));
+    const screens = await pageThrough('PageDown');
+    await expect(`${screens.join('\n')}\n`).toMatchFileSnapshot(
+      `../../../course/lecture/transcripts/${slugOf(lecture.title)}.txt`,
+    );
+  },
+);

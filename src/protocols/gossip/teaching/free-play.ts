@@ -10,6 +10,11 @@ export const experiments: readonly FreePlayExperiment<Site>[] = [
     title: 'Start a rumour',
     needs: ['nodes'],
     question: 'How many cycles does it need to reach all 25 sites?',
+    prediction: {
+      question: 'How does the time to reach all n sites grow with n?',
+      options: ['In proportion to log n', 'In proportion to n', 'In proportion to n²'],
+      correctIndex: 0,
+    },
     scene: 'c1 has sent x=1 to n3, and no other site knows it.',
     setup: ['c1 put x=1 to n3'],
     answer(cluster) {

@@ -8,6 +8,15 @@ export const worldExperiment: FreePlayExperiment<Server> = {
   id: 'wait-for-none-a-majority-or-all',
   title: 'Wait for none, a majority or all',
   question: 'What does a write cost, and does it survive the loss of Virginia?',
+  prediction: {
+    question: 'n1 waited for a majority. Does x=tea survive the loss of Virginia?',
+    options: [
+      'No: only the primary has stored it',
+      'Yes: every majority includes a copy',
+      'Yes: every backup had to store it first',
+    ],
+    correctIndex: 1,
+  },
   placement: AROUND_THE_WORLD,
   scene: 'The primary n1 has just acknowledged x=tea, and Virginia is now cut off.',
   setup: ['c1 put x=tea', { sent: 'reply' }, 'partition n1 c1 | n2 n3 n4 n5 c2'],

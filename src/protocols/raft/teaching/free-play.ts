@@ -36,6 +36,15 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
     id: 'write-on-both-sides-of-a-partition',
     title: 'Write on both sides of a partition',
     question: 'Which write survives?',
+    prediction: {
+      question: 'Each side gets a write, and then the network heals. Which survives?',
+      options: [
+        'The write to the old leader',
+        'The write to the new leader',
+        'Both, in the order of their arrival',
+      ],
+      correctIndex: 1,
+    },
     scene: 'The leader n3 is cut off with n4, and the other three have elected a new leader.',
     setup: ['partition n3 n4 c2 | n1 n2 n5 c1', { note: 'elected' }, { waitMillis: 100 }],
     turns: [

@@ -85,6 +85,15 @@ export const worldExperiments: readonly FreePlayExperiment<Server>[] = [
     id: 'fail-over-around-the-world',
     title: 'Fail over around the world',
     question: 'Who is in the quorum, and what does a write cost after the leader crashes?',
+    prediction: {
+      question: 'Once another server has replaced n3, how long will c1’s writes take?',
+      options: [
+        'As long: a majority is still three',
+        'Less time: there is one follower fewer',
+        'Longer: the leader is far from c1',
+      ],
+      correctIndex: 2,
+    },
     placement: CLIENT_IN_TOKYO,
     scene: 'c1 and the leader n3 are both in Tokyo, and c1 has just sent x=tea.',
     setup: ['c1 put x=tea'],
@@ -113,6 +122,15 @@ export const worldExperiments: readonly FreePlayExperiment<Server>[] = [
     id: 'lose-one-of-two-regions',
     title: 'Lose one of two regions',
     question: 'Do 3 + 2 servers survive the loss of Virginia, and what does a write cost?',
+    prediction: {
+      question: 'Virginia is about to fail. Can Dublin then commit a write?',
+      options: [
+        'No: two of five are not a majority',
+        'Yes: both running servers agree',
+        'Yes: Dublin has the whole log',
+      ],
+      correctIndex: 0,
+    },
     scene:
       'Three servers are in Virginia and two in Dublin. c1 has just sent x=tea to the leader beside it.',
     ...loseVirginia(TWO_REGIONS),
@@ -122,6 +140,15 @@ export const worldExperiments: readonly FreePlayExperiment<Server>[] = [
     id: 'lose-one-of-three-regions',
     title: 'Lose one of three regions',
     question: 'Do 2 + 2 + 1 servers survive it, and what does that cost every day?',
+    prediction: {
+      question: 'This cluster can lose any one region. What does each write wait for?',
+      options: [
+        'Only the servers in Virginia',
+        'A round trip to one other region',
+        'Round trips to both other regions',
+      ],
+      correctIndex: 1,
+    },
     scene:
       'Two servers are in Virginia, two in Dublin and one in California. c1 has just sent x=tea to the leader beside it.',
     ...loseVirginia({ ...TWO_REGIONS, n1: 'california' }),

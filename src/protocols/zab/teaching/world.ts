@@ -7,6 +7,15 @@ export const worldExperiment: FreePlayExperiment<Server> = {
   id: 'read-in-tokyo',
   title: 'Read in Tokyo',
   question: 'Is a local read fast, or fresh?',
+  prediction: {
+    question: 'What does c2 get from the server in Tokyo?',
+    options: [
+      'The new value, at once',
+      'The new value, after asking Dublin',
+      'The old value, at once',
+    ],
+    correctIndex: 2,
+  },
   placement: AROUND_THE_WORLD,
   scene:
     'c1 in Virginia has just been told that x=tea is saved, and c2 in Tokyo reads x at once. The leader is in Dublin.',

@@ -1,0 +1,27 @@
+import { hasFreeActions, isFreePlay } from '../../protocols/free-play.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { SessionState } from '../state.ts';
+import { shownSlide } from './slides.ts';
+import { shownSpan } from './span.ts';
+
+/** Returns an item's title if it is a question about a cluster in which nothing has been done. It is then the caption. */
+export const promptOf = ({
+  greeting,
+  run,
+  touched,
+}: Pick<SessionState, 'greeting' | 'run' | 'touched'>): string | undefined => {
+  const title = shownSlide()?.title;
+  const isIdle = run && isFreePlay(run.scenario) && !hasFreeActions(run.scenario);
+  return isIdle && !touched && greeting !== 'none' && title?.endsWith('?') ? title : undefined;
+};
+
+/** Returns whether an item has its story's title, which often names the outcome, and a question is still to come. */
+export const mayTitleSpoil = ({ nowMicros, scenario }: Run): boolean => {
+  const endMicros = shownSpan(scenario)?.end?.atMicros ?? scenario.untilMicros;
+  return (
+    shownSlide()?.title === scenario.title &&
+    (scenario.captions ?? []).some(
+      ({ ask, atMicros }) => ask && nowMicros <= atMicros && atMicros <= endMicros,
+    )
+  );
+};

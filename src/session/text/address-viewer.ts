@@ -1,0 +1,26 @@
+import { formatTurn, type Stop } from '../../narration/index.ts';
+import { quote } from '../../narration/text.ts';
+import { writtenBy } from '../../sim/clients/operation.ts';
+import { shownSlide } from '../lecture/slides.ts';
+import type { SessionState } from '../state.ts';
+
+/** Returns whether a link or an experiment has brought a request, which the viewer therefore did not send. */
+const hasGivenRequest = ({ openedAtMicros, run, sharedRun }: SessionState): boolean => {
+  const prepared = run?.scenario.freePlay?.experiment ? run.scenario.script : [];
+  return [
+    ...(sharedRun?.scenario.script ?? []),
+    ...prepared.filter(({ atMicros }) => atMicros <= openedAtMicros),
+  ].some(({ intervention }) => intervention.kind === 'operation');
+};
+
+/** Words a stop's caption for its viewer: a class takes no turns, and someone else's write is not “your write”. */
+export const addressViewer = (text: string, stop: Stop | null, state: SessionState): string => {
+  const isInLecture = shownSlide() !== undefined;
+  if (!isInLecture && !hasGivenRequest(state)) return text;
+  const prompt = stop?.turn ? ` ${formatTurn(stop.turn)}` : '';
+  const end = text.length - (text.endsWith(prompt) ? prompt.length : 0);
+  const writes = (state.run?.scenario.script ?? []).flatMap(({ intervention }) =>
+    intervention.kind === 'operation' ? writtenBy(intervention.operation) : [],
+  );
+  return quote({ text: isInLecture ? text.slice(0, end) : text, writes });
+};
