@@ -9,11 +9,11 @@ export const worldExperiment: FreePlayExperiment<Server> = {
   title: 'Wait for none, a majority or all',
   question: 'What does a write cost, and does it survive the loss of Virginia?',
   prediction: {
-    question: 'n1 waited for a majority. Does x=tea survive the loss of Virginia?',
+    question: 'n1 waited for two backups. Does x=tea survive the loss of Virginia?',
     options: [
-      'No: only the primary has stored it',
+      'No: only the primary’s copy counts',
       'Yes: every majority includes a copy',
-      'Yes: every backup had to store it first',
+      'No: the other two backups may lack it',
     ],
     correctIndex: 1,
   },
