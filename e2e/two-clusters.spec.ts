@@ -41,6 +41,8 @@ test('a prepared pair keeps its table in Present and on a phone', async ({ page 
   await expect(page.getByRole('dialog')).toContainText('does not guarantee');
   await page.keyboard.press('Escape');
   await press(page, 'Present');
+  await expect(row(page, /c1 reads x/)).toBeHidden();
+  await press(page, /^Both$/);
   await expect(row(page, /c1 reads x/)).toBeInViewport();
   await press(page, /^Exit/);
   await page.setViewportSize({ width: 390, height: 844 });

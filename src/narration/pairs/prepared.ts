@@ -6,6 +6,7 @@ import { loadPartner, type Partner, withoutPartner } from '../../scenario/links/
 import { type ResolvedLink, resolveLink } from '../../scenario/links/resolve-link.ts';
 import { findPreparedPair, type PreparedPair } from '../../scenario/prepared-pairs.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
@@ -128,6 +129,17 @@ interface LoadedPair extends ResolvedRun {
 
 const NO_FIRST = linkFailure('invalid', 'This link names no first cluster.');
 
+const setUp = (prepared: PreparedPair, protocol: Protocol, other: Protocol): Partner => {
+  const plan = PLANS[prepared.id];
+  const script = plan.actions.map(([atMillis, intervention]) => ({
+    atMicros: milliseconds(atMillis),
+    intervention,
+  }));
+  const first = { protocol, scenario: { ...freePlayOf(protocol).scenario, ...plan.first, script } };
+  const partner = createPartner(first, setupOfDesign(first, other, plan.second));
+  return { ...partner, prepared, originals: [partner.basis, partner.scenario] };
+};
+
 const prepare = async (
   prepared: PreparedPair,
   { protocol }: ResolvedRun,
@@ -135,14 +147,17 @@ const prepare = async (
 ): ReturnType<typeof loadPartner> => {
   const other = await resolveLink(decodeLink(`#/${prepared.protocols[1]}/free-play`), loadProtocol);
   if (other.kind !== 'scenario') return other.kind === 'problem' ? other : NO_FIRST;
-  const plan = PLANS[prepared.id];
-  const script = plan.actions.map(([atMillis, intervention]) => ({
-    atMicros: milliseconds(atMillis),
-    intervention,
-  }));
-  const first = { protocol, scenario: { ...freePlayOf(protocol).scenario, ...plan.first, script } };
-  const partner = createPartner(first, setupOfDesign(first, other.protocol, plan.second));
-  return { kind: 'partner', partner: { ...partner, prepared }, notices: [] };
+  return { kind: 'partner', partner: setUp(prepared, protocol, other.protocol), notices: [] };
+};
+
+/** A link only names the pair that it began as, so the originals are set up again. */
+const withOriginals = (protocol: Protocol, partner: Partner): Partner => {
+  const { originals, prepared } = partner;
+  return !originals &&
+    prepared &&
+    isSameValue(prepared.protocols, [protocol.id, partner.protocol.id])
+    ? { ...setUp(prepared, protocol, partner.protocol), ...partner }
+    : partner;
 };
 
 /** Loads both clusters of a prepared pair's link, or of one that `hasPartner`. */
@@ -161,7 +176,7 @@ export const loadPair = async (
     ? prepare(prepared, first, loadProtocol)
     : loadPartner(hash, first.scenario, loadProtocol));
   if (second.kind === 'problem') return second;
-  const { partner } = second;
+  const partner = withOriginals(first.protocol, second.partner);
   const notices = [...new Set([...linkNotices(address, link, first), ...second.notices])];
   return { ...first, scenario: partner.basis, partner, notices };
 };

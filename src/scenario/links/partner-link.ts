@@ -24,6 +24,8 @@ export interface Partner {
   /** The first cluster's scenario, whose actions it has taken. */
   readonly basis: Scenario;
   readonly prepared?: PreparedPair | undefined;
+  /** Both scenarios as they were prepared, before any change by the user. */
+  readonly originals?: readonly Scenario[];
 }
 
 /** Adds a second cluster to the link of a run. */

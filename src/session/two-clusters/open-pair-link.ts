@@ -1,16 +1,32 @@
 import { loadGuide } from '../../narration/index.ts';
-import { loadPair } from '../../narration/pairs.ts';
+import { loadPair, withRepair } from '../../narration/pairs.ts';
 import type { LinkProblem } from '../../scenario/links/link-problem.ts';
+import type { Partner } from '../../scenario/links/partner-link.ts';
 import { readView } from '../../scenario/links/view.ts';
+import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
-import { fromSharedTree, singleBranch, withPartnerIn } from '../branches/branches.ts';
+import { fromSharedTree, singleBranch, withPartnerIn, withScenario } from '../branches/branches.ts';
+import { useCourseContext } from '../course/context.ts';
 import type { enterItem } from '../lecture/enter-item.ts';
 import { shownSlide } from '../lecture/slides.ts';
+import { shownSpan } from '../lecture/span.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
 import { beginRun } from '../playback/begin-run.ts';
 import type { RouterOptions } from '../routing/open-home.ts';
 import { rememberSharedRun } from '../routing/shared-run.ts';
+import type { Moment } from '../state.ts';
 import { session } from '../store.ts';
+import { showConclusion } from './conclusion.ts';
+import { hasConclusion, nextPairMicros } from './steps.ts';
+
+/** Advances both runs as Next would, and returns the moment of their last stop. */
+const playToLastStop = (partner: Partner, runs: readonly [Run, Run], from: Moment): Moment => {
+  for (const run of runs) run.seekTo(from.atMicros);
+  const atMicros = nextPairMicros(partner, runs) ?? 0;
+  return atMicros > from.atMicros
+    ? playToLastStop(partner, runs, { atMicros, eventCount: null })
+    : from;
+};
 
 /** Opens two clusters, or returns the link's problem. Without a time they start playing, except in a lecture. */
 export const openPairLink = async (
@@ -21,33 +37,41 @@ export const openPairLink = async (
 ): Promise<LinkProblem | null> => {
   const loaded = await loadPair(hash, loadProtocol);
   if (loaded.kind === 'problem') return loaded.problem;
-  const { notices, partner, position, protocol, scenario, tree } = loaded;
+  const { notices, position, protocol, tree } = loaded;
   try {
-    const { atMicros, eventCount } = await entryOf(
-      protocol,
-      { ...position, scenario },
-      hash,
-      signal,
-    );
-    const [run] = await Promise.all([
-      beginRun(protocol, scenario, atMicros),
-      beginRun(partner.protocol, partner.scenario, atMicros),
+    const entry = await entryOf(protocol, { ...position, scenario: loaded.scenario }, hash, signal);
+    const isReturning = shownSlide() !== undefined && useCourseContext.getState().isReturning;
+    const opensAtEnding = isReturning && !shownSpan(loaded.scenario)?.end;
+    const partner = opensAtEnding ? withRepair(loaded.partner) : loaded.partner;
+    const scenario = partner.basis;
+    const start = opensAtEnding ? position : entry;
+    const [run, second] = await Promise.all([
+      beginRun(protocol, scenario, start.atMicros),
+      beginRun(partner.protocol, partner.scenario, start.atMicros),
       loadGuide(protocol),
       loadGuide(partner.protocol),
     ]);
     if (signal.aborted) return null;
+    const { atMicros, eventCount } = opensAtEnding
+      ? playToLastStop(partner, [run, second], start)
+      : start;
+    const branches = tree ? fromSharedTree(tree) : singleBranch(scenario);
     const hasMoment = /[?&]t=/.test(hash);
     session.open(protocol, scenario, atMicros, {
       run,
       eventCount,
       notices,
-      tree: withPartnerIn(tree ? fromSharedTree(tree) : singleBranch(scenario), partner),
+      tree: withPartnerIn(
+        partner === loaded.partner ? branches : withScenario(branches, scenario),
+        partner,
+      ),
       view: readView(hash),
       play: !hasMoment && !shownSlide() && !prefersReducedMotion(),
       pausedBy: 'opening',
       greeting: 'none',
       remember: false,
     });
+    if (isReturning && hasConclusion(partner, run)) showConclusion(session, atMicros);
     if (hasMoment) rememberSharedRun(session, { atMicros, eventCount });
     return null;
   } catch (error) {

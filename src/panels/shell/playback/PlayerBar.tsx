@@ -1,9 +1,10 @@
-import { PICTURES, pageLayout, usePageLayout } from '../../../session/page/layout.ts';
+import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
 import { step } from '../../../session/page/stepping.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { PresentButtons } from '../../run/playback/Presentation.tsx';
 import { PlayButton } from '../../run/playback/playback-controls.tsx';
 import { type LayoutProps, ToolSlot, VerdictSlot } from '../layout/run-parts.tsx';
+import { PictureSwitch } from './PictureSwitch.tsx';
 import styles from './PlayerBar.module.css';
 
 const LABELS = { both: 'Both', stage: 'Cluster', side: 'Figure' } as const;
@@ -39,20 +40,7 @@ export const PlayerBar = ({ hasSteps, mode }: PlayerBarProps) => {
           <VerdictSlot form="row" />
         </>
       )}
-      <div className={styles['buttons']} role="group" aria-label="Show">
-        {PICTURES.map((each) => (
-          <Button
-            key={each}
-            look="bare"
-            aria-pressed={each === pictures}
-            tip="Show the cluster, the figure or both"
-            shortcut="A"
-            onClick={() => pageLayout.showPictures(each)}
-          >
-            {LABELS[each]}
-          </Button>
-        ))}
-      </div>
+      <PictureSwitch labels={LABELS} shown={pictures} onChange={pageLayout.showPictures} />
       <PresentButtons />
     </footer>
   );

@@ -1,0 +1,71 @@
+import type { Partner } from '../../scenario/links/partner-link.ts';
+import { sameData } from '../../scenario/schema/same-data.ts';
+import { type Micros, milliseconds } from '../../sim/data/time.ts';
+import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { WRITTEN_STOPS } from './written-stops.ts';
+
+/** The written stops of a prepared pair, as far as its runs have their actions. */
+export interface Tour {
+  readonly stops: readonly { readonly atMicros: Micros; readonly text: string }[];
+  /** The repair that is still to be taken at the last stop, which adds the remaining stops. */
+  readonly repair?: { readonly label: string; readonly entry: ScriptEntry };
+  readonly conclusion: string;
+}
+
+const withEntries = (scenario: Scenario, entries: readonly ScriptEntry[]): Scenario => ({
+  ...scenario,
+  script: [...scenario.script, ...entries],
+});
+
+/** Dragging a server and playing for longer change no event. */
+const eventInputsOf = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  positions: {},
+  untilMicros: 0,
+});
+
+/** Returns the tour of a prepared pair, or null if the user has changed either run other than by its repair. */
+export const tourOf = (partner: Partner | undefined): Tour | null => {
+  if (!partner?.prepared || !partner.originals) return null;
+  const { basis, originals, prepared, scenario } = partner;
+  const hasAdded = (...entries: readonly ScriptEntry[]): boolean =>
+    sameData(
+      [basis, scenario].map(eventInputsOf),
+      originals.map((each) => eventInputsOf(withEntries(each, entries))),
+    );
+  const { conclusion, repair, stops: written } = WRITTEN_STOPS[prepared.id];
+  const stops = written.map(([atMillis, text]) => ({ atMicros: milliseconds(atMillis), text }));
+  if (!repair) return hasAdded() ? { stops, conclusion } : null;
+  const entry = { atMicros: milliseconds(repair.atMillis), intervention: repair.intervention };
+  if (hasAdded())
+    return {
+      stops: stops.filter(({ atMicros }) => atMicros <= entry.atMicros),
+      repair: { label: repair.label, entry },
+      conclusion,
+    };
+  if (!hasAdded(entry)) return null;
+  return {
+    // The stop that asks about the repair must still show the fault.
+    stops: stops.map((stop) =>
+      stop.atMicros === entry.atMicros ? { ...stop, atMicros: stop.atMicros - 1 } : stop,
+    ),
+    conclusion,
+  };
+};
+
+/** Adds the repair of a pair's tour to both scenarios, if it is still to be taken. */
+export const withRepair = (partner: Partner): Partner => {
+  const entry = tourOf(partner)?.repair?.entry;
+  return entry
+    ? {
+        ...partner,
+        basis: withEntries(partner.basis, [entry]),
+        scenario: withEntries(partner.scenario, [entry]),
+      }
+    : partner;
+};
+
+/** Returns whether a tour has shown all that its conclusion claims. */
+export const isFinished = (tour: Tour | null, nowMicros: Micros): boolean =>
+  tour !== null && !tour.repair && tour.stops.every(({ atMicros }) => atMicros <= nowMicros);

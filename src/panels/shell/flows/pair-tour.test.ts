@@ -1,0 +1,146 @@
+// @vitest-environment happy-dom
+import { afterEach, expect, it, vi } from 'vitest';
+import { WRITTEN_STOPS } from '../../../narration/pairs/written-stops.ts';
+import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
+import { isSlideRequested, openSlide } from '../../../session/lecture/slides.ts';
+import { step } from '../../../session/page/stepping.ts';
+import { linkTo } from '../../../session/routing/address.ts';
+import { applySetup } from '../../../session/setup/apply-setup.ts';
+import { session } from '../../../session/store.ts';
+import { compareWith } from '../../../session/two-clusters/choose-partner.ts';
+import { lectureItem } from '../../author/share/lecture-item.ts';
+import { eventually, find, openPage } from '../../testing/open-page.tsx';
+
+vi.mock('../../../stage/Stage.tsx', async () => {
+  const { createElement } = await import('react');
+  return { Stage: () => createElement('div', { 'data-node': '' }) };
+});
+
+afterEach(() => useCourseContext.setState(NO_COURSE));
+
+const state = session.store.getState;
+const caption = () =>
+  document.querySelector('[aria-label="Story"] p')?.textContent.replace(/\s/g, ' ');
+const showsTable = () =>
+  !document.querySelector('[aria-label="What happened"]').closest('[hidden]');
+const textsOf = (id) => [
+  ...WRITTEN_STOPS[id].stops.map(([, text]) => text),
+  WRITTEN_STOPS[id].conclusion,
+];
+const fingerprints = () =>
+  [state().run, state().companion.clock.secondRun()].map((run) => run.fingerprint());
+
+const settle = () =>
+  eventually(() => {
+    session.frame(100);
+    return isSlideRequested() || state().isOpeningLink || session.isBusy();
+  }).toBe(false);
+
+const press = async (direction) => {
+  step(direction);
+  await settle();
+};
+
+const expectCaptions = async (direction, texts) => {
+  for (const text of texts) {
+    await press(direction);
+    await eventually(caption).toBe(text);
+  }
+};
+
+/** Gives a lecture of one item and a closing cluster. */
+const lecture = async (address) => {
+  const steps = [address, '#/raft/free-play?t=1'].map((each) => ({
+    title: 'Item',
+    match: each,
+    slide: { address: each, title: 'Item' },
+  }));
+  useCourseContext.setState({ course: { title: 'Pairs', address: '#/course', steps } });
+  openSlide(0);
+  await settle();
+  await eventually(() => state().companion !== null).toBe(true);
+};
+
+const present = () => openPage('#/raft/free-play?t=1.5', { isPresenting: true });
+
+const leaveAndReturn = async () => {
+  const before = fingerprints();
+  await press('next');
+  expect(useCourseContext.getState().opened).toBe(1);
+  await press('back');
+  await eventually(showsTable).toBe(true);
+  await settle();
+  expect(fingerprints()).toEqual(before);
+};
+
+it.each(Object.keys(WRITTEN_STOPS))('the remote plays %s to its table, and back', async (id) => {
+  const texts = textsOf(id);
+  await present();
+  await lecture(`#/pair/${id}`);
+  await eventually(caption).toBe(texts[0]);
+  await expectCaptions('next', texts.slice(1, -1));
+  expect(showsTable()).toBe(false);
+  await expectCaptions('back', [texts.at(-3)]);
+  await expectCaptions('next', texts.slice(-2));
+  expect(showsTable()).toBe(true);
+  await leaveAndReturn();
+  await expectCaptions('back', texts.toReversed().slice(1));
+  expect(showsTable()).toBe(false);
+});
+
+it('outside a lecture the main button takes the repair, which Undo and links follow', async () => {
+  const [question, answer] = textsOf('who-answers').slice(-3);
+  const page = await openPage('#/pair/who-answers?t=4.3');
+  await page.press('Heal the network');
+  await settle();
+  await eventually(caption).toBe(answer);
+  const { hash } = await linkTo(session.currentPlace());
+  await expectCaptions('back', [question]);
+  for (const run of [state().run, state().companion.clock.secondRun()])
+    expect(run.world.cutLinks()).not.toEqual([]);
+  session.undo();
+  await find('button', 'Heal the network');
+  expect(state().run.scenario.script).toHaveLength(6);
+  await page.go(`${hash}&tab=figure`);
+  await eventually(caption).toBe(answer);
+});
+
+it.each([
+  ['an action', () => session.intervene({ kind: 'kill', node: 'n3' })],
+  ['an early repair', () => session.intervene({ kind: 'heal' })],
+  ['another seed', () => applySetup(session, { seed: 3 })],
+])('%s ends the written captions until it is undone', async (_, change) => {
+  const texts = textsOf('sloppy-quorum');
+  await openPage('#/pair/sloppy-quorum?t=1.5');
+  await expectCaptions('next', texts.slice(1, 3));
+  change();
+  await settle();
+  await eventually(() => texts.includes(caption())).toBe(false);
+  await press('next');
+  expect(texts).not.toContain(caption());
+  session.undo();
+  await settle();
+  await eventually(caption).toBe(texts[2]);
+});
+
+it('a rehearsed part has its introduction, but neither the repair nor the conclusion', async () => {
+  const texts = textsOf('who-answers');
+  await openPage('#/pair/who-answers?t=4.3', { isPresenting: true });
+  await lecture((await lectureItem('until-now', 'branch')).link);
+  await eventually(caption).toBe(texts[0]);
+  await expectCaptions('next', texts.slice(1, -2));
+  await press('next');
+  await eventually(caption).toMatch(/^The table lists/);
+  await leaveAndReturn();
+});
+
+it('the user’s own pair ends on its table, also if its second cluster takes longer', async () => {
+  await openPage('#/multi-master/free-play?t=1.5', { isPresenting: true });
+  session.intervene({ kind: 'kill', node: 'n1' });
+  await compareWith(session, { protocol: 'raft', title: 'Raft' });
+  await settle();
+  await lecture((await lectureItem('whole', 'branch')).link);
+  for (let count = 0; count < 20 && !showsTable(); count++) await press('next');
+  expect(caption()).toMatch(/^The table lists/);
+  await leaveAndReturn();
+});

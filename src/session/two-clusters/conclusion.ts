@@ -1,0 +1,39 @@
+import type { Micros } from '../../sim/data/time.ts';
+import { type Pictures, pageLayout, usePageLayout } from '../page/layout.ts';
+import { type Session, type SessionState, useSession } from '../store.ts';
+import { isWaitTab } from '../view/wait-tab.ts';
+
+/** The conclusion belongs to one moment of one run, so any action or motion leaves it. */
+const keyOf = ({ opening, run }: SessionState, atMicros = run?.nowMicros): string =>
+  `${opening} ${run?.scenario.script.length} ${atMicros}`;
+
+/** Brings up a pair's conclusion, which is its whole table, by default at the moment shown. */
+export const showConclusion = ({ store }: Session, atMicros?: Micros): void =>
+  usePageLayout.setState({ pairConclusion: keyOf(store.getState(), atMicros) });
+
+/** Returns from a pair's conclusion to its clusters. */
+export const hideConclusion = (): void => usePageLayout.setState({ pairConclusion: null });
+
+/** Returns whether a pair shows its conclusion. */
+export const isConcluded = ({ store }: Session): boolean =>
+  usePageLayout.getState().pairConclusion === keyOf(store.getState());
+
+/** Follows `isConcluded` in a component. */
+export const useIsConcluded = (): boolean => {
+  const key = usePageLayout(({ pairConclusion }) => pairConclusion);
+  return useSession((state) => key === keyOf(state));
+};
+
+/** Returns what a presented pair shows. A request's waits need the table's place. */
+export const usePairPictures = (): Pictures => {
+  const chosen = usePageLayout(({ pairPictures }) => pairPictures);
+  const hasWait = useSession(({ sideView }) => isWaitTab(sideView));
+  if (useIsConcluded()) return 'side';
+  return hasWait && chosen === 'stage' ? 'both' : chosen;
+};
+
+/** Chooses what a presented pair shows. Choosing the clusters alone closes a request's waits. */
+export const choosePairPictures = (sessions: readonly Session[], pictures: Pictures): void => {
+  if (pictures === 'stage') for (const each of sessions) each.chooseSideView('figure');
+  pageLayout.showPairPictures(pictures);
+};
