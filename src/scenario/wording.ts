@@ -48,3 +48,7 @@ export const capitalised = (text: string): string => text.charAt(0).toUpperCase(
 
 /** Converts the first letter to lower case. */
 export const uncapitalised = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
+
+/** Words the prompt for the user's turn. */
+export const formatTurn = ({ prompt }: { readonly prompt: string }): string =>
+  `Your turn: ${uncapitalised(prompt)}`;

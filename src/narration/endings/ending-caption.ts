@@ -1,5 +1,5 @@
 import { formatCount } from '../../kit/presentation/words.ts';
-import { uncapitalised } from '../../scenario/wording.ts';
+import { formatTurn } from '../../scenario/wording.ts';
 import type { UserTurn } from '../../sim/protocol/free-play.ts';
 import type { Claim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
@@ -15,9 +15,6 @@ const join = (claims: readonly Claim[]): string =>
         : text;
     })
     .join(' ');
-
-/** Words the prompt for the user's turn. */
-export const formatTurn = ({ prompt }: UserTurn): string => `Your turn: ${uncapitalised(prompt)}`;
 
 /** Adds the prompt for the user's turn, if there is one. */
 export const withTurn = (stop: Stop<'scene' | 'ending'>, turn: UserTurn | undefined): Stop =>

@@ -1,5 +1,6 @@
-import { formatTurn, type Stop } from '../../narration/index.ts';
+import type { Stop } from '../../narration/index.ts';
 import { quote } from '../../narration/text.ts';
+import { formatTurn } from '../../scenario/wording.ts';
 import { writtenBy } from '../../sim/clients/operation.ts';
 import { shownSlide } from '../lecture/slides.ts';
 import type { SessionState } from '../state.ts';
