@@ -44,6 +44,10 @@ const loadChart = async (id: string, name: string | undefined): Promise<SlidePic
   );
 };
 
+/** Notes comment on the run's last event, which the class has not seen, and can give away a prediction. */
+const withoutNotes = (figure: Figure): Figure =>
+  figure.diagrams.length > 0 ? { ...figure, notes: [] } : figure;
+
 const labelOf = ({ shortTitle, title }: Figure): string => shortTitle ?? title;
 
 const loadDiagram = async (
@@ -78,6 +82,8 @@ export const loadSlidePicture = async (typed: string): Promise<SlidePicture> => 
     source: without ? { kind: 'rule', rule: target } : { kind: 'link', link: target },
   });
   const stops = figureStops(run, { stops: [1, Number(stop ?? Number.POSITIVE_INFINITY)] });
-  const figure = stage ? null : await loadDiagram(run, stops.at(-1)?.atMicros ?? 0, tab);
+  const figure = stage
+    ? null
+    : withoutNotes(await loadDiagram(run, stops.at(-1)?.atMicros ?? 0, tab));
   return { ...run, kind: 'run', stops, figure };
 };

@@ -66,6 +66,8 @@ export const renderToken = (given: Token): ReactNode => {
       );
     case 'text':
       return token.tokens ? renderAll(token.tokens) : token.text;
+    case 'html':
+      return token.block ? <p>{token.raw}</p> : token.raw;
     case 'escape':
       return token.text;
     case 'br':
