@@ -115,3 +115,31 @@ test('Details follows the selected cluster', async ({ page }) => {
   await expect(page.getByRole('tab', { name: 'Multi-master', selected: true })).toBeVisible();
   await expect(details).not.toContainText('currentTerm');
 });
+
+test('a presented pair keeps its answer back, takes its repair and ends on its whole table', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('./?present#/pair/who-was-told?t=1.8');
+  const caption = page.locator('[aria-label="Story"] p[aria-busy="false"]');
+  const next = async (text: string): Promise<void> => {
+    await page.keyboard.press('PageDown');
+    await expect(caption).toContainText(text);
+  };
+  const heading = page.locator('[data-cluster=second] svg').getByText('no quorum').first();
+  await expect(caption).toContainText('n1 crashes');
+  await next('when it reads x?');
+  await expect(heading).toBeHidden();
+  await next('which is stale');
+  await expect(heading).toBeVisible();
+  await next('bring milk back?');
+  await next('restarts as a backup');
+  await next('replies sooner');
+  for (const name of [/c1 writes tea/, /n1 restarts/, /Linearizable/])
+    await expect(row(page, name)).toBeInViewport({ ratio: 1 });
+  expect(await seriousAxeViolations(page)).toEqual([]);
+  await page.keyboard.press('PageUp');
+  await expect(row(page, /n1 restarts/)).toBeHidden();
+  await page.keyboard.press('a');
+  await expect(row(page, /n1 restarts/)).toBeVisible();
+});

@@ -69,3 +69,15 @@ export const withRepair = (partner: Partner): Partner => {
 /** Returns whether a tour has shown all that its conclusion claims. */
 export const isFinished = (tour: Tour | null, nowMicros: Micros): boolean =>
   tour !== null && !tour.repair && tour.stops.every(({ atMicros }) => atMicros <= nowMicros);
+
+/** Returns whether a pair is at, or moving between, stops whose question the stage's judgements would answer. */
+export const isAskingAt = (
+  partner: Partner | undefined,
+  nowMicros: Micros,
+  isMoving: boolean,
+): boolean => {
+  const asking = partner?.prepared && WRITTEN_STOPS[partner.prepared.id].asking;
+  if (!asking || nowMicros < milliseconds(asking[0]) || nowMicros > milliseconds(asking[1]))
+    return false;
+  return tourOf(partner)?.stops.some(({ atMicros }) => isMoving || atMicros === nowMicros) === true;
+};

@@ -10,6 +10,8 @@ interface WrittenStops {
     readonly label: string;
     readonly intervention: Intervention;
   };
+  /** From a crash to the question about it, the stage hides the judgements that would answer it. */
+  readonly asking?: readonly [fromMillis: number, toMillis: number];
   /** Stands above the whole table. */
   readonly conclusion: string;
 }
@@ -62,7 +64,7 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
       ],
       [
         1_740,
-        'c1 waited 21 ms for x=tea, or 89 ms with synchronous replication. Next, n1 will crash before it copies x=milk. What will c1 be told?',
+        'c1 waited 21 ms for x=tea, or 89 ms with synchronous replication. Next, c1 writes milk, and n1 crashes before copying it. What will c1 be told?',
       ],
       [
         1_800,
@@ -85,9 +87,10 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
         'No. n1 restarts as a backup and copies n2’s log, which erases milk. With every server back, the synchronous cluster completes the write of cocoa.',
       ],
     ],
+    asking: [1_790, 2_390],
     repair: { ...RESTART, atMillis: 3_200 },
     conclusion:
-      'Asynchronous replication replies sooner, but a crash can lose an acknowledged write. Waiting for every backup prevents that, but one crash stops it.',
+      'Asynchronous replication replies sooner, but a crash can lose an acknowledged write. Synchronous replication loses none, but stops while a backup is down.',
   },
   'what-is-kept': {
     stops: [
@@ -146,8 +149,8 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
         'Each fallback keeps milk with a hint, which names the replica that it stands in for. What will become of milk when the network heals?',
       ],
       [
-        3_600,
-        'The network heals. The fallbacks deliver milk to the replicas and delete their own copies: this is hinted handoff. The strict cluster keeps tea.',
+        3_540,
+        'The network heals. The fallbacks deliver milk to those replicas and delete their own copies: this is hinted handoff. The strict cluster keeps tea.',
       ],
     ],
     repair: { ...HEAL, atMillis: 3_300 },
@@ -181,6 +184,7 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
         'n1 restarts and finds no commit record for this transaction, so it is aborted. Only now does two-phase commit release the locks.',
       ],
     ],
+    asking: [1_776, 1_778],
     repair: { ...RESTART, atMillis: 2_900 },
     conclusion:
       'For one more round trip, three-phase commit can decide after its coordinator crashes. It relies on timeouts, so in a partition the sides may disagree.',

@@ -10,7 +10,8 @@ import { storyPositionOf } from './story-state.ts';
 /** Returns whether a question is open, in which case the page hides conclusions that would answer it. */
 export const useIsAsking = (): boolean => {
   const question = useShownItemQuestion();
-  return useSession(({ run }) => {
+  return useSession(({ companion, run }) => {
+    if (companion) return companion.isAsking();
     if (question) return !question.isMarked;
     const place = run === null ? null : storyPositionOf(run);
     return place !== null && predictionsAt(place, {}).asked !== null;
@@ -60,7 +61,8 @@ const SET_UP_MICROS = 200_000;
 /** Returns whether a question is open or imminent, in which case the page hides availability labels. */
 export const useIsNearQuestion = (): boolean => {
   const question = useShownItemQuestion();
-  return useSession(({ run }) => {
+  return useSession(({ companion, run }) => {
+    if (companion) return companion.isAsking();
     if (question) return !question.isMarked;
     const position = run === null ? null : storyPositionOf(run);
     if (run === null || position === null || position.isOver) return false;

@@ -1,10 +1,13 @@
 // @vitest-environment happy-dom
+
 import { afterEach, expect, it } from 'vitest';
 import { formatCourse } from '../../../course/course-text.ts';
 import { listBuiltInLectures } from '../../../course/lecture/library.ts';
 import { describeOmitted } from '../../../course/lecture/omitted.ts';
 import { loadCourse } from '../../../course/load-course.ts';
+import { tourOf } from '../../../narration/pairs.ts';
 import { readView } from '../../../scenario/links/view.ts';
+import { partnerOf } from '../../../session/branches/branches.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { isSlideRequested, openSlide, slidesOf } from '../../../session/lecture/slides.ts';
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
@@ -58,6 +61,9 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
         state().run.scenario.captions.map(({ atMicros }) => atMicros),
         title,
       ).toEqual(expect.arrayContaining([state().run.nowMicros, end.atMicros]));
+    // A pair introduces its clusters before it asks.
+    const asking = tourOf(partnerOf(state().tree))?.stops.find(({ text }) => text.endsWith('?'));
+    if (asking) session.seekTo(asking.atMicros);
     const stop = findQuestion();
     if (stop) {
       session.seekTo(stop.atMicros);
