@@ -25,7 +25,7 @@ const step = { atMicros: 0, intervention: { kind: 'heal' } };
 const edited = { title: 'Mine', captions: [{ atMicros: 1, text: 'My caption.' }] };
 
 // Each row has a story's address, the link version, the checksum in its links, and that of its run.
-// If a story's run has to change, add the released scenario to retired-stories.json. Never edit a row.
+// Never edit a row.
 it.each(released)('opens released difference links to %s', async (row) => {
   const [address, version, of, runChecksum] = row.split(' ');
   // An earlier revision would add its former parameters to the story that is compared.

@@ -139,6 +139,29 @@ export const library = defineStories(
   1.9 s                                   "c1 finds the pen that it removed. To merge removals correctly, the cart must record them, as an observed-remove set does."
   highlight c1
   expect safe, no-lost-writes, dynamo/siblings-settled
+  afterwards "Next, see “Sloppy quorums need not overlap”. Quorate 1.0 told this story on other replicas, as “The shopping cart in letters”."
+
+  # cart-in-letters: The shopping cart in letters (opens 250 ms, ends 2.2 s)
+  The shopping cart anomaly as Quorate 1.0 showed it, on the key x and the replicas n1, n2 and n3.
+  with by-hand, c1 prefers n2, c2 prefers n4, c3 prefers n5
+  100 ms  c1 put x=bp to n1
+  200 ms  c2 get x to n3                  "The key x is a shopping cart that contains a book (b) and a pen (p). c1 has written it, and c2 reads it."
+  highlight c1, c2
+  300 ms  partition n1 n2 c1 | n3 n4 n5 c2 c3  "A network partition separates the two clients. Both can still update the cart."
+  400 ms  c1 put x=b to n1                "c1 removes the pen and writes a cart that contains only the book."
+  highlight c1, n1
+  500 ms  c2 put x=bpc to n3              "Concurrently, c2 adds a cup (c) to its copy of the cart, which still contains the pen."
+  highlight c2, n3
+  900 ms  heal                            "The partition heals. The two carts are concurrent versions, so the replicas will keep both."
+  1.6 s   c3 get x to n3                  "c3 reads the cart, which now has two siblings to reconcile."
+  highlight c3, n3
+  question "c3 merges the siblings without losing any added item. What is in the merged cart?" option 2
+  - "The book and the cup, without the pen" -> "Not quite. c3 cannot tell whether one client removed the pen or the other added it."
+  - "The book and the cup, with the pen" -> "Correct. The union keeps every item that is in either sibling, including the pen."
+  1.7 s   c3 put x=bcp to n3
+  1.9 s                                   "The removed pen has reappeared. To merge removals correctly, the cart must record them, as an observed-remove set does."
+  highlight n1, n2, n3
+  expect safe, no-lost-writes, dynamo/siblings-settled
 
   # sloppy-is-not-a-quorum: Sloppy quorums need not overlap (opens 90 ms, ends 1.5 s)
   R + W > N makes reads overlap writes only if both use the same N nodes.
