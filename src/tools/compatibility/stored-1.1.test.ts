@@ -1,4 +1,5 @@
 // Release 1.1.0 (017d2376) wrote these files and gave these results. Never regenerate them.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -7,22 +8,14 @@ import { readCourse } from '../../course/address.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { loadPair } from '../../narration/pairs/prepared.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { differenceBetween } from '../../scenario/links/difference.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { readView } from '../../scenario/links/view.ts';
 import { loadPreset } from '../../session/free-play/preset.ts';
-import { Run } from '../../sim/run/run.ts';
 import files from './released/files-017d2376.json';
 import { runs, systems, views } from './released/results-017d2376.json';
 import { runCommand } from './testing/command.ts';
-
-/** The scenario's checksum covers settings that a quiet run never uses, such as the clients' timeouts. */
-const pinOf = ({ protocol, scenario }) => {
-  const run = Run.start(protocol, scenario, { monitors: false });
-  run.advanceTo(5_000_000);
-  return `${differenceBetween(scenario, scenario).of} ${run.fingerprint()}`;
-};
+import { pinOf } from './testing/run-pin.ts';
 
 it.each(Object.entries(runs))('opens %s with the same setup and run', async (link, pins) => {
   const first = await (pins.length === 2
