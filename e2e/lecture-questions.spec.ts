@@ -1,0 +1,43 @@
+import { courseAddress } from '../src/course/address.ts';
+import { parseCourse } from '../src/course/course-text.ts';
+import { seriousAxeViolations } from './axe.ts';
+import { expect, test } from './fixtures.ts';
+import { openOffline } from './navigation.ts';
+
+test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
+
+const LECTURE = `# Course: Distances
+- zab/free-play?try=read-in-tokyo
+- primary-backup/free-play?try=wait-for-none-a-majority-or-all
+- raft/free-play?try=lose-one-of-two-regions
+`;
+
+const ITEMS = [
+  ['The old value', ['serves the read', /took \d+ ms and was stale/]],
+  ['Yes: every majority', ['c2 asks', 'was acknowledged', 'heals', /took \d+ ms and survived/]],
+  ['No: two of five', ['is committed', 'crashes', 'no leader', 'c2 asks', /took \d+ ms/]],
+] as const;
+
+test('an exported lecture asks, marks and runs the questions on regions by Page Down', async ({
+  page,
+}, info) => {
+  test.slow();
+  await page.goto(`./${courseAddress(parseCourse(LECTURE))}`);
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download as HTML' }).click();
+  await (await download).saveAs(info.outputPath('lecture.html'));
+  await openOffline(page, info.outputPath('lecture.html'));
+  const region = (name: string) => page.getByRole('region', { name, exact: true });
+  for (const [index, [option, captions]] of ITEMS.entries()) {
+    await expect(region('Question')).toBeVisible();
+    await expect(page.locator('[data-heading]')).toHaveCount(0);
+    await page.keyboard.press('PageDown');
+    await expect(region('Answer').locator('[data-correct="true"]')).toContainText(option);
+    if (index === 0) expect(await seriousAxeViolations(page)).toEqual([]);
+    for (const text of captions) {
+      await page.keyboard.press('PageDown');
+      await expect(region('Story').locator('[aria-busy="false"]')).toContainText(text);
+    }
+    await page.keyboard.press('PageDown');
+  }
+});
