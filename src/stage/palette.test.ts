@@ -51,3 +51,15 @@ it('keeps the hue of an initial value when a write would have the same', async (
   const { get } = paletteAt(run, 100);
   expect([get('x=100') === before, get('x=105') === before]).toEqual([true, false]);
 });
+
+it('gives rival sums different hues, which they keep when the other has gone', async () => {
+  const run = await play('crdt', [
+    '1 ms partition n1 c1',
+    '10 ms c1 add x 6 to n1',
+    '100 ms c2 add x 1 to n2',
+    '1 s c2 add x 1 to n2',
+  ]);
+  const [six, one] = ['x=6', 'x=1'].map(paletteAt(run, 900).get);
+  expect(new Set([six, one, undefined]).size).toBe(3);
+  expect([90, 2_000].map((millis) => paletteAt(run, millis).get('x=6'))).toEqual([six, six]);
+});

@@ -31,6 +31,13 @@ describe.each([
       expect(wcagContrast(epoch(number), colour(other)), other).toBeGreaterThanOrEqual(4.5);
   });
 
+  it('the colour of a busy server is readable, and differs from that of every value', () => {
+    for (const other of [...BACKGROUNDS, 'fill', 'on-epoch'])
+      expect(wcagContrast(colour('busy'), colour(other)), other).toBeGreaterThanOrEqual(4.5);
+    for (const number of EPOCHS)
+      expect(differenceEuclidean('oklab')(colour('busy'), epoch(number))).toBeGreaterThan(0.09);
+  });
+
   it.each(EPOCHS)('the hue of epoch %i is far from red and from the next one', (number) => {
     const degreesFrom = (other) => Math.abs(differenceHueNaive(oklch(epoch(number)), other));
     expect(degreesFrom({ h: 27 })).toBeGreaterThanOrEqual(35);

@@ -13,9 +13,9 @@ export const epochColour = (epoch: number | null): string => {
   return `var(--epoch-${HUES.at((Math.round(epoch) - 1) % HUES.length) ?? HUES[0]})`;
 };
 
-/** Returns the CSS colour of a node in a protocol without epochs: amber while busy, green when done. */
+/** Returns the CSS colour of a node in a protocol without epochs: yellow while busy, green when done. */
 export const toneColour = (tone: 'active' | 'done' | undefined): string =>
-  tone === undefined ? NEUTRAL : epochColour(tone === 'active' ? 3 : 1);
+  tone === 'active' ? 'var(--busy)' : epochColour(tone === 'done' ? 1 : null);
 
 /** Returns the colour of a node's epoch or, without one, of its leadership or tone. */
 export const nodeColour = ({

@@ -2,7 +2,7 @@ import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import type { SessionState } from '../../../session/state.ts';
 import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
 import { findMentions, type Mention } from '../../../session/view/mentions.ts';
-import { writtenHues } from '../../../session/view/write-hues.ts';
+import { valueHues } from '../../../session/view/value-hues.ts';
 import {
   chooseHue,
   cssColour,
@@ -23,7 +23,7 @@ export const paletteOf = (state: ShownRun): Palette => {
   const summary = clusterSummaryOf(state);
   return state.run && summary
     ? extendPalette(
-        { get: writtenHues(state.run, summary, chooseHue), taken: [] },
+        { get: valueHues(state.run, summary, chooseHue), taken: [] },
         summary.colouredValues,
       )
     : EMPTY_PALETTE;
