@@ -30,3 +30,18 @@ test('a stale read is tagged outside its card, and spoken', async ({ page }) => 
   );
   expect(await seriousAxeViolations(page)).toEqual([]);
 });
+
+test('a card that is too small for Write and Read has a button that offers both', async ({
+  page,
+}) => {
+  await openPaused(page, '#/raft/free-play?t=1');
+  await choose(page, 'Partition', /^Isolate the leader/);
+  const opener = nodeOf(page, 'c1').locator('[data-tool~="menu"]');
+  await expect(opener).toBeHidden();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await opener.click();
+  const menu = page.getByRole('toolbar', { name: 'Actions for c1' });
+  await expect(menu.getByRole('button', { name: /^Read/ })).toBeVisible();
+  await menu.getByRole('button', { name: /^Write/ }).click();
+  await expect(nodeOf(page, 'c1').locator('[data-reply]')).toBeVisible();
+});

@@ -6,9 +6,9 @@ import { useOwnSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { REQUEST_ICONS } from '../../ui/request-icons.ts';
 import styles from './ClientGlyph.module.css';
-import { TOOL_WIDTH } from './card-layout.ts';
+import { OPENER_RADIUS, TOOL_WIDTH } from './card-layout.ts';
 
-/** Write and Read in a card's corner. The keyboard reaches the same commands in the client's menu. */
+/** Write and Read in a card's corner. A small card has one button instead, whose click opens the client's menu, where the keyboard also finds them. */
 export const CardTools = memo(({ client }: { readonly client: NodeId }) => {
   const own = useOwnSession();
   const protocol = useSession(({ run }) => run?.protocol);
@@ -21,7 +21,9 @@ export const CardTools = memo(({ client }: { readonly client: NodeId }) => {
   const tools = useSession(
     useShallow(() => offered.filter(({ named }) => own.allowsRequest(client, named.kind))),
   );
-  return tools.map(({ named, purpose }, index) => (
+  const [first] = tools;
+  if (first === undefined) return null;
+  const buttons = tools.map(({ named, purpose }, index) => (
     // biome-ignore lint/a11y/noStaticElementInteractions: the client's menu has the same commands
     <g
       key={purpose}
@@ -38,4 +40,18 @@ export const CardTools = memo(({ client }: { readonly client: NodeId }) => {
       <path d={REQUEST_ICONS[purpose]} transform="translate(5 5)" />
     </g>
   ));
+  return (
+    <>
+      {buttons}
+      <g
+        className={styles['opener']}
+        transform="translate(-2 2)"
+        data-tool={`${client} menu`}
+        data-tip={`${tools.map(({ named }) => named.label).join(' or ')} from ${client}`}
+      >
+        <circle r={OPENER_RADIUS} />
+        <path d={REQUEST_ICONS[first.purpose]} transform="scale(0.75) translate(-8 -8)" />
+      </g>
+    </>
+  );
 });

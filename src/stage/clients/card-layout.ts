@@ -34,6 +34,8 @@ interface Line extends Point {
 
 /** The width of each button in a full card's upper right corner. */
 export const TOOL_WIDTH = 26;
+/** The radius of the button on a small card's corner. */
+export const OPENER_RADIUS = 10;
 
 /** For each form: its padding, its largest type, and the baselines of its value and status. */
 const FORMS = {
@@ -178,13 +180,13 @@ const statusChoices = (
 
 /** Returns the rest of the line on which a card has its client's name. */
 const headOf = (name: string, place: ClientPlacement, showsRegion: boolean): Line => {
-  const { form, width } = place;
+  const { width } = place;
   const start = cardFrameOf(place).name;
   const x = start.x + textWidth(name) + GAP;
   return {
     x,
     y: start.y,
-    room: width - x - (hasTools(place, showsRegion) ? 2 * TOOL_WIDTH : FORMS[form].padding),
+    room: width - x - (hasTools(place, showsRegion) ? 2 * TOOL_WIDTH : OPENER_RADIUS + 1),
   };
 };
 

@@ -41,13 +41,17 @@ describe.each([
   { name: 'a presented stage', size: { width: 590, height: 343 }, most: 7 },
   { name: 'half of a low stage', size: { width: 450, height: 380 }, most: 5 },
 ])('on $name', ({ size, most }) => {
-  it(`any split of up to ${most} servers has every node and heading apart, in its own rectangle`, () => {
+  it(`any split of up to ${most} servers has every node and heading apart, in its own rectangle, and a card on each flank`, () => {
     for (let count = 2; count <= most; count++)
       for (let few = 1; 2 * few <= count; few++) {
         const minority = ['n2', 'n3', 'n4', 'n5'].slice(0, few);
         const result = split(size, count, minority);
         expect(result, `${few} of ${count}`).not.toBeNull();
         const { areas, headings, layout } = result;
+        const flanks = [...layout.clients.values()].map(({ point }) => 2 * point.x < size.width);
+        // Six servers on the lowest stage leave room for legible cards on only one flank.
+        if (count !== 6 || size.height >= LOW.height)
+          expect(new Set(flanks).size, `flanks, ${few} of ${count}`).toBe(2);
         const taken = headings.flatMap(({ status, counts }) => [status, ...counts]);
         for (const id of layout.points.keys()) {
           const boxes = [layout.clients.get(id)?.box ?? serverParts(layout, id)].flat();
@@ -101,10 +105,15 @@ it.each([LOW, PHONE])('moves nothing when a side gets its first client at $width
   expect([...after].slice(0, -1)).toEqual([...before]);
 });
 
-it.each([3, 4])(
+it.each([
+  [3, LOW],
+  [4, LOW],
+  [3, PHONE],
+  [4, PHONE],
+])(
   'leaves room for identifiers in the discs when %i of a ring of 8 pointers are cut off',
-  (few) => {
-    const { metrics } = split(LOW, 8, ['n5', 'n6', 'n7', 'n8'].slice(-few), {
+  (few, size) => {
+    const { metrics } = split(size, 8, ['n5', 'n6', 'n7', 'n8'].slice(-few), {
       freedom: 'open',
     }).layout;
     expect(metrics.radius).toBeGreaterThanOrEqual(MIN_FOR_TWO_LINES);
