@@ -1,6 +1,7 @@
 import type { Diagram, Figure } from '../sim/protocol/figure.ts';
 import { countCellLinesInHall, countShortenedInHall, fitsInHall, PRESENTED_SCALE } from './fit.ts';
 import { orientGrid } from './grid.ts';
+import { layoutFigure } from './layout.ts';
 import type { Size } from './shapes.ts';
 
 /** The height of the row that turns the pages, in CSS pixels. */
@@ -53,4 +54,16 @@ export const paginateFigure = (whole: Figure, space: Size): readonly Figure[] =>
   return pack(figure.diagrams, (diagrams) => fits(bare(diagrams), page)).map((diagrams) =>
     fits({ ...figure, diagrams }, page) ? { ...figure, diagrams } : bare(diagrams),
   );
+};
+
+/** Gives a ring a page of its own if the space is too low for it and the tables below it. */
+export const paginateRing = (figure: Figure, space: Size): readonly Figure[] => {
+  const [ring, ...others] = figure.diagrams;
+  if (ring?.kind !== 'ring' || others.length === 0) return [figure];
+  return layoutFigure(figure, space).height <= space.height + 1
+    ? [figure]
+    : [
+        { ...figure, diagrams: [ring], notes: [] },
+        { ...figure, diagrams: others },
+      ];
 };

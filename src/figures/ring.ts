@@ -7,7 +7,9 @@ import { FONT, textWidth } from './text.ts';
 const POINT_HEIGHT = 24;
 /** The room for captions outside the circle. */
 const MARGIN = 32;
+const SIDE_MARGIN = 66;
 const MAX_RADIUS = 220;
+const MIN_FLAT_RADIUS = 24;
 
 /**
  * Returns each point's share of the way round. Points that would overlap are moved towards even spacing,
@@ -35,6 +37,38 @@ const towards = (from: Point, to: Point, distance: number): Point => {
   return { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
 };
 
+/** A circle or, in a low space, two half circles with straight lines between them. */
+interface Track {
+  readonly radius: number;
+  readonly straight: number;
+}
+
+/** Flattens a circle that is too high for its space, if the width allows a track that is at least as long. */
+const trackOf = (radius: number, space: Size): Track => {
+  const flat = Math.max(MIN_FLAT_RADIUS, space.height / 2 - MARGIN);
+  const straight = Math.min(space.width - 2 * (flat + SIDE_MARGIN), 2 * Math.PI * (radius - flat));
+  return flat < radius && straight >= Math.PI * (radius - flat)
+    ? { radius: flat, straight }
+    : { radius, straight: 0 };
+};
+
+/** Returns the place at a share of the way round a track, clockwise from the top, and the outward direction there. */
+const stationAt = ({ radius, straight }: Track, centre: Point, share: number) => {
+  const arc = Math.PI * radius;
+  // The left half is the right half, turned about the centre.
+  const sign = share % 1 < 0.5 ? 1 : -1;
+  const along = ((2 * share) % 1) * (straight + arc);
+  const angle = clamp(along - straight / 2, 0, arc) / radius;
+  const out = { x: sign * Math.sin(angle), y: -sign * Math.cos(angle) };
+  const offset = sign * Math.min(along, straight / 2, straight + arc - along);
+  return { out, place: { x: centre.x + offset + radius * out.x, y: centre.y + radius * out.y } };
+};
+
+const outlineOf = ({ radius, straight }: Track, { x, y }: Point): string => {
+  const turn = `a${radius} ${radius} 0 0 1 0`;
+  return `M${x + straight / 2} ${y - radius}${turn} ${2 * radius}h${-straight}${turn} ${-2 * radius}Z`;
+};
+
 /** Lays out a ring of identifiers. Arrows curve through its inside, so that none hides behind a point. */
 export const layoutRing = (ring: RingDiagram, space: Size): Layout => {
   const width = Math.max(28, ...ring.points.map(({ text }) => textWidth(text, FONT.normal) + 10));
@@ -44,18 +78,22 @@ export const layoutRing = (ring: RingDiagram, space: Size): Layout => {
     (ring.points.length * pitch) / (2 * Math.PI),
     Math.min(Math.min(space.width - 38, space.height) / 2 - MARGIN, MAX_RADIUS),
   );
-  const height = 2 * (radius + MARGIN);
-  const size = { width: Math.max(space.width, height + 38), height };
+  const shares = sharesOf(ring, pitch / (2 * Math.PI * radius));
+  const track = trackOf(radius, space);
+  const height = 2 * (track.radius + MARGIN);
+  const size = { width: Math.max(space.width, height + track.straight + 38), height };
   const centre = { x: size.width / 2, y: height / 2 };
-  const places = sharesOf(ring, pitch / (2 * Math.PI * radius)).map((share) => ({
-    x: centre.x + radius * Math.sin(2 * Math.PI * share),
-    y: centre.y - radius * Math.cos(2 * Math.PI * share),
-  }));
+  const stations = shares.map((share) => stationAt(track, centre, share));
+  const places = stations.map(({ place }) => place);
   const arrows = ring.arrows.flatMap(({ from, to, name, colour, isStrong }) => {
     const [start, end] = [places[from], places[to]];
     if (start === undefined || end === undefined || start === end) return [];
     const middle = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
-    const control = towards(middle, centre, Math.min(44, radius / 2));
+    const hub = {
+      ...centre,
+      x: clamp(middle.x, centre.x - track.straight / 2, centre.x + track.straight / 2),
+    };
+    const control = towards(middle, hub, Math.min(44, radius / 2));
     const tip = towards(end, control, width / 2 + 1);
     const [tail, neck] = [towards(start, control, width / 2), towards(tip, control, 6)];
     const strokeWidth = isStrong ? 2.8 : 1.3;
@@ -68,7 +106,7 @@ export const layoutRing = (ring: RingDiagram, space: Size): Layout => {
   const points = ring.points.flatMap((point, index) => {
     const place = places[index] ?? centre;
     const bounds = { ...place, width, height: POINT_HEIGHT };
-    const out = { x: (place.x - centre.x) / radius, y: (place.y - centre.y) / radius };
+    const out = stations[index]?.out ?? centre;
     const reach = (width + textWidth(point.caption, FONT.small)) / 2 + 6;
     return [
       // A plain backing keeps the circle from showing through.
@@ -77,6 +115,8 @@ export const layoutRing = (ring: RingDiagram, space: Size): Layout => {
       label(point.caption, place.x + reach * out.x, place.y + 24 * out.y),
     ];
   });
-  const circle = `M${centre.x} ${centre.y - radius}a${radius} ${radius} 0 1 0 0.01 0`;
-  return { ...size, shapes: [path(circle, TRACK, { strokeWidth: 2 }), ...arrows, ...points] };
+  return {
+    ...size,
+    shapes: [path(outlineOf(track, centre), TRACK, { strokeWidth: 2 }), ...arrows, ...points],
+  };
 };

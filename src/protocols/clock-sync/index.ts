@@ -23,6 +23,7 @@ import {
 import { diskForm, readDisk } from './teaching/initial-disk.ts';
 import { measureAnswers } from './teaching/questions.ts';
 import { copyPresentation } from './teaching/replicas.ts';
+import { route } from './teaching/route.ts';
 import { stories, storyWords } from './teaching/scenarios.ts';
 
 const withinDriftBound = (guarantee: Guarantee): Guarantee => ({
@@ -108,6 +109,7 @@ export const clockSync: Protocol = defineProtocol({
     describePart,
     narrate,
     whyNot,
+    route,
     topology: (cluster) => starTopology(cluster, ({ id }) => id === SOURCE),
     loadFigure: () => import('./teaching/figure.ts'),
   },

@@ -55,7 +55,12 @@ export const OWN_WORDS: Readonly<Record<string, Words>> = {
     'head and tail': 'the only server in the chain, which takes both writes and reads',
     configuration: 'a numbered order of the chain’s servers, which the master sets',
   },
+  chord: {
+    'not joined': 'it has an identifier, but is not a member of the ring',
+    'no successor': 'it has lost all of its successors, so it cannot forward a lookup',
+  },
   'clock-sync': {
+    drifting: 'its clock has had no correction for a whole poll interval',
     'time server': 'the server by whose clock the others set theirs',
     master: 'the server that averages all clocks, and tells each how to adjust',
   },

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseActions } from '../../narration/experiments/experiment.ts';
 import { chord } from '../../protocols/chord/index.ts';
+import { clockSync } from '../../protocols/clock-sync/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { swim } from '../../protocols/swim/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
@@ -50,4 +51,29 @@ it('shows where the Chord lookup on each side of a partition is stuck', () => {
     expect(label).toBe(`stuck at ${to}`);
     expect(run.world.node(to).state.context.successors).toEqual([]);
   }
+});
+
+it('traces the SWIM probe of the caption, although others have begun since', () => {
+  const run = storyRun(swim, '# (ends 2 s)\nwith nodes 5\n1 s partition n4 n5');
+  const events = [...run.records.between(0, run.eventCount)];
+  const requests = events.filter(
+    ({ kind, message }) => kind === 'deliver' && message.message.type === 'pingReq',
+  );
+  expect(new Set(requests.map(({ message }) => message.from)).size).toBeGreaterThan(1);
+  for (const { message } of requests) {
+    const [ping, request] = swim.route(events, { nodes: [], messages: [message] });
+    expect([ping.from, ping.to, request.from]).toEqual([
+      message.from,
+      message.message.probe.target,
+      message.from,
+    ]);
+  }
+});
+
+it('marks a clock’s lost poll until a later one arrives', () => {
+  const run = storyRun(clockSync, '# (ends 4 s)\nwith nodes 3\n1 s partition n3\n2500 ms heal');
+  const routeAt = (micros: number) =>
+    clockSync.route([...run.records].filter(({ atMicros }) => atMicros < micros));
+  expect(routeAt(2_400_000)).toEqual([{ from: 'n3', to: 'n1', kind: 'lost', label: 'POLL lost' }]);
+  expect(routeAt(4_000_000)).toEqual([]);
 });

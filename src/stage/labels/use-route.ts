@@ -1,23 +1,23 @@
 import { useMemo } from 'react';
 import { type SessionState, useSession } from '../../session/store.ts';
 import type { Hop } from '../../sim/protocol/topology.ts';
-import type { Box, Point } from '../layout/geometry.ts';
+import { type Box, boxAround, type Point } from '../layout/geometry.ts';
 import { laneBetween, laneUpTo } from '../links/lanes.ts';
 import type { MessageRoutes } from '../messages/message-pool.ts';
 import type { StageView } from '../stage-view.ts';
 import { stageViewOf } from '../use-stage.ts';
-import { type LabelRequest, placeLabels } from './place-labels.ts';
+import { type LabelRequest, placeLabels, WIDE_OFFSETS } from './place-labels.ts';
 
 const RECENT_EVENTS = 600;
-/** The fraction of its lane after which a lost message's arrow ends. */
-const LOST_SHARE = 0.42;
+/** The room round an arrow's tip that its label leaves visible. */
+const TIP_REACH = 8;
 
 interface DrawnHop extends LabelRequest, Pick<Hop, 'kind'> {
   readonly id: string;
   readonly centre: Point | undefined;
 }
 
-const routeOf = (run: SessionState['run']): readonly Hop[] => {
+const routeOf = ({ run, subject }: SessionState): readonly Hop[] => {
   if (run?.protocol.route === undefined) return [];
   const { eventCount, interventions, operations, records } = run;
   // A request that still waits keeps its route through later actions.
@@ -26,24 +26,26 @@ const routeOf = (run: SessionState['run']): readonly Hop[] => {
   );
   const lastAction = interventions.findLast(({ index }) => index < eventCount)?.index ?? 0;
   const start = Math.min(lastAction, waiting?.invokedByEvent ?? lastAction);
-  return run.protocol.route([
-    ...records.between(Math.max(start, eventCount - RECENT_EVENTS), eventCount),
-  ]);
+  return run.protocol.route(
+    [...records.between(Math.max(start, eventCount - RECENT_EVENTS), eventCount)],
+    subject,
+  );
 };
 
-const routes = new WeakMap<StageView, string>();
+const routes = new WeakMap<StageView, readonly [SessionState['subject'], route: string]>();
 
 const serialisedRouteOf = (state: SessionState): string => {
   const view = stageViewOf(state);
   if (view === null || state.pendingSeek !== null) return '[]';
-  const route = routes.get(view) ?? JSON.stringify(routeOf(state.run));
-  routes.set(view, route);
+  const known = routes.get(view);
+  const route = known?.[0] === state.subject ? known[1] : JSON.stringify(routeOf(state));
+  routes.set(view, [state.subject, route]);
   return route;
 };
 
 /** Returns the arrows and labels of the route that the protocol traces. */
 export const useRoute = (
-  { layout }: MessageRoutes,
+  { cutShare, layout }: MessageRoutes,
   obstacles: readonly Box[],
 ): readonly DrawnHop[] => {
   // Serialised, so that the labels are placed again only when the route changes.
@@ -52,15 +54,17 @@ export const useRoute = (
     const hops = (JSON.parse(serialised) as readonly Hop[]) // serialised just above
       .filter(({ from, to }) => from !== to && layout.points.has(from) && layout.points.has(to))
       .map(({ from, to, kind, label, isDeadEnd }, index) => {
-        const lane = laneBetween(layout, from, to);
+        const whole = laneBetween(layout, from, to);
+        const lane = kind === 'lost' ? laneUpTo(whole, cutShare(from, to)) : whole;
         return {
           id: `${index} ${from} ${to}`,
           kind: isDeadEnd ? 'lost' : kind,
           text: label,
-          lane: kind === 'lost' ? laneUpTo(lane, LOST_SHARE) : lane,
+          lane,
+          shape: boxAround(lane.end, TIP_REACH, TIP_REACH),
         };
       });
-    const centres = placeLabels(hops, obstacles, layout.size);
+    const centres = placeLabels(hops, obstacles, layout.size, WIDE_OFFSETS);
     return hops.map((hop) => ({ ...hop, centre: centres.get(hop) }));
-  }, [serialised, layout, obstacles]);
+  }, [serialised, cutShare, layout, obstacles]);
 };

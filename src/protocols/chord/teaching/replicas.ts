@@ -1,6 +1,9 @@
 import { defineCopies, plainHoldings, variableCopy } from '../../../kit/internal.ts';
 import { chordNode } from '../algorithm/node.ts';
 
+/** The stage's words for a server without a successor. */
+const UNLINKED_ROLES = { member: 'No successor', joining: undefined, outside: 'Not joined' };
+
 /** A member shows the keys that it believes it owns, which follow its predecessor. */
 export const copyPresentation = defineCopies(chordNode, {
   requestCopies: () => [],
@@ -10,6 +13,6 @@ export const copyPresentation = defineCopies(chordNode, {
         ? variableCopy('keys', `(${predecessor ?? '?'}, ${identifier}]`)
         : null,
     ),
-    role: role === 'member' && successors.length === 0 ? 'No successor' : undefined,
+    role: successors.length === 0 ? UNLINKED_ROLES[role] : undefined,
   }),
 });

@@ -11,7 +11,7 @@ import { formatMillis, formatOffset, formatReading } from '../algorithm/clock.ts
 import { clockNode } from '../algorithm/node.ts';
 import { isTimeServer, type Message, SOURCE } from '../algorithm/state.ts';
 import { cite, rules } from '../paper.ts';
-import { clockCopy } from './replicas.ts';
+import { clockCopy, isDrifting } from './replicas.ts';
 
 /** Describes a server by its last correction. Only the figure can show its true error. */
 export const describeNode: Protocol['describeNode'] = (state) => {
@@ -32,7 +32,7 @@ export const describeNode: Protocol['describeNode'] = (state) => {
   return nodeDescription({
     role: isMaster ? 'Master' : 'Server',
     leads: isMaster,
-    ...(role === 'synchronised' && { tone: 'done' }),
+    ...(role === 'synchronised' && !isDrifting(server) && { tone: 'done' }),
     belief: role === 'synchronised' ? 'believes it is synchronised' : 'is not synchronised yet',
     value,
     replica: undefined,

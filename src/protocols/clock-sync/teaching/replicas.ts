@@ -11,6 +11,10 @@ export const clockCopy = ({ lastCorrectionMicros, self }: Server): Copy => {
   return { ...statusCopy('clock', `moved ${offset}`), shortLabel: offset };
 };
 
+/** Returns whether a server has gone a whole poll interval without a correction. */
+export const isDrifting = ({ self, silentIntervals }: Server): boolean =>
+  self.id !== SOURCE && silentIntervals > 1;
+
 /** A server cannot know its error, so its chip is its last correction. The dial shows the true error. */
 export const copyPresentation = defineCopies(clockNode, {
   held: (server) => {
@@ -18,6 +22,7 @@ export const copyPresentation = defineCopies(clockNode, {
     const isSource = self.id === SOURCE;
     return {
       ...plainHoldings(clockCopy(server)),
+      role: isDrifting(server) ? 'Drifting' : undefined,
       instrument: {
         kind: 'clock',
         read: (hardwareMicros) => readClock(clock, hardwareMicros),

@@ -3,8 +3,11 @@ import type { Message } from '../algorithm/member.ts';
 
 const NAMES = { ping: 'PING', pingReq: 'PING-REQ', ack: 'ACK' } as const;
 
-/** Traces the latest indirect probe until its origin's next period: the direct ping, and the detour through one helper. */
-export const route: NonNullable<Protocol['route']> = (events) => {
+/**
+ * Traces an indirect probe: the direct ping, and the detour through one helper. It is the caption's probe, or else
+ * the latest by a server that the caption names, until that server's next period.
+ */
+export const route: NonNullable<Protocol['route']> = (events, subject) => {
   const steps = events.flatMap((event) => {
     if (event.kind !== 'deliver' && event.kind !== 'lost') return [];
     const { from, to, message } = event.message;
@@ -12,11 +15,23 @@ export const route: NonNullable<Protocol['route']> = (events) => {
     const { probe, type } = message as Message; // narrowed by `type`
     return { from, to, probe, type, isLost: event.kind === 'lost' };
   });
-  const request = steps.findLast(({ type }) => type === 'pingReq');
+  const { messages = [], nodes = [] } = subject ?? {};
+  const [narrated] = messages.flatMap(
+    ({ message }) => (message.type in NAMES ? (message as Message).probe : []), // narrowed by `type`
+  );
+  const origins = narrated ? [narrated.origin] : nodes;
+  const requests = steps.filter(
+    ({ probe, type }) => type === 'pingReq' && probe.period === (narrated ?? probe).period,
+  );
+  const [request] =
+    origins.length === 0
+      ? requests.slice(-1)
+      : origins.flatMap((id) => requests.findLast(({ probe }) => probe.origin === id) ?? []);
   if (request === undefined) return [];
   const { origin, period, target } = request.probe;
-  const own = steps.filter(({ probe }) => probe.origin === origin && probe.period >= period);
-  if (own.some(({ probe }) => probe.period > period)) return [];
+  const byOrigin = steps.filter(({ probe }) => probe.origin === origin);
+  if (!narrated && byOrigin.some(({ probe }) => probe.period > period)) return [];
+  const own = byOrigin.filter(({ probe }) => probe.period === period);
   const relayed = own.find(({ from, isLost, to }) => to === origin && from !== target && !isLost);
   const helper =
     relayed?.from ??
