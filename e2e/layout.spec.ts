@@ -359,41 +359,83 @@ for (const [hash, sideButton, most] of [
   });
 }
 
-for (const [width, height, keys] of [
-  [1440, 900, []],
-  [390, 844, []],
-  [1024, 768, ['p']],
-  [1024, 768, ['p', 'a']],
+/** Returns the places of the stage and the side view. */
+const picturesOf = async (page: Page) => {
+  await waitUntilSettled(page);
+  return Promise.all(
+    [stageOf(page), ...(await page.getByRole('tabpanel').all())].map((each) => each.boundingBox()),
+  );
+};
+
+for (const [width, height, query, keys] of [
+  [1366, 657, '', []],
+  [390, 844, '', []],
+  [900, 620, '?embed', []],
+  [1024, 768, '?present', []],
+  [1024, 768, '?present', ['a']],
 ] as const) {
-  test(`the stage and the figure keep their sizes through a question at ${width} × ${height} ${keys.join(' ')}`, async ({
+  test(`the stage and the figure keep their sizes through questions, feedback and the score at ${width} × ${height} ${query} ${keys}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await openLink(page, '#/raft/first-visit');
-    for (const key of keys) await page.keyboard.press(key);
-    if (keys.length > 0)
-      await expect(
-        page.getByRole('button', { name: 'Both', pressed: keys.length === 1 }),
-      ).toBeVisible();
+    await openLink(page, `${query}#/raft/figure-7`);
     await waitUntilSettled(page);
-    const size = await stageOf(page).boundingBox();
-    const figureBox = () =>
-      page
-        .getByRole('tabpanel')
-        .evaluateAll((panels) => panels.map(({ clientHeight }) => clientHeight));
-    const figure = await figureBox();
-    const question = page.getByRole('region', { name: 'Question' });
-    await jumpToNextStop(page);
-    await jumpToNextStop(page);
-    await expect(question).toBeInViewport({ ratio: 1 });
-    expect(await figureBox()).toEqual(figure);
-    expect(await stageOf(page).boundingBox()).toEqual(size);
-    await page.keyboard.press('1');
-    await jumpToNextStop(page);
-    await expect(page.getByRole('region', { name: 'Feedback' })).toBeVisible();
-    await expect.poll(() => stageOf(page).boundingBox()).toEqual(size);
+    for (const key of keys) await page.keyboard.press(key);
+    const pictures = await picturesOf(page);
+    const [stage] = pictures;
+    const seen = new Set<string>();
+    while (!seen.has('Your answers')) {
+      await jumpToNextStop(page);
+      expect(await picturesOf(page)).toEqual(pictures);
+      for (const name of ['Question', 'Feedback', 'Your answers']) {
+        const part = page.getByRole('region', { name });
+        if (!(await part.isVisible())) continue;
+        seen.add(name);
+        await expect(part).toBeInViewport({ ratio: 1 });
+        await expect
+          .poll(async () => (await part.boundingBox())?.y, name)
+          .toBeGreaterThanOrEqual(stage!.y + stage!.height);
+        if (name === 'Question') await page.keyboard.press('1');
+      }
+    }
+    expect(seen.size).toBe(3);
+    if (width > height) await page.getByRole('button', { name: 'Show answers' }).press('Enter');
+    await expect(
+      page.getByRole('region', { name: 'Your answers' }).getByRole('list'),
+    ).toBeVisible();
+    expect(await picturesOf(page)).toEqual(pictures);
   });
 }
+
+test('a caption of any length can be read, and does not move the stage', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openLink(page, parted);
+  const pictures = await picturesOf(page);
+  const caption = page.getByRole('region', { name: 'Story' }).locator('p').first();
+  for (const [sentences, scrolls] of [
+    [10, false],
+    [60, true],
+    [1, false],
+  ] as const) {
+    await caption.evaluate(
+      (text, count) =>
+        text.replaceChildren('The leader sends its log to a follower. '.repeat(count)),
+      sentences,
+    );
+    expect(await picturesOf(page)).toEqual(pictures);
+    const { y, height } = (await caption.boundingBox())!;
+    expect(y + height).toBeLessThan(pictures[0]!.y);
+    await expect(caption).toHaveJSProperty('tabIndex', scrolls ? 0 : -1);
+  }
+});
+
+test('the menu of views cuts no tab short in Present', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openLink(page, '?present#/chord/free-play?t=1');
+  await choose(page, 'All views', 'Messages');
+  await expect(page.getByRole('tab', { name: 'Messages' })).toBeInViewport({ ratio: 0.95 });
+  await expect(page.getByRole('tab').first()).toHaveCSS('opacity', '0');
+});
 
 test('a presentation has type of 20 px at 1024 × 768, and shows either picture alone', async ({
   page,

@@ -25,7 +25,7 @@ const stepOf = (key: string): number | null => {
 export const tabId = (panelId: string, id: string): string => `${panelId}-tab-${id}`;
 
 /** Scrolls a row that overflows until the tab is in view. */
-const reveal = (tab: HTMLElement | null): void => {
+export const revealTab = (tab: HTMLElement | null): void => {
   const row = tab?.parentElement;
   if (!tab || !row || row.scrollWidth <= row.clientWidth) return;
   const offset = tab.getBoundingClientRect().left - row.getBoundingClientRect().left;
@@ -63,7 +63,7 @@ export const TabList = <Id extends string>({
       {tabs.map(({ id, label: words }) => (
         <button
           key={id}
-          ref={id === active ? reveal : null}
+          ref={id === active ? revealTab : null}
           id={tabId(panelId, id)}
           type="button"
           role="tab"

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
-import { type Tab, TabList } from '../../../ui/TabList.tsx';
+import { revealTab, type Tab, TabList } from '../../../ui/TabList.tsx';
 import styles from './SideView.module.css';
 
 interface ViewTabsProps {
@@ -13,6 +13,9 @@ interface ViewTabsProps {
   readonly onChange: (id: string) => void;
 }
 
+/** A tab with this share in view has lost only padding. */
+const WHOLE_SHARE = 0.95;
+
 /** The side view's tabs, always in one row. */
 export const ViewTabs = ({ hasMenu, ...list }: ViewTabsProps) => {
   const row = useRef<HTMLDivElement>(null);
@@ -22,9 +25,24 @@ export const ViewTabs = ({ hasMenu, ...list }: ViewTabsProps) => {
     const { current } = row;
     const tabs = current?.firstElementChild;
     if (!current || !tabs || !hasMenu) return;
-    const observer = new ResizeObserver(() => setOverflows(tabs.scrollWidth > current.clientWidth));
-    for (const element of [current, ...tabs.children]) observer.observe(element);
-    return () => observer.disconnect();
+    const sizes = new ResizeObserver(() => {
+      setOverflows(tabs.scrollWidth > current.clientWidth);
+      // The menu takes its room from the tabs.
+      revealTab(tabs.querySelector('[aria-selected="true"]'));
+    });
+    const edges = new IntersectionObserver(
+      (entries) => {
+        for (const { intersectionRatio, target } of entries)
+          target.toggleAttribute('data-cut', intersectionRatio < WHOLE_SHARE);
+      },
+      { root: tabs, threshold: WHOLE_SHARE },
+    );
+    for (const element of [current, tabs, ...tabs.children]) sizes.observe(element);
+    for (const tab of tabs.children) edges.observe(tab);
+    return () => {
+      sizes.disconnect();
+      edges.disconnect();
+    };
   }, [hasMenu, list.tabs.length]);
   return (
     <div ref={row} className={styles['tabs']}>

@@ -1,0 +1,27 @@
+/** The ways to set a caption, from the largest type. The band's style sheet defines them. */
+const FITS = ['usual', 'smaller', 'tight', 'smallest', 'scrolling'] as const;
+
+/** A ref that keeps a caption in the largest type that fits its band, so that the stage below never moves. */
+export const fitCaption = (caption: HTMLElement | null): (() => void) | undefined => {
+  const band = caption?.closest('section');
+  if (!caption || !band) return undefined;
+  const fit = (): void => {
+    // At high zoom the band has no set height, and the page scrolls.
+    const room = Number.parseFloat(getComputedStyle(band).minHeight) || Number.POSITIVE_INFINITY;
+    for (const each of FITS) {
+      caption.dataset['fit'] = each;
+      if (caption.offsetHeight < room - 1 && band.offsetHeight <= room + 1) break;
+    }
+    if (caption.scrollHeight > room) caption.tabIndex = 0;
+    else caption.removeAttribute('tabindex');
+  };
+  const texts = new MutationObserver(fit);
+  texts.observe(band, { characterData: true, childList: true, subtree: true });
+  // Resizing an element within its own observer is reported as an error.
+  const sizes = new ResizeObserver(() => requestAnimationFrame(fit));
+  sizes.observe(caption);
+  return () => {
+    texts.disconnect();
+    sizes.disconnect();
+  };
+};
