@@ -37,8 +37,8 @@ export const BuiltInLectures = () => {
     <section className={frame['stack']} aria-label="Ready to give">
       <h2>Ready to give</h2>
       <p>
-        Each lecture is planned for twenty minutes. The class predicts every run, and then suggests
-        faults for you to try.
+        Each lecture is planned for 45 minutes, in four parts. Slides explain an idea, the class
+        predicts a run, and the run gives the answer.
       </p>
       <div className={frame['tiles']}>
         {lectures.map((course, index) => (
