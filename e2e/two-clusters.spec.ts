@@ -33,7 +33,7 @@ test('a second cluster repeats the actions, survives a reload and closes @gate',
 test('a prepared pair keeps its table in Present and on a phone', async ({ page }) => {
   await page.goto('./#/pair/who-answers?t=4.2');
   await expect(page.getByRole('region', { name: 'Story' })).toContainText(
-    'Multi-master returns milk, which is stale.',
+    'Multi-master returns milk, which is stale:',
   );
   await expect(stageOf(page)).toHaveCount(2);
   expect(await seriousAxeViolations(page)).toEqual([]);
