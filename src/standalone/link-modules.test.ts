@@ -1,13 +1,14 @@
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { createLinker, toClassicScript } from './link-modules.ts';
+import { createLinker, toClassicScript, withoutPreloads } from './link-modules.ts';
 
 it('links static imports once, and leaves dynamic ones for later', () => {
   const created: string[] = [];
   const link = createLinker(
     {
-      'a.js':
-        'import{b}from"./b.js";import"./b.js";load(()=>import(`./c-1.js`),__vite__mapDeps([0,12]))',
+      'a.js': withoutPreloads(
+        'const __vite__mapDeps=(i,d=["./c-1.js"])=>i.map(i=>d[i]);import{b}from"./b.js";import"./b.js";load(()=>import(`./c-1.js`),__vite__mapDeps([0,12]))',
+      ),
       'b.js': 'export const b="$&"',
     },
     (code) => `blob:${created.push(code)}`,

@@ -4,12 +4,17 @@ const DYNAMIC_IMPORT = /\bimport\(["`]\.\/([\w.-]+\.js)["`]\)/g;
 const STATIC_IMPORT = /\b(from|import)"\.\/([\w.-]+\.js)"/g;
 /** The files that Vite's helper would preload before a dynamic import. */
 const PRELOADS = /__vite__mapDeps\(\[[\d,]*\]\)/g;
+const PRELOAD_TABLE = /const __vite__mapDeps=[^;]*;/;
 
 const IMPORT_STATEMENT = /\bimport(?:\{([^{}]*)\}from)?"\.\/([\w.-]+\.js)"/g;
 const EXPORT_STATEMENT = /\bexport\{([^{}]*)\};?\s*$/;
 
 /** The global function through which linked modules import each other on demand. */
 export const IMPORT_FUNCTION = 'quorateImport';
+
+/** Removes a built module's lists of files to preload, which an exported page cannot fetch. */
+export const withoutPreloads = (code: string): string =>
+  code.replace(PRELOADS, '[]').replace(PRELOAD_TABLE, '');
 
 /**
  * Returns a function that gives a built module a URL of its own, with its imports rewritten to such URLs.
@@ -30,7 +35,6 @@ export const createLinker = (
     urls.set(name, null);
     const url = createUrl(
       code
-        .replace(PRELOADS, '[]')
         .replace(DYNAMIC_IMPORT, `${IMPORT_FUNCTION}("$1")`)
         .replace(STATIC_IMPORT, (_, keyword, imported) => `${keyword}"${link(imported)}"`),
     );
@@ -43,7 +47,6 @@ export const createLinker = (
 /** Rewrites a built module as a function that returns its exports. They are copied, so none may be reassigned later. */
 const toFunction = (code: string): string => {
   const body = code
-    .replace(PRELOADS, '[]')
     .replace(DYNAMIC_IMPORT, `${IMPORT_FUNCTION}("$1")`)
     .replace(
       IMPORT_STATEMENT,

@@ -10,6 +10,7 @@ import {
   type Payload,
   SLIDE_BLOCKS,
 } from '../../standalone/format.ts';
+import { withoutPreloads } from '../../standalone/link-modules.ts';
 import type { Opening } from '../../standalone/page.ts';
 import { escapeHtml } from './escape-html.ts';
 
@@ -77,7 +78,9 @@ export const exportHtml = async (source: ExportSource, opening: Opening): Promis
   const scripts = new Set([...scriptsOf(page, ids), ...workerModules]);
   const payload: Payload = {
     ...opening,
-    modules: Object.fromEntries(await readTexts(source, [...scripts])),
+    modules: Object.fromEntries(
+      (await readTexts(source, [...scripts])).map(([name, code]) => [name, withoutPreloads(code)]),
+    ),
     pageEntry: page.entry,
     workerEntry: worker.entry,
     workerModules,
