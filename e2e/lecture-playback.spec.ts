@@ -56,7 +56,13 @@ test(
     const note = async (selector: string): Promise<void> => {
       const element = page.locator(selector).first();
       await expect(element.locator('[aria-busy="true"]')).toHaveCount(0);
-      slides.push([item, selector, (await element.textContent()) ?? '']);
+      const text = (await element.textContent()) ?? '';
+      // The class has not sent the write.
+      slides.push([
+        item,
+        selector,
+        selector === CAPTION ? text.replace('Your write', 'The write') : text,
+      ]);
     };
     const rehearse = async (name: string | RegExp, selector = CAPTION): Promise<void> => {
       const element = page.locator(selector).first();

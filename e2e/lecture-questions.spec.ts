@@ -34,6 +34,8 @@ test('an exported lecture asks, marks and runs the questions on regions by Page 
     await page.keyboard.press('PageDown');
     await expect(region('Answer').locator('[data-correct="true"]')).toContainText(option);
     if (index === 0) expect(await seriousAxeViolations(page)).toEqual([]);
+    await region('Answer').getByRole('button').click();
+    await expect(page.getByRole('toolbar', { name: 'Tools' })).toBeVisible();
     for (const text of captions) {
       await page.keyboard.press('PageDown');
       await expect(region('Story').locator('[aria-busy="false"]')).toContainText(text);
