@@ -31,20 +31,6 @@ const OFFSETS: readonly (readonly [widths: number, heights: number])[] = [
   [0, 2.1],
 ];
 
-/** A route has few labels, in its own colours, so they may stand further from their arrows. */
-export const WIDE_OFFSETS: typeof OFFSETS = [
-  ...OFFSETS,
-  ...[0.6, 0.9, 1.2].flatMap((widths) =>
-    [0, 0.8, -0.8, 1.6, -1.6].flatMap(
-      (heights) =>
-        [
-          [widths, heights],
-          [-widths, heights],
-        ] as const,
-    ),
-  ),
-];
-
 /** Returns the box of a pill, with its width estimated for the stage's small bold type. */
 export const pillBox = ({ x, y }: Point, text: string): Box => {
   const half = textWidth(text) / 2 + PILL_PADDING;
@@ -64,7 +50,6 @@ export const placeLabels = <Request extends LabelRequest>(
   requests: readonly Request[],
   obstacles: readonly Box[],
   stage: Size,
-  offsets = OFFSETS,
 ): ReadonlyMap<Request, Point> => {
   const placed = new Map<Request, Point>();
   const taken = [...obstacles];
@@ -105,7 +90,7 @@ export const placeLabels = <Request extends LabelRequest>(
     const fan = requests
       .filter((request) => request.text === text)
       .sort((a, b) => Number(isLabelled(a)) - Number(isLabelled(b)));
-    for (const offset of offsets) {
+    for (const offset of OFFSETS) {
       if (!waiting.has(text)) break;
       for (const request of fan)
         for (const fraction of FRACTIONS) tryPlacing(request, fraction, offset);

@@ -7,6 +7,8 @@ import { swim } from '../../protocols/swim/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
+import { pillBox } from './place-labels.ts';
+import { placeRouteLabels } from './place-route-labels.ts';
 
 /** Returns the first route after some actions whose reply has reached the node that started it. */
 const routeAfter = (protocol: Protocol, actions: string) => {
@@ -76,4 +78,20 @@ it('marks a clock’s lost poll until a later one arrives', () => {
     clockSync.route([...run.records].filter(({ atMicros }) => atMicros < micros));
   expect(routeAt(2_400_000)).toEqual([{ from: 'n3', to: 'n1', kind: 'lost', label: 'POLL lost' }]);
   expect(routeAt(4_000_000)).toEqual([]);
+});
+
+it('keeps a label off its arrow, and on its sender’s side of a partition', () => {
+  const [start, control, end] = [120, 110, 100].map((y) => ({ x: 150, y }));
+  const boundary = { groups: [0, 1], line: [0, 300].map((x) => ({ x, y: 100 })) };
+  const sender = { left: 110, right: 190, top: 120, bottom: 180 };
+  const text = 'PING lost';
+  const [centre] = placeRouteLabels(
+    [{ text, lane: { start, control, end } }],
+    [sender],
+    [boundary],
+    { width: 300, height: 200 },
+  );
+  const { left, right, top } = pillBox(centre, text);
+  expect(top).toBeGreaterThan(100);
+  expect(right <= sender.left || left >= sender.right).toBe(true);
 });

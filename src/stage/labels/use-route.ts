@@ -1,18 +1,17 @@
 import { useMemo } from 'react';
 import { type SessionState, useSession } from '../../session/store.ts';
 import type { Hop } from '../../sim/protocol/topology.ts';
-import { type Box, boxAround, type Point } from '../layout/geometry.ts';
+import type { Box, Point } from '../layout/geometry.ts';
 import { laneBetween, laneUpTo } from '../links/lanes.ts';
 import type { MessageRoutes } from '../messages/message-pool.ts';
+import type { Boundary } from '../partitions/boundaries.ts';
 import type { StageView } from '../stage-view.ts';
 import { stageViewOf } from '../use-stage.ts';
-import { type LabelRequest, placeLabels, WIDE_OFFSETS } from './place-labels.ts';
+import { placeRouteLabels, type RouteArrow } from './place-route-labels.ts';
 
 const RECENT_EVENTS = 600;
-/** The room round an arrow's tip that its label leaves visible. */
-const TIP_REACH = 8;
 
-interface DrawnHop extends LabelRequest, Pick<Hop, 'kind'> {
+interface DrawnHop extends RouteArrow, Pick<Hop, 'kind'> {
   readonly id: string;
   readonly centre: Point | undefined;
 }
@@ -47,6 +46,7 @@ const serialisedRouteOf = (state: SessionState): string => {
 export const useRoute = (
   { cutShare, layout }: MessageRoutes,
   obstacles: readonly Box[],
+  boundaries: readonly Boundary[],
 ): readonly DrawnHop[] => {
   // Serialised, so that the labels are placed again only when the route changes.
   const serialised = useSession(serialisedRouteOf);
@@ -61,10 +61,10 @@ export const useRoute = (
           kind: isDeadEnd ? 'lost' : kind,
           text: label,
           lane,
-          shape: boxAround(lane.end, TIP_REACH, TIP_REACH),
+          anchor: isDeadEnd ? layout.points.get(to) : undefined,
         };
       });
-    const centres = placeLabels(hops, obstacles, layout.size, WIDE_OFFSETS);
-    return hops.map((hop) => ({ ...hop, centre: centres.get(hop) }));
-  }, [serialised, cutShare, layout, obstacles]);
+    const centres = placeRouteLabels(hops, obstacles, boundaries, layout.size);
+    return hops.map((hop, index) => ({ ...hop, centre: centres[index] }));
+  }, [serialised, cutShare, layout, obstacles, boundaries]);
 };

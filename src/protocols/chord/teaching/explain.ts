@@ -79,6 +79,12 @@ export const describePart: Protocol['describePart'] = (size, total, live = []) =
   const [end, ...others] = members.filter(
     ({ successors }) => !members.some(({ identifier }) => identifier === successors[0]),
   );
+  if (end?.successors.length === 0 && others.length === 0)
+    return {
+      able: 'partly',
+      text: `cannot route lookups past ${end.self.id}`,
+      brief: 'gap in ring',
+    };
   const where = end && others.length === 0 ? ` after ${end.self.id}` : '';
   return { able: 'partly', text: `has a gap in its ring${where}`, brief: 'gap in ring' };
 };

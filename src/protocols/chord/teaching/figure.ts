@@ -46,14 +46,24 @@ const followLookup = (input: FigureInput): { trail: Trail | null; isLatest: bool
   return { trail, isLatest };
 };
 
-const pointOf = ({ identifier, isDown, isLive, self }: Shown): RingDiagram['points'][number] => ({
-  position: identifier,
-  text: `${identifier}`,
-  caption: isDown ? `${self.id} down` : self.id,
-  nodes: [self.id],
-  style: isLive ? 'outlined' : 'dashed',
-  colour: isDown ? 'bad' : 'neutral',
-});
+const pointOf = ({
+  identifier,
+  isDown,
+  isLive,
+  role,
+  self,
+  successors,
+}: Shown): RingDiagram['points'][number] => {
+  const fault = isDown ? ' down' : role === 'member' && successors.length === 0 ? ' stuck' : '';
+  return {
+    position: identifier,
+    text: `${identifier}`,
+    caption: self.id + fault,
+    nodes: [self.id],
+    style: isLive ? 'outlined' : 'dashed',
+    colour: fault ? 'bad' : 'neutral',
+  };
+};
 
 const fingerGrid = (server: Server): GridDiagram => {
   const { identifier, self } = server;

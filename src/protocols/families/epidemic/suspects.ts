@@ -18,7 +18,7 @@ export const suspectHoldings = (
       : variableCopy(name, ids.join(' '), {
           place: slotPlace('suspects'),
           label: `${name} ${ids.length > 2 ? `${ids.length} peers` : ids.join(' ')}`,
-          shortLabel: `${ids.join(' ')}${colour === 'bad' ? '×' : '?'}`,
+          shortLabel: ids.map((id) => `${id}${colour === 'bad' ? '×' : '?'}`).join(' '),
           colour,
         });
   return suspects.length + failed.length === 0

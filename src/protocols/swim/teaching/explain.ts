@@ -5,18 +5,47 @@ import {
   formatCount,
   formatList,
   formatPreview,
+  formatServers,
+  inNodeOrder,
   type MessageStyle,
   messageDescriber,
   type NodeState,
   narrator,
   nodeDescription,
+  type Protocol,
   type WireMessage,
 } from '../../../kit/internal.ts';
-import { entryOf, formatUpdate, type Message, UPDATE_NAMES } from '../algorithm/member.ts';
+import {
+  entryOf,
+  formatUpdate,
+  type Message,
+  type Status,
+  UPDATE_NAMES,
+} from '../algorithm/member.ts';
 import { swimNode } from '../algorithm/node.ts';
 import { cite, rules } from '../paper.ts';
 import { withStatus } from './replicas.ts';
 import { route } from './route.ts';
+
+/** A side always keeps probing, so its heading says what it has concluded about the servers that it cannot reach. */
+const describePart: Protocol['describePart'] = (size, total, live = []) => {
+  const members = size < total ? live.map(swimNode.of) : [];
+  const own = new Set(members.map(({ self }) => self.id));
+  const listed = (status: Status) =>
+    inNodeOrder([...new Set(members.flatMap((member) => withStatus(member, status)))]).filter(
+      (id) => !own.has(id),
+    );
+  const failed = listed('failed');
+  if (failed.length > 0)
+    return {
+      able: true,
+      text: `has declared ${formatServers(failed)} failed`,
+      brief: `drops ${failed.length}`,
+    };
+  const suspects = listed('suspect');
+  const text = suspects.length > 0 ? `suspects ${formatServers(suspects)}` : 'keeps probing';
+  return { able: true, text, brief: 'probing' };
+};
 
 const describeNode = (state: NodeState) => {
   const member = swimNode.of(state);
@@ -122,7 +151,7 @@ export const presentation = {
   ringTimer: 'period',
   describeNode,
   describeMessage,
-  describePart: () => ({ text: 'keeps probing', brief: 'probing', able: true }),
+  describePart,
   narrate: narrator(rules, cite, {
     joinsNotes: true,
     onRestart: ({ incarnation }) => ({

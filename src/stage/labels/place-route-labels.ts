@@ -1,0 +1,89 @@
+import {
+  type Box,
+  boxAround,
+  boxesOverlap,
+  cornersOf,
+  distanceToBox,
+  firstIntersection,
+  growBox,
+  insideBox,
+  type Lane,
+  moveBox,
+  type Point,
+  type Size,
+} from '../layout/geometry.ts';
+import { laneX, laneY } from '../links/lanes.ts';
+import type { Boundary } from '../partitions/boundaries.ts';
+import { pillBox } from './place-labels.ts';
+
+/** An arrow of a route, and the point that its label should be near, if not its middle. */
+export interface RouteArrow {
+  readonly text: string;
+  readonly lane: Lane;
+  readonly anchor: Point | undefined;
+}
+
+const STEP = { x: 8, y: 4 };
+const MAX_STEPS = 16;
+const STEPS = Array.from({ length: 2 * MAX_STEPS + 1 }, (_, index) => index - MAX_STEPS);
+/** The fractions of each arrow that labels leave visible, and by how much. */
+const VISIBLE = { shares: [0.25, 0.5, 0.75, 1], margin: 4 };
+/** A label would rather be this much further away than on or beyond a partition's boundary. */
+const BOUNDARY_COST = 60;
+/** Another arrow may be this much nearer to a label than its own, as the reply on the same link is. */
+const MAX_LEAD = 16;
+/** Among places that are equally near, a label takes the most central. */
+const CENTRE_WEIGHT = 0.2;
+
+const pointOn = (lane: Lane, share: number): Point => ({
+  x: laneX(lane, share),
+  y: laneY(lane, share),
+});
+
+/** Returns the centre of each arrow's label: the nearest free place, on its sender's side if possible. */
+export const placeRouteLabels = (
+  arrows: readonly RouteArrow[],
+  obstacles: readonly Box[],
+  boundaries: readonly Boundary[],
+  { width, height }: Size,
+): readonly (Point | undefined)[] => {
+  const stage = { left: 0, top: 0, right: width, bottom: height };
+  const middles = arrows.map(({ lane }) => pointOn(lane, 0.5));
+  const taken = [
+    ...obstacles,
+    ...arrows.flatMap(({ lane }) =>
+      VISIBLE.shares.map((share) =>
+        boxAround(pointOn(lane, share), VISIBLE.margin, VISIBLE.margin),
+      ),
+    ),
+  ];
+  return arrows.map(({ lane, text, anchor = pointOn(lane, 0.5) }, index) => {
+    const centred = pillBox(anchor, text);
+    const reach = growBox(centred, MAX_STEPS * STEP.x);
+    const nearby = taken.filter((box) => boxesOverlap(box, reach));
+    const isBeyond = (corner: Point): boolean =>
+      boundaries.some(({ line }) => firstIntersection(lane.start, corner, line) !== null);
+    let best: Point | undefined;
+    let least = Number.POSITIVE_INFINITY;
+    for (const column of STEPS)
+      for (const row of STEPS) {
+        const [x, y] = [column * STEP.x, row * STEP.y];
+        const box = moveBox(centred, { x, y });
+        const away = distanceToBox(anchor, box) + CENTRE_WEIGHT * Math.hypot(x, y);
+        if (away >= least || !insideBox(box, stage) || nearby.some((it) => boxesOverlap(box, it)))
+          continue;
+        // Much nearer to another arrow, it would be read as that one's.
+        const own = distanceToBox(anchor, box);
+        if (
+          middles.some(
+            (middle, other) => other !== index && distanceToBox(middle, box) < own - MAX_LEAD,
+          )
+        )
+          continue;
+        const cost = away + (cornersOf(growBox(box, 1)).some(isBeyond) ? BOUNDARY_COST : 0);
+        if (cost < least) [best, least] = [{ x: anchor.x + x, y: anchor.y + y }, cost];
+      }
+    if (best) taken.push(pillBox(best, text));
+    return best;
+  });
+};
