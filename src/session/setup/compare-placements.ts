@@ -6,7 +6,7 @@ import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
-import { regionNameOf } from '../../sim/scenario/regions.ts';
+import { isPlaced, regionNameOf } from '../../sim/scenario/regions.ts';
 
 /** The line below the caption has room for the latest requests only. */
 const MAX_REQUESTS = 2;
@@ -42,6 +42,8 @@ export function* compareWaits(
   [before, after]: readonly [Cluster, Cluster],
   [oldMicros, freshMicros]: readonly [Micros, Micros],
 ): Task<readonly string[]> {
+  // Only placed links have no jitter, so that a difference in time comes from the change.
+  if (!isPlaced(before.scenario) && !isPlaced(after.scenario)) return [];
   const { operations: earlier } = yield* runUntil(before, oldMicros);
   const { operations } = yield* runUntil(after, freshMicros);
   return operations
