@@ -6,6 +6,7 @@ import { formatNames, summariseReplicas } from '../../session/text/replica-summa
 import { MAX_SLOTS } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { shownTags } from '../clients/shown-tags.ts';
 import { readInstruments } from '../instruments/readings.ts';
 import { describeQuorums, type QuorumPicture } from '../quorums/quorum-picture.ts';
@@ -42,6 +43,14 @@ const describeRoles = ({ labels, nodes, protocol }: StageView): readonly string[
     return [id, epoch === null ? name : `${name} in ${protocol.epochWord} ${epoch}`] as const;
   });
   return limited(listByLabel(roles), 'roles');
+};
+
+const describeRegions = ({ scenario }: Run, { members }: StageView): readonly string[] => {
+  const regions = [...members.servers, ...members.clients].map((id) => {
+    const region = regionNameOf(scenario.regions, id);
+    return [id, region ? `In ${region}` : ''] as const;
+  });
+  return limited(listByLabel(regions), 'regions');
 };
 
 const describeFailures = ({ labels, nodes }: StageView): readonly string[] => {
@@ -154,7 +163,7 @@ const describeWaiting = (
 };
 
 /**
- * Returns the stage's text alternative, one line for each topic: roles, failures, the network, values,
+ * Returns the stage's text alternative, one line for each topic: roles, regions, failures, the network, values,
  * replicas, quorums, clients' cards and waiting. Like the drawing, it can hide the conclusions that would answer a question.
  */
 export const describeStage = (
@@ -167,6 +176,7 @@ export const describeStage = (
   const comparison = hidesConclusions ? null : compareForTags(run, servers);
   return [
     describeRoles(view),
+    describeRegions(run, view),
     describeFailures(view),
     describeNetwork(view, hidesConclusions),
     describeValues(view),

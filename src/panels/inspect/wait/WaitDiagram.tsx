@@ -51,6 +51,7 @@ export const WaitDiagram = ({
       layoutWait(wait, axis, { width: size.width / scale, height: size.height / scale }, colour),
     [wait, axis, size, scale, colour],
   );
+  const regions = wait.nodes.flatMap(({ id, region }) => (region ? `${id} in ${region}` : []));
   return (
     <>
       {!isText && (
@@ -80,6 +81,11 @@ export const WaitDiagram = ({
           </li>
         ))}
       </ol>
+      {regions.length > 0 && (
+        <p className={isText ? undefined : 'unseen'}>
+          <Prose text={`Regions: ${regions.join(', ')}.`} />
+        </p>
+      )}
     </>
   );
 };

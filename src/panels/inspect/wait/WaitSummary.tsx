@@ -9,11 +9,12 @@ interface WaitSummaryProps {
   readonly wait: RequestWait;
   /** The CSS colour of the critical path. */
   readonly colour?: string;
+  readonly isSpoken?: boolean;
 }
 
 /** The sentence that divides a wait, with each time in the colour of its part of the bar, and what the reply followed. */
-export const WaitSummary = ({ colour = cssColour('accent'), wait }: WaitSummaryProps) => (
-  <p className={styles['summary']}>
+export const WaitSummary = ({ colour = cssColour('accent'), isSpoken, wait }: WaitSummaryProps) => (
+  <p className={styles['summary']} data-spoken={isSpoken || undefined}>
     {describeParts(wait).map(({ kind, time, words }, index, { length }) => {
       const fill = partFill(kind, colour);
       return (

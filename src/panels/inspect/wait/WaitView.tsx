@@ -1,9 +1,10 @@
-import { useMemo, useState } from 'react';
+import { type MouseEventHandler, useMemo, useState } from 'react';
 import { taskText } from '../../../narration/text.ts';
 import { describeWait, type RequestWait } from '../../../narration/waits.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { useIsAsking } from '../../../session/story/use-is-asking.ts';
 import { shownWaitOf, waitColourOf } from '../../../session/view/shown-wait.ts';
+import { LATEST_WAIT } from '../../../session/view/wait-tab.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { cssColour } from '../../../ui/epoch.ts';
 import { handlersFor } from '../../common/figure-handlers.ts';
@@ -15,9 +16,11 @@ import { WaitSummary } from './WaitSummary.tsx';
 import { waitAxisOf } from './wait-axis.ts';
 
 const Explanation = ({
+  isSpoken,
   isText,
   wait,
 }: {
+  readonly isSpoken: boolean;
   readonly isText: boolean;
   readonly wait: RequestWait;
 }) => {
@@ -28,13 +31,13 @@ const Explanation = ({
   return (
     <>
       <WaitDiagram wait={wait} axis={axis} colour={colour} isText={isText} handlers={handlers} />
-      <WaitSummary wait={wait} colour={colour} />
+      <WaitSummary wait={wait} colour={colour} isSpoken={isSpoken} />
     </>
   );
 };
 
 /** What one request waited for, in place of the Messages tab's diagram. It is withheld while a question is open. */
-export const WaitView = () => {
+export const WaitView = ({ onClose }: { readonly onClose: MouseEventHandler }) => {
   const session = useOwnSession();
   const [isText, setIsText] = useState(false);
   const isAsking = useIsAsking();
@@ -42,25 +45,28 @@ export const WaitView = () => {
   // A waiting client's time also passes between events.
   useSession(({ mode, run }) => mode === 'paused' && run?.nowMicros);
   const wait = isAsking ? null : shownWaitOf(session.store.getState());
+  // During Play, a running count or a stream of requests would drown the captions.
+  const isPaused = useSession(({ mode }) => mode === 'paused');
+  const followsLatest = useSession(({ sideView }) => sideView === LATEST_WAIT);
+  const isSpoken = wait !== null && (isPaused || (!followsLatest && wait.status !== 'waiting'));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <section className={styles['view']} aria-label="What the client waited for" tabIndex={0}>
       <div className={styles['header']}>
-        <p data-tip={wait ? `The request to ${taskText(wait.request.operation)}` : undefined}>
+        <h2
+          data-spoken={isSpoken || undefined}
+          data-tip={wait ? `The request to ${taskText(wait.request.operation)}` : undefined}
+        >
           <Prose text={wait ? describeWait(wait).title : 'What the client waited for'} />
-        </p>
+        </h2>
         <Button look="link" disabled={wait === null} onClick={() => setIsText(!isText)}>
           {isText ? 'As picture' : 'As text'}
         </Button>
-        <Button
-          look="link"
-          tip="All recent messages in order, not to scale"
-          onClick={() => session.chooseSideView('messages')}
-        >
+        <Button look="link" tip="All recent messages in order, not to scale" onClick={onClose}>
           By step
         </Button>
       </div>
-      {wait && <Explanation wait={wait} isText={isText} />}
+      {wait && <Explanation wait={wait} isSpoken={isSpoken} isText={isText} />}
       {!wait && !isSeeking && (
         <p>
           {isAsking

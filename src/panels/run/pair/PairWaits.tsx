@@ -59,6 +59,8 @@ export const PairWaits = ({
       className={styles['waits']}
       aria-label="What the client waited for"
       data-waits
+      // While this code loads, the focus moves on to the main button.
+      data-takes-focus
       tabIndex={-1}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;

@@ -27,12 +27,14 @@ export const WorldMap = ({ placement, onMove }: WorldMapProps) => {
   const map = useRef<HTMLDivElement>(null);
   const [selected, setSelected] = useState<WorldRegion>('virginia');
   const [pressed, setPressed] = useState<NodeId>();
+  const [moved, setMoved] = useState<NodeId>();
   const ids = Object.keys(placement);
   const held = ids.find((id) => id === pressed);
   const choose = (region: WorldRegion | undefined, id: NodeId | undefined): void => {
     setPressed(undefined);
     if (region === undefined) return;
     setSelected(region);
+    setMoved(id);
     if (id) onMove(id, region);
   };
   return (
@@ -74,7 +76,9 @@ export const WorldMap = ({ placement, onMove }: WorldMapProps) => {
         ))}
       </div>
       <p className={styles['hint']} aria-live="polite">
-        {hintFor(held, selected, ids.length > 0)}
+        {moved && !held && placement[moved] === selected
+          ? `${moved} is now in ${formatRegion(selected)}. Round trips are from there.`
+          : hintFor(held, selected, ids.length > 0)}
       </p>
     </>
   );
