@@ -20,6 +20,7 @@ test('the map moves a client by keyboard and by dragging, and its write is timed
   await button('c1 in Virginia').press('Enter');
   await button('Move c1 to Tokyo').press('Enter');
   await expectWait(/write takes 1[23]\d ms instead of/);
+  await expect(map).toContainText('c1 is now in Tokyo.');
   await button('c1 in Tokyo').dragTo(button(/^Sydney/));
   await expectWait(/write takes 23\d ms instead of/);
   await page.keyboard.press('Escape');
@@ -27,4 +28,39 @@ test('the map moves a client by keyboard and by dragging, and its write is timed
   await expect(captionOf(page)).toContainText('n3');
   await choose(page, 'Partition', /^Cut off Virginia/);
   await expect(buttonOf(page, 'Heal')).toBeEnabled();
+});
+
+test('the README’s write around the world keeps its times, diagram and map in Present and an embed', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPaused(page, '#/raft/free-play?t=1');
+  await buttonOf(page, /^Write x=1/).click();
+  await nextUntil(page, /^Your write x=1 is committed/);
+  await buttonOf(page, /^Setup:/).click();
+  await buttonOf(page, 'Around the world').click();
+  await expect(page.getByText(/takes 301 ms/)).toBeVisible();
+  await buttonOf(page, 'c1 in Virginia').dragTo(buttonOf(page, /^Tokyo/));
+  const change = page.getByText(/takes 129 ms instead of 301 ms/);
+  await expect(change).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.locator('[data-tool="c1 wait"]').click();
+  await expect(page).toHaveURL(/tab=wait/);
+  await expect(page.locator('[data-stage-description]')).toContainText('In Tokyo: n3, c1 and c2.');
+
+  const { hash } = new URL(page.url());
+  for (const [mode, width, height] of [
+    ['present', 1280, 720],
+    ['embed', 800, 600],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await page.goto(`./?${mode}${hash}`);
+    await expect(change).toBeVisible();
+    await expect(page.getByRole('region', { name: 'What the client waited for' })).toContainText(
+      'n5 in Dublin',
+    );
+    await expect(page.getByRole('tab', { selected: true })).toBeInViewport({ ratio: 0.9 });
+    await buttonOf(page, /^Setup:/).click();
+    await expect(buttonOf(page, /^Sydney/)).toBeInViewport({ ratio: 0.9 });
+  }
 });
