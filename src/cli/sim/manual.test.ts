@@ -11,15 +11,18 @@ const example = (page: string, heading: string, language: string): string =>
     .split(`\`\`\`${language}\n`)[1]!
     .split('\n```')[0]!;
 
-it('the story in the manual prints the lines shown there', async () => {
+it.each([
+  ['cli', 'sim', []],
+  ['stories', 'Around the world', ['--waits']],
+])('the story in %s.md under “%s” prints the lines shown there', async (page, heading, flags) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-manual-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'story.txt');
-  writeFileSync(file, example('cli', 'sim', 'story'));
+  writeFileSync(file, example(page, heading, 'story'));
   const output: string[] = [];
   const write = (text: string) => output.push(...text.split('\n'));
-  expect(await simCommand([file], { write, writeError: write })).toBe(0);
-  expect(output).toEqual(expect.arrayContaining(example('cli', 'sim', 'text').split('\n')));
+  expect(await simCommand([file, ...flags], { write, writeError: write })).toBe(0);
+  expect(output).toEqual(expect.arrayContaining(example(page, heading, 'text').split('\n')));
 });
 
 it('the history in the manual is not linearizable', () => {

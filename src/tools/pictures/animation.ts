@@ -78,7 +78,7 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
     await choose(page, /^Put the leader in a minority/);
     await playUntil(/(wins|leads) term/);
     await write('c1', 'cocoa');
-    await playUntil(/is committed/);
+    await playUntil(/is committed|succeeds/);
     await write('c2', 'milk');
     await playUntil(/diverged|conflict/);
     await capture(READING_MILLIS);

@@ -44,6 +44,20 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     }
     await fieldOf(page).blur();
   },
+  async world(page) {
+    await open(page, '#/raft/free-play?t=1');
+    await step(page, /^Write/, /asks n3/);
+    await step(page, 'Result', /is committed/);
+    await press(page, /^Setup:/);
+    await press(page, 'Around the world');
+    await page.getByText('takes 301 ms').first().waitFor();
+    await press(page, 'c1 in Virginia');
+    await press(page, /^Move c1 to Tokyo/);
+    await buttonOf(page, 'c1 in Tokyo').press('Escape');
+    await page.getByRole('button', { name: /^129 ms: show the wait/ }).dispatchEvent('click');
+    await page.getByRole('img', { name: /^c1 waited/ }).waitFor();
+    await buttonOf(page, /^Setup:/).blur();
+  },
   async pair(page) {
     await open(page, '#/pair/who-answers?t=4.2');
     await captionOf(page).filter({ hasText: /stale/ }).waitFor();
