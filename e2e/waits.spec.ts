@@ -1,6 +1,7 @@
 import { seriousAxeViolations } from './axe.ts';
 import { nodeOf, openLink, openPaused } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
+import { waitUntilSettled } from './settled.ts';
 import { speechOf } from './speech.ts';
 
 const VIEW = { name: 'What the client waited for' };
@@ -51,9 +52,10 @@ test('an open question hides every time', async ({ page }) => {
 test('a pair’s diagrams take the focus even if they load late, and give it back', async ({
   page,
 }) => {
-  await openLink(page, '#/pair/who-answers?t=4.2');
+  await page.goto('./#/pair/who-answers?t=4.2');
   const row = page.getByRole('button', { name: /^c2 writes cocoa/ });
   await row.focus();
+  await waitUntilSettled(page);
   let release: () => void;
   const released = new Promise<void>((resolve) => {
     release = resolve;
