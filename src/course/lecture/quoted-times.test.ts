@@ -26,7 +26,7 @@ const formatLatency = ({ completedAtMicros, invokedAtMicros }) =>
   `${Math.round((completedAtMicros - invokedAtMicros) / 1_000)} ms`;
 
 const formatRoundTrip = (from, to) =>
-  from === to ? 'local' : `${roundTripMicros(from.toLowerCase(), to.toLowerCase()) / 1_000} ms`;
+  `${roundTripMicros(from.toLowerCase(), to.toLowerCase()) / 1_000} ms`;
 
 const expectRow = (...cells) => expect(lecture).toContain(`| ${cells.join(' | ')} |`);
 
@@ -34,11 +34,13 @@ it('quotes the round trips that the runs use', () => {
   for (const [from, ...regions] of [
     ['Virginia', 'California', 'Dublin', 'Tokyo', 'Pune'],
     ['Tokyo', 'California', 'Pune', 'Virginia', 'Dublin'],
-    ['California', 'California', 'Pune', 'Virginia', 'Dublin'],
   ]) {
     expectRow('Round trip', ...regions);
     expectRow(`From ${from}`, ...regions.map((to) => formatRoundTrip(from, to)));
   }
+  expect(lecture).toContain(
+    `California, a round trip of ${formatRoundTrip('Dublin', 'California')}`,
+  );
 });
 
 it.each([

@@ -27,6 +27,7 @@ export const SLOW_TESTS = [
   'src/scenario/schedules/conventions.test.ts',
   'src/course/built-in.test.ts',
   'src/course/export/openings.test.ts',
+  'src/course/lecture/quoted-times.test.ts',
   'src/course/lecture/slide-block.test.ts',
   'src/course/challenges/library.test.ts',
   'src/course/checks/checks.test.ts',

@@ -136,7 +136,7 @@ export const library = defineStories(
   - "The book and the cup, with the pen" -> "Correct. The union keeps every item that is in either sibling, including the pen."
   1.7 s   c3 put cart=book+cup+pen to n4
   1.8 s   c1 get cart to n2
-  1.9 s                                   "c1 finds the pen that it removed. To merge removals correctly, the cart must record them, as an observed-remove set does."
+  1.9 s                                   "c3 has written the union of the carts, so c1 finds the pen that it removed. To merge removals correctly, the cart must record them."
   highlight c1
   expect safe, no-lost-writes, dynamo/siblings-settled
   afterwards "Next, see “Sloppy quorums need not overlap”. Quorate 1.0 told this story on other replicas, as “The shopping cart in letters”."

@@ -75,7 +75,7 @@ const leaderCrash =
         'fault',
       );
     return may(
-      `The ${lacking} servers that lack the entry are a majority, so they can choose a ${leader} without hearing of it. It survives only if the next ${leader} has it or learns of it. Both results are safe, because the client had no reply.`,
+      `The ${lacking} servers that lack the entry are a majority, so they can choose a ${leader} without hearing of it. It survives only if the next ${leader}’s log includes it. Both results are safe, because the client had no reply.`,
       ...electionPhases,
     );
   };
