@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { copiesInFlight, nextWrite } from '../narration/cluster.ts';
+import { copiesInFlight, nextWrite, requestCopies } from '../narration/cluster.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.ts';
 import { colouredValue, colourOfCopy } from '../session/view/cluster-summary.ts';
@@ -59,6 +59,8 @@ export const tests: SharedTests = (protocol) => {
     run.advanceTo(opensAtMicros);
     const look = watchColours(run);
     const clients = scenario.clients.map((_, index) => `c${index + 1}`);
+    const first = nextWrite(run);
+    let colouredCount = 0;
     for (const [index, value] of WORDS.entries()) {
       if (index === 9)
         run.intervene({ kind: 'partition', groups: [['n1', ...clients.slice(0, 1)]] });
@@ -70,9 +72,11 @@ export const tests: SharedTests = (protocol) => {
         run.intervene({ kind: 'operation', client: pick(draw(7, index), clients), operation });
       for (let frame = 0; frame < FRAMES_PER_WRITE; frame++) {
         run.advanceTo(run.nowMicros + FRAME_MICROS);
-        look();
+        colouredCount += look().size;
       }
     }
+    if (protocol.colours !== 'epoch' && first && requestCopies(protocol, first).length > 0)
+      expect(colouredCount).toBeGreaterThan(0);
     run.seekTo(run.nowMicros - 5 * FRAMES_PER_WRITE * FRAME_MICROS);
     const linked = Run.start(protocol, run.scenario, { monitors: false });
     linked.seekTo(run.nowMicros);
