@@ -137,7 +137,8 @@ test('a message picked on the stage is lit alone, and what has faded can still b
         })
         ?.getAttribute('data-node') ?? '',
   );
-  await nodeOf(page, uncovered).click();
+  // The middle of a client's card is its time, which opens the request's diagram.
+  await nodeOf(page, uncovered).getByText(uncovered, { exact: true }).click({ force: true });
   await expect(nodeOf(page, uncovered)).toHaveAttribute('data-selected', 'true');
   await expect.poll(() => faded(page)).toEqual([]);
 });

@@ -106,7 +106,7 @@ test('Print waits until the key steps of every figure are drawn, and adds the an
   await expect(page.locator('body')).toHaveAttribute('data-blank', '0', { timeout: 60_000 });
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByText(/\(d\) n5 overwrites x=a/)).toBeVisible();
-  await expect(page.getByText(/\(e\) n1 has crashed and n5 starts an election/)).toBeVisible();
+  await expect(page.getByText(/\(e\) n1 committed x=c, and with it x=a/)).toBeVisible();
   await expect(page.getByText('n5 gets only its own vote.')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Answers' })).toBeVisible();
   await expect(page.getByRole('switch')).toHaveCount(0);

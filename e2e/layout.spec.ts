@@ -498,6 +498,7 @@ test('the labels of a presented timeline do not overlap', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await openLink(page, '?present#/raft/first-visit?t=2.9');
   await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await page.getByRole('button', { name: 'Close the answer' }).click();
   const labels = page.locator('[data-timeline-mark] span');
   await expect(labels.nth(3)).toBeVisible();
   const smallestGap = () =>

@@ -64,7 +64,8 @@ const pressNext = (): void => {
 export const walkStory = (protocol: Protocol, { id, scenario }: LibraryScenario): StoryWalk => {
   const { theRun } = session.playback;
   const stopCount = stopsOf(scenario.captions).length;
-  session.open(protocol, scenario, firstStopMicros(scenario) ?? 0);
+  // A copy has none of the commentary that an earlier test has cached.
+  session.open(protocol, { ...scenario }, firstStopMicros(scenario) ?? 0);
   const forward: Visit[] = [];
   const views = [viewOf(theRun())];
   for (let at = storyPositionOf(theRun()); at?.isOver === false; at = storyPositionOf(theRun())) {
