@@ -29,7 +29,8 @@ export const checkLink = async (run: Run, seen: readonly Stop[]): Promise<void> 
     (stop) =>
       (read.length > 0 || !stepOf(stop).phase || (seen[0] && stepOf(seen[0]).phase)) &&
       read.push(stop),
-    decoded.scenario,
+    // A link without parameters has the protocol's defaults, not those of free play.
+    { parameters: {}, ...decoded.scenario },
     Math.max(0, (seen[0]?.atMicros ?? 0) - 1),
   );
   for (let presses = 0; presses <= seen.length && reader.run().nowMicros < run.nowMicros; presses++)
