@@ -156,23 +156,25 @@ export const adaptExperiment = (
   scenario: Scenario,
 ): AdaptedExperiment | null => {
   const label = labelExperiment(scenario, experiment);
-  const differences = differencesOf(protocol, scenario, ownSetupOf(protocol, experiment));
+  const own = ownSetupOf(protocol, experiment);
+  const differences = differencesOf(protocol, scenario, own);
   if (differences.length === 0) {
     const run = setUpExperiment(protocol, experiment);
     run.annotate(label);
     return { experiment, run };
   }
-  if (differences.some((each) => isRequired(experiment, each))) return null;
   const clients = scenario.clients
     .filter(({ byHand }) => !byHand)
     .map(({ workload, ...client }) => client);
   try {
-    return adaptByRole(
-      protocol,
-      experiment,
-      changeSetup(protocol, { ...setupOf(scenario), ...label }, { clients }),
-      differences,
-    );
+    const setup = changeSetup(protocol, { ...setupOf(scenario), ...label }, { clients });
+    // A client that was added during the run has a region, but does not make it another placement.
+    const isMoved = differencesOf(protocol, setup, own).some(({ id }) => id === 'regions');
+    if (
+      differences.some((each) => isRequired(experiment, each) && (each.id !== 'regions' || isMoved))
+    )
+      return null;
+    return adaptByRole(protocol, experiment, setup, differences);
   } catch (error) {
     if (error instanceof InvariantError || error instanceof ScenarioError) return null;
     throw error;

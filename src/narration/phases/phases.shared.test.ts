@@ -99,7 +99,7 @@ export const tests: SharedTests = async (protocol, runs) => {
   if (protocol.regionsParameter === undefined)
     randomSearch(
       'claims only what is true in a random placement',
-      { count: 1, cost: 30 },
+      { count: 1, cost: 30, regressions: regressionSeedsOf(protocol, 'placedWalks') },
       async (seeds) => {
         for (const seed of seeds) await checkWalk(seed, false, drawPlacement(protocol, seed));
       },

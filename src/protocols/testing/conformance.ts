@@ -16,6 +16,7 @@ export type SeededSearch =
   | 'settledFates'
   | 'usualWalks'
   | 'drawnWalks'
+  | 'placedWalks'
   | 'hastyWalks'
   | 'splits'
   | 'identity'

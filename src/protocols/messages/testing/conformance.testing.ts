@@ -1,4 +1,7 @@
 import type { Conformance } from '../../testing/conformance.ts';
 
 /** Adjustments to the shared protocol tests. There are no clients to serve. */
-export const conformance: Conformance = { answersWithoutProgress: true };
+export const conformance: Conformance = {
+  answersWithoutProgress: true,
+  regressionSeeds: { placedWalks: [615_703_314] },
+};
