@@ -11,7 +11,7 @@ export const worldExperiment: FreePlayExperiment<Server> = {
   prediction: {
     question: 'n1 waited for two backups. Does x=tea survive the loss of Virginia?',
     options: [
-      'No: only the primary’s copy counts',
+      'Yes: all four backups had to store it',
       'Yes: every majority includes a copy',
       'No: the other two backups may lack it',
     ],

@@ -126,7 +126,7 @@ export const worldExperiments: readonly FreePlayExperiment<Server>[] = [
       question: 'Virginia is about to fail. Can Dublin then commit a write?',
       options: [
         'No: two of five are not a majority',
-        'Yes: both running servers agree',
+        'No: Dublin has no copy of the old log',
         'Yes: Dublin has the whole log',
       ],
       correctIndex: 0,
