@@ -92,6 +92,7 @@ export const SLOW_TESTS = [
   'src/stage/instruments/',
   'src/story/round-trip.test.ts',
   'src/tools/compatibility/results.test.ts',
+  'src/tools/compatibility/stored-1.2.test.ts',
   'src/tools/compatibility/types.test.ts',
   'src/tools/tooling/plain-pages/',
   'src/tools/compatibility/compatibility.test.ts',
