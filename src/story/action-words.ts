@@ -143,7 +143,17 @@ const readHeal = (reader: Reader, context: ActionContext): readonly Intervention
 
 /** The syntax of every kind of action. */
 const words: { readonly [Kind in InterventionKind]: ActionSyntax<Kind> } = {
-  kill: toNode('crash', (node) => ({ kind: 'kill', node })),
+  kill: {
+    print: ({ destroys, node }) => ({
+      verb: destroys ? 'destroy' : 'crash',
+      to: hyphenateSelector(node),
+      how: '',
+    }),
+    verbs: {
+      ...toNode<'kill'>('crash', (node) => ({ kind: 'kill', node })).verbs,
+      ...toNode<'kill'>('destroy', (node) => ({ kind: 'kill', node, destroys: true })).verbs,
+    },
+  },
   restart: toNode('restart', (node) => ({ kind: 'restart', node })),
   pause: toNode('pause', (node) => ({ kind: 'pause', node })),
   resume: toNode('resume', (node) => ({ kind: 'resume', node })),
@@ -354,6 +364,7 @@ const synonyms: Readonly<Record<string, string>> = {
   kill: 'crash',
   fail: 'crash',
   killed: 'crash',
+  destroyed: 'destroy',
   restarted: 'restart',
   paused: 'pause',
   isolated: 'isolate',

@@ -164,7 +164,10 @@ const regions = fc.record({
 const interventions: {
   readonly [Kind in InterventionKind]: fc.Arbitrary<Extract<Intervention, { readonly kind: Kind }>>;
 } = {
-  kill: fc.record({ kind: fc.constant('kill'), node: someNode }),
+  kill: fc.record(
+    { kind: fc.constant('kill'), node: someNode, destroys: fc.constant(true) },
+    { requiredKeys: ['kind', 'node'] },
+  ),
   restart: fc.record({ kind: fc.constant('restart'), node: someNode }),
   pause: fc.record({ kind: fc.constant('pause'), node: someNode }),
   resume: fc.record({ kind: fc.constant('resume'), node: someNode }),

@@ -34,8 +34,11 @@ export type VariableValue = string | number | boolean | null;
 
 /** A fault or other action that a user or script applies to the cluster. */
 export type Intervention =
-  /** Crashes a node. It loses its volatile state and any disk writes in progress. */
-  | { readonly kind: 'kill'; readonly node: NodeId }
+  /**
+   * Crashes a node. It loses its volatile state and any disk writes in progress. With `destroys`,
+   * it also loses its disk and never restarts. Messages that have left it still arrive.
+   */
+  | { readonly kind: 'kill'; readonly node: NodeId; readonly destroys?: true }
   | { readonly kind: 'restart'; readonly node: NodeId }
   /** Suspends the node without losing state. Messages and timers wait for it. */
   | { readonly kind: 'pause'; readonly node: NodeId }
@@ -157,6 +160,8 @@ export interface InterventionParts {
   readonly behaviour: string | null;
   /** The targets of Byzantine behaviour; all nodes by default. */
   readonly deceived: readonly NodeId[] | undefined;
+  /** Whether a crash also destroys the disk. */
+  readonly destruction: true | undefined;
 }
 
 export type InterventionPart = keyof InterventionParts;
@@ -189,7 +194,7 @@ interface InterventionFacts<Kind extends InterventionKind> {
 export const interventionFacts: {
   readonly [Kind in InterventionKind]: InterventionFacts<Kind>;
 } = {
-  kill: { parts: { node: 'server' }, effect: 'harm', weight: 1 },
+  kill: { parts: { node: 'server', destroys: 'destruction' }, effect: 'harm', weight: 1 },
   restart: { parts: { node: 'server' }, effect: 'repair', weight: 1 },
   pause: { parts: { node: 'server' }, effect: 'harm', weight: 2 },
   resume: { parts: { node: 'server' }, effect: 'repair', weight: 1 },
@@ -237,6 +242,12 @@ export const interventionFacts: {
     weight: 3,
   },
 };
+
+/** Whether an intervention destroys its node. */
+export const isDestruction = (action: Intervention): action is Destruction =>
+  action.kind === 'kill' && action.destroys === true;
+
+type Destruction = InterventionOf<'kill'> & { readonly destroys: true };
 
 /** All kinds of interventions. */
 export const interventionKinds = Object.keys(interventionFacts) as readonly InterventionKind[]; // The type above requires every key.
@@ -300,6 +311,7 @@ export const withNodes = (
       case 'clockShift':
       case 'delay':
       case 'behaviour':
+      case 'destruction':
         continue;
     }
     if (changed[name] === null) return null;

@@ -1,5 +1,5 @@
 import { ScenarioError, type ScenarioProblem } from '../scenario/errors.ts';
-import type { Intervention } from '../scenario/intervention.ts';
+import { type Intervention, isDestruction } from '../scenario/intervention.ts';
 import { applyIntervention, type InterventionResult } from './interventions.ts';
 import type { Resolved } from './selectors.ts';
 import { getNode, type PlacedEntry, type WorldState } from './state.ts';
@@ -27,7 +27,9 @@ const unmatchedReason = ({ met }: Resolved): string => {
 const redundancyOf = (world: WorldState, intervention: Intervention): string | null => {
   if (!('node' in intervention)) return null;
   const { kind, node } = intervention;
-  const status = getNode(world, node)?.status;
+  const { isDestroyed, status } = getNode(world, node) ?? {};
+  if (isDestroyed && kind !== 'removeNode') return `${node} has been destroyed.`;
+  if (isDestruction(intervention)) return null;
   if (['kill', 'pause', 'processEvent', 'corrupt'].includes(kind) && status === 'down')
     return `${node} has already crashed.`;
   if (kind === 'pause' && status === 'paused') return `${node} is already paused.`;

@@ -107,6 +107,15 @@ describe('a disk', () => {
     expect(storedBy(run, 'n1')).toBeUndefined();
   });
 
+  it('is gone once its node is destroyed, which never restarts', () => {
+    const destroyed = at(14_000, { kind: 'kill', node: 'n1', destroys: true });
+    const restarted = at(15_000, { kind: 'restart', node: 'n1' });
+    for (const before of [[], [at(13_000, { kind: 'kill', node: 'n1' })]]) {
+      const { world } = played([put(0), ...before, destroyed, restarted], 20_000);
+      expect(world.node('n1')).toMatchObject({ status: 'down', durable: null, isDestroyed: true });
+    }
+  });
+
   it('can be wiped while its node is down, and only then', () => {
     const killed = at(13_000, { kind: 'kill', node: 'n1' });
     const wiped = played(

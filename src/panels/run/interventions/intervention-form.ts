@@ -430,6 +430,11 @@ const partForms: { readonly [Part in InterventionPart]: PartForm<InterventionPar
       return those.map((id) => nodeCalled(id, around)).find(isWrong) ?? those;
     },
   },
+  destruction: {
+    fields: (name) => [{ name, label: 'Disk', choices: listed(['kept', 'destroyed']) }],
+    valuesOf: (destroys, name) => ({ [name]: destroys ? 'destroyed' : 'kept' }),
+    read: (name, values) => typed(values, name) === 'destroyed' || undefined,
+  },
 };
 
 /** Lists an intervention's fields, except its time. */

@@ -32,7 +32,11 @@ interface InterventionLook<Kind extends InterventionKind> {
 export const interventionLabels: {
   readonly [Kind in InterventionKind]: InterventionLook<Kind>;
 } = {
-  kill: { icon: X, choice: 'crash', label: ({ node }) => `crash ${node}` },
+  kill: {
+    icon: X,
+    choice: 'crash',
+    label: ({ destroys, node }) => `${destroys ? 'destroy' : 'crash'} ${node}`,
+  },
   restart: { icon: Power, choice: 'restart', label: ({ node }) => `restart ${node}` },
   pause: { icon: Pause, choice: 'pause', label: ({ node }) => `pause ${node}` },
   resume: { icon: Play, choice: 'resume', label: ({ node }) => `resume ${node}` },
