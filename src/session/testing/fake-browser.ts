@@ -52,6 +52,10 @@ export const fakeBrowser = (hash: string) => {
     entries,
     writes: () => writes,
     back: () => go(-1),
+    /** Simulates a click on the address bar. */
+    blur: () => {
+      for (const listener of listeners.get('blur') ?? []) listener();
+    },
     /** Simulates pasting a hash into the address bar. */
     enter: (next: string) => {
       entries.splice(place + 1, entries.length, next);
