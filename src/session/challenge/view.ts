@@ -86,13 +86,13 @@ export const createAttemptView = (attempt: Attempt, isAnimated: boolean): Sessio
       );
     },
     draft: () => attempt.refuse(USE_THE_LIST),
-    frame(elapsedMillis) {
+    frame(elapsedMillis, strain) {
       const { fromMicros, toMicros, progress } = animation;
       if (progress < 1) {
         animation.progress = Math.min(1, progress + elapsedMillis / ANIMATION_MILLIS);
         view.seekTo(fromMicros + (toMicros - fromMicros) * animation.progress);
       }
-      view.frame(elapsedMillis);
+      view.frame(elapsedMillis, strain);
     },
   };
 };

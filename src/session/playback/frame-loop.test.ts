@@ -34,5 +34,23 @@ it('does not jump after one late frame, and keeps its pace on a slow device', ()
   const stop = startFrameLoop({ frame, isBusy: () => true, stores: [] });
   for (const millis of [0, 16, 516, 532, 612, 692, 772]) request.mock.lastCall[0](millis);
   stop();
-  expect(frame.mock.calls.flat().slice(1)).toEqual([16, 40, 16, 40, 80, 80]);
+  expect(frame.mock.calls.map(([millis]) => millis).slice(1)).toEqual([16, 40, 16, 40, 80, 80]);
+});
+
+it('reports the strain of late frames only during Play', () => {
+  const request = vi.fn();
+  vi.stubGlobal('requestAnimationFrame', request);
+  const levels = [false, true].map((isPlaying) => {
+    const frame = vi.fn();
+    const stop = startFrameLoop({
+      frame,
+      isBusy: () => true,
+      isPlaying: () => isPlaying,
+      stores: [],
+    });
+    for (let index = 0; index < 40; index++) request.mock.lastCall[0](100 * index);
+    stop();
+    return frame.mock.lastCall[1].level;
+  });
+  expect(levels).toEqual(['none', 'slow']);
 });
