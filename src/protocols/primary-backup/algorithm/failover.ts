@@ -118,6 +118,7 @@ export const castVote = (node: Node, { from, message }: EventOf<PrimaryBackup, '
       ownEpoch,
       ownIndex,
     });
+  else note(node, 'refuse-old-epoch', { from, epoch, newer: state.epoch });
 };
 
 /** Whether a reply grants a vote in this epoch that has not been counted. */

@@ -225,6 +225,12 @@ export const note = defineNotes({
     values: compareLogs,
     callout: 'Its log is newer',
   },
+  'refuse-old-epoch': {
+    section: electionSection,
+    text: ({ epoch, from, newer }: Superseded & From) =>
+      `refuses to vote for ${from} in epoch ${epoch}, because it is already in epoch ${newer}`,
+    values: ({ epoch, newer }: Superseded) => `${epoch} ≤ ${newer}`,
+  },
   'await-votes': { values: formatVotes },
   'win-election': {
     quorum: ['vote'],

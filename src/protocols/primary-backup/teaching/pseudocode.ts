@@ -133,7 +133,7 @@ on PRE-VOTE-REPLY(e, yes) at a backup, if preVotes ≠ ∅  @on preVoteReply  @i
     broadcast REQUEST-VOTE(epoch, last entry); restart the timer
 
 on REQUEST-VOTE(e, last)  @on stand  @if failover=election  @fields e=epoch
-  if e ≤ epoch then reply VOTE(epoch, no); return
+  if e ≤ epoch then reply VOTE(epoch, no); return  @note refuse-old-epoch
   epoch := e; if it is the primary then stepDown()
   become a backup
   if (last.epoch, last.index) < its own last entry then  @note refuse-vote  @rule primary-backup/most-complete-backup

@@ -57,6 +57,7 @@ export const noteChecks: NoteChecks<Server, Message> = {
   appointed: newEpoch,
   'take-over': ({ after, before }) => [before.primary, after.epoch],
   'refuse-vote': sender,
+  'refuse-old-epoch': ({ before, from, message }) => [from, message?.epoch, before.epoch],
   'win-election': ({ after: { epoch, order }, inbox }) => [
     'wins',
     epoch,
