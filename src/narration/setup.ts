@@ -24,6 +24,7 @@ export {
   variantsOf,
 } from './setup/modes.ts';
 export { formatParameter, formatParameterValue } from './setup/parameter-text.ts';
+export { firstLeaderOf, placeScenario } from './setup/place-scenario.ts';
 export {
   findReadyPlacement,
   isNewPlacement,

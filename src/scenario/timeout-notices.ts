@@ -18,7 +18,7 @@ interface ShortTimeout {
   readonly notice: string;
 }
 
-/** Returns how many times slower a scenario's round trip is than free play's, and at least 1. A latency tail is ignored. */
+/** Returns how many times slower a round trip between a scenario's servers is than free play's, and at least 1. A latency tail is ignored. */
 export const slownessOf = (protocol: Protocol, scenario: Scenario): number => {
   if (protocol.scenarios.length === 0) return 1;
   const tripOf = (each: Scenario): Micros =>
@@ -26,12 +26,28 @@ export const slownessOf = (protocol: Protocol, scenario: Scenario): number => {
   return Math.max(1, tripOf(scenario) / Math.max(1, tripOf(freePlayOf(protocol).scenario)));
 };
 
+/** Regions that are not placed count with all their links. */
+const withClientLinks = ({ regions, ...scenario }: Scenario): Scenario => ({
+  ...scenario,
+  ...(regions && { regions: { names: regions.names, latencyMicros: regions.latencyMicros } }),
+});
+
+/** Like `slownessOf`, but the links to clients count too. */
+export const clientSlownessOf = (protocol: Protocol, scenario: Scenario): number =>
+  slownessOf(protocol, withClientLinks(scenario));
+
 const shortForNetwork = (protocol: Protocol, scenario: Scenario): readonly ShortTimeout[] => {
   const tripMicros = slowestRoundTripMicros(scenario, []);
   // No timeout is long enough for a latency tail.
   if (!Number.isFinite(tripMicros)) return [];
-  const warn = (label: string, name: string, micros: Micros, advice: string): ShortTimeout => {
-    const values = `is ${formatDuration(micros)}, but a round trip can take ${formatDuration(tripMicros)}.`;
+  const warn = (
+    label: string,
+    name: string,
+    micros: Micros,
+    advice: string,
+    slowestMicros = tripMicros,
+  ): ShortTimeout => {
+    const values = `is ${formatDuration(micros)}, but a round trip can take ${formatDuration(slowestMicros)}.`;
     return { fact: `“${label}” ${values}`, notice: `${label} (${name}) ${values} ${advice}` };
   };
   const servers = protocol.parameters.flatMap((parameter) => {
@@ -51,14 +67,15 @@ const shortForNetwork = (protocol: Protocol, scenario: Scenario): readonly Short
       `Raise it well above ${formatDuration(neededMicros)}, or ${risk}.`,
     );
   });
-  const slowness = slownessOf(protocol, scenario);
+  const slowness = clientSlownessOf(protocol, scenario);
   if (slowness < SLOW_FACTOR || scenario.clients.length === 0) return servers;
   const { timeoutMicros } = clientSettingsOf(protocol, scenario);
   const usualMicros = clientSettingsOf(protocol, freePlayOf(protocol).scenario).timeoutMicros;
-  if (timeoutMicros >= Math.min(CLIENT_ROUND_TRIPS * tripMicros, slowness * usualMicros))
+  const clientTripMicros = slowestRoundTripMicros(withClientLinks(scenario), []);
+  if (timeoutMicros >= Math.min(CLIENT_ROUND_TRIPS * clientTripMicros, slowness * usualMicros))
     return servers;
   const risk = 'A request can need several, so its client may give up first.';
-  return [...servers, warn('Client timeout', 'timeout', timeoutMicros, risk)];
+  return [...servers, warn('Client timeout', 'timeout', timeoutMicros, risk, clientTripMicros)];
 };
 
 /** Returns the timeouts of servers and clients that are too short for a scenario's other parameters or its network. */

@@ -9,7 +9,7 @@ import { differencesOf } from '../setup/differences.ts';
 import { sizesOf } from '../setup/modes.ts';
 import type { ScenarioChanges } from '../setup/rebase.ts';
 import { isSetupEntry, setParameters, setupOf } from '../setup/setup.ts';
-import { timeoutScaleOf } from '../setup/timeouts.ts';
+import { clientScaleOf, timeoutScaleOf } from '../setup/timeouts.ts';
 import { type Cluster, canShareNames, type Ranking, rankServers } from './counterparts.ts';
 import { usualParametersOf } from './designs.ts';
 import { allowedAttempts, partnerSetup } from './partner.ts';
@@ -55,7 +55,10 @@ const patienceOf = ({ protocol, scenario }: Cluster): number => {
 };
 
 const sharePatience = (first: Cluster, second: Cluster): ScenarioChanges => {
-  const scale = isPlaced(first.scenario) ? timeoutScaleOf(first.protocol, first.scenario) : 1;
+  const { protocol, scenario } = first;
+  const scale = isPlaced(scenario)
+    ? clientScaleOf(protocol, scenario, timeoutScaleOf(protocol, scenario))
+    : 1;
   if (
     (scale === 1 && !isUsual(first, 'clientSettings')) ||
     [PATIENCE_MICROS, patienceOf(second)].includes(patienceOf(first) / scale)

@@ -10,7 +10,13 @@ import { clientSettingsOf, parametersOf, serverIds } from '../../sim/world/nodes
 import { findReadyPlacement, layOut, placementOf } from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
 import { changeSetup } from './setup.ts';
-import { hasManualTimeouts, scaledValuesOf, scaleTimeouts, timeoutScaleOf } from './timeouts.ts';
+import {
+  clientScaleOf,
+  hasManualTimeouts,
+  scaledValuesOf,
+  scaleTimeouts,
+  timeoutScaleOf,
+} from './timeouts.ts';
 
 /** The stage has no room to name the regions of more servers. */
 const MAX_PLACED_SERVERS = 9;
@@ -59,7 +65,10 @@ export const fitTimeouts = (protocol: Protocol, before: Scenario, after: Scenari
   );
   const scaled = scaleTimeouts(protocol, after, fresh);
   // A pair's clients have a patience of their own, which keeps its proportion.
-  const timeoutMicros = Math.round((clientSettingsOf(protocol, after).timeoutMicros * fresh) / old);
+  const timeoutMicros = Math.round(
+    (clientSettingsOf(protocol, after).timeoutMicros * clientScaleOf(protocol, after, fresh)) /
+      clientScaleOf(protocol, before, old),
+  );
   const clientSettings = { ...scaled.clientSettings, ...(!hasOwn && { timeoutMicros }) };
   const kept = changeSetup(protocol, after, { clientSettings });
   return hasOwn && shortTimeoutsOf(protocol, kept).length === 0

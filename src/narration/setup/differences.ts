@@ -22,6 +22,7 @@ import { describeMove, describePlacement } from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
 import { changeSetup, setFormula, setParameters, setRule } from './setup.ts';
 import {
+  clientScaleOf,
   hasManualTimeouts,
   manualValuesOf,
   scaledValuesOf,
@@ -212,9 +213,11 @@ export const settingsOf = (protocol: Protocol, scenario: Scenario): readonly Cop
 const impliedByTimeouts = (protocol: Protocol, scenario: Scenario): readonly string[] => {
   if (hasManualTimeouts(protocol, scenario))
     return [...Object.keys(manualValuesOf(protocol)), 'attempts', 'timeoutMicros'];
-  return timeoutScaleOf(protocol, scenario) > 1
-    ? [...Object.keys(scaledValuesOf(protocol, 1)), 'timeoutMicros']
-    : [];
+  const scale = timeoutScaleOf(protocol, scenario);
+  return [
+    ...(scale > 1 ? Object.keys(scaledValuesOf(protocol, 1)) : []),
+    ...(clientScaleOf(protocol, scenario, scale) > 1 ? ['timeoutMicros'] : []),
+  ];
 };
 
 /** Lists the settings in which a scenario differs from a base, by default free play. Those that merely follow from another are left out. */
