@@ -43,6 +43,7 @@ export {
   withLinks,
   withoutLinks,
 } from './cluster/partitions.ts';
+export { quietCutsOf } from './cluster/quiet-cuts.ts';
 export { roleIdOf } from './cluster/role-id.ts';
 export { compareForTags, MAX_TAGGED_SERVERS, withoutMergeable } from './cluster/standings.ts';
 export { stateOnDisk } from './cluster/state-on-disk.ts';

@@ -31,7 +31,7 @@ const watched = () => {
   }).watch({ nodes: [], parameters: {} });
   // The records have only the fields that the monitor reads.
   const see = (record: object) =>
-    watch({ effects: [], ...record } as unknown as EventRecord)?.sentence ?? null;
+    watch({ effects: [], sent: [], ...record } as unknown as EventRecord)?.sentence ?? null;
   return {
     holds: (node: string, after: Log, isStart = false) => {
       told = { node, before: isStart ? null : (logs.get(node) ?? []), after };

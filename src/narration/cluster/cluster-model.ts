@@ -2,7 +2,7 @@ import type { LinksAmong } from '../../check/metrics/partitions.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
-import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { type Intervention, isDestruction } from '../../sim/scenario/intervention.ts';
 import { statusAfter } from './node-status.ts';
 import { connectedComponents, type LinkKey, linkKey } from './partitions.ts';
 
@@ -99,6 +99,9 @@ export class ClusterModel {
     else if (kind === 'cut') this.#cuts.add(linkKey(intervention.from, intervention.to));
     else if (kind === 'mend') this.#cuts.delete(linkKey(intervention.from, intervention.to));
     else if (kind === 'partition') this.#partition(intervention.groups);
+    else if (isDestruction(intervention))
+      for (const id of this.nodeIds)
+        if (!this.isCut(id, intervention.node)) this.#cuts.delete(linkKey(intervention.node, id));
   }
 
   /** As in the engine, unnamed servers form one more group, and unnamed clients keep their links. */

@@ -19,9 +19,12 @@ import { effectsByKind } from '../../sim/machine/effects-by-kind.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, InterventionRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
+import { isDestruction } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { ClusterModel } from '../cluster/cluster-model.ts';
 import { delayOf } from '../cluster/delay.ts';
+import { linkKey } from '../cluster/partitions.ts';
+import { quietCutsOf } from '../cluster/quiet-cuts.ts';
 import { cachedLinks } from '../cluster/topology.ts';
 import { containsWrite, writtenBy } from '../cluster/written-values.ts';
 import { arrivalStop, touchedBy } from '../messages/arrivals.ts';
@@ -103,6 +106,7 @@ export class OutcomeLog implements sentences.Situation {
   /** The labels reported since the last action, by kind. */
   #reported = new Map<Outcome['kind'], readonly string[]>();
   #lost: readonly MessageInFlight[] = [];
+  #destroyed: readonly NodeId[] = [];
   #links: readonly DirectedLink[] = [];
   /** Whether the last action left the servers' connections as they were. */
   #keptSides = false;
@@ -177,6 +181,7 @@ export class OutcomeLog implements sentences.Situation {
     this.passTime(record.atMicros + Number(record.kind === 'intervention'));
     this.nowMicros = record.atMicros;
     this.eventCount = record.index + 1;
+    if (record.kind === 'intervention' && this.#isQuiet(record)) return;
     const sides = record.kind === 'intervention' ? this.world.sides : null;
     this.world.take(record);
     this.#takeArrival(record);
@@ -278,6 +283,10 @@ export class OutcomeLog implements sentences.Situation {
     this.#deadlines.set(name, { atMicros: this.nowMicros + delays * this.delayMicros, check });
   }
 
+  #isQuiet({ entry: { intervention: action } }: InterventionRecord): boolean {
+    return action.kind === 'cut' && quietCutsOf(this.scenario).has(linkKey(action.from, action.to));
+  }
+
   #takeAction(record: InterventionRecord, keepsSides: boolean): void {
     const { intervention: action } = record.entry;
     if (record.skipped !== undefined) {
@@ -300,6 +309,12 @@ export class OutcomeLog implements sentences.Situation {
       this.#links = [...(isGroup ? this.#links : []), action];
       const clause = isGroup ? linkGroupText(action.kind, this.#links) : undefined;
       this.#add(sentences.describeAction(this, action, clause));
+    } else if (isDestruction(action)) {
+      const isGroup =
+        follows && last.kind === 'fault' && last.action && isDestruction(last.action.intervention);
+      if (isGroup) this.outcomes.pop();
+      this.#destroyed = [...(isGroup ? this.#destroyed : []), action.node];
+      this.#add(sentences.describeDestroyed(this, action, this.#destroyed));
     } else {
       // A new client's links were cut only to place its request.
       const lastKind = last?.action?.intervention.kind;

@@ -17,7 +17,9 @@ export const nextRepair = (world: WorldView): Repair | null => {
   if (world.cutLinks().length > 0)
     return { label: 'Heal the network', actions: [{ kind: 'heal' }] };
   const bringBack = (status: string, kind: 'resume' | 'restart', verb: string): Repair | null => {
-    const away = world.nodeIds.filter((id) => isServerId(id) && world.node(id).status === status);
+    const away = world.nodeIds.filter(
+      (id) => isServerId(id) && world.node(id).status === status && !world.node(id).isDestroyed,
+    );
     const nodes = away.length > MAX_SEPARATE ? away : away.slice(0, 1);
     const label = `${verb} ${nodes.length > 1 ? 'all' : nodes[0]}`;
     return nodes.length === 0 ? null : { label, actions: nodes.map((node) => ({ kind, node })) };

@@ -24,7 +24,7 @@ export const killTarget = (
   }
   const servers = world.nodeIds
     .map((id) => world.node(id))
-    .filter(({ kind, status }) => kind === 'server' && status !== 'removed');
+    .filter(({ id }) => killOrRestart(world, id) !== null);
   const running = servers.filter(({ status }) => status !== 'down');
   const leading = currentLeader({ world, protocol });
   if (leading !== null) {

@@ -3,10 +3,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 
-/** Returns the intervention that crashes or restarts a server; null for clients and removed nodes. */
+/** Returns the intervention that crashes or restarts a server; null for clients, and for servers that are gone. */
 export const killOrRestart = (world: WorldView, node: NodeId): Intervention | null => {
-  const { status, kind } = world.node(node);
-  if (kind === 'client' || status === 'removed') return null;
+  const { isDestroyed, status, kind } = world.node(node);
+  if (kind === 'client' || status === 'removed' || isDestroyed) return null;
   return { kind: status === 'down' ? 'restart' : 'kill', node };
 };
 

@@ -59,7 +59,11 @@ it('names requests as the toolbar does, and offers none to a crashed server', ()
   const { run, choose } = open(paxos);
   expect(labelsOf(serverActions(run, 'n1'))).toContain('Propose');
   choose(serverActions(run, 'n1'), 'Crash');
-  expect(labelsOf(serverActions(run, 'n1'))).toEqual(['Restart', 'Isolate']);
+  expect(labelsOf(serverActions(run, 'n1'))).toEqual([
+    'Restart',
+    'Isolate',
+    'Destroy, with its disk',
+  ]);
 });
 
 it.each([

@@ -1,3 +1,4 @@
+import { formatServers } from '../../kit/presentation/words.ts';
 import { linkGroupText, type Narrator, narration } from '../../narration/text.ts';
 import type { Narration } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -28,7 +29,11 @@ export const momentNarration = (
   const told = narration(protocol, record);
   const last = Math.min(moment.lastEvent, eventCount - 1);
   if (told === null || last === moment.event) return told;
-  const links = [...records.between(moment.event, last + 1)].flatMap((each) => {
+  const group = [...records.between(moment.event, last + 1)];
+  // Only the destructions of a group have a node.
+  const destroyed = group.flatMap(({ node }) => node ?? []);
+  if (destroyed.length > 0) return { ...told, text: `${formatServers(destroyed)} are destroyed` };
+  const links = group.flatMap((each) => {
     if (each.kind !== 'intervention') return [];
     const { intervention } = each.entry;
     return intervention.kind === 'cut' || intervention.kind === 'mend' ? [intervention] : [];

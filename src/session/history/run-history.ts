@@ -1,10 +1,11 @@
-import { statusAfter } from '../../narration/cluster.ts';
+import { type Cuts, linkKey, quietCutsOf, statusAfter } from '../../narration/cluster.ts';
 import { narration } from '../../narration/text.ts';
 import { isServerId, type MessageId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, MessageInFlight, NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { isDestruction } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { readWithinBudget } from '../playback/advance.ts';
 import { bisectLast, type LifelineLook, Lifelines } from './lifelines.ts';
@@ -23,7 +24,7 @@ export type HistoryProtocol = Pick<
 /** An intervention or an important narrated event. */
 export interface NotableEvent {
   readonly event: number;
-  /** The last event of a group of simultaneous link changes; otherwise the event itself. */
+  /** The last event of a group of simultaneous link changes or destructions; otherwise the event itself. */
   readonly lastEvent: number;
   readonly atMicros: number;
   /** The node at which it happened; null for a cluster-wide event. */
@@ -31,8 +32,8 @@ export interface NotableEvent {
   /** The node's epoch just after the event, or null. */
   readonly epoch: number | null;
   readonly kind: 'intervention' | 'narrated';
-  /** The kind of link change, if the event is only a link change; otherwise null. */
-  readonly links: 'cut' | 'mend' | null;
+  /** The kind of its actions, if those of one instant form a group; otherwise null. */
+  readonly links: 'cut' | 'mend' | 'destroy' | null;
   readonly important: boolean;
 }
 
@@ -48,6 +49,7 @@ export class RunHistory implements EventIndex {
   readonly #protocol: HistoryProtocol;
   /** Rows of messages lost on arrival, which is only known once it has happened. */
   readonly lateLosses: number[] = [];
+  readonly #quietCuts: Cuts;
   readonly #moments: number[] = [];
   readonly #keyMoments: NotableEvent[] = [];
   /** Clients added because none was idle, each with the event of its first request. */
@@ -57,7 +59,12 @@ export class RunHistory implements EventIndex {
   #eventCount = 0;
   #version = 0;
 
-  constructor(protocol: HistoryProtocol, clients: Scenario['clients'] = []) {
+  constructor(
+    protocol: HistoryProtocol,
+    clients: Scenario['clients'] = [],
+    quietCuts: Cuts = new Set(),
+  ) {
+    this.#quietCuts = quietCuts;
     this.#protocol = protocol;
     this.#joined = new Map(
       clients.flatMap(({ byHand }, place) =>
@@ -165,7 +172,13 @@ export class RunHistory implements EventIndex {
     const { index, atMicros, node } = record;
     const intervention = record.kind === 'intervention' ? record.entry.intervention : null;
     const kind = intervention?.kind ?? null;
-    const links = kind === 'cut' || kind === 'mend' ? kind : null;
+    if (
+      intervention?.kind === 'cut' &&
+      this.#quietCuts.has(linkKey(intervention.from, intervention.to))
+    )
+      return;
+    const destroys = intervention && isDestruction(intervention) ? 'destroy' : null;
+    const links = kind === 'cut' || kind === 'mend' ? kind : destroys;
     const last = this.#keyMoments.at(-1);
     const isNext = last?.lastEvent === index - 1 && last.atMicros === atMicros;
     const parted = intervention === null ? [] : partedBy(intervention);
@@ -304,7 +317,7 @@ const partedBy = (intervention: Intervention): readonly NodeId[] => {
 };
 
 const begin = ({ protocol, scenario }: IndexContext): RunHistory =>
-  new RunHistory(protocol, scenario.clients);
+  new RunHistory(protocol, scenario.clients, quietCutsOf(scenario));
 
 /** Returns a run's history, as far as it has been indexed. */
 export const historyOf = (run: Run): RunHistory => readerOf(run).eventIndex(begin);

@@ -43,3 +43,14 @@ export const regionCrashes = (run: Run, own: Session): readonly RegionFault[] =>
     detail: nodes.join(', '),
     onSelect: () => own.interveneAll(nodes.map((node) => ({ kind: 'kill', node }))),
   }));
+
+/** Offers to destroy each region's servers with their disks, as one undo step. Its clients live on. */
+export const regionDestructions = (run: Run, own: Session): readonly RegionFault[] =>
+  groupByRegion(
+    run,
+    membersOf(run.world).servers.filter((id) => !run.world.node(id).isDestroyed),
+  ).map(({ name, nodes }) => ({
+    label: `Destroy ${name}`,
+    detail: nodes.join(', '),
+    onSelect: () => own.interveneAll(nodes.map((node) => ({ kind: 'kill', node, destroys: true }))),
+  }));

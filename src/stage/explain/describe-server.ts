@@ -37,6 +37,7 @@ export const describeServer = (view: StageView, id: NodeId): string | null => {
   const look = view.nodes.get(id);
   const server = view.summary.servers.find((each) => each.id === id);
   if (look === undefined || server === undefined) return null;
+  if (look.isDestroyed) return `${id} is destroyed: its disk is gone, and it never restarts.`;
   if (look.status === 'down') return `${id} has crashed, and keeps only what it wrote to disk.`;
   if (look.status === 'paused')
     return `${id} is paused, so its messages and timers wait until it resumes.`;

@@ -108,7 +108,9 @@ const groupLabel = (
   moment: NotableEvent,
 ): string | null => {
   if (moment.lastEvent === moment.event) return null;
-  const links = [...records.between(moment.event, moment.lastEvent + 1)].flatMap((record) => {
+  const group = [...records.between(moment.event, moment.lastEvent + 1)];
+  if (moment.links === 'destroy') return `destroy ${group.map(({ node }) => node).join(' ')}`;
+  const links = group.flatMap((record) => {
     if (record.kind !== 'intervention') return [];
     const { intervention } = record.entry;
     return intervention.kind === 'cut' || intervention.kind === 'mend' ? [intervention] : [];

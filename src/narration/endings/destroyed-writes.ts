@@ -1,0 +1,133 @@
+import { guarantorOf } from '../../check/guarantees.ts';
+import { formatServers } from '../../kit/presentation/words.ts';
+import { formatUserWrite } from '../../protocols/families/stores/fates.ts';
+import { precedesRequest } from '../../protocols/families/stores/judge-read.ts';
+import { keyOf, type OperationRecord } from '../../sim/clients/operation.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Copy } from '../../sim/protocol/copies.ts';
+import type { MonitorSetup } from '../../sim/protocol/monitor.ts';
+import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { NodeState } from '../../sim/run/record.ts';
+import { isDestruction } from '../../sim/scenario/intervention.ts';
+import { copiesInFlight, holdingsOf, requestCopies } from '../cluster/copies.ts';
+import { isAssignment, isUpdate } from '../cluster/updates.ts';
+import { isCopyOf } from './holders.ts';
+
+/** Returns a test of whether some copies include a write. A copy that could be of an equal write counts only if it names its request. */
+const findsWrite = (protocol: Protocol, request: OperationRecord, { requests }: ClusterView) => {
+  const hasTwin = requests.some(
+    ({ id, operation }) => id !== request.id && isSameValue(operation, request.operation),
+  );
+  const copies = hasTwin ? [] : requestCopies(protocol, request.operation);
+  return (found: readonly Copy[]): boolean =>
+    found.some((copy) => isCopyOf({ copies, request }, copy));
+};
+
+/** Whether a write that is now overwritten had reached a survivor, or was replaced there before its holders were destroyed. */
+const wasPassedOn = (
+  protocol: Protocol,
+  request: OperationRecord,
+  cluster: ClusterView,
+  holders: readonly NodeId[],
+): boolean => {
+  const later = (cluster.history?.() ?? cluster.requests).filter(
+    (each) =>
+      each.id !== request.id &&
+      isAssignment(each) &&
+      keyOf(each.operation) === keyOf(request.operation) &&
+      !precedesRequest(each, request),
+  );
+  if (later.length === 0) return false;
+  const events = [...(cluster.events?.() ?? [])];
+  const { index = Number.POSITIVE_INFINITY } =
+    events.findLast(
+      (each) =>
+        each.kind === 'intervention' &&
+        isDestruction(each.entry.intervention) &&
+        holders.includes(each.entry.intervention.node),
+    ) ?? {};
+  const tests = [
+    request,
+    ...later.filter((each) => each.invokedByEvent < index && precedesRequest(request, each)),
+  ].map((each) => findsWrite(protocol, each, cluster));
+  const survivors = cluster.servers.flatMap(({ id, isDestroyed }) => (isDestroyed ? [] : id));
+  return events.some(
+    ({ after, before, node }) =>
+      after !== null &&
+      after !== before &&
+      survivors.includes(node ?? '') &&
+      tests.some((test) => test(holdingsOf(protocol, after).copies)),
+  );
+};
+
+const describeAssumption = (protocol: Protocol, { context }: NodeState): string => {
+  const { self }: { self?: Pick<MonitorSetup, 'parameters'> } = Object(context);
+  const owner = /^[\w-]+$/.test(protocol.title) ? protocol.title : 'the protocol';
+  return guarantorOf(protocol, 'no-lost-writes', self?.parameters ?? {}) === null
+    ? ''
+    : `, and ${owner}’s guarantee assumes surviving disks`;
+};
+
+/**
+ * Corrects a fate for destroyed servers, whose last state a protocol takes for a disk. A write that no other server
+ * and no message holds is lost, or discarded if it was never acknowledged.
+ */
+export const withoutDestroyed = (
+  protocol: Protocol,
+  request: OperationRecord,
+  fate: Fate,
+  cluster: ClusterView,
+): Fate => {
+  const { servers, world } = cluster;
+  const destroyed = servers.flatMap(({ id, isDestroyed }) => (isDestroyed ? id : []));
+  if (destroyed.length === 0 || !isUpdate(request) || fate.effect === 'refused') return fate;
+  const survives = (id: NodeId): boolean => !destroyed.includes(id);
+  const includesWrite = findsWrite(protocol, request, cluster);
+  const holders = servers.flatMap(({ id }) =>
+    fate.holders?.includes(id) || includesWrite(holdingsOf(protocol, world.node(id).state).copies)
+      ? id
+      : [],
+  );
+  const gone = (fate.nodes ?? []).filter((id) => !survives(id) && holders.includes(id));
+  const kept: Fate = {
+    ...fate,
+    holders: fate.holders?.filter(survives) ?? null,
+    missing: fate.missing?.filter(survives) ?? [],
+    ...(gone.length > 0 && {
+      text: `${fate.text} The ${gone.length > 1 ? 'copies' : 'copy'} on ${formatServers(gone)} ${gone.length > 1 ? 'are' : 'is'} destroyed.`,
+    }),
+  };
+  const [first] = holders;
+  if (first === undefined || holders.some(survives) || request.outcome === 'open') return kept;
+  const isInFlight = world
+    .messages()
+    .some(
+      (each) =>
+        each.diesAtMicros === null &&
+        isServerId(each.to) &&
+        survives(each.to) &&
+        includesWrite(copiesInFlight({ protocol, operations: cluster.requests }, each)),
+    );
+  if (isInFlight) return fate;
+  if (wasPassedOn(protocol, request, cluster, holders)) return kept;
+  const cause = `its only ${holders.length > 1 ? 'copies were' : 'copy was'} destroyed with ${formatServers(holders)}`;
+  const write = formatUserWrite(request);
+  const loss = { cause, holders: [], nodes: holders, value: request.id, mentionsReply: true };
+  return request.outcome === 'ok'
+    ? {
+        ...loss,
+        kind: 'destroyed',
+        effect: 'lost',
+        label: 'Lost',
+        text: `${write} was acknowledged, but is lost: ${cause}${describeAssumption(protocol, world.node(first).state)}.`,
+      }
+    : {
+        ...loss,
+        kind: 'destroyed',
+        effect: 'discarded',
+        label: 'Discarded',
+        text: `${write} was never acknowledged, and ${cause}.`,
+      };
+};
