@@ -1,0 +1,81 @@
+import type { Micros } from '../../sim/data/time.ts';
+import type { Summary } from '../endings/fate-summary.ts';
+import {
+  type Failure,
+  type FailureCell,
+  type FailureHarm,
+  formatLatency,
+  type Service,
+  type Witness,
+} from './failure.ts';
+
+/** A cell in two short lines, with its worst run. */
+export interface CellSummary extends Summary {
+  readonly witness: Witness;
+}
+
+const HARM_LABELS: Readonly<Record<FailureHarm, string>> = {
+  lost: 'Saved write lost',
+  discarded: 'Saved write discarded',
+  stale: 'Stale read',
+};
+
+/** Disks vary by less than this, and regions by more. */
+const SAME_TIME_MICROS = 5_000;
+
+const isSameTime = (one: Micros | null, other: Micros | null): boolean =>
+  one === null || other === null ? one === other : Math.abs(one - other) < SAME_TIME_MICROS;
+
+/** Names what is missing from a service, or returns the empty string. */
+const formatGap = ({ readMicros, writeMicros }: Service): string => {
+  if (writeMicros === null) return readMicros === null ? 'No service' : 'No writes';
+  return readMicros === null ? 'No reads' : '';
+};
+
+const formatTimes = ({ readMicros, writeMicros }: Service): readonly string[] => [
+  ...(writeMicros === null ? [] : [`writes in ${formatLatency(writeMicros)}`]),
+  ...(readMicros === null ? [] : [`reads in ${formatLatency(readMicros)}`]),
+];
+
+const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Words a cell. A failure's cell is compared with the same client's `healthy` one. */
+export const summariseCell = (
+  { kind }: Failure,
+  { harms, service }: FailureCell,
+  healthy: FailureCell,
+): CellSummary => {
+  const [worst] = harms;
+  const gap = formatGap(service);
+  const times = formatTimes(service);
+  const witness = worst?.witness ?? service.witness;
+  const tone = worst && worst.kind !== 'stale' ? 'bad' : worst || gap ? 'caution' : 'good';
+  const words = (label: string, ...details: readonly (string | false)[]): CellSummary => ({
+    label: capitalised(label),
+    detail: details.filter(Boolean).join(', '),
+    tone,
+    witness,
+  });
+  if (kind === 'none' && !gap)
+    return words(times[0] ?? '', ...times.slice(1), worst !== undefined && 'can be stale');
+  const changed =
+    isSameTime(service.writeMicros, healthy.service.writeMicros) &&
+    isSameTime(service.readMicros, healthy.service.readMicros)
+      ? []
+      : times;
+  const lack = gap && kind === 'cut-off' ? `${gap} until the heal` : gap;
+  const outage = service.outageMicros > 0 && `back after ${formatLatency(service.outageMicros)}`;
+  if (worst) {
+    const isAlsoStale = worst.kind !== 'stale' && harms.some((each) => each.kind === 'stale');
+    return words(
+      HARM_LABELS[worst.kind],
+      isAlsoStale && 'and a stale read',
+      lack.toLowerCase(),
+      outage,
+      ...changed,
+    );
+  }
+  if (gap) return words(gap, kind === 'cut-off' && 'until the heal', ...times);
+  if (outage) return words(outage, ...times);
+  return changed.length > 0 ? words(changed[0] ?? '', ...changed.slice(1)) : words('No change');
+};

@@ -1,0 +1,211 @@
+import { labelFreePlay } from '../../scenario/free-play-label.ts';
+import { isRead, type Operation, type OperationRecord } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { type Micros, milliseconds } from '../../sim/data/time.ts';
+import type { Phases } from '../../sim/protocol/phases.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import { withoutOrigin } from '../../sim/scenario/origin.ts';
+import { latencyByRegion } from '../../sim/scenario/regions.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { MAX_RUN_MICROS } from '../../sim/scenario/scenario.ts';
+import { clientIds, clientSettingsOf, parametersOf, serverIds } from '../../sim/world/nodes.ts';
+import { currentLeader } from '../cluster/leader.ts';
+import { setupOf } from '../setup/setup.ts';
+import { openingMicrosOf, scaledValuesOf, withAutomaticTimeouts } from '../setup/timeouts.ts';
+import type { Failure } from './failure.ts';
+
+/** A placed store, with what all its runs share. */
+export interface Drill {
+  readonly protocol: Protocol;
+  readonly phases: Phases<never>;
+  readonly setup: Scenario;
+  readonly servers: readonly NodeId[];
+  readonly clients: readonly NodeId[];
+  /** One key for each list of replicas. */
+  readonly keys: readonly string[];
+  /** The moment at which the cluster has started, and its leader then. */
+  readonly opensAtMicros: Micros;
+  readonly leader: NodeId | undefined;
+  /** The longest round trip between any two nodes. */
+  readonly tripMicros: Micros;
+  /** The servers' longest timeout or interval, and at least four round trips between them. */
+  readonly stepMicros: Micros;
+  /** How long a client keeps trying before it has no service: enough for every server to try to take over. */
+  readonly patienceMicros: Micros;
+}
+
+const VALUES = ['tea', 'milk', 'cocoa', 'juice', 'coffee', 'water', 'soup', 'cider'];
+const LETTERS = [...'xyzabcdefghijklmopqrstuvw'];
+/** Enough keys to hit the narrow arcs of a ring. Shorter ones come first. */
+const CANDIDATE_KEYS = [
+  ...LETTERS,
+  ...LETTERS.flatMap((first) => LETTERS.map((second) => first + second)),
+];
+
+/** Returns the round trip between two nodes of a placed cluster. */
+export const tripBetween = ({ regions }: Scenario, one: NodeId, other: NodeId): Micros =>
+  2 * ((regions && latencyByRegion(regions, one, other)?.[1]) ?? 0);
+
+const longestTrip = (setup: Scenario, nodes: readonly NodeId[]): Micros =>
+  Math.max(...nodes.flatMap((one) => nodes.map((other) => tripBetween(setup, one, other))));
+
+/** Returns a scenario's setup without actions, other traffic and manual timeouts. */
+export const failureSetupOf = (protocol: Protocol, scenario: Scenario): Scenario => {
+  const automatic = withAutomaticTimeouts(protocol, setupOf(scenario));
+  const { afterwards, captions, challenge, expectations, expectedValues, ...rest } = automatic;
+  return {
+    ...withoutOrigin(rest),
+    ...labelFreePlay(scenario),
+    clients: rest.clients.filter(({ byHand }) => !byHand).map(({ workload, ...client }) => client),
+    untilMicros: MAX_RUN_MICROS,
+  };
+};
+
+/** Steps a run until a condition holds or some time has passed, and returns whether it holds. */
+export const stepUntil = (run: Run, forMicros: Micros, isDone: () => boolean): boolean => {
+  const deadline = run.nowMicros + forMicros;
+  while (!isDone()) {
+    if ((run.world.nextEventMicros() ?? deadline) >= deadline || run.stepForward() === null) {
+      run.advanceTo(deadline);
+      return isDone();
+    }
+  }
+  // The next action then follows all events of this instant.
+  run.advanceTo(run.nowMicros + 1);
+  return true;
+};
+
+const listKeys = ({ protocol, world }: Run): readonly string[] => {
+  const replicasOf = (key: string): string =>
+    protocol.replicasOfKey?.(world.node('n1').state, key).join() ?? '';
+  const keys = new Map<string, string>();
+  for (const key of protocol.replicasOfKey ? CANDIDATE_KEYS : LETTERS)
+    if (!keys.has(replicasOf(key))) keys.set(replicasOf(key), key);
+  return [...keys.values()];
+};
+
+/** Prepares the runs of a placed store. Throws a ScenarioError if it cannot run. */
+export const prepareDrill = (
+  protocol: Protocol,
+  phases: Phases<never>,
+  scenario: Scenario,
+): Drill => {
+  const setup = failureSetupOf(protocol, scenario);
+  const [servers, clients] = [serverIds(setup), clientIds(setup)];
+  const values = parametersOf(protocol, setup);
+  const stepMicros = Math.max(
+    milliseconds(100),
+    4 * longestTrip(setup, servers),
+    ...Object.keys(scaledValuesOf(protocol, 1)).map((name) => Number(values[name])),
+  );
+  const patienceMicros =
+    (5 + servers.length) * stepMicros + 2 * clientSettingsOf(protocol, setup).timeoutMicros;
+  const run = Run.start(protocol, setup, { monitors: false });
+  run.advanceTo(Math.max(openingMicrosOf(protocol, setup), milliseconds(1)));
+  if (protocol.needsLeader && currentLeader(run) === null) {
+    stepUntil(run, patienceMicros, () => currentLeader(run) !== null);
+    wait(run, stepMicros);
+  }
+  return {
+    protocol,
+    phases,
+    setup,
+    servers,
+    clients,
+    keys: listKeys(run),
+    opensAtMicros: run.nowMicros,
+    leader: currentLeader(run)?.id,
+    tripMicros: longestTrip(setup, [...servers, ...clients]),
+    stepMicros,
+    patienceMicros,
+  };
+};
+
+/** Starts a run, and brings it to the opening of the cluster or some time after. */
+export const openRun = ({ opensAtMicros, protocol, setup }: Drill, afterMicros = 0): Run => {
+  const run = Run.start(protocol, setup, { monitors: false });
+  run.advanceTo(opensAtMicros + afterMicros);
+  return run;
+};
+
+/** Lets some time pass. */
+export const wait = (run: Run, micros: Micros): void => run.advanceTo(run.nowMicros + micros);
+
+/** Returns a write of a word that the run has not used. */
+export const nextWrite = ({ operations }: Run, key: string): Operation => {
+  const count = operations.filter(({ operation }) => !isRead(operation.kind)).length;
+  const round = Math.floor(count / VALUES.length);
+  return {
+    kind: 'put',
+    key,
+    value: `${VALUES[count % VALUES.length]}${round > 0 ? round + 1 : ''}`,
+  };
+};
+
+/** Gives an idle client a request, and returns a function that reads its record. */
+export const send = (
+  run: Run,
+  client: NodeId,
+  operation: Operation,
+): (() => OperationRecord | undefined) => {
+  const index = run.operations.length;
+  run.intervene({ kind: 'operation', client, operation });
+  run.advanceTo(run.nowMicros);
+  return () => run.operations[index];
+};
+
+/** Whether a client has no open request. */
+export const isIdle = ({ operations }: Run, id: NodeId): boolean =>
+  operations.findLast(({ client }) => client === id)?.outcome !== 'open';
+
+/** Sends a request, and returns its record if it succeeds in time. */
+export const ask = (
+  run: Run,
+  client: NodeId,
+  operation: Operation,
+  forMicros: Micros,
+): OperationRecord | undefined => {
+  const record = send(run, client, operation);
+  stepUntil(run, forMicros, () => record()?.outcome !== 'open');
+  return record()?.outcome === 'ok' ? record() : undefined;
+};
+
+/** Repeats a request whenever its client gives up, until it succeeds or the drill's patience ends. */
+export const insist = (
+  { patienceMicros, stepMicros }: Drill,
+  run: Run,
+  client: NodeId,
+  next: () => Operation,
+): OperationRecord | undefined => {
+  const deadline = run.nowMicros + patienceMicros;
+  while (run.nowMicros < deadline && isIdle(run, client)) {
+    const earliest = run.nowMicros + stepMicros;
+    const reply = ask(run, client, next(), deadline - run.nowMicros);
+    if (reply) return reply;
+    run.advanceTo(Math.max(run.nowMicros, earliest));
+  }
+  return undefined;
+};
+
+/** Returns how long a finished request took. */
+export const latencyOf = ({ completedAtMicros, invokedAtMicros }: OperationRecord): Micros =>
+  (completedAtMicros ?? invokedAtMicros) - invokedAtMicros;
+
+/** Applies a failure now. */
+export const fail = (drill: Drill, run: Run, { clients, kind, servers }: Failure): void => {
+  if (kind === 'destroyed')
+    for (const node of servers) run.intervene({ kind: 'kill', node, destroys: true });
+  if (kind !== 'cut-off') return;
+  const inside = [...servers, ...clients];
+  const outside = [...drill.servers, ...drill.clients].filter((id) => !inside.includes(id));
+  run.intervene({ kind: 'partition', groups: [inside, outside] });
+};
+
+/** Lists the servers that a client can reach during a failure. */
+export const reachableServers = (
+  { servers }: Drill,
+  failure: Failure,
+  client: NodeId,
+): readonly NodeId[] =>
+  servers.filter((id) => failure.servers.includes(id) === failure.clients.includes(client));
