@@ -1,0 +1,112 @@
+import { formatRegion } from '../../sim/scenario/regions.ts';
+import {
+  roundTripMicros,
+  WORLD_REGIONS,
+  type WorldRegion,
+} from '../../sim/scenario/world-regions.ts';
+import type { RequestKind, Requirement } from './problem.ts';
+
+/** A proof that no design meets some requirements together. */
+export interface Conflict {
+  /** The indices of the requirements that it needs, in order. */
+  readonly indices: readonly number[];
+  readonly title: string;
+  readonly argument: string;
+}
+
+/** A requirement's demand that one region's requests of one kind succeed. */
+interface Demand {
+  readonly index: number;
+  readonly user: WorldRegion;
+  readonly limitMillis: number;
+  readonly isDuringPartition: boolean;
+}
+
+const demandsOf = (requirements: readonly Requirement[], kind: RequestKind): readonly Demand[] =>
+  requirements.flatMap((each, index) => {
+    const isDemanded =
+      each.kind === 'time'
+        ? each.request === kind
+        : each.kind === 'service' && each.requests.includes(kind);
+    if (!isDemanded || !('users' in each)) return [];
+    const limitMillis = each.kind === 'time' ? each.limitMillis : Number.POSITIVE_INFINITY;
+    const isDuringPartition = each.failures.includes('region-cut-off');
+    return each.users.map((user) => ({ index, user, limitMillis, isDuringPartition }));
+  });
+
+const nearestTripMillis = (region: WorldRegion): number =>
+  Math.min(
+    ...WORLD_REGIONS.filter((each) => each !== region).map((each) => roundTripMicros(region, each)),
+  ) / 1_000;
+
+const conflict = (indices: readonly number[], title: string, argument: string): Conflict => ({
+  indices: [...new Set(indices)].sort((a, b) => a - b),
+  title,
+  argument,
+});
+
+const findDistanceConflict = (write: Demand, index: number): Conflict | [] => {
+  const [region, tripMillis] = [formatRegion(write.user), nearestTripMillis(write.user)];
+  if (write.limitMillis >= tripMillis) return [];
+  return conflict(
+    [write.index, index],
+    'The speed of light',
+    `The round trip from ${region} to the nearest other region takes ${tripMillis} ms. A write that is saved within ${write.limitMillis} ms therefore cannot wait to hear that another region has it. If its messages are lost and ${region} is then destroyed, no copy is left.`,
+  );
+};
+
+const findReadConflict = (
+  write: Demand,
+  read: Demand,
+  fresh: Requirement,
+  index: number,
+): Conflict | [] => {
+  const [writer, reader] = [formatRegion(write.user), formatRegion(read.user)];
+  const indices = [write.index, read.index, index];
+  if (write.user === read.user) return [];
+  if (
+    write.isDuringPartition &&
+    read.isDuringPartition &&
+    fresh.failures.includes('region-cut-off')
+  )
+    return conflict(
+      indices,
+      'The CAP theorem',
+      `Suppose that ${reader} is cut off. A write in ${writer} must still be saved, and a later read in ${reader} must still be answered. No message can carry the write to ${reader}, so the read misses it. This holds for every protocol (Gilbert and Lynch, 2002).`,
+    );
+  const oneWayMillis = nearestTripMillis(write.user) / 2;
+  if (write.limitMillis + read.limitMillis >= oneWayMillis) return [];
+  return conflict(
+    indices,
+    'Latency against consistency',
+    `A write in ${writer} and a read in ${reader} straight after it take at most ${write.limitMillis + read.limitMillis} ms together. A message needs ${oneWayMillis} ms to reach any other region from ${writer}, so the read ends before it can learn of the write. This holds for every protocol, even without a failure.`,
+  );
+};
+
+/** Lists the written arguments that apply to some requirements. With none, they may or may not be possible. */
+export const findConflicts = (requirements: readonly Requirement[]): readonly Conflict[] => {
+  const [writes, reads] = [demandsOf(requirements, 'write'), demandsOf(requirements, 'read')];
+  const all = requirements.flatMap((each, index) =>
+    writes.flatMap((write) => {
+      if (each.kind === 'no-loss' && each.failures.includes('region-destroyed'))
+        return findDistanceConflict(write, index);
+      return each.kind === 'fresh-reads'
+        ? reads.flatMap((read) => findReadConflict(write, read, each, index))
+        : [];
+    }),
+  );
+  return all.filter(
+    ({ indices }, index) =>
+      all.findIndex((each) => each.indices.join() === indices.join()) === index,
+  );
+};
+
+/** Returns the argument that needs exactly the picked requirements, if there is one. */
+export const findConflict = (
+  requirements: readonly Requirement[],
+  picked: readonly number[],
+): Conflict | undefined =>
+  findConflicts(requirements).find(
+    ({ indices }) =>
+      indices.length === new Set(picked).size && indices.every((index) => picked.includes(index)),
+  );
