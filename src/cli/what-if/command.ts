@@ -1,16 +1,19 @@
 import { Option } from 'commander';
 import { formatAlternatives } from '../../kit/presentation/words.ts';
 import { fillTable } from '../../narration/run-cases.ts';
-import { changeSetup, setupOf } from '../../narration/setup.ts';
+import { changePlacedSetup, setupOf } from '../../narration/setup.ts';
 import {
   cellsOf,
   DEFAULT_QUESTION,
+  FAILURE_SCOPES,
   FAULT_IDS,
   type Fault,
-  findQuestion,
+  failureQuestion,
   findRole,
   formatOwnQuestion,
+  formatQuestion,
   loadTables,
+  offersFailures,
   type Question,
   questionOf,
   SEQUEL_IDS,
@@ -65,7 +68,7 @@ const createParser = () =>
     .addOption(
       new Option(
         '--question <id>',
-        "one of the protocol's own questions, which are listed below its table",
+        "region-fails or server-fails for a store, or one of the protocol's own questions; they are listed below its table",
       ).conflicts(['role', 'fault', 'afterwards']),
     )
     .option(
@@ -118,8 +121,13 @@ const chooseQuestion = (
   };
 };
 
-const listQuestions = ({ questions }: Tables): string =>
-  questions.map((each) => `--question ${each.id}: ${formatOwnQuestion(each)}\n`).join('');
+/** Returns the ID and the words of each question that `--question` can ask. */
+const listQuestions = ({ questions }: Tables, hasFailures: boolean) => [
+  ...questions.map((each) => ({ id: each.id, title: formatOwnQuestion(each) })),
+  ...(hasFailures ? FAILURE_SCOPES : [])
+    .map(failureQuestion)
+    .map((each) => ({ id: each.id, title: formatQuestion(each) })),
+];
 
 /** Runs `quorate what-if`. */
 export const whatIfCommand = defineCommand(async (args, { progress, write, writeError }) => {
@@ -135,21 +143,22 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
   const tables = await loadTables(protocol);
   const question = chooseQuestion(questionOf(scenario) ?? DEFAULT_QUESTION, values);
   const { id, role, sequel } = question;
-  if (id !== undefined && findQuestion(tables, question) === undefined)
-    throw new UsageError(
-      `${protocol.title} has no question "${id}". ${tables.questions.length > 0 ? `Choose ${formatAlternatives(tables.questions.map((each) => `"${each.id}"`))}.` : 'Use --role, --fault and --afterwards.'}`,
-    );
   if (!sequelsOf(protocol).includes(sequel))
     throw new UsageError(
       `${protocol.title} has no read that could follow. Use --afterwards request.`,
     );
   const setup = {
-    ...changeSetup(protocol, setupOf(scenario), {
+    ...changePlacedSetup(protocol, setupOf(scenario), {
       nodes: parseInteger('servers', values.servers, [1, 100], scenario.nodes),
       parameters: { ...scenario.parameters, ...parseParameters(values.set) },
     }),
     rulesOff: [...new Set([...(scenario.rulesOff ?? []), ...parseList(values.rulesOff)])],
   };
+  const questions = listQuestions(tables, offersFailures(protocol, setup));
+  if (id !== undefined && !questions.some((each) => each.id === id))
+    throw new UsageError(
+      `${protocol.title} has no question "${id}". ${questions.length > 0 ? `Choose ${formatAlternatives(questions.map((each) => `"${each.id}"`))}.` : 'Use --role, --fault and --afterwards.'}`,
+    );
   // The question may replace a setting, and a wrong value should not pass unnoticed.
   if (id !== undefined) checkScenario(protocol, setup);
   const table = await fillTable(
@@ -172,7 +181,7 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
     write(
       modifiedText({ ...setup, rulesOff: [] }, protocol) +
         formatTable(table) +
-        listQuestions(tables) +
+        questions.map((each) => `--question ${each.id}: ${each.title}\n`).join('') +
         (values.links ? formatLinks(protocol, table) : ''),
     );
   return 0;

@@ -24,6 +24,7 @@ export const widgetNames = [
   'three-phase-partition-cases',
   'raft-crash-cases',
   'raft-minority-cases',
+  'raft-region-cases',
   'dynamo-cases',
   'lease-cases',
   'paxos-cases',

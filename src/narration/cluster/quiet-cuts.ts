@@ -1,18 +1,22 @@
-import { isWhatIfCase } from '../../protocols/free-play.ts';
-import { isDestruction } from '../../sim/scenario/intervention.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { type Intervention, isDestruction } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Cuts, linkKey } from './partitions.ts';
 
+const subsumes = (fault: Intervention, from: NodeId, to: NodeId): boolean =>
+  fault.kind === 'partition'
+    ? fault.groups.some((group) => group.includes(from) !== group.includes(to))
+    : isDestruction(fault) && fault.node === from;
+
 /**
- * Returns the links that a What if case cuts only so that a server's last messages never arrive. They are part of
- * its destruction, and are neither drawn nor told.
+ * Returns the links that a run of the table of failures cuts early, so that a server's last messages never arrive.
+ * They are part of the failure that follows, and are neither drawn nor told by themselves.
  */
-export const quietCutsOf = (scenario: Scenario): Cuts => {
-  const actions = isWhatIfCase(scenario) ? scenario.script.map((each) => each.intervention) : [];
+export const quietCutsOf = ({ freePlay, script }: Scenario): Cuts => {
+  const actions = freePlay?.claim === undefined ? [] : script.map((each) => each.intervention);
   return new Set(
     actions.flatMap((cut, index) =>
-      cut.kind === 'cut' &&
-      actions.slice(index).some((later) => isDestruction(later) && later.node === cut.from)
+      cut.kind === 'cut' && actions.slice(index).some((later) => subsumes(later, cut.from, cut.to))
         ? linkKey(cut.from, cut.to)
         : [],
     ),

@@ -9,7 +9,6 @@ import type { Copy } from '../../sim/protocol/copies.ts';
 import type { MonitorSetup } from '../../sim/protocol/monitor.ts';
 import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import type { NodeState } from '../../sim/run/record.ts';
 import { isDestruction } from '../../sim/scenario/intervention.ts';
 import { copiesInFlight, holdingsOf, requestCopies } from '../cluster/copies.ts';
 import { isAssignment, isUpdate } from '../cluster/updates.ts';
@@ -62,12 +61,18 @@ const wasPassedOn = (
   );
 };
 
-const describeAssumption = (protocol: Protocol, { context }: NodeState): string => {
-  const { self }: { self?: Pick<MonitorSetup, 'parameters'> } = Object(context);
+/** Returns the clause that a protocol's guarantee assumes surviving disks, or null if it does not guarantee to keep writes. */
+export const describeDiskAssumption = (
+  protocol: Protocol,
+  { world }: ClusterView,
+): string | null => {
+  const { self }: { self?: Pick<MonitorSetup, 'parameters'> } = Object(
+    world.node('n1').state.context,
+  );
   const owner = /^[\w-]+$/.test(protocol.title) ? protocol.title : 'the protocol';
   return guarantorOf(protocol, 'no-lost-writes', self?.parameters ?? {}) === null
-    ? ''
-    : `, and ${owner}’s guarantee assumes surviving disks`;
+    ? null
+    : `${owner}’s guarantee assumes surviving disks`;
 };
 
 /**
@@ -99,8 +104,7 @@ export const withoutDestroyed = (
       text: `${fate.text} The ${gone.length > 1 ? 'copies' : 'copy'} on ${formatServers(gone)} ${gone.length > 1 ? 'are' : 'is'} destroyed.`,
     }),
   };
-  const [first] = holders;
-  if (first === undefined || holders.some(survives) || request.outcome === 'open') return kept;
+  if (holders.length === 0 || holders.some(survives) || request.outcome === 'open') return kept;
   const isInFlight = world
     .messages()
     .some(
@@ -113,6 +117,7 @@ export const withoutDestroyed = (
   if (isInFlight) return fate;
   if (wasPassedOn(protocol, request, cluster, holders)) return kept;
   const cause = `its only ${holders.length > 1 ? 'copies were' : 'copy was'} destroyed with ${formatServers(holders)}`;
+  const assumption = describeDiskAssumption(protocol, cluster);
   const write = formatUserWrite(request);
   const loss = { cause, holders: [], nodes: holders, value: request.id, mentionsReply: true };
   return request.outcome === 'ok'
@@ -121,7 +126,7 @@ export const withoutDestroyed = (
         kind: 'destroyed',
         effect: 'lost',
         label: 'Lost',
-        text: `${write} was acknowledged, but is lost: ${cause}${describeAssumption(protocol, world.node(first).state)}.`,
+        text: `${write} was acknowledged, but is lost: ${cause}${assumption ? `, and ${assumption}` : ''}.`,
       }
     : {
         ...loss,

@@ -2,8 +2,12 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { isRead, type NamedOperation } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { TableFault, TableQuestion, Tables } from '../../sim/protocol/tables.ts';
+import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { arrangeOperations } from '../cluster/named-operations.ts';
+import type { FailureScope } from '../failures/failure.ts';
+import { offersPlacement } from '../setup/change-placement.ts';
+import { SERVER_FAILURES } from '../text/destruction.ts';
 
 /** The faults that a table can ask about, with their wording. */
 export const FAULTS: Readonly<Record<TableFault, string>> = {
@@ -38,16 +42,47 @@ export interface Question {
   readonly role: string | null;
   readonly fault: Fault;
   readonly sequel: Sequel;
-  /** The ID of one of the protocol's own questions, which replaces the three above. */
+  /** The ID of a question about failures or of one of the protocol's own, which replaces the three above. */
   readonly id?: string;
 }
 
 /** The question of a command or a link that names none. */
 export const DEFAULT_QUESTION: Question = { role: null, fault: 'crash', sequel: 'nothing' };
 
+/** The IDs of the questions that every store answers with a table of its failures. */
+export const FAILURE_QUESTIONS = { region: 'region-fails', server: SERVER_FAILURES } as const;
+
+export const FAILURE_SCOPES: readonly FailureScope[] = ['region', 'server'];
+
+/** What happens in each case of a table of failures. */
+export const FAILURES_SCENE =
+  'Each failure comes at a bad moment. Outages follow from the timeouts, which are scaled to the distances.';
+
+/** Returns the question of what happens if a region or a server fails. */
+export const failureQuestion = (scope: FailureScope): Question => ({
+  ...DEFAULT_QUESTION,
+  id: FAILURE_QUESTIONS[scope],
+});
+
+/** Returns what fails in a question about failures, and undefined for any other question. */
+export const failureScopeOf = ({ id }: Question): FailureScope | undefined =>
+  FAILURE_SCOPES.find((scope) => FAILURE_QUESTIONS[scope] === id);
+
+/** Whether a cluster answers the questions about failures: it is a store that is placed, or can be. */
+export const offersFailures = (protocol: Protocol, scenario: Scenario): boolean =>
+  protocol.operations.includes('put') &&
+  protocol.operations.includes('get') &&
+  protocol.readsReturn !== 'beliefs' &&
+  (isPlaced(scenario) || offersPlacement(protocol, { ...scenario, freePlay: {}, captions: [] }));
+
 /** Formats a question: `What if the leader crashes, and a read follows?` */
-export const formatQuestion = ({ fault, role, sequel }: Question): string =>
-  `What if ${role ?? 'a server'} ${FAULTS[fault]}${sequel === 'nothing' ? '' : `, and ${SEQUELS[sequel]}`}?`;
+export const formatQuestion = (question: Question): string => {
+  const { fault, role, sequel } = question;
+  const scope = failureScopeOf(question);
+  return scope
+    ? `What if a ${scope} fails?`
+    : `What if ${role ?? 'a server'} ${FAULTS[fault]}${sequel === 'nothing' ? '' : `, and ${SEQUELS[sequel]}`}?`;
+};
 
 /** Formats one of a protocol's own questions. */
 export const formatOwnQuestion = ({ words }: TableQuestion): string => `${words.join(' ')}?`;

@@ -14,6 +14,7 @@ export const SLOW_TESTS = [
   'src/session/two-clusters/suggestions.test.ts',
   'src/session/two-clusters/walks.test.ts',
   'src/narration/endings/destroyed-writes.test.ts',
+  'src/narration/what-if/failure-table.test.ts',
   'src/narration/what-if/papers.test.ts',
   'src/narration/what-if/own-questions.test.ts',
   'src/panels/run/what-if/',

@@ -8,7 +8,7 @@ import type { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { currentLeader } from '../../cluster/leader.ts';
 import type { Judgement } from './judge.ts';
-import type { Timing } from './timing.ts';
+import { type Timing, waitScaleOf } from './timing.ts';
 
 /** Controls the network in a search for a run that refutes a theory. */
 export interface Adversary {
@@ -50,7 +50,8 @@ const MAX_WAIT_MICROS = seconds(3);
 const TAKEOVER_MICROS = milliseconds(200);
 
 const advanceUntil = (run: Run, stepMicros: Micros, isDone: () => boolean): void => {
-  for (let waited = 0; waited < MAX_WAIT_MICROS && !isDone(); waited += stepMicros)
+  const limitMicros = MAX_WAIT_MICROS * waitScaleOf(run);
+  for (let waited = 0; waited < limitMicros && !isDone(); waited += stepMicros)
     run.advanceTo(run.nowMicros + stepMicros);
 };
 
@@ -64,8 +65,9 @@ export const awaitReply = (run: Run): OperationRecord | undefined => {
 export const awaitLeader = (
   run: Run,
   among: readonly NodeId[],
-  settleMicros = TAKEOVER_MICROS,
+  usualMicros = TAKEOVER_MICROS,
 ): NodeId | undefined => {
+  const settleMicros = usualMicros * waitScaleOf(run);
   if (run.protocol.needsLeader !== false)
     advanceUntil(run, settleMicros, () => currentLeader(run, among) !== null);
   run.advanceTo(run.nowMicros + settleMicros);

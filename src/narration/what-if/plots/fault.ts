@@ -31,6 +31,7 @@ import {
   slowLinks,
   slowServers,
   type Timing,
+  waitScaleOf,
 } from './timing.ts';
 
 /** A cell of a fault's table. In a race, a second request comes during the fault, and a read at the end. */
@@ -69,7 +70,8 @@ const playInTurn = (setup: FaultCase, plan: FaultPlan, timing: Timing, isLate = 
   const { node, reached, refusers, scenario } = plan;
   const { absent, run } = startFault(setup, plan, timing);
   const late = isLate ? outgoingMessages(run.world, node).map(messageIdOf) : [];
-  for (const message of late) run.intervene({ kind: 'delay', message, byMicros: WITHHELD_MICROS });
+  const byMicros = WITHHELD_MICROS * waitScaleOf(run);
+  for (const message of late) run.intervene({ kind: 'delay', message, byMicros });
   const repair = repairOf(heals ? 'heal' : fault, node);
   const send = (named: NamedOperation, avoided: readonly NodeId[]): NodeId =>
     sendRequest(run, named, lastClient(scenario), [...refusers, ...avoided]);

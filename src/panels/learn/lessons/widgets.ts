@@ -62,6 +62,7 @@ export const widgets: Readonly<Record<string, ComponentType>> = {
   'three-phase-partition-cases': cases('three-phase-commit', 'partition'),
   'raft-crash-cases': cases('raft', 'crashes'),
   'raft-minority-cases': cases('raft', 'minority'),
+  'raft-region-cases': cases('raft', 'region-fails'),
   'dynamo-cases': cases('dynamo', 'stale-read'),
   'lease-cases': cases('leases', 'pause'),
   'paxos-cases': cases('paxos', 'second-proposer'),

@@ -5,6 +5,7 @@ import {
   cellsOf,
   commonResult,
   explainNoCases,
+  failureScopeOf,
   formatMark,
   linkToTrial,
   scenarioOf,
@@ -50,6 +51,13 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
   };
   const common = revealed ? null : commonResult(table);
   const grid = { ...props, chosen: chosen?.result, onChoose };
+  // A failure's run ends on its reason, so the grid can have the room.
+  if (onPlay && failureScopeOf(table.question))
+    return (
+      <div ref={frame} className={styles['alone']}>
+        <Grid {...grid} />
+      </div>
+    );
   return (
     <div ref={frame} className={styles['answers']}>
       {common === null ? (

@@ -22,8 +22,12 @@ export const CaseReason = ({
   trial,
 }: ChosenCase & { readonly link: string | null }) => {
   const job = useMemo(() => createJob(findStep), []);
-  const { error, result: step } = useKeptJob(job, { trial, steps: reason?.steps ?? [] });
-  const hasStep = error === undefined && step !== null;
+  const hasClaim = trial.scenario.freePlay?.claim !== undefined;
+  const { error, result: step } = useKeptJob(
+    job,
+    hasClaim ? undefined : { trial, steps: reason?.steps ?? [] },
+  );
+  const hasStep = !hasClaim && error === undefined && step !== null;
   return (
     <div role="note" aria-label="Reason" className={styles['reason']}>
       <p className={styles['name']}>

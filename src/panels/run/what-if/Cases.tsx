@@ -5,8 +5,12 @@ import {
   type CaseTable,
   DEFAULT_QUESTION,
   describeTrials,
+  FAILURES_SCENE,
+  failureScopeOf,
   findQuestion,
   loadTables,
+  offersFailures,
+  PLACED_CASES,
   type Question,
   SEQUELS,
   sequelsOf,
@@ -14,6 +18,7 @@ import {
 } from '../../../narration/what-if.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import type { Tables } from '../../../sim/protocol/tables.ts';
+import { isPlaced } from '../../../sim/scenario/regions.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Stale } from '../../../ui/Stale.tsx';
 import { useAsync } from '../../common/use-async.ts';
@@ -28,6 +33,8 @@ interface CasesProps extends Omit<AnswersProps, 'table'> {
   readonly question: Question;
   /** Set while nobody looks at the table, which then only takes its room. */
   readonly isOutline?: boolean;
+  /** Set if the blue words lead to no other kind of question. */
+  readonly hasOneQuestion?: boolean;
   /** Renders more controls. The table is undefined until its rows are known, and null if it failed. */
   readonly children?: (table: CaseTable | null | undefined) => ReactNode;
   readonly onAsk: (question: Question) => void;
@@ -35,6 +42,7 @@ interface CasesProps extends Omit<AnswersProps, 'table'> {
 
 const LoadedCases = ({
   children,
+  hasOneQuestion = false,
   isOutline,
   job,
   onAsk,
@@ -45,7 +53,9 @@ const LoadedCases = ({
   const { onReveal, protocol, revealed, scenario } = props;
   const hidesAnswers = revealed !== undefined;
   const own = findQuestion(tables, asked);
-  const isUnknown = asked.id !== undefined && own === undefined;
+  const hasFailures = offersFailures(protocol, scenario);
+  const scope = hasFailures ? failureScopeOf(asked) : undefined;
+  const isUnknown = asked.id !== undefined && !own && !scope;
   const question = isUnknown ? DEFAULT_QUESTION : asked;
   const { error, progress, restart, result, status } = useKeptJob(job, {
     ...tableRequestOf(protocol, scenario, question, tables),
@@ -68,7 +78,11 @@ const LoadedCases = ({
           {protocol.title} has no question “{asked.id}”, so here is another.
         </p>
       )}
-      <QuestionLine {...{ question, role, tables }} roles={latest?.roles ?? []} onAsk={ask} />
+      <QuestionLine
+        {...{ hasFailures, hasOneQuestion, question, role, tables }}
+        roles={latest?.roles ?? []}
+        onAsk={ask}
+      />
       {own && <p className={styles['scene']}>{own.scene}</p>}
       {error !== undefined && (
         <p role="alert">
@@ -93,7 +107,8 @@ const LoadedCases = ({
             <span data-spoken="on-change">
               {hidesAnswers ? 'Predict a case, then choose it.' : invitation}
             </span>{' '}
-            {!own && (
+            {scope && `${FAILURES_SCENE} ${isPlaced(scenario) ? '' : PLACED_CASES} `}
+            {!own && !scope && (
               <>
                 Afterwards,{' '}
                 <Word

@@ -1,7 +1,10 @@
 import {
   DEFAULT_QUESTION,
+  FAILURE_SCOPES,
   FAULT_IDS,
   FAULTS,
+  failureQuestion,
+  failureScopeOf,
   findQuestion,
   formatOwnQuestion,
   formatQuestion,
@@ -40,33 +43,51 @@ interface QuestionLineProps extends Pick<WordProps, 'onAsk'> {
   readonly tables: Tables;
   readonly role: string;
   readonly roles: readonly string[];
+  /** Whether the cluster answers the questions about failures, and whether it is asked no others. */
+  readonly hasFailures: boolean;
+  readonly hasOneQuestion: boolean;
 }
 
 /** A table's question as one sentence. Its last words lead to all the others. */
-export const QuestionLine = ({ onAsk, question, role, roles, tables }: QuestionLineProps) => {
+export const QuestionLine = (props: QuestionLineProps) => {
+  const { hasFailures, hasOneQuestion, onAsk, question, role, roles, tables } = props;
+  const scope = failureScopeOf(question);
   const own = findQuestion(tables, question);
   const ownChoices = tables.questions.map(
     (each): Choice => [formatOwnQuestion(each), { ...DEFAULT_QUESTION, id: each.id }],
   );
-  const others = own
-    ? [[formatQuestion(DEFAULT_QUESTION), DEFAULT_QUESTION] as const]
-    : FAULT_IDS.map((fault): Choice => [FAULTS[fault], { ...question, fault }]);
+  const failures = (hasFailures && !scope ? FAILURE_SCOPES.map(failureQuestion) : []).map(
+    (each): Choice => [formatQuestion(each), each],
+  );
+  const others =
+    own || scope
+      ? [
+          [
+            scope ? 'What if a server crashes during a request?' : formatQuestion(DEFAULT_QUESTION),
+            DEFAULT_QUESTION,
+          ] as const,
+        ]
+      : FAULT_IDS.map((fault): Choice => [FAULTS[fault], { ...question, fault }]);
+  const subjects = scope
+    ? FAILURE_SCOPES.map((each): Choice => [`a ${each}`, failureQuestion(each)])
+    : roles.map((each): Choice => [each, { ...question, role: each }]);
+  const questions = hasOneQuestion ? [] : [failures, ownChoices, others];
   return (
     <div className={styles['question']}>
       {own?.words[0] ?? (
         <>
           What if{' '}
           <Word
-            tip="Choose another role"
-            groups={[roles.map((each) => [each, { ...question, role: each }])]}
+            tip={scope ? 'Choose what fails' : 'Choose another role'}
+            groups={[subjects]}
             onAsk={onAsk}
           >
-            {role}
+            {scope ? `a ${scope}` : role}
           </Word>
         </>
       )}{' '}
-      <Word tip="Choose another question" groups={[ownChoices, others]} onAsk={onAsk}>
-        {own?.words[1] ?? FAULTS[question.fault]}
+      <Word tip="Choose another question" groups={questions} onAsk={onAsk}>
+        {own?.words[1] ?? (scope ? 'fails' : FAULTS[question.fault])}
       </Word>
       ?
     </div>

@@ -1,7 +1,9 @@
-import { memo } from 'react';
+import { memo, useEffect } from 'react';
 import {
   decodeQuestion,
   encodeQuestion,
+  failureQuestion,
+  offersFailures,
   openingQuestion,
   type Question,
   questionOf,
@@ -11,21 +13,26 @@ import { pageLayout } from '../../../session/page/layout.ts';
 import { revealedCells } from '../../../session/routing/shown-view.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
+import { isPlaced } from '../../../sim/scenario/regions.ts';
 import styles from './Cases.module.css';
 import { Cases } from './Cases.tsx';
 import { TableControls } from './TableControls.tsx';
 import { createTableJob } from './table-job.ts';
 
 const job = createTableJob();
+const REGION_FAILS = failureQuestion('region');
 
-/** The side view's table of cases. It opens with the question of the run, if that is a case. */
+/** The side view's table of cases. It opens with the question of the run, if that is a case, or else with a placed store's failures. */
 export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>) => {
   const own = useOwnSession();
   const asked = useSession((state) => state.whatIf);
-  const question =
-    (asked === null ? null : decodeQuestion(asked)) ??
-    questionOf(scenario) ??
-    openingQuestion(protocol);
+  const chosen = (asked === null ? null : decodeQuestion(asked)) ?? questionOf(scenario);
+  const opensFailures = chosen === null && isPlaced(scenario) && offersFailures(protocol, scenario);
+  const question = opensFailures ? REGION_FAILS : (chosen ?? openingQuestion(protocol));
+  // A link must name this question, because one without any keeps the protocol's own.
+  useEffect(() => {
+    if (opensFailures) own.store.setState({ whatIf: encodeQuestion(REGION_FAILS) });
+  }, [opensFailures, own]);
   const revealed = revealedCells(
     useSession((state) => state.hiddenCases),
     scenario,

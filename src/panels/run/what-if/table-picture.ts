@@ -7,6 +7,7 @@ import {
   cellsOf,
   formatMark,
   formatSummary,
+  hasColumnHeadings,
 } from '../../../narration/what-if.ts';
 import type { FigureBox } from '../../../sim/protocol/figure.ts';
 import type { Picture } from '../../inspect/picture/export-figure.tsx';
@@ -44,7 +45,7 @@ const layOutTable = (
   };
   for (const line of scene ? wrapText(scene, FONT.normal, width / SLACK) : [])
     addLine((y) => [label(line, 0, y, { size: FONT.normal, anchor: 'start' })]);
-  if (rows.some(({ cells }) => cells.length > 1)) {
+  if (hasColumnHeadings(table)) {
     addLine((y) => [label(columns[0]?.group ?? '', (left + width) / 2, y, { size: FONT.normal })]);
     addLine((y) =>
       columns.map((each, index) => label(each.label, left + pitch * (index + 0.5), y, HEADING)),

@@ -1,0 +1,140 @@
+/** Lays out the failures of a placed store as a table of cases. */
+
+import { formatAlternatives } from '../../kit/presentation/words.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { regionNameOf } from '../../sim/scenario/regions.ts';
+import { clientIds } from '../../sim/world/nodes.ts';
+import { loadGuide } from '../episodes/load-guide.ts';
+import { summariseCell } from '../failures/cell-words.ts';
+import { prepareDrill } from '../failures/drill.ts';
+import {
+  type Failure,
+  type FailureRow,
+  type FailureScope,
+  listFailures,
+} from '../failures/failure.ts';
+import { testFailure } from '../failures/test-failure.ts';
+import { trialOfFailure } from './failure-trial.ts';
+import { FAILURES_SCENE, formatQuestion } from './question.ts';
+import { type CaseResult, type CaseTable, formatSummary, type TableRequest } from './table.ts';
+
+/** Failures with the same results, one for each client. It has none until it has been run. */
+interface FoldedRow {
+  readonly names: readonly string[];
+  readonly kind: Failure['kind'] | 'either';
+  readonly results: readonly CaseResult[];
+  readonly runCount: number;
+}
+
+const KINDS = {
+  none: '',
+  destroyed: 'destroyed',
+  'cut-off': 'cut off',
+  either: 'destroyed or cut off',
+} as const;
+
+const resultsOf = (
+  protocol: Protocol,
+  row: FailureRow,
+  healthy: FailureRow,
+): FoldedRow['results'] =>
+  row.cells.map((cell, index) => {
+    const { witness, ...summary } = summariseCell(row.failure, cell, healthy.cells[index] ?? cell);
+    const reason = cell.harms.length === 0 ? cell.service.reason : '';
+    const claim = `${witness.claim} ${reason}`.trimEnd();
+    const service = summary.tone === 'good' ? 'done' : 'blocked';
+    return {
+      ...summary,
+      outcome: cell.harms.length > 0 ? 'damage' : service,
+      trials: [trialOfFailure(protocol, row.failure, { ...witness, claim })],
+    };
+  });
+
+/** Joins each row to the first earlier one that has the same results and passes a test. Earlier rows keep their places. */
+const fold = (
+  rows: readonly FoldedRow[],
+  mayJoin: (one: FoldedRow, other: FoldedRow) => boolean,
+): readonly FoldedRow[] => {
+  const wordsOf = ({ results }: FoldedRow): string => results.map(formatSummary).join('\n');
+  const folded: FoldedRow[] = [];
+  for (const row of rows) {
+    const earlier = folded.find((each) => mayJoin(each, row) && wordsOf(each) === wordsOf(row));
+    if (earlier === undefined || row.results.length === 0) folded.push(row);
+    else
+      folded[folded.indexOf(earlier)] = {
+        names: [...new Set([...earlier.names, ...row.names])],
+        kind: earlier.kind === row.kind ? row.kind : 'either',
+        runCount: earlier.runCount + row.runCount,
+        results: earlier.results.map((result, index) => ({
+          ...result,
+          trials: [...result.trials, ...(row.results[index]?.trials ?? [])],
+        })),
+      };
+  }
+  return folded;
+};
+
+/** Folds the two failures of one region or server, and then the like failures of several. */
+const foldRows = (rows: readonly FoldedRow[]): readonly FoldedRow[] =>
+  fold(
+    fold(rows, (one, other) => one.names[0] === other.names[0]),
+    (one, other) => one.kind === other.kind,
+  );
+
+/** Runs every failure of a placed store, and reports the table before each row. Throws a ScenarioError if the setup cannot run. */
+export const fillFailureTable = async (
+  protocol: Protocol,
+  request: TableRequest,
+  scope: FailureScope,
+  report: (table: CaseTable) => void,
+): Promise<CaseTable> => {
+  const { isOutline, question, setup } = request;
+  const listed = listFailures(setup, scope);
+  // A place's failures are neighbours, so that folding them moves no cell that a link has revealed.
+  const failures = [...new Set(listed.map(({ name }) => name))].flatMap((name) =>
+    listed.filter((each) => each.name === name),
+  );
+  const columns = clientIds(setup).map((id) => ({
+    label: `${id} in ${regionNameOf(setup.regions, id)}`,
+    group: '',
+  }));
+  const rows: FoldedRow[] = failures.map(({ kind, name }) => ({
+    names: [name || 'No failure'],
+    kind,
+    results: [],
+    runCount: 0,
+  }));
+  const snapshot = (): CaseTable => ({
+    ...request,
+    title: formatQuestion(question),
+    scene: FAILURES_SCENE,
+    roles: [],
+    columns,
+    rows: foldRows(rows).map(({ kind, names, results, runCount }) => {
+      const label = `${formatAlternatives(names)} ${KINDS[kind]}`.trimEnd();
+      const cells = columns.map((column, index) => ({
+        name: `${label}, ${column.label}`,
+        span: 1,
+        reaches: [],
+        reason: null,
+        // A row's runs serve all its cells.
+        runCount: index === 0 ? runCount : 0,
+        results: results.slice(index, index + 1),
+      }));
+      return { label, detail: KINDS[kind], cells };
+    }),
+  });
+  if (isOutline) return snapshot();
+  report(snapshot());
+  const drill = prepareDrill(protocol, (await loadGuide(protocol)).phases, setup);
+  let healthy: FailureRow | undefined;
+  for (const [index, failure] of failures.entries()) {
+    if (index > 0) report(snapshot());
+    const row = testFailure(drill, failure);
+    healthy ??= row;
+    const { kind, name } = failure;
+    const results = resultsOf(protocol, row, healthy);
+    rows[index] = { names: [name || 'No failure'], kind, results, runCount: row.runCount };
+  }
+  return snapshot();
+};

@@ -1,0 +1,28 @@
+import { freePlayOf } from '../../protocols/free-play.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { endOnClaim } from '../experiments/case-claim.ts';
+import type { Failure, Witness } from '../failures/failure.ts';
+import { FAILURE_QUESTIONS } from './question.ts';
+import type { Trial } from './table.ts';
+
+const formatTitle = ({ kind, name }: Failure): string =>
+  kind === 'none'
+    ? 'What if nothing fails?'
+    : `What if ${name} is ${kind === 'destroyed' ? 'destroyed' : 'cut off'}?`;
+
+/** Returns the run to watch for a claim about a failure. It is ordinary free play, and ends on that claim. */
+export const trialOfFailure = (
+  protocol: Protocol,
+  failure: Failure,
+  { claim, fromMicros, scenario, untilMicros: claimMicros }: Witness,
+): Trial => {
+  const untilMicros = Math.max(freePlayOf(protocol).scenario.untilMicros, claimMicros);
+  const labels = { question: FAILURE_QUESTIONS[failure.scope], title: formatTitle(failure), claim };
+  return {
+    scenario: endOnClaim(protocol, { ...scenario, untilMicros }, labels),
+    isSlowed: false,
+    faultAtMicros: fromMicros,
+    requests: [],
+    text: claim,
+  };
+};
