@@ -1,12 +1,13 @@
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { parametersOf } from '../sim/world/nodes.ts';
+import { withEngineRevision } from './engine-revision.ts';
 
-/** Returns a scenario as it is saved in a file: with the revision of the protocol that runs it. */
+/** Returns a scenario as it is saved in a file: with the revisions of the protocol and the engine that run it. */
 export const withRevision = (
   { revision = 1 }: Pick<Protocol, 'revision'>,
   scenario: Scenario,
-): Scenario => ({ ...scenario, revision: scenario.revision ?? revision });
+): Scenario => withEngineRevision({ ...scenario, revision: scenario.revision ?? revision });
 
 /** Describes a scenario's values of the parameters whose defaults have changed since a revision. */
 export const describeRevised = (

@@ -4,6 +4,7 @@ import type { HuntApi, HuntRequest } from '../../hunt/messages.ts';
 import { searchOrders } from '../../hunt/orders/orders.ts';
 import { safetyOnly } from '../../hunt/orders/plan.ts';
 import { GUARANTEED } from '../../hunt/target.ts';
+import { keepFormerEngine } from '../../scenario/engine-revision.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { InvariantError, ProtocolError } from '../../sim/scenario/errors.ts';
@@ -66,10 +67,11 @@ const inSandbox = async <Result>(
   }
 };
 
+/** The same code must keep its marks, so labs are graded by revision 1 of the engine wherever that could matter. */
 const storyOf = ({ scenarios }: Protocol, id: string | undefined): Scenario => {
   const story = scenarios.find((each) => id === undefined || each.id === id);
   if (story === undefined) throw new InvariantError(`The lab has no story "${id}".`);
-  return story.scenario;
+  return keepFormerEngine(story.scenario);
 };
 
 const requestOf = ({ lab: { search }, protocol }: LoadedSubmission): HuntRequest => {
@@ -80,7 +82,7 @@ const requestOf = ({ lab: { search }, protocol }: LoadedSubmission): HuntRequest
     search.seed === undefined
       ? scenario.seed
       : Number.parseInt(hashOf(`${search.seed}`).slice(0, 8), 16);
-  return { scenario: { ...scenario, seed }, target: GUARANTEED, bounds };
+  return { scenario: { engineRevision: 1, ...scenario, seed }, target: GUARANTEED, bounds };
 };
 
 const huntOf = ({ protocol }: LoadedSubmission, isSafetyOnly = false): HuntApi =>

@@ -13,9 +13,10 @@ const describeRetry = (record: EventRecord, old: OpenOperation, open: OpenOperat
     return old.attempts === 1
       ? `${record.message.from} cannot serve the ${request}, and redirects ${client} to ${target}.`
       : `${client} has retried its ${request} at ${record.message.from}, which redirects it to ${target}.`;
+  const redirect = old.skips ? 'redirect it to a server within reach' : 'redirect it';
   const cause =
     record.before && describeClient(record.before).backingOff
-      ? `${old.target} could neither serve ${client} nor redirect it, so ${client}`
+      ? `${old.target} could neither serve ${client} nor ${redirect}, so ${client}`
       : `${client} times out waiting for ${old.asksAll ? 'replies' : old.target}, and`;
   return `${cause} retries its ${request} at ${target}.`;
 };

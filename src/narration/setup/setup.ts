@@ -1,4 +1,5 @@
 import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
+import { withCurrentEngine } from '../../scenario/engine-revision.ts';
 import type { Blank } from '../../sim/changes/blank.ts';
 import { withChange } from '../../sim/changes/changes.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -20,9 +21,9 @@ export const DEFAULT_FAR_MICROS: Micros = 40_000;
 export const isSetupEntry = ({ atMicros, intervention: { kind } }: ScriptEntry): boolean =>
   atMicros === 0 && (kind === 'setClock' || kind === 'jumpClock');
 
-/** Returns a scenario without its actions. */
+/** Returns a scenario without its actions, and so without a reason for an earlier revision of the engine. */
 export const setupOf = (scenario: Scenario): Scenario => ({
-  ...scenario,
+  ...withCurrentEngine(scenario),
   script: scenario.script.filter(isSetupEntry),
 });
 

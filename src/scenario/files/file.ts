@@ -2,6 +2,7 @@ import { formatInteger } from '../../kit/presentation/words.ts';
 import { revisionOf } from '../../protocols/index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { StoryProblem } from '../../story/story.ts';
+import { withEngineRevision } from '../engine-revision.ts';
 import { findUnsafeValue } from '../schema/plain.ts';
 import type { ScenarioPath } from '../schema/report.ts';
 import { parseScenario, scenarioKeys } from '../schema/schema.ts';
@@ -150,8 +151,8 @@ export const formatScenario = (scenario: Scenario): string => {
   return `${broken({ version: CURRENT_VERSION, ...Object.fromEntries(ordered) }, '', 0)}\n`;
 };
 
-/** Formats a scenario as a JSON file that reopens as the same run. It states the revision of a protocol that has several. */
+/** Formats a scenario as a JSON file that reopens as the same run. It states the revision of the engine, and of a protocol that has several. */
 export const formatWithRevision = (scenario: Scenario): string => {
   const revision = revisionOf(scenario.protocol);
-  return formatScenario(revision > 1 ? { revision, ...scenario } : scenario);
+  return formatScenario(withEngineRevision(revision > 1 ? { revision, ...scenario } : scenario));
 };

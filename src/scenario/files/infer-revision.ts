@@ -4,6 +4,8 @@ import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { World } from '../../sim/world/world.ts';
+import { describeFormerEngine, differsByEngine } from '../engine-notices.ts';
+import { ENGINE_REVISION } from '../engine-revision.ts';
 import { describeRevised } from '../revisions.ts';
 import { compareWithExpectations } from '../stories/expectations.ts';
 import { withAwaitedActionsUntil } from '../stories/pending-stops.ts';
@@ -46,14 +48,46 @@ const passes = (protocol: Protocol, scenario: Scenario): boolean => {
   );
 };
 
+interface Inferred {
+  readonly scenario: Scenario;
+  readonly notice: string;
+}
+
+/** Whether a file passes under a revision of its protocol that it leaves open. Without claims, it only has to run. */
+const canPass = (protocol: Protocol, scenario: Scenario): boolean => {
+  const { captions = [], expectations, expectedValues, parameters, revision } = scenario;
+  const hasClaims = (expectations ?? expectedValues) || captions.some(({ ask }) => ask);
+  const measure: typeof passes = hasClaims ? passes : (...run) => Boolean(fingerprintOf(...run));
+  const formers = revision === undefined ? Object.values(protocol.formerParameters ?? {}) : [];
+  return [{}, ...formers].some((former) =>
+    evaluate(measure, protocol, { ...scenario, parameters: { ...former, ...parameters } }),
+  );
+};
+
+/** Chooses the revision of the engine for a file that states none, as `inferRevision` does that of its protocol. */
+export const inferEngineRevision = (protocol: Protocol, scenario: Scenario): Inferred | null => {
+  if (!differsByEngine(protocol, scenario)) return null;
+  const former = { ...scenario, engineRevision: 1 };
+  const [start, fault] = [
+    'This file states no revision of the engine',
+    describeFormerEngine(scenario),
+  ];
+  return canPass(protocol, scenario) || !canPass(protocol, former)
+    ? {
+        scenario,
+        notice: `${start}, so it runs under revision ${ENGINE_REVISION}. Revision 1, in which ${fault}, gives a different run. Add "with engine-revision ${ENGINE_REVISION}" or "with engine-revision 1" to choose.`,
+      }
+    : {
+        scenario: former,
+        notice: `${start}. It passes only under revision 1, in which ${fault}, so it runs under that. Add "with engine-revision 1" to keep this run, or "with engine-revision ${ENGINE_REVISION}" for the current one.`,
+      };
+};
+
 /**
  * Chooses the revision for a file that states none: the latest under which it passes, or else the current one.
  * Returns null if every revision gives the same run.
  */
-export const inferRevision = (
-  protocol: Protocol,
-  scenario: Scenario,
-): { readonly scenario: Scenario; readonly notice: string } | null => {
+export const inferRevision = (protocol: Protocol, scenario: Scenario): Inferred | null => {
   const { formerParameters = {}, revision: current = 1, title } = protocol;
   const fingerprint = evaluate(fingerprintOf, protocol, scenario);
   // A scenario with an earlier revision would skip its mistaken steps, so the trials set parameters instead.

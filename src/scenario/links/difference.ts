@@ -5,8 +5,9 @@ import { sameData } from '../schema/same-data.ts';
 import { type ParsedScenario, parseScenario, scenarioKeys } from '../schema/schema.ts';
 import { textChecksum } from './payload.ts';
 
-/** Returns a checksum of a scenario's inputs, excluding its annotations. */
+/** Returns a checksum of a scenario's inputs, excluding its annotations and the engine's revision, which opening a link can add. */
 const runChecksum = ({
+  engineRevision: _engineRevision,
   title: _title,
   story: _story,
   freePlay: _freePlay,

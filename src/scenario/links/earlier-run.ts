@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { restoreEngine, withCurrentEngine, withEngineRevision } from '../engine-revision.ts';
 import { findUnsafeValue } from '../schema/plain.ts';
 import { parseScenario } from '../schema/schema.ts';
 import { applyDifference, differenceBetween, parseDifference } from './difference.ts';
@@ -25,7 +26,10 @@ export const withEarlierRun = (
   scenario: Scenario,
   { before, gaps }: EarlierRun,
 ): string => {
-  const [base, earlier] = [parseScenario(scenario), parseScenario(before)];
+  const [base, earlier] = [
+    parseScenario(withCurrentEngine(scenario)),
+    parseScenario(withEngineRevision(before)),
+  ];
   if (base.kind === 'problem' || earlier.kind === 'problem') return hash;
   const content = [differenceBetween(base.scenario, earlier.scenario), ...gaps];
   const whole = `${hash}&before=${packText(JSON.stringify(content))}`;
@@ -36,12 +40,12 @@ export const withEarlierRun = (
 export const readEarlierRun = (packed: string, scenario: Scenario): EarlierRun | null => {
   const unpacked = unpackText(packed);
   const content = v.safeParse(contentSchema, unpacked.kind === 'text' ? unpacked.text : null);
-  const base = parseScenario(scenario);
+  const base = parseScenario(withCurrentEngine(scenario));
   if (!content.success || base.kind === 'problem') return null;
   const [changes, ...gaps] = content.output;
   const difference = parseDifference(changes);
   const earlier = difference && applyDifference(base.scenario, difference);
   return earlier?.kind === 'scenario' && earlier.scenario.protocol === scenario.protocol
-    ? { before: earlier.scenario, gaps }
+    ? { before: restoreEngine(earlier.scenario), gaps }
     : null;
 };

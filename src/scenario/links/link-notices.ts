@@ -2,6 +2,7 @@ import { hasFreeActions } from '../../protocols/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { excerpt } from '../../text/characters.ts';
+import { engineNotices } from '../engine-notices.ts';
 import { describeRevised, newerRevisionNotice, reproductionOf } from '../revisions.ts';
 import type { DecodedLink } from './link.ts';
 import { salvageQuery, unusedParameterNotices } from './link-query.ts';
@@ -38,9 +39,10 @@ const revisionNotices = (
   ];
 };
 
-/** Returns the notices for a scenario link that opens: another protocol revision, and text that was ignored. */
+/** Returns the notices for a scenario link that opens: another revision of the protocol or the engine, and text that was ignored. */
 export const linkNotices = (text: string, link: DecodedLink, run: OpenedRun): readonly string[] => [
   ...revisionNotices(link, run),
+  ...engineNotices(run.protocol, run.scenario),
   ...salvageQuery(normalizeLink(text).split('?')[1] ?? '').ignored.map(
     (tail) => `Ignored in this link: ${excerpt(tail)}.`,
   ),

@@ -77,7 +77,7 @@ describe('a link to a scenario', () => {
   it('made by the first release still opens', () => {
     expect(decodeLink(FIRST_RELEASE_LINK)).toEqual({
       kind: 'scenario',
-      scenario: typicalScenario,
+      scenario: { ...typicalScenario, engineRevision: 1 },
       position: { atMicros: 5_000_000, eventCount: null },
     });
   });

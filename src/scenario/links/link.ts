@@ -4,6 +4,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findProtocolId } from '../../story/names.ts';
+import { ENGINE_REVISION, keepFormerEngine } from '../engine-revision.ts';
 import { findUnsafeValue } from '../schema/plain.ts';
 import type { ScenarioReport } from '../schema/report.ts';
 import { sameData } from '../schema/same-data.ts';
@@ -32,6 +33,7 @@ import { formatSeconds, parseSeconds } from './seconds.ts';
  * optional `e` is an event count, for a position between two simultaneous events. `r` is the
  * revision of the protocol, 1 if it is missing. It is a key of the payload, under the checksum; earlier
  * releases put it in the query. Library stories are corrected with their protocol and need `r` only with `e`.
+ * The payload's key `g` is the revision of the engine, 1 if it is missing. A scenario in it may state its own.
  */
 
 /** The maximum length of a link's hash. */
@@ -61,6 +63,8 @@ export type DecodedLink =
       readonly difference: Difference | null;
       readonly position: LinkPosition | null;
       readonly revision?: number;
+      /** The revision of the engine for those changes, unless it is the current one. */
+      readonly engineRevision?: number;
     }
   | {
       readonly kind: 'scenario';
@@ -92,9 +96,15 @@ const PAGE_NAME =
 const rootOf = (protocol: string): string =>
   isName(protocol) && !PAGE_NAME.test(protocol) ? `#/${protocol}` : '#';
 
-/** Returns the text of a payload: a scenario, difference or tree with the revision of its protocol. */
+/** Returns the text of a payload: a scenario, difference or tree with the revisions of its protocol and the engine. */
 export const payloadText = (content: object, revision = 1): string =>
-  JSON.stringify(revision === 1 ? content : { ...content, r: revision });
+  JSON.stringify({ ...content, ...(revision !== 1 && { r: revision }), g: ENGINE_REVISION });
+
+/** Returns a payload's scenario under the revision of the engine that made the link. */
+export const underEngine = (scenario: Scenario, engineRevision = ENGINE_REVISION): Scenario => {
+  if (engineRevision === 1) return keepFormerEngine(scenario);
+  return engineRevision === ENGINE_REVISION ? scenario : { engineRevision, ...scenario };
+};
 
 /**
  * Encodes a scenario and position as a hash that `decodeLink` and `resolveLink` restore. `library`
@@ -192,7 +202,11 @@ interface Payload {
   readonly version: number;
   readonly json: unknown;
   readonly origin: { readonly revision?: number };
+  readonly engineRevision: number;
 }
+
+const isRevision = (value: unknown): value is number =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= 999_999;
 
 /** Parses the version and payload at the end of a link's path. The resulting JSON is plain data. */
 const parsePayload = ([versionText, packed]: readonly string[]): Payload | LinkFailure => {
@@ -229,12 +243,14 @@ const parsePayload = ([versionText, packed]: readonly string[]): Payload | LinkF
   }
   const unplain = findUnsafeValue(json);
   if (unplain !== null) return invalid(unplain);
-  if (typeof json !== 'object' || json === null || !('r' in json))
-    return { kind: 'payload', version, json, origin: {} };
-  const { r: revision, ...content } = json;
-  return typeof revision === 'number' && Number.isInteger(revision) && revision >= 1
-    ? { kind: 'payload', version, json: content, origin: { revision } }
-    : damaged('its r must be a revision number such as 2');
+  if (typeof json !== 'object' || json === null || Array.isArray(json))
+    return { kind: 'payload', version, json, origin: {}, engineRevision: 1 };
+  const { g: engineRevision = 1, r: revision, ...content }: Record<string, unknown> = { ...json };
+  if (!isRevision(engineRevision)) return damaged('its g must be a revision number such as 2');
+  if (revision !== undefined && !isRevision(revision))
+    return damaged('its r must be a revision number such as 2');
+  const origin = revision === undefined ? {} : { revision };
+  return { kind: 'payload', version, json: content, origin, engineRevision };
 };
 
 const decodeWhole = (segments: readonly string[], position: LinkPosition | null): DecodedLink => {
@@ -243,16 +259,30 @@ const decodeWhole = (segments: readonly string[], position: LinkPosition | null)
   const parsed = parseScenario(upgrade(payload.json, payload.version));
   return parsed.kind === 'problem'
     ? invalid(parsed.report)
-    : { kind: 'scenario', scenario: parsed.scenario, position, ...payload.origin };
+    : {
+        kind: 'scenario',
+        scenario: underEngine(parsed.scenario, payload.engineRevision),
+        position,
+        ...payload.origin,
+      };
 };
 
 const decodeTree = (segments: readonly string[], position: LinkPosition | null): DecodedLink => {
   const payload = parsePayload(segments);
   if (payload.kind === 'problem') return payload;
   const parsed = parseTree(payload.json, payload.version);
-  return parsed.kind === 'problem'
-    ? linkFailure('invalid', `This link cannot be opened: ${uncapitalised(parsed.sentence)}`)
-    : { kind: 'tree', tree: parsed.tree, position, ...payload.origin };
+  if (parsed.kind === 'problem')
+    return linkFailure('invalid', `This link cannot be opened: ${uncapitalised(parsed.sentence)}`);
+  // Branches share their past, so one engine runs them all.
+  const engineRevision = parsed.tree.branches
+    .map(({ scenario }) => underEngine(scenario, payload.engineRevision).engineRevision)
+    .find(Boolean);
+  const branches = parsed.tree.branches.map((branch) =>
+    engineRevision && payload.engineRevision !== ENGINE_REVISION
+      ? { ...branch, scenario: { engineRevision, ...branch.scenario } }
+      : branch,
+  );
+  return { kind: 'tree', tree: { ...parsed.tree, branches }, position, ...payload.origin };
 };
 
 const NO_ADDRESS = 'the part after # is not a Quorate address';
@@ -281,9 +311,15 @@ const decodeLibrary = (
   // A user's story may be called `s` or `b`, so the payload decides.
   if (difference === null && scenarioId === 's') return decodeWhole(segments, position);
   if (difference === null && scenarioId === 'b') return decodeTree(segments, position);
+  const { engineRevision, origin } = payload;
   return difference === null
     ? linkFailure('invalid', 'This link does not say how its run differs from the library.')
-    : { ...unchanged, difference, ...payload.origin };
+    : {
+        ...unchanged,
+        difference,
+        ...origin,
+        ...(engineRevision !== ENGINE_REVISION && { engineRevision }),
+      };
 };
 
 /**

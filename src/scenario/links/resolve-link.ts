@@ -14,7 +14,7 @@ import { quoted, uncapitalised } from '../wording.ts';
 import type { SharedTree } from './branch-tree.ts';
 import { applyDifference, type Difference } from './difference.ts';
 import formerBasesOfLibrary from './former-bases.json' with { type: 'json' };
-import type { DecodedLink, LinkPosition } from './link.ts';
+import { type DecodedLink, type LinkPosition, underEngine } from './link.ts';
 import { type LinkFailure, libraryChanged, linkFailure } from './link-problem.ts';
 
 /** Version 1 links identify a library story by a checksum of its whole text as it was then. */
@@ -100,7 +100,7 @@ const scenarioOf = async (
         'invalid',
         `This link cannot be opened: ${uncapitalised(changed.report.sentence)}`,
       )
-    : { kind: 'found', scenario: changed.scenario, library };
+    : { kind: 'found', scenario: underEngine(changed.scenario, link.engineRevision), library };
 };
 
 /** Restores an outdated revision's behaviour, or else records it where the engine may have to skip steps. */

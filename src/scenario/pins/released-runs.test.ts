@@ -10,6 +10,9 @@ import { parseScenario } from '../schema/schema.ts';
 import { endFingerprint } from './fingerprints.ts';
 import released from './released-runs.json' with { type: 'json' };
 
+/** The stories whose runs a correction of the engine has changed. Its revision 1 still gives the released run. */
+const CORRECTED_BY_ENGINE = ['chandra-toueg/first-visit'];
+
 const open = (address) => resolveLink(decodeLink(`#/${address}`), loadProtocol);
 
 it.each(Object.entries(released))('opens the released run at %s', async (address, pin) => {
@@ -19,6 +22,8 @@ it.each(Object.entries(released))('opens the released run at %s', async (address
   expect(differenceBetween(parsed, parsed).of).toBe(checksum);
   // Only a new revision of the protocol may change what the same scenario does.
   if ((protocol.revision ?? 1) > Number(revision)) return;
+  if (CORRECTED_BY_ENGINE.includes(address))
+    return expect(endFingerprint(protocol, { ...scenario, engineRevision: 1 })).toBe(fingerprint);
   // A shared test compares these pins with the runs, but a command can rewrite them.
   const { stories } = JSON.parse(readFileSync(generatedFileOf(protocol, 'pins.json'), 'utf8'));
   expect(stories[scenario.story]).toBe(fingerprint);

@@ -19,6 +19,7 @@ const descriptions: Readonly<Record<keyof typeof fileEntries, string>> = {
   diskMicros: 'How long a disk write takes, in microseconds.',
   diskSettings: 'Disk settings for individual nodes.',
   costs: 'CPU time and bandwidth that servers spend on messages. Without it, work takes no time.',
+  engineRevision: 'The revision of the engine: 2, or 1 for the runs of Quorate 1.2 and earlier.',
   jitterMicros: 'Timer jitter: how late a timer fires, in microseconds.',
   regions: 'Regions of nearby nodes, and the latencies between regions.',
   disks: "The initial disk contents of each node, in the protocol's own format.",

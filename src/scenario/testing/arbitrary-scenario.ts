@@ -349,6 +349,7 @@ export const arbitraryScenario: fc.Arbitrary<Scenario> = fc.record(
   {
     protocol: fc.constantFrom('raft', 'zab', 'multi-paxos', 'x2'),
     title: text(limits.sentence),
+    engineRevision: fc.constant(1),
     seed: whole(4_294_967_295),
     nodes: whole(limits.nodes, 1),
     clients: fc.array(client, { maxLength: limits.clients }),

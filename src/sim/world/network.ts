@@ -36,6 +36,7 @@ export const linkBetween = (world: WorldState, from: NodeRuntime, to: NodeRuntim
     key: streamKey(world.scenario.seed, `link ${from.id}>${to.id}`),
     sequence: 0,
     lastArrivalMicros: 0,
+    hasGap: false,
     cut: false,
     settings: settingsBetween(world, from.id, to.id),
   };
@@ -62,6 +63,23 @@ const drawLatency = (
   spread === undefined || spread === 'even'
     ? randomInRange(bits, latencyMicros)
     : latencyMicros[0] + sampleDistribution(bits, spread, latencyMicros[1] - latencyMicros[0]);
+
+/** Notes that a message has left its link before its time. Revision 1 of the engine lets later ones wait for it. */
+export const markGap = (world: WorldState, { from, toPlace }: QueuedMessage): void => {
+  const link = getNode(world, from)?.links[toPlace];
+  if (link && world.scenario.engineRevision !== 1) link.hasGap = true;
+};
+
+const closeGap = (world: WorldState, link: Link, from: NodeId, to: NodeId): void => {
+  let lastMicros = 0;
+  for (const item of [...world.queue.items(), ...(getNode(world, to)?.inbox ?? [])]) {
+    if (item.kind !== 'message' || item.from !== from || item.to !== to) continue;
+    if (item.diesAtMicros === null && item.arrivesAtMicros <= link.lastArrivalMicros)
+      lastMicros = Math.max(lastMicros, item.arrivesAtMicros);
+  }
+  link.lastArrivalMicros = lastMicros;
+  link.hasGap = false;
+};
 
 /** Sends a message, drawing its latency, loss, reordering and duplication. On a cut link it is lost halfway. */
 export const transmit = (
@@ -111,6 +129,9 @@ export const transmit = (
       3 * settings.latencyMicros[1],
     ]);
   } else {
+    // A message takes longer than its link's latency only behind one that is still in flight.
+    if (link.hasGap && link.lastArrivalMicros > departsAtMicros + settings.latencyMicros[1])
+      closeGap(world, link, from.id, toId);
     if (arrivesAtMicros < link.lastArrivalMicros) arrivesAtMicros = link.lastArrivalMicros;
     link.lastArrivalMicros = arrivesAtMicros;
   }
@@ -192,11 +213,11 @@ export const destroyMessages = (
 ): readonly QueuedMessage[] =>
   world.queue
     .remove((item) => item.kind === 'message' && dies(item))
-    .flatMap((item) =>
-      item.kind === 'message'
-        ? [{ ...item, diesAtMicros: world.nowMicros, lossReason: reason }]
-        : [],
-    );
+    .flatMap((item) => {
+      if (item.kind !== 'message') return [];
+      markGap(world, item);
+      return { ...item, diesAtMicros: world.nowMicros, lossReason: reason };
+    });
 
 /** Empties a crashed node's CPU and uplink queues, and returns the messages that had not left yet. */
 export const discardUnsent = (world: WorldState, node: NodeRuntime): readonly QueuedMessage[] => {

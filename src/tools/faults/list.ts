@@ -329,8 +329,8 @@ export const faults: readonly Fault[] = [
   ),
   client(
     'a retry under a new request',
-    'attempts: open.attempts + 1 },',
-    'attempts: open.attempts + 1, request: { ...open.request, sequence: open.request.sequence + 1 } },',
+    ' attempts: open.attempts + 1,',
+    ' attempts: open.attempts + 1, request: { ...open.request, sequence: open.request.sequence + 1 },',
   ),
   client(
     'a reply to an earlier request is accepted',
@@ -339,8 +339,8 @@ export const faults: readonly Fault[] = [
   ),
   client(
     'one attempt too many',
-    'context.open.attempts >= context.settings.attempts;',
-    'context.open.attempts > context.settings.attempts;',
+    'open.attempts >= settings.attempts &&',
+    'open.attempts > settings.attempts &&',
   ),
   client(
     'values written twice',

@@ -1,4 +1,5 @@
-import { formatScenario } from '../../../scenario/files/file.ts';
+import { keepFormerEngine } from '../../../scenario/engine-revision.ts';
+import { formatScenario, parseScenarioFile } from '../../../scenario/files/file.ts';
 import { withRevision } from '../../../scenario/revisions.ts';
 import { createDraftSaver, type Draft, readDrafts } from '../../../session/course/drafts.ts';
 import { session } from '../../../session/store.ts';
@@ -62,7 +63,11 @@ export const keepStoryDrafts = (): (() => void) => {
 /** Loads a draft, and returns a function that replaces the open scenario with it. */
 export const loadStoryDraft = async ({ text }: Draft): Promise<() => void> => {
   const { playText, readText } = await import('./story-text.ts');
-  const read = await readText(text);
+  const parsed = parseScenarioFile(text);
+  // The page stored the draft, so it keeps its run as a link does.
+  const read = await readText(
+    parsed.kind === 'problem' ? text : formatScenario(keepFormerEngine(parsed.scenario)),
+  );
   return () => {
     const [problem] = playText(read);
     if (problem) session.store.setState({ notices: [problem.sentence] });
