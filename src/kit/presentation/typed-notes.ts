@@ -17,7 +17,8 @@ export type StepOf<Note extends { readonly server: unknown }> = Note & {
 };
 
 interface TypedPhase<Note extends { readonly server: unknown }>
-  extends Omit<Phase, 'notes' | 'sentence' | 'subject' | 'text' | 'when'> {
+  extends Omit<Phase, 'failure' | 'notes' | 'sentence' | 'subject' | 'text' | 'when'> {
+  readonly failure?: (nodes: readonly NodeId[], note: Note) => readonly [string, string] | null;
   readonly when?: (note: Note) => boolean;
   readonly subject?: (note: Note) => string | number;
   readonly sentence: (step: StepOf<Note>) => Sentence | null;

@@ -7,8 +7,8 @@ import type { EventRecord, InterventionRecord, NodeState } from '../../sim/run/r
 import type { Run } from '../../sim/run/run.ts';
 import { holdingsOf } from '../cluster/copies.ts';
 import { hasWorkload } from '../outcomes/run-outcomes.ts';
-import { notesOf, type RecordedNote } from './notes.ts';
-import type { Task } from './task.ts';
+import { notesBetween, notesOf, type RecordedNote } from './notes.ts';
+import { complete, type Task } from './task.ts';
 
 /** The most events that are read before or after an action. More would block the page. */
 export const MAX_PAST_EVENTS = 10_000;
@@ -54,6 +54,10 @@ export interface RetainedEvent {
 
 interface Reader {
   readonly events: RetainedEvent[];
+  /** In a cluster with a leader, the notes that have a sentence. They include every step of an election. */
+  readonly notes: RecordedNote[];
+  /** The events after which reading stopped until the next action. */
+  readonly gaps: number[];
   revision: number;
   eventCount: number;
   /** The limits that the last action has set. */
@@ -114,11 +118,17 @@ const readerOf = (run: Run): Reader => {
   const reader =
     known && run.records.keptSince(known.revision) >= known.eventCount
       ? known
-      : { events: [], revision, eventCount: 0, untilEvent: 0, maxLength: 0 };
+      : { events: [], notes: [], gaps: [], revision, eventCount: 0, untilEvent: 0, maxLength: 0 };
   reader.revision = revision;
   readers.set(run, reader);
   return reader;
 };
+
+const isReading = ({ eventCount, events, maxLength, untilEvent }: Reader): boolean =>
+  eventCount < untilEvent && events.length < maxLength;
+
+const hasSentence = (effect: EventRecord['effects'][number]): boolean =>
+  effect.kind === 'note' && effect.text !== '';
 
 /** Returns the list of `retainEvents` without reading any further. */
 export const retainedSoFar = (run: Run): readonly RetainedEvent[] => readerOf(run).events;
@@ -134,7 +144,7 @@ export function* retainEvents(run: Run, eventCount: number): Task<readonly Retai
   for (const opening of [...openings, eventCount]) {
     const resumption = opening < eventCount ? resumptionOf(run, opening) : eventCount;
     while (reader.eventCount <= opening) {
-      const isOpen = reader.eventCount < reader.untilEvent && events.length < reader.maxLength;
+      const isOpen = isReading(reader);
       const index = isOpen ? reader.eventCount : Math.max(reader.eventCount, resumption);
       const record = index < eventCount ? run.records.at(index) : undefined;
       if (record === undefined) return events;
@@ -147,11 +157,24 @@ export function* retainEvents(run: Run, eventCount: number): Task<readonly Retai
       if (matters || explainsRequest(record))
         events.push({ record, notes: notesOf(record), isDecisive });
       reader.eventCount = index + 1;
+      if ((isOpen || index === opening) && run.protocol.needsLeader) {
+        if (record.effects.some(hasSentence)) reader.notes.push(...notesOf(record));
+        if (!isReading(reader)) reader.gaps.push(index + 1);
+      }
       if (index % EVENTS_PER_STEP === 0) yield;
     }
   }
   return events;
 }
+
+/** Returns the servers' notes after each action up to the moment shown, and the events from which some are missing. */
+export const retainedNotes = (
+  run: Run,
+): { readonly notes: readonly RecordedNote[]; readonly gaps: readonly number[] } => {
+  complete(retainEvents(run, run.eventCount));
+  const { gaps, notes } = readerOf(run);
+  return { gaps, notes: notesBetween(notes, 0, run.eventCount) };
+};
 
 /** Returns the retained events before `untilEvent`, as they are known at the later position `eventCount`. */
 export function* retainedBefore(

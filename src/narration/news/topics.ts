@@ -35,6 +35,8 @@ export interface Bulletin {
   readonly echoes?: Topic;
   /** Set for an ending to which Play returns after any later news. */
   readonly hasLastWord?: boolean;
+  /** Set for a step of an election. Those are told in order, and the clock waits for them. */
+  readonly isStep?: boolean;
   /** Set for a conflict or siblings: what it says that each server holds. */
   readonly holdings?: readonly string[];
 }

@@ -26,7 +26,8 @@ export interface Occurrence {
 
 type Classification = Pick<Occurrence, 'id' | 'phase' | 'subject'>;
 
-const createClassifier = ({ skippedNotes = [], stops = {} }: Phases<never>) => {
+/** Returns a function that finds the phase and subject of a note. */
+export const createClassifier = ({ skippedNotes = [], stops = {} }: Phases<never>) => {
   const byNote = new Map<string, readonly (readonly [string, Phase<never>])[]>(
     skippedNotes.map((id) => [id, []]),
   );

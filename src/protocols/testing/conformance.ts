@@ -17,6 +17,7 @@ export type SeededSearch =
   | 'usualWalks'
   | 'drawnWalks'
   | 'placedWalks'
+  | 'elections'
   | 'hastyWalks'
   | 'splits'
   | 'identity'

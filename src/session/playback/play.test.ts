@@ -407,7 +407,7 @@ it('tells an election and a read once each', async () => {
   const play = await open('raft');
   toggleCrash(play.session);
   expect(watch(play).join(' ')).toMatch(
-    /^[^.]*crashes\.[^.]*starts an election[^.]*\.[^.]*wins[^.]*\.$/,
+    /^[^.]*crashes\.[^.]*starts an election[^.]*\.[^.]*vote for[^.]*\.[^.]*wins[^.]*\.$/,
   );
   send(play, { kind: 'get' });
   expect(watch(play)).toHaveLength(2);

@@ -1,11 +1,17 @@
 import { expect, it } from 'vitest';
-import { advanceTicker, forgetEnded, readingMillisOf, startTicker } from './ticker.ts';
+import {
+  advanceTicker,
+  forgetEnded,
+  readingMillisOf,
+  startTicker,
+  unreadMillisOf,
+} from './ticker.ts';
 
 const result = (text, gravity = 0) => ({ text, gravity, stop: {} });
 const action = (text) => ({ text, gravity: 0, stop: { action: {} } });
 const advance = (ticker, arrived, millis) => advanceTicker(ticker, arrived, millis, () => true);
 const textOf = ({ shown }) => shown.bulletin.text;
-const READ = readingMillisOf('first');
+const READ = readingMillisOf(result('first'));
 const first = startTicker(result('first'));
 
 it('keeps a caption until it has been read, and then tells the gravest result and what followed it', () => {
@@ -15,6 +21,14 @@ it('keeps a caption until it has been read, and then tells the gravest result an
   expect(textOf(second)).toBe('grave');
   const third = advance(second, [], READ);
   expect([textOf(third), third.waiting]).toEqual(['new', []]);
+});
+
+it('tells the steps of an election in order, and counts them as unread', () => {
+  const steps = ['asks', 'votes'].map((text) => ({ ...result(text, 1), isStep: true }));
+  const waiting = advance(first, steps, 500);
+  expect(unreadMillisOf(waiting)).toBe(3 * READ - 500);
+  const second = advance(waiting, [], READ);
+  expect([textOf(second), textOf(advance(second, [], READ))]).toEqual(['asks', 'votes']);
 });
 
 it('answers an action at once, and keeps only the grave results from before it', () => {

@@ -82,6 +82,19 @@ export interface Phase<Server = unknown> {
   readonly sentence?: (step: PhaseStep<Server, never>) => Sentence | null;
   /** Set if the ending reports this step, so that it has a stop only when another phase follows. */
   readonly isResult?: true;
+  /**
+   * Its part in an election, whose steps Play tells by their first sentences. A `prelude`, such as the start of a timer,
+   * is told only if a `start` follows. The win is a note with the outcome `elected`.
+   */
+  readonly election?: 'prelude' | 'start' | 'step' | 'refusal';
+  /**
+   * Words the row of elections that failed at this start or refusal: `['Election failed', 'n3 got too few votes']`.
+   * `nodes` started them, and `note` is a refusal, or else the step in which one gave up. Null if that was no failure.
+   */
+  readonly failure?: (
+    nodes: readonly NodeId[],
+    note: EmittedNote<Server, never>,
+  ) => readonly [title: string, reason: string] | null;
   /** Set if the step is no effect of the notes that its handler emits before it. */
   readonly isNotedLate?: true;
   /** The longest gap between notes that share a stop. By default, one message delay. */

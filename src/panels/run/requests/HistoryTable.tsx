@@ -8,7 +8,7 @@ import { epochColour } from '../../../ui/epoch.ts';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import { Prose } from '../../common/Prose.tsx';
 import { ToolIcon } from '../tools/tool-icons.tsx';
-import { CrownIcon } from './history-icons.tsx';
+import { CrownIcon, NoCrownIcon } from './history-icons.tsx';
 import {
   hasHolders,
   holderColumnsOf,
@@ -24,6 +24,7 @@ const ICONS = {
   repair: <ToolIcon name="restart" />,
   action: <ToolIcon name="event" />,
   election: <CrownIcon />,
+  'failed-election': <NoCrownIcon />,
 };
 
 const EventRow = ({ entry, onStepThrough, servers }: RowProps<EventEntry>) => {

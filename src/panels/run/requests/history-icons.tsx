@@ -1,8 +1,16 @@
 import { Icon } from '../../../ui/icons.tsx';
 
+const CROWN = 'M3.2 11 2 4.5 5.5 7 8 2.5 10.5 7 14 4.5 12.8 11zM3.5 13.8h9';
+
 export const CrownIcon = () => (
   <Icon>
-    <path d="M3.2 11 2 4.5 5.5 7 8 2.5 10.5 7 14 4.5 12.8 11zM3.5 13.8h9" />
+    <path d={CROWN} />
+  </Icon>
+);
+
+export const NoCrownIcon = () => (
+  <Icon>
+    <path d={`${CROWN}M1.5 1.5l13 13`} />
   </Icon>
 );
 

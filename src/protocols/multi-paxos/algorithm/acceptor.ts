@@ -7,10 +7,10 @@ import { type MultiPaxos, type Node, type State, slotOutOf } from './server.ts';
 import type { Pvalue } from './slots.ts';
 
 /** Tells a proposer that a higher ballot has been promised. */
-export const rejectBallot = (node: Node, to: NodeId, ballot: number): void => {
+export const rejectBallot = (node: Node, to: NodeId, ballot: number, phase: 1 | 2 = 2): void => {
   const promised = node.state.ballot;
   node.send(to, { type: 'preempted', ballot: promised });
-  note(node, 'reject-ballot', { from: to, ballot, promised });
+  note(node, 'reject-ballot', { from: to, ballot, promised, phase });
 };
 
 /** Returns the contents of a promise: the accepted and decided pvalues from a slot onwards. */

@@ -20,7 +20,7 @@ export const onPrepare = (node: Node, { from, message }: EventOf<MultiPaxos, 'pr
   const { ballot, fromSlot } = message;
   const { state } = node;
   const promised = state.ballot;
-  if (ballot < promised) return rejectBallot(node, from, ballot);
+  if (ballot < promised) return rejectBallot(node, from, ballot, 1);
   if (isLeasedToOther(node, from) && node.ruleEnabled('multi-paxos/refuse-under-lease'))
     return note(node, 'honour-lease', { from, holder: state.lease?.to ?? null });
   const isNew = ballot > promised;

@@ -77,7 +77,7 @@ export const note = defineNotes({
   },
   'reject-ballot': {
     rule: 'multi-paxos/one-ballot-for-all-slots',
-    text: ({ ballot, from, promised }: Comparison) =>
+    text: ({ ballot, from, promised }: Comparison & { phase: 1 | 2 }) =>
       `rejects ${from}’s ballot ${ballot} because it has promised ballot ${promised}`,
     values: compareBallots,
     callout: ({ promised }: Comparison) => `Promised ballot ${promised}`,

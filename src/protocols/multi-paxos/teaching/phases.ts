@@ -1,6 +1,7 @@
 import {
   alike,
   type EmittedNote,
+  formatServers,
   inNodeOrder,
   isSameValue,
   type NoteOf,
@@ -65,12 +66,15 @@ export const phases: TypedPhases<Server> = {
   condition,
   stops: {
     prepare: phase(['start-phase-1'], {
+      election: 'start',
+      failure: (nodes) => ['Phase 1 failed', `${formatServers(nodes)} got too few promises`],
       subject: byBallot,
       maxStops: 2,
       sentence: ({ before, data: { ballot, fromSlot }, node, server }) =>
         say`Phase 1: ${{ node }} ${before.role === 'following' ? 'hears from no leader' : 'has failed with its last ballot'}, so it sends PREPARE for ballot ${{ ballot }}. ${server.self.rules['multi-paxos/prepare-all-open-slots'] === false ? say`It asks only about slot ${{ fromSlot }}` : say`It must find out what was accepted from slot ${{ fromSlot }} onwards`}.`,
     }),
     promise: phase(['promise'], {
+      election: 'step',
       subject: byBallot,
       maxStops: 2,
       sentence({ data: { ballot }, nodes, notes }) {
@@ -81,6 +85,15 @@ export const phases: TypedPhases<Server> = {
         );
         return say`${withVerb({ nodes }, 'promises', 'promise')} to reject ballots below ${{ ballot }}. ${found ?? 'No PROMISE reports an accepted command'}.`;
       },
+    }),
+    'reject-prepare': phase(['reject-ballot'], {
+      election: 'refusal',
+      failure: () => ['Phase 1 failed', 'an acceptor had promised a higher ballot'],
+      when: ({ data }) => data.phase === 1,
+      subject: byBallot,
+      maxStops: 1,
+      sentence: (step) =>
+        say`${withVerb({ nodes: alike(step, ({ data }) => data.promised) }, 'rejects', 'reject')} ${{ proposer: step.data.from }}’s ballot ${{ ballot: step.data.ballot }}, having promised ballot ${{ promised: step.data.promised }}.`,
     }),
     elected: phase(['become-leader'], {
       subject: byBallot,

@@ -45,6 +45,11 @@ export const checks: SentenceChecks<Server, Message> = {
         states: { ballot: after.ballot, fromSlot: before.log.length + 1 },
         saysIf: { 'no leader': isTimeout && before.role === 'following' },
       },
+    'reject-prepare': ({ before, from, received, sent }) =>
+      sent('preempted').ballot > received('prepare').ballot && {
+        states: { proposer: from, ballot: received('prepare').ballot, promised: before.ballot },
+        says: /reject/,
+      },
     promise({ sent }, { events }) {
       const [report] = events.flatMap((each) => {
         const { accepted, decided } = each.sent('promise');

@@ -43,11 +43,12 @@ export const phases: TypedPhases<PbftNode> = {
   commonStops: ['lost'],
   stops: {
     'relay-request': phase(['relay-request'], {
+      election: 'prelude',
       maxStops: 1,
       sentence: ofCorrect((step) => {
         const primaryAt = ({ server }: Pick<Note, 'server'>): NodeId =>
           primaryOf(server.group, server.view);
-        return say`${withVerb({ nodes: alike(step, primaryAt) }, 'relays', 'relay')} the client’s request to the primary ${{ primary: primaryAt(step) }}. A backup runs a timer until the request is executed.`;
+        return say`${withVerb({ nodes: alike(step, primaryAt) }, 'relays', 'relay')} the client’s request to the primary ${{ primary: primaryAt(step) }}, with a timer running. It stops when the request is executed.`;
       }),
     }),
     'pre-prepare': phase(['pre-prepare'], {
@@ -115,14 +116,17 @@ export const phases: TypedPhases<PbftNode> = {
       ),
     }),
     suspect: phase(['request-overdue', 'view-overdue'], {
+      election: 'start',
+      failure: () => ['View change failed', 'the next primary sent no valid NEW-VIEW in time'],
       subject: byView,
       sentence: ofCorrect((step) => {
         const { primary, view } = step.data;
         const nodes = alike(step, ({ id }) => id);
-        return say`${step.id === 'view-overdue' ? say`View ${{ oldView: view - 1 }} has not started` : 'A request has not been executed'} in time, so ${withVerb({ nodes }, 'gives', 'give')} up on the primary ${{ primary }} and ${nodes.length > 1 ? 'broadcast' : 'broadcasts'} VIEW-CHANGE for view ${{ view }}.`;
+        return say`${withVerb({ nodes }, 'times', 'time')} out on ${{ primary }} and ${nodes.length > 1 ? 'broadcast' : 'broadcasts'} VIEW-CHANGE for view ${{ view }}, which is ${{ successor: primaryOf(step.server.group, view) }}’s turn. ${step.id === 'view-overdue' ? say`View ${{ oldView: view - 1 }} has not started` : 'A request has not been executed'} in time.`;
       }),
     }),
     'join-view-change': phase(['join-view-change'], {
+      election: 'step',
       subject: byView,
       sentence: ofCorrect(
         ({ data: { needed: count, view }, nodes }) =>

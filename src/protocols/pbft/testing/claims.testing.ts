@@ -101,6 +101,7 @@ export const checks: SentenceChecks<PbftNode, Message> = {
         states: {
           view: sent('viewChange').vote.of.view,
           primary: primaryIn(claim, before.view),
+          successor: primaryIn(claim, sent('viewChange').vote.of.view),
           oldView: before.role === 'normal' ? null : before.view,
         },
       },

@@ -1,6 +1,7 @@
 import {
   alike,
   type EmittedNote,
+  formatServers,
   phaseBuilder,
   say,
   type TypedPhases,
@@ -87,29 +88,51 @@ export const phases: TypedPhases<Server> = {
         say`${{ node }} commits ${{ writes: formatWrites(data) }}, because ${{ backups: formatAcknowledgers(data) }} acknowledged ${data.entries.some(({ command, epoch }) => command && epoch < server.epoch) ? 'the log up to an entry of its own epoch' : 'it'}. Only now may it reply to a waiting client.`,
     }),
     'pre-vote': phase(['start-pre-vote'], {
+      election: 'start',
+      failure: (nodes) => ['Pre-vote failed', `${formatServers(nodes)} got too few pre-votes`],
       sentence: ({ nodes }) =>
         say`${withVerb({ nodes }, 'hears no heartbeat in time and sends', 'hear no heartbeat in time and send')} PRE-VOTE. This trial election starts no new epoch, so it cannot depose a healthy primary.`,
     }),
     'refuse-pre-vote': phase(['refuse-pre-vote'], {
+      election: 'refusal',
+      failure: (nodes, { data }) => [
+        'Pre-vote failed',
+        `${formatServers(nodes, 'was', 'were')} refused ${data.hasPrimary ? 'while a primary is active' : 'for an older log'}`,
+      ],
       maxStops: 1,
       sentence: ({ data: { from, hasPrimary }, node, server: { role } }) =>
         say`${{ node }} refuses a pre-vote to ${{ from }}, ${hasPrimary ? `because it ${role === 'primary' ? 'is the primary itself' : 'has recently heard from a primary'}` : 'whose log is less up to date'}.`,
     }),
     'start-election': phase(['start-election'], {
+      election: 'start',
+      failure: (nodes) => ['Election failed', `${formatServers(nodes)} got too few votes`],
       sentence: ({ data, nodes }) =>
         data.hasPreVotes
           ? say`${withVerb({ nodes }, 'wins the pre-vote and sends', 'win the pre-vote and send')} REQUEST-VOTE for a new epoch, because a majority has lost contact with the primary.`
-          : say`${withVerb({ nodes }, 'hears no heartbeat in time and sends', 'hear no heartbeat in time and send')} REQUEST-VOTE. A timeout cannot tell a crashed primary from an unreachable one.`,
+          : say`${withVerb({ nodes }, 'times out and sends', 'time out and send')} REQUEST-VOTE. Missing heartbeats cannot tell a crashed primary from an unreachable one.`,
     }),
     'grant-vote': phase(['grant-vote'], {
+      election: 'step',
       subject: byEpoch,
       maxStops: 1,
       sentence: ({ data: { from }, nodes, server }) =>
         say`${withVerb({ nodes }, 'votes', 'vote')} for ${{ from }}${explainVote(server)}.`,
     }),
     'refuse-vote': phase(['refuse-vote'], {
+      election: 'refusal',
+      failure: (nodes) => [
+        'Election failed',
+        formatServers(nodes, 'was refused for its older log', 'were refused for their older logs'),
+      ],
       sentence: ({ data: { from }, node }) =>
         say`${{ node }} refuses to vote for ${{ from }}, whose log is less up to date and may lack committed writes.`,
+    }),
+    'refuse-old-epoch': phase(['refuse-old-epoch'], {
+      election: 'refusal',
+      failure: () => ['Election failed', 'a voter had already reached a later epoch'],
+      maxStops: 1,
+      sentence: (step) =>
+        say`${withVerb({ nodes: alike(step, ({ data }) => [data.from, data.newer]) }, 'refuses', 'refuse')} ${{ from: step.data.from }}, having reached epoch ${{ newer: step.data.newer }}. A server votes only for an epoch later than its own.`,
     }),
     'take-over': phase(['win-election', 'take-over', 'promoted', 'appointed'], {
       subject: byEpoch,

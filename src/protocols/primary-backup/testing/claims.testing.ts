@@ -138,6 +138,9 @@ export const checks: SentenceChecks<Server, Message> = {
       },
     'refuse-vote': (event) =>
       !event.sent('vote').granted && isCandidateBehind(event) && { states: { from: event.from } },
+    'refuse-old-epoch': ({ before, from, received, sent }) =>
+      !sent('vote').granted &&
+      received('stand').epoch <= before.epoch && { states: { from, newer: before.epoch } },
     'take-over': ({ after: { log, role }, isTimeout, message }) =>
       role === 'primary' && {
         states: { epoch: log.epochAt(log.length) },

@@ -428,13 +428,18 @@ const denialIds = {
 export const noteDenial = (node: Node, rule: VoteRule, ballot: Ballot): void =>
   note(node, denialIds[rule], ballot);
 
-/** Emits a denied pre-vote, which has one ID and cites the rule that denied it. */
-export const notePreVoteDenial = (node: Node, rule: VoteRule, ballot: Ballot): void =>
+/** Defines the note of a denied pre-vote, which has one ID and cites the rule that denied it. */
+export const preVoteDenial = (rule: VoteRule) =>
   defineChangeableNotes({
     'pre-vote-refused': {
       rule,
-      text: (data: Ballot) => `denies ${data.candidateId} a pre-vote: ${denialReasons[rule](data)}`,
+      text: (data: Ballot & { rule: VoteRule }) =>
+        `denies ${data.candidateId} a pre-vote: ${denialReasons[rule](data)}`,
       values: denialReasons[rule],
       fact: ({ candidateId }: Ballot) => `denies ${candidateId} a pre-vote`,
     },
-  })(node, 'pre-vote-refused', ballot);
+  });
+
+/** Emits a denied pre-vote. */
+export const notePreVoteDenial = (node: Node, rule: VoteRule, ballot: Ballot): void =>
+  preVoteDenial(rule)(node, 'pre-vote-refused', { ...ballot, rule });

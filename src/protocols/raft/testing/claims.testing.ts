@@ -83,6 +83,17 @@ export const checks: SentenceChecks<Server, Message> = {
       !hasReplied && { states: { leader: outbox('forward')[0]?.to } },
     'pre-vote': ({ after, isTimeout, sent }) =>
       isTimeout && sent('preVote').term > after.currentTerm && {},
+    'deny-pre-vote': (event) => {
+      const { lastLogIndex, lastLogTerm } = event.received('preVote');
+      const { log } = event.before;
+      const isBehind = (lastLogTerm - lastTermOf(log) || lastLogIndex - log.length) < 0;
+      return (
+        !event.sent('preVoteResponse').voteGranted && {
+          states: { candidate: event.from },
+          saysIf: isBehind ? {} : { 'log is behind': false },
+        }
+      );
+    },
     campaign: ({ after, before, node, sent }, { events }) =>
       after.votedFor === node && {
         states: { term: sent('requestVote').term },

@@ -46,14 +46,17 @@ export const phases: TypedPhases<Replica> = {
         `${node} commits and executes ${formatEntry(data.entry)}, which ${formatCount(data.count, 'replica is', 'replicas are')} known to have logged. Its next PREPARE or COMMIT tells the backups.`,
     },
     'suspect-primary': {
+      election: 'start',
+      failure: () => ['View change failed', 'no STARTVIEW arrived in time'],
       subject: view,
       text: ({ data, nodes, server }: Step<{ suspect: NodeId }>) =>
-        `${formatServers(nodes, 'times', 'time')} out on ${data.suspect} and ${nodes.length > 1 ? 'send' : 'sends'} STARTVIEWCHANGE for view ${server.view}. Primaries take turns, so that view belongs to ${primaryOf(server)}.`,
+        `${formatServers(nodes, 'times', 'time')} out on ${data.suspect} and ${nodes.length > 1 ? 'send' : 'sends'} STARTVIEWCHANGE for view ${server.view}. The view number names the next primary, ${primaryOf(server)}.`,
     },
     'do-view-change': {
+      election: 'step',
       subject: view,
       text: ({ nodes, server }: Step) =>
-        `A quorum has left the old view, so ${formatServers(nodes, 'sends its log', 'send their logs')} to ${primaryOf(server)} in DOVIEWCHANGE.`,
+        `Primaries take turns, so ${formatServers(nodes, 'sends its log', 'send their logs')} to ${primaryOf(server)}. A replica sends DOVIEWCHANGE once a quorum has left the old view.`,
     },
     elected: {
       notes: ['view-started'],

@@ -1,4 +1,5 @@
 import {
+  byNodeNumber,
   type EmittedNote,
   formatCount,
   formatServers,
@@ -7,7 +8,14 @@ import {
   seconds,
   type TypedPhases,
 } from '../../../kit/internal.ts';
-import { formatChange, formatZxid, type Transaction, type Zxid } from '../algorithm/history.ts';
+import {
+  compareZxids,
+  formatChange,
+  formatZxid,
+  lastZxid,
+  type Transaction,
+  type Zxid,
+} from '../algorithm/history.ts';
 import type { Server, Vote } from '../algorithm/state.ts';
 import { charts } from './charts.ts';
 import { condition, fate } from './endings.ts';
@@ -17,6 +25,23 @@ type Step<Data = unknown> = PhaseStep<Server, Data>;
 const epoch = ({ server }: EmittedNote<Server>): number => server.acceptedEpoch;
 const length = ({ server }: EmittedNote<Server>): number => server.history.length;
 
+/** Says why the servers that follow a prospective leader preferred it. One that joined after the vote may be ahead of it. */
+const explainWin = ({ cluster, node, server }: Step): string => {
+  const margins = cluster.running
+    .filter(({ id, state }) => id !== node && state.vote.leader === node)
+    .map(({ id, state }) => ({
+      byHistory:
+        server.currentEpoch - state.currentEpoch ||
+        compareZxids(lastZxid(server.history), lastZxid(state.history)),
+      byId: byNodeNumber(node, id),
+    }));
+  if (margins.length === 0 || margins.some(({ byHistory, byId }) => (byHistory || byId) < 0))
+    return '';
+  return margins.some(({ byHistory }) => byHistory === 0)
+    ? ': no voter has a more recent history, and the highest ID breaks the tie'
+    : ', because its history is more recent than any voter’s';
+};
+
 /** Election, discovery, synchronisation and broadcast. */
 export const phases: TypedPhases<Server> = {
   charts,
@@ -25,6 +50,11 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: seconds(6),
   stops: {
     'suspect-leader': {
+      election: 'start',
+      failure: (_, { before }) =>
+        before.phase === 'broadcast'
+          ? null
+          : ['Election failed', 'the winner did not synchronise a quorum in time'],
       maxStops: 1,
       text: ({ nodes }: Step) =>
         `${formatServers(nodes, 'times out on the leader and sends', 'time out on the leader and send')} VOTE. The election favours the server with the most recent history.`,
@@ -39,14 +69,16 @@ export const phases: TypedPhases<Server> = {
         `${formatServers(nodes, 'finds', 'find')} that ${data.leader} already leads, and must synchronise with it before serving clients.`,
     },
     'propose-epoch': {
+      election: 'step',
       subject: epoch,
-      text: ({ node, server }: Step) =>
-        `Discovery: ${node} has won the vote, and sends NEWEPOCH ${server.acceptedEpoch}. It needs a quorum’s promises, to shut out earlier leaders, and their histories.`,
+      text: (step: Step) =>
+        `${step.node} has won the vote${explainWin(step)}. In discovery, it sends NEWEPOCH ${step.server.acceptedEpoch} to get a quorum’s histories, and promises that shut out earlier leaders.`,
     },
     'select-history': {
+      election: 'step',
       subject: epoch,
       text: ({ data, node }: Step<Vote>) =>
-        `Synchronisation: ${node} picks the latest history in its quorum, which ${data.zxid.counter === 0 ? 'is empty' : `ends at ${formatZxid(data.zxid)}`}, and sends NEWLEADER so that its followers adopt it.`,
+        `Synchronisation: ${node} picks its quorum’s latest history, and sends it in NEWLEADER. That history ${data.zxid.counter === 0 ? 'is empty' : `ends at ${formatZxid(data.zxid)}`}, and its followers must adopt it.`,
     },
     truncated: {
       text: ({ data, nodes }: Step<{ from: NodeId }>) =>
