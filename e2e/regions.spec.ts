@@ -15,6 +15,9 @@ test('the map moves a client by keyboard and by dragging, and its write is timed
   const button = (name) => map.getByRole('button', { name });
   const expectWait = (text) => expect(page.getByText(text).first()).toBeVisible();
   await button('Around the world').click();
+  await expectWait(/write takes 7\d ms instead of/);
+  await page.getByRole('group', { name: 'Leader in' }).getByText('Tokyo').press('Enter');
+  await expect(button('n3 in Tokyo, the first leader')).toBeVisible();
   await expectWait(/write takes 30\d ms instead of/);
   expect(await seriousAxeViolations(page)).toEqual([]);
   await button('c1 in Virginia').press('Enter');
@@ -39,8 +42,10 @@ test('the README’s write around the world keeps its times, diagram and map in 
   await nextUntil(page, /^Your write x=1 is committed/);
   await buttonOf(page, /^Setup:/).click();
   await buttonOf(page, 'Around the world').click();
+  await expect(page.getByText(/takes 76 ms/)).toBeVisible();
+  await page.getByRole('group', { name: 'Leader in' }).getByText('Tokyo').click();
   await expect(page.getByText(/takes 301 ms/)).toBeVisible();
-  await buttonOf(page, 'c1 in Virginia').dragTo(buttonOf(page, /^Tokyo/));
+  await buttonOf(page, 'c1 in Virginia').dragTo(buttonOf(page, /^Tokyo \d/));
   const change = page.getByText(/takes 129 ms instead of 301 ms/);
   await expect(change).toBeVisible();
   await page.keyboard.press('Escape');

@@ -11,7 +11,7 @@ export {
 export { delayOf } from './cluster/delay.ts';
 export { descriptionOf } from './cluster/descriptions.ts';
 export { keysInPlay } from './cluster/keys-in-play.ts';
-export { currentLeader, currentReader } from './cluster/leader.ts';
+export { currentLeader, currentReader, type LeadingNode } from './cluster/leader.ts';
 export {
   arrangeOperations,
   namedOperationsOf,

@@ -24,13 +24,23 @@ export {
   variantsOf,
 } from './setup/modes.ts';
 export { formatParameter, formatParameterValue } from './setup/parameter-text.ts';
-export { firstLeaderOf, placeScenario } from './setup/place-scenario.ts';
 export {
+  changeKeepingLeader,
+  firstLeaderOf,
+  leaderRegionOf,
+  moveNode,
+  placeScenario,
+  withLeaderIn,
+} from './setup/place-scenario.ts';
+export {
+  findLeaderRegion,
   findReadyPlacement,
   isNewPlacement,
+  isRenamedPlacement,
   layOut,
   placementOf,
   READY_PLACEMENTS,
+  serverRegionsOf,
 } from './setup/placement.ts';
 export { rebaseScenario, type ScenarioChanges } from './setup/rebase.ts';
 export {

@@ -4,9 +4,18 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import { defaultClientSettings, type Scenario } from '../../sim/scenario/scenario.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
-import { changePlacedSetup } from '../setup/change-placement.ts';
+import { NO_REGIONS } from '../setup/change-placement.ts';
 import { differencesOf } from '../setup/differences.ts';
 import { sizesOf } from '../setup/modes.ts';
+import { changeKeepingLeader, leaderRegionOf, placeScenario } from '../setup/place-scenario.ts';
+import {
+  findLeaderRegion,
+  findReadyPlacement,
+  isOnMap,
+  layOut,
+  placementOf,
+  withServersIn,
+} from '../setup/placement.ts';
 import type { ScenarioChanges } from '../setup/rebase.ts';
 import { isSetupEntry, setParameters, setupOf } from '../setup/setup.ts';
 import { clientScaleOf, timeoutScaleOf } from '../setup/timeouts.ts';
@@ -33,7 +42,7 @@ const isUsual = (cluster: Cluster, field: keyof Scenario): boolean =>
 
 const change = ({ protocol, scenario }: Cluster, changes: ScenarioChanges): Cluster => ({
   protocol,
-  scenario: changePlacedSetup(protocol, scenario, changes),
+  scenario: changeKeepingLeader(protocol, scenario, changes),
 });
 
 /** Whether the user has given particular servers a fault, a region or a disk, so that they must keep their roles. */
@@ -100,13 +109,12 @@ const seatClients = (first: Cluster, second: Cluster): Scenario['clients'] => {
   }));
 };
 
-/** Returns the setup that a cluster takes when a second one joins it. It does not depend on which of them came first. */
-export const findCommonSetup = (first: Cluster, second: Cluster): Scenario => {
+const adaptToPartner = (first: Cluster, second: Cluster, keepsSize = false): Scenario => {
   const { protocol, scenario } = first;
   const isOtherProtocol = protocol.id !== second.protocol.id;
   const isFree = isOtherProtocol && !namesServers(scenario);
   const wanted =
-    isFree && isUsual(first, 'nodes')
+    isFree && !keepsSize && isUsual(first, 'nodes')
       ? Math.min(MAX_USUAL_SERVERS, Math.max(scenario.nodes, usualScenario(second).nodes))
       : scenario.nodes;
   const sized = change(
@@ -123,6 +131,24 @@ export const findCommonSetup = (first: Cluster, second: Cluster): Scenario => {
   const seeded = change(sized, { seed: findSeed(sized, second) });
   const isSeated = scenario.clients.length !== usualScenario(first).clients.length;
   return (isSeated ? seeded : change(seeded, { clients: seatClients(seeded, second) })).scenario;
+};
+
+/** Returns the setup that a cluster takes when a second one joins it. It depends neither on which came first, nor on when they were placed. */
+export const findCommonSetup = (first: Cluster, second: Cluster): Scenario => {
+  const { protocol, scenario } = first;
+  if (!isOnMap(scenario) || protocol.id === second.protocol.id)
+    return adaptToPartner(first, second);
+  const unplaced = change(first, { regions: NO_REGIONS });
+  if (namesServers(unplaced.scenario)) return adaptToPartner(first, second);
+  // A ready placement fits any size, and one made by hand only its own.
+  const ready = findReadyPlacement(scenario);
+  const base = adaptToPartner(unplaced, second, !ready);
+  if (!ready && base.nodes !== scenario.nodes) return adaptToPartner(first, second);
+  const placement = ready
+    ? { ...layOut(protocol, ready, base), ...withServersIn([], scenario) }
+    : placementOf(scenario);
+  const region = findLeaderRegion(placement, leaderRegionOf(protocol, scenario));
+  return placeScenario(protocol, base, placement, region);
 };
 
 /** Tells the user which settings of a cluster have changed for the pair, and why. */

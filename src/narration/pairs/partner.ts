@@ -1,20 +1,28 @@
 import { freePlayOf } from '../../protocols/free-play.ts';
 import type { Partner } from '../../scenario/links/partner-link.ts';
-import { isSameValue } from '../../sim/data/same-value.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
-import { isPlaced } from '../../sim/scenario/regions.ts';
+import type { Regions } from '../../sim/scenario/regions.ts';
 import {
   type ClientSettings,
   type ClientSpecification,
   defaultDiskMicros,
   type Scenario,
 } from '../../sim/scenario/scenario.ts';
+import { regionsFor } from '../../sim/scenario/world-regions.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
-import { fitTimeouts } from '../setup/change-placement.ts';
+import { fitTimeouts, followRegions, NO_REGIONS } from '../setup/change-placement.ts';
+import { leaderRegionOf, withLeaderIn } from '../setup/place-scenario.ts';
+import {
+  adoptPlacement,
+  findLeaderRegion,
+  isNewPlacement,
+  isOnMap,
+  placementOf,
+} from '../setup/placement.ts';
 import { rebaseScenario } from '../setup/rebase.ts';
 import { changeSetup, setParameters, setupOf } from '../setup/setup.ts';
 import {
@@ -78,7 +86,39 @@ const translateClient = (
   };
 };
 
-/** Gives `second` the size, seed, network, disks and clients of `first`, and no action. Throws a `ScenarioError` if it cannot run so. */
+/** Another protocol numbers its servers as it would alone, since a chain or a ring depends on their order. */
+const regionsOfPartner = (
+  first: Cluster,
+  { protocol, scenario }: Cluster,
+  map: ServerMap,
+): Regions => {
+  const { regions = NO_REGIONS } = first.scenario;
+  if (!isOnMap(first.scenario))
+    return {
+      ...regions,
+      names: regions.names.map((each) => ({
+        ...each,
+        nodes: each.nodes.map((id) => counterpartOf(map, id)),
+      })),
+    };
+  return protocol.id === first.protocol.id
+    ? regions
+    : regionsFor(adoptPlacement(protocol, scenario, first.scenario));
+};
+
+/** Both leaders share a region. Beside a protocol without a leader, the second keeps its own. */
+const withSharedLeader = (
+  first: Cluster,
+  { protocol, scenario }: Cluster,
+  setup: Scenario,
+): Scenario => {
+  const wanted =
+    leaderRegionOf(first.protocol, first.scenario) ?? leaderRegionOf(protocol, scenario);
+  const seated = { ...setup, clients: followRegions(protocol, setup) };
+  return withLeaderIn(protocol, seated, findLeaderRegion(placementOf(setup), wanted));
+};
+
+/** Gives `second` the size, seed, network, placement, disks and clients of `first`, and no action. Throws a `ScenarioError` if it cannot run so. */
 export const partnerSetup = (
   first: Cluster,
   second: Cluster,
@@ -92,7 +132,6 @@ export const partnerSetup = (
     jitterMicros = [0, 0],
     network = {},
     nodes,
-    regions,
     seed,
     untilMicros,
   } = first.scenario;
@@ -112,20 +151,13 @@ export const partnerSetup = (
     diskSettings: Object.fromEntries(
       Object.entries(diskSettings).map(([id, each]) => [rename(id), each]),
     ),
-    regions: {
-      ...(regions?.placed && { placed: true }),
-      latencyMicros: regions?.latencyMicros ?? [],
-      names: regions?.names.map((region) => ({ ...region, nodes: region.nodes.map(rename) })) ?? [],
-    },
+    regions: regionsOfPartner(first, second, map),
   });
-  const isMoved =
-    [scenario, setup].some(isPlaced) &&
-    !isSameValue(scenario.regions?.latencyMicros, regions?.latencyMicros);
-  const fitted = isMoved
+  const fitted = isNewPlacement(scenario, setup)
     ? rebaseScenario(setup, { parameters: fitTimeouts(protocol, scenario, setup).parameters ?? {} })
     : setup;
   checkScenario(protocol, fitted);
-  return fitted;
+  return isOnMap(first.scenario) ? withSharedLeader(first, second, fitted) : fitted;
 };
 
 /** Sets up a second cluster under the conditions of the first, and repeats all its actions at the same times. */

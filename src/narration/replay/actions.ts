@@ -44,7 +44,12 @@ export function* readActionsInSteps(run: Run, skipped = 0): Task<readonly Action
     const stretch = stretchAt(run, first.index, index < MAX_ANCHORED_ACTIONS);
     actions.push({
       after: readAnchor(stretch, first.atMicros),
-      roles: rolesOf(run.protocol, run.fork(first.index), actorsAt(stretch, first.atMicros)),
+      roles: rolesOf(
+        run.protocol,
+        run.fork(first.index),
+        actorsAt(stretch, first.atMicros),
+        run.scenario.regions,
+      ),
       steps: group.map(({ entry, index: event }) =>
         readStep(entry.intervention, () => run.fork(event), entry.afterStep !== undefined),
       ),

@@ -55,6 +55,24 @@ const chooseOriginals = ({ roles, steps }: RoleSteps, size: number): readonly Ro
     .flatMap(({ role }) => role ?? []);
 };
 
+/** Whether an action hits whole regions that the replay has too. One crashed server keeps its role instead, even if it is alone in its region. */
+const hitsRegions = ({ roles: originals, steps }: RoleSteps, roles: readonly Role[]): boolean => {
+  const listRegions = (some: readonly Role[]): string =>
+    some
+      .map(({ region }) => region)
+      .sort()
+      .join();
+  const treatments = originals.map(({ id }) => treatmentOf(steps, id));
+  return (
+    listRegions(originals) === listRegions(roles) &&
+    (treatments.filter(Boolean).length > 1 ||
+      treatments.some((each) => each.startsWith('partition'))) &&
+    groupBy(originals, ({ region }) => region ?? '').every(
+      (group) => new Set(group.map(({ id }) => treatmentOf(steps, id))).size === 1,
+    )
+  );
+};
+
 /** Matches the servers of a replay to those of an action, by role. Ties keep the matches of the previous action. */
 export const findCounterparts = (
   action: RoleSteps,
@@ -64,10 +82,12 @@ export const findCounterparts = (
   const isResized = roles.length !== action.roles.length;
   const sides = new Map(action.roles.map(({ id, side }) => [id, side]));
   const isSplit = new Set(sides.values()).size > 1;
+  const isByRegion = hitsRegions(action, roles);
   const similarity = (original: Role, role: Role): number => {
     const played = previous.get(role.id) ?? role.id;
     // Each test outweighs all later ones together.
     return [
+      isByRegion && role.region === original.region,
       role.status === original.status,
       original.status !== 'up' && played === original.id,
       isSplit && sides.get(played) === original.side,

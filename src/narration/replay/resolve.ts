@@ -76,7 +76,12 @@ export function* resolveInSteps(
     const stretch = stretchAt(run, run.eventCount, index < MAX_ANCHORED_ACTIONS);
     const { atMicros, isFound } = locateAnchor(stretch, action.after);
     yield* advanceInSteps(run, Math.max(atMicros, earliestMicros, run.nowMicros));
-    const roles = rolesOf(protocol, run.world, actorsAt(stretch, run.nowMicros));
+    const roles = rolesOf(
+      protocol,
+      run.world,
+      actorsAt(stretch, run.nowMicros),
+      run.scenario.regions,
+    );
     counterparts = findCounterparts(action, roles, counterparts);
     const steps = action.steps.map((step) =>
       resizeTransaction(protocol, step, action.roles.length, roles.length),

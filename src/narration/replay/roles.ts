@@ -1,6 +1,7 @@
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
+import { type Regions, regionNameOf } from '../../sim/scenario/regions.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 
 /** The part that a server plays at one moment. */
@@ -18,6 +19,7 @@ export interface Role {
   readonly isReceiver: boolean;
   /** A summary of its data, which tells a key's replicas from other servers. */
   readonly value: string;
+  readonly region: string | undefined;
 }
 
 /** Returns the role of each server. `actors` are those that took the latest step. */
@@ -25,6 +27,7 @@ export const rolesOf = (
   protocol: Protocol,
   world: WorldView,
   actors: readonly NodeId[] = [],
+  regions?: Regions,
 ): readonly Role[] => {
   const servers = world.nodeIds.filter(
     (id) => isServerId(id) && world.node(id).status !== 'removed',
@@ -47,6 +50,7 @@ export const rolesOf = (
       isActor: actors.includes(id),
       isReceiver: receivers.has(id),
       value,
+      region: regions?.placed && regionNameOf(regions, id),
     };
   });
 };

@@ -36,14 +36,14 @@ export const offersPlacement = (protocol: Protocol, scenario: Scenario): boolean
 const resizePlacement = (protocol: Protocol, before: Scenario, after: Scenario): Regions => {
   if (!offersPlacement(protocol, after)) return NO_REGIONS;
   const ready = findReadyPlacement(before);
-  const servers = Object.entries(ready ? layOut(ready, after) : {}).filter(([id]) =>
+  const servers = Object.entries(ready ? layOut(protocol, ready, after) : {}).filter(([id]) =>
     isServerId(id),
   );
   return regionsFor({ ...placementOf(after), ...Object.fromEntries(servers) });
 };
 
 /** Gives each client its nearest server as its home, or without regions the one that it has in free play. */
-const followRegions = (protocol: Protocol, scenario: Scenario): Scenario['clients'] => {
+export const followRegions = (protocol: Protocol, scenario: Scenario): Scenario['clients'] => {
   const { clients, regions } = scenario;
   return clients.map((client, index) => {
     const distance = (id: string): number =>

@@ -35,7 +35,15 @@ import {
 export interface Setting {
   /** A parameter's name, a rule's or blank's ID, or a field of the scenario. */
   readonly id: string;
-  readonly kind: 'size' | 'placement' | 'parameter' | 'timeouts' | 'rule' | 'blank' | 'other';
+  readonly kind:
+    | 'size'
+    | 'placement'
+    | 'leader'
+    | 'parameter'
+    | 'timeouts'
+    | 'rule'
+    | 'blank'
+    | 'other';
   readonly label: string;
   readonly value: string;
   /** Follows "with": `4 servers`. */

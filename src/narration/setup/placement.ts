@@ -1,5 +1,6 @@
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { formatRegion, isPlaced, regionIndexOf } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import {
@@ -18,26 +19,61 @@ interface ReadyPlacement {
   readonly abroad: WorldRegion;
 }
 
-/** The placements that the map offers. */
-export const READY_PLACEMENTS: readonly ReadyPlacement[] = [
-  { label: 'Two regions', servers: ['virginia', 'dublin'], abroad: 'dublin' },
-  { label: 'Three regions', servers: ['virginia', 'dublin', 'california'], abroad: 'dublin' },
-  {
-    label: 'Around the world',
-    servers: ['virginia', 'california', 'tokyo', 'pune', 'dublin', 'saopaulo', 'sydney'],
-    abroad: 'tokyo',
-  },
+/** All regions, in an order in which each is near the next. */
+const WORLD_TOUR: readonly WorldRegion[] = [
+  'virginia',
+  'california',
+  'tokyo',
+  'pune',
+  'dublin',
+  'saopaulo',
+  'sydney',
 ];
 
-/** Spreads a scenario's nodes evenly. Servers that share a region have adjacent numbers, so they are neighbours on the stage. */
-export const layOut = ({ abroad, servers }: ReadyPlacement, scenario: Scenario): Placement =>
-  Object.fromEntries([
-    ...serverIds(scenario).map((id, index) => [
-      id,
-      servers[Math.min(index, Math.floor((index * servers.length) / scenario.nodes))],
-    ]),
-    ...clientIds(scenario).map((id, index) => [id, index % 2 === 0 ? 'virginia' : abroad]),
-  ]);
+/** The placements that the map offers. */
+export const READY_PLACEMENTS: readonly ReadyPlacement[] = [
+  { label: 'One region', servers: ['virginia'], abroad: 'virginia' },
+  { label: 'Two regions', servers: ['virginia', 'dublin'], abroad: 'dublin' },
+  { label: 'Three regions', servers: ['virginia', 'dublin', 'california'], abroad: 'dublin' },
+  { label: 'Around the world', servers: WORLD_TOUR, abroad: 'tokyo' },
+];
+
+const spreadEvenly = ({ servers }: ReadyPlacement, nodes: number): readonly WorldRegion[] =>
+  Array.from(
+    { length: nodes },
+    (_, index) => servers[Math.min(index, Math.floor((index * servers.length) / nodes))] ?? [],
+  ).flat();
+
+/**
+ * Servers that share a region get adjacent numbers, so that they are neighbours on the stage.
+ * Where neighbours store the same keys, the regions take turns instead, so that no key is in one region alone.
+ */
+const arrange = (
+  { replicasOfKey }: Protocol,
+  grouped: readonly WorldRegion[],
+): readonly WorldRegion[] =>
+  grouped
+    .map((region, index) => ({ region, turn: replicasOfKey ? index - grouped.indexOf(region) : 0 }))
+    .sort((one, other) => one.turn - other.turn)
+    .map(({ region }) => region);
+
+/** Returns a scenario's placement with n1, n2 and so on in these regions. */
+export const withServersIn = (regions: readonly WorldRegion[], scenario: Scenario): Placement => ({
+  ...Object.fromEntries(regions.map((region, index) => [`n${index + 1}`, region])),
+  ...Object.fromEntries(Object.entries(placementOf(scenario)).filter(([id]) => !isServerId(id))),
+});
+
+/** Spreads a scenario's nodes evenly over the regions of a ready placement. */
+export const layOut = (
+  protocol: Protocol,
+  ready: ReadyPlacement,
+  scenario: Scenario,
+): Placement => ({
+  ...withServersIn(arrange(protocol, spreadEvenly(ready, scenario.nodes)), scenario),
+  ...Object.fromEntries(
+    clientIds(scenario).map((id, index) => [id, index % 2 === 0 ? 'virginia' : ready.abroad]),
+  ),
+});
 
 /** Returns the region of each initial server and client. It is empty unless the cluster is placed. */
 export const placementOf = (scenario: Scenario): Placement =>
@@ -49,18 +85,47 @@ export const placementOf = (scenario: Scenario): Placement =>
     }),
   );
 
-const serversOf = (placement: Placement): readonly WorldRegion[] =>
-  Object.entries(placement).flatMap(([id, region]) => (isServerId(id) ? region : []));
+/** Returns the regions of n1, n2 and so on. */
+export const serverRegionsOf = (scenario: Scenario): readonly WorldRegion[] =>
+  Object.entries(placementOf(scenario)).flatMap(([id, region]) => (isServerId(id) ? region : []));
 
-/** Returns the ready placement that a scenario's servers have, if any. */
+/** Whether every server is in one of the map's regions. */
+export const isOnMap = (scenario: Scenario): boolean =>
+  serverRegionsOf(scenario).length === scenario.nodes;
+
+const hasServersIn = (scenario: Scenario, regions: readonly WorldRegion[]): boolean =>
+  isSameValue(serverRegionsOf(scenario).toSorted(), regions.toSorted());
+
+/** Whether two scenarios have equally many servers in each region, and each client in the same one. */
+export const isRenamedPlacement = (one: Scenario, other: Scenario): boolean =>
+  hasServersIn(one, serverRegionsOf(other)) &&
+  isSameValue(withServersIn([], one), withServersIn([], other));
+
+/** Returns the ready placement that has as many servers in each region as a scenario, if any. */
 export const findReadyPlacement = (scenario: Scenario): ReadyPlacement | undefined =>
-  READY_PLACEMENTS.find((ready) =>
-    isSameValue(serversOf(layOut(ready, scenario)), serversOf(placementOf(scenario))),
+  READY_PLACEMENTS.find((ready) => hasServersIn(scenario, spreadEvenly(ready, scenario.nodes)));
+
+/** Gives a protocol the placement of another's scenario. Its servers keep the regions that they have in `own`, if the numbers match. */
+export const adoptPlacement = (protocol: Protocol, own: Scenario, other: Scenario): Placement => {
+  const regions = serverRegionsOf(other);
+  if (hasServersIn(own, regions)) return withServersIn(serverRegionsOf(own), other);
+  const order = findReadyPlacement(other)?.servers ?? WORLD_TOUR;
+  const grouped = regions.toSorted((a, b) => order.indexOf(a) - order.indexOf(b));
+  return withServersIn(arrange(protocol, grouped), other);
+};
+
+/** Returns the region for the first leader: the wanted one if it has a server, or else the first of the map's order, which is usually Virginia. */
+export const findLeaderRegion = (
+  placement: Placement,
+  wanted?: WorldRegion,
+): WorldRegion | undefined =>
+  [wanted, ...WORLD_TOUR].find((region) =>
+    Object.keys(placement).some((id) => isServerId(id) && placement[id] === region),
   );
 
 /** Says where the servers of a placed cluster are: `in two regions`. */
 export const describePlacement = (scenario: Scenario): string => {
-  const [first = 'regions', ...others] = new Set(serversOf(placementOf(scenario)));
+  const [first = 'regions', ...others] = new Set(serverRegionsOf(scenario));
   const few = [formatRegion(first), 'two regions', 'three regions'][others.length];
   return few && findReadyPlacement(scenario) !== READY_PLACEMENTS.at(-1)
     ? `in ${few}`

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { compareForTags, currentLeader } from '../../narration/cluster.ts';
-import { differencesOf, placementOf, timeoutScaleOf } from '../../narration/setup.ts';
+import { differencesOf, moveNode, placementOf, timeoutScaleOf } from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
@@ -13,15 +13,21 @@ import { openFreePlay } from '../testing/open-free-play.ts';
 import { openForPair } from '../two-clusters/testing/open-pair.ts';
 import { applySetup } from './apply-setup.ts';
 import { describeChange } from './describe-change.ts';
-import { moveNode, regionChoicesOf } from './region-choices.ts';
+import { leaderChoicesOf, placementChangesOf, regionChoicesOf } from './region-choices.ts';
 
 const named = (items, label) => items.find((each) => each.label === label);
-const place = (session, label) =>
-  applySetup(session, named(regionChoicesOf(session.playback.theRun().scenario), label).changes);
+const choose = (choicesOf) => (session, label) => {
+  const { protocol, scenario } = session.playback.theRun();
+  applySetup(session, named(choicesOf(protocol, scenario), label).findChanges());
+};
+const place = choose(regionChoicesOf);
+const leadIn = choose(leaderChoicesOf);
 
-const open = async (id, label = 'Around the world') => {
+const open = async (id, label = 'Around the world', leader = '') => {
   const play = await openFreePlay(await loadProtocol(id), undefined, { diskMicros: [0, 0] });
   place(play.session, label);
+  play.settle();
+  if (leader) leadIn(play.session, leader);
   play.settle();
   /** Presses a card's button, and returns who answered and after how many milliseconds. */
   const press = (client, purpose) => {
@@ -44,7 +50,7 @@ it.each([
 ])(
   'sends the requests of %s to the nearest server that can serve them',
   async (id, write, read) => {
-    const { press } = await open(id);
+    const { press } = await open(id, undefined, id === 'zab' ? 'Dublin' : '');
     expect(['write', 'read', 'write'].map((each) => press('c2', each))).toEqual([
       write,
       read,
@@ -64,7 +70,7 @@ it('pays for a redirect once, and keeps a chain’s reads and writes apart', asy
 });
 
 it('asks a selected server, and returns to its own region after a restart', async () => {
-  const { follow, press, run, session } = await open('zab');
+  const { follow, press, run, session } = await open('zab', undefined, 'Dublin');
   session.select({ kind: 'node', id: 'n1' });
   expect(press('c2', 'read')).toBe('n1 172');
   session.select(null);
@@ -82,7 +88,7 @@ it('replays the actions, says how the wait changed, and can be undone', async ()
   place(session, 'Around the world');
   settle();
   expect(describeChange(protocol, session.store.getState().setupChange).atEnding).toMatch(
-    /Timeouts are 8× longer.*no regions: c2’s read takes 1 ms instead of \d\d ms/,
+    /Timeouts are 8× longer.*no regions \(round trips of about 20 ms\): c2’s read takes 1 ms instead of \d\d ms/,
   );
   const { hash } = encodeLink(
     { scenario: run().scenario, atMicros: 0, eventCount: null },
@@ -102,9 +108,9 @@ it('follows the size, and leaves no trace once the regions are gone', async () =
     settle();
     return Object.values(placementOf(run().scenario)).join(' ');
   };
-  change(moveNode(run().scenario, 'c2', 'sydney'));
+  change(placementChangesOf(moveNode(run().protocol, run().scenario, 'c2', 'sydney')));
   expect(currentLeader(run())).not.toBeNull();
-  expect(change({ nodes: 3 })).toBe('virginia virginia dublin virginia sydney');
+  expect(change({ nodes: 3 })).toMatch(/^(?=.*dublin)(\w+ ){3}virginia sydney$/);
   expect(change({ nodes: 11 })).toBe('');
   expect(differencesOf(run().protocol, run().scenario).map(({ id }) => id)).toEqual([
     'nodes',
@@ -116,8 +122,8 @@ it('cuts off a region with its clients, and gives an added client its server’s
   const { run, session } = await open('raft');
   for (const label of ['Cut off Virginia', 'Cut off Pune'])
     named(regionPartitions(run(), session), label).onSelect();
-  expect(['n1', 'n2'].map((id) => run().world.isCut('c1', id))).toEqual([false, true]);
-  writeNow({ client: null, server: 'n4' }, session);
+  expect(['n3', 'n4'].map((id) => run().world.isCut('c1', id))).toEqual([false, true]);
+  writeNow({ client: null, server: 'n1' }, session);
   expect(regionNameOf(run().scenario.regions, 'c3')).toBe('Pune');
 });
 

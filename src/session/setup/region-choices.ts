@@ -1,34 +1,65 @@
 import {
+  findLeaderRegion,
   findReadyPlacement,
   layOut,
+  leaderRegionOf,
   NO_REGIONS,
-  placementOf,
+  placeScenario,
   READY_PLACEMENTS,
   type ScenarioChanges,
+  serverRegionsOf,
+  withLeaderIn,
 } from '../../narration/setup.ts';
-import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { formatRegion } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { regionsFor, type WorldRegion } from '../../sim/scenario/world-regions.ts';
+import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 
-/** A button above the map. */
-interface RegionChoice {
+/** A button beside the map. */
+export interface RegionChoice {
   readonly label: string;
   readonly isChosen: boolean;
-  readonly changes: ScenarioChanges;
+  /** Runs elections to find the change, so it is called only on a click. */
+  readonly findChanges: () => ScenarioChanges;
 }
 
-/** Lists the ready placements that differ at a scenario's size, after the choice of none. */
-export const regionChoicesOf = (scenario: Scenario): readonly RegionChoice[] => [
-  { label: 'No regions', isChosen: !scenario.regions, changes: { regions: NO_REGIONS } },
-  ...READY_PLACEMENTS.map((ready) => ({
-    label: ready.label,
-    isChosen: ready === findReadyPlacement(scenario),
-    changes: { regions: regionsFor(layOut(ready, scenario)) },
-  })).filter(({ changes }, index, all) => !isSameValue(changes, all[index - 1]?.changes)),
+/** Returns the change that adopts a scenario's placement with its first leader. */
+export const placementChangesOf = ({ regions = NO_REGIONS, seed }: Scenario): ScenarioChanges => ({
+  regions,
+  seed,
+});
+
+/** Lists the ready placements that differ at a scenario's size, after the choice of none. Each keeps the leader's region if it has it. */
+export const regionChoicesOf = (
+  protocol: Protocol,
+  scenario: Scenario,
+): readonly RegionChoice[] => [
+  {
+    label: 'No regions',
+    isChosen: !scenario.regions,
+    findChanges: () => ({ regions: NO_REGIONS }),
+  },
+  ...READY_PLACEMENTS.map((ready) => ({ ready, placement: layOut(protocol, ready, scenario) }))
+    .filter(({ placement }, index, all) => !isSameValue(placement, all[index - 1]?.placement))
+    .map(({ placement, ready }) => ({
+      label: ready.label,
+      isChosen: ready === findReadyPlacement(scenario),
+      findChanges: () => {
+        const region = findLeaderRegion(placement, leaderRegionOf(protocol, scenario));
+        return placementChangesOf(placeScenario(protocol, scenario, placement, region));
+      },
+    })),
 ];
 
-/** Returns the change that moves one node of a placed cluster. */
-export const moveNode = (scenario: Scenario, id: NodeId, region: WorldRegion): ScenarioChanges => ({
-  regions: regionsFor({ ...placementOf(scenario), [id]: region }),
-});
+/** Lists the regions that the first leader can be in. `chosen` is the name of its present one. */
+export const leaderChoicesOf = (
+  protocol: Protocol,
+  scenario: Scenario,
+  chosen?: string,
+): readonly RegionChoice[] =>
+  WORLD_REGIONS.filter((region) => serverRegionsOf(scenario).includes(region)).map((region) => ({
+    label: formatRegion(region),
+    isChosen: formatRegion(region) === chosen,
+    findChanges: () => placementChangesOf(withLeaderIn(protocol, scenario, region)),
+  }));

@@ -50,6 +50,7 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await step(page, 'Result', /is committed/);
     await press(page, /^Setup:/);
     await press(page, 'Around the world');
+    await page.getByRole('group', { name: 'Leader in' }).getByText('Tokyo').click();
     await page.getByText('takes 301 ms').first().waitFor();
     await press(page, 'c1 in Virginia');
     await press(page, /^Move c1 to Tokyo/);

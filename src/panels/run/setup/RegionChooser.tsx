@@ -1,5 +1,18 @@
-import { placementOf, type ScenarioChanges, timeoutScaleOf } from '../../../narration/setup.ts';
-import { moveNode, regionChoicesOf } from '../../../session/setup/region-choices.ts';
+import { useMemo } from 'react';
+import {
+  firstLeaderOf,
+  moveNode,
+  placementOf,
+  type ScenarioChanges,
+  timeoutScaleOf,
+} from '../../../narration/setup.ts';
+import {
+  leaderChoicesOf,
+  placementChangesOf,
+  type RegionChoice,
+  regionChoicesOf,
+} from '../../../session/setup/region-choices.ts';
+import type { ShownSetting } from '../../../session/setup/shown-setup.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import styles from './RegionChooser.module.css';
 import options from './SetupPopover.module.css';
@@ -9,27 +22,54 @@ interface RegionChooserProps extends Pick<Run, 'protocol' | 'scenario'> {
   readonly onChoose: (changes: ScenarioChanges) => void;
 }
 
+const Choices = ({
+  choices,
+  onChoose,
+}: Pick<RegionChooserProps, 'onChoose'> & { readonly choices: readonly RegionChoice[] }) => (
+  <span className={options['options']}>
+    {choices.map(({ findChanges, isChosen, label }) => (
+      <button
+        key={label}
+        type="button"
+        className={options['option']}
+        aria-pressed={isChosen}
+        onClick={() => onChoose(findChanges())}
+      >
+        {label}
+      </button>
+    ))}
+  </span>
+);
+
+/** Chooses the region of the first leader. */
+export const LeaderChooser = ({
+  protocol,
+  scenario,
+  setting: { label, value },
+  onChoose,
+}: RegionChooserProps & { readonly setting: ShownSetting }) => (
+  <div className={options['row']} role="group" aria-label={label}>
+    <span className={options['label']}>{label}</span>
+    <Choices choices={leaderChoicesOf(protocol, scenario, value)} onChoose={onChoose} />
+    <p className={options['explanation']}>
+      Its server is filled on the map. After a failure, the protocol chooses the next one.
+    </p>
+  </div>
+);
+
 /** Chooses where the servers and clients are: a ready placement, or any other on the map. */
 export const RegionChooser = ({ protocol, scenario, onChoose }: RegionChooserProps) => {
   const scale = timeoutScaleOf(protocol, scenario);
+  const leader = useMemo(() => firstLeaderOf(protocol, scenario), [protocol, scenario]);
   return (
     <div className={styles['chooser']} role="group" aria-label="Regions">
-      <span className={options['options']}>
-        {regionChoicesOf(scenario).map(({ changes, isChosen, label }) => (
-          <button
-            key={label}
-            type="button"
-            className={options['option']}
-            aria-pressed={isChosen}
-            onClick={() => onChoose(changes)}
-          >
-            {label}
-          </button>
-        ))}
-      </span>
+      <Choices choices={regionChoicesOf(protocol, scenario)} onChoose={onChoose} />
       <WorldMap
         placement={placementOf(scenario)}
-        onMove={(id, region) => onChoose(moveNode(scenario, id, region))}
+        leader={leader}
+        onMove={(id, region) =>
+          onChoose(placementChangesOf(moveNode(protocol, scenario, id, region)))
+        }
       />
       <p className={styles['source']}>
         {`Median round trips between Azure regions, as measured by Microsoft in 2026. Within a region, 1 ms is assumed.${scale > 1 ? ` Timeouts are ${scale}× longer to match.` : ''}`}
