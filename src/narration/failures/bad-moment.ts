@@ -19,7 +19,7 @@ const subsetsOf = (ids: readonly NodeId[], size: number): readonly (readonly Nod
         subsetsOf(ids.slice(index + 1), size - 1).map((rest) => [id, ...rest]),
       );
 
-/** Delays every message from some servers to others. */
+/** Adds to the latency of the links from some servers to others. */
 export const slowDown = (
   run: Run,
   senders: readonly NodeId[],
@@ -87,9 +87,11 @@ export function* listBadMoments(
         yield { run, receivers };
       }
       // An early timeout achieves nothing where the others must first agree that the leader is gone.
-      const slowed = lacking.length > 1 ? save(receivers) : null;
+      const slowed = 2 * lacking.length > servers.length ? save(receivers) : null;
       if (slowed) {
-        slowDown(slowed, receivers, lacking, stepMicros / 2);
+        slowDown(slowed, receivers, lacking, 2 * stepMicros);
+        stepUntil(slowed, 2 * stepMicros, () => currentLeader(slowed, lacking) !== null);
+        slowDown(slowed, receivers, lacking, -2 * stepMicros);
         yield { run: slowed, receivers };
       }
     }

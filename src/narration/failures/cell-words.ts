@@ -65,16 +65,7 @@ export const summariseCell = (
       : times;
   const lack = gap && kind === 'cut-off' ? `${gap} until the heal` : gap;
   const outage = service.outageMicros > 0 && `back after ${formatLatency(service.outageMicros)}`;
-  if (worst) {
-    const isAlsoStale = worst.kind !== 'stale' && harms.some((each) => each.kind === 'stale');
-    return words(
-      HARM_LABELS[worst.kind],
-      isAlsoStale && 'and a stale read',
-      lack.toLowerCase(),
-      outage,
-      ...changed,
-    );
-  }
+  if (worst) return words(HARM_LABELS[worst.kind], lack.toLowerCase(), outage, ...changed);
   if (gap) return words(gap, kind === 'cut-off' && 'until the heal', ...times);
   if (outage) return words(outage, ...times);
   return changed.length > 0 ? words(changed[0] ?? '', ...changed.slice(1)) : words('No change');
