@@ -113,7 +113,18 @@ const followCauses = (
   return events.reverse();
 };
 
+/** Returns since when an event had waited only for its node to resume, or else its own time. */
+const stalledSince = (run: Run, event: EventRecord): Micros => {
+  const pausedAtMicros = pauseBefore(run, event);
+  if (pausedAtMicros === null || event.node === null) return event.atMicros;
+  const work = divideGap(run, event, event.node).at(-2);
+  return Math.max(pausedAtMicros, work?.toMicros ?? 0);
+};
+
 const originOf = (run: Run, own: OperationRecord, first: EventRecord): WaitOrigin => {
+  const stalledMicros = stalledSince(run, first);
+  if (first.node && stalledMicros < first.atMicros && stalledMicros <= own.invokedAtMicros)
+    return { kind: 'action', isResume: true, node: first.node, request: null };
   const begun = requestBegunBy(first);
   const served = begun ?? (first.kind === 'timer' ? run.records.at(first.cause) : first)?.operation;
   const other = run.operations.find(({ id }) => id === served && id !== own.id);
@@ -160,7 +171,10 @@ export const findCriticalPath = (run: Run, request: OperationRecord): CriticalPa
     const node = event.node ?? request.client;
     const ends: readonly StepEnd[] =
       event === first && !awaitsTimer
-        ? [{ kind: 'other', node, toMicros: event.atMicros }]
+        ? [
+            { kind: 'other', node, toMicros: stalledSince(run, event) },
+            { kind: 'queued', reason: 'paused', node, toMicros: event.atMicros },
+          ]
         : divideGap(run, event, node);
     for (const end of ends) {
       const last = steps.at(-1);

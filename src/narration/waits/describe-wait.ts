@@ -92,7 +92,7 @@ const originText = (origin: WaitOrigin): string => {
     case 'start':
       return `the start of ${node}`;
     case 'action':
-      return `an action that affected ${node}`;
+      return origin.isResume ? `the end of ${node}’s pause` : `an action that affected ${node}`;
   }
 };
 
@@ -226,13 +226,17 @@ export const listWaitSteps = (wait: RequestWait): readonly string[] => {
   const steps = roundSteps(wait);
   const stepBefore = ({ atMicros, node }: WaitQuorum) =>
     steps.find((step) => step.node === node && step.toMicros >= atMicros) ?? steps[0];
+  const others = wait.messages
+    .filter(({ role, status }) => steps.length === 0 || role === 'late' || status === 'lost')
+    .map(describeWaitMessage);
   return [
     ...steps.flatMap((step) => [
       describeStep(wait, step),
       ...wait.quorums.filter((quorum) => stepBefore(quorum) === step).map(describeQuorum),
     ]),
-    ...wait.messages
-      .filter(({ role, status }) => steps.length === 0 || role === 'late' || status === 'lost')
-      .map(describeWaitMessage),
+    ...[...new Set(others)].map((text) => {
+      const count = others.filter((each) => each === text).length;
+      return count > 1 ? `${text} (${count} times)` : text;
+    }),
   ];
 };

@@ -32,7 +32,11 @@ export type WaitOrigin = {
   /** The other request that the path leads to. */
   readonly request: Pick<OperationRecord, 'id' | 'client' | 'operation'> | null;
 } & (
-  | { readonly kind: 'request' | 'message' | 'disk' | 'start' | 'action' }
+  | { readonly kind: 'request' | 'message' | 'disk' | 'start' }
+  | {
+      readonly kind: 'action' /** Set if the path waited only for the node to resume. */;
+      readonly isResume?: true;
+    }
   | { readonly kind: 'timer'; readonly timer: string; readonly isForced: boolean }
 );
 

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { raft } from '../../protocols/raft/index.ts';
+import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { describeWait, listWaitSteps } from './describe-wait.ts';
 import { startOnMatrix } from './testing/measure-write.ts';
 import { traceWait } from './trace-wait.ts';
@@ -134,4 +136,25 @@ it('formats a wait to the millisecond', () => {
     '1 s',
     '1.234 s',
   ]);
+});
+
+it('blames a pause, and not the request whose messages it held up', () => {
+  const run = storyRun(
+    raft,
+    `# (ends 8 s)
+    with nodes 3, reads lease
+    0 s campaign n1
+    1 s c1 put x=1
+    2 s pause leader
+    3 s c2 put x=2 to n2
+    4 s c1 get x to n1
+    4.1 s resume n1`,
+  );
+  const wait = traceWait(run, run.operations.at(-1).id);
+  const { division, remarks } = describeWait(wait);
+  const steps = listWaitSteps(wait);
+  expect(division).toContain('100 ms paused');
+  expect(remarks[0]).toBe('The reply followed the end of n1’s pause.');
+  expect([division, ...steps].join()).not.toMatch(/another request|c2’s/);
+  expect(steps).toEqual([...new Set(steps)]);
 });

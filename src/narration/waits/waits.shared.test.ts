@@ -54,16 +54,6 @@ const drawFault = ({ world }, choose) => {
   ]);
 };
 
-/** The engine can hand a message that is still in flight to a node as it resumes. */
-const arrivesOnResume = (records, { arrivesAtMicros }, { node, toMicros }) =>
-  toMicros < arrivesAtMicros &&
-  records.some(
-    (each) =>
-      each.entry?.intervention.kind === 'resume' &&
-      each.node === node &&
-      each.atMicros === toMicros,
-  );
-
 /** Whether the run's records show what a step claims. `endMicros` includes a pause that follows it. */
 const isRecorded = (records, step, endMicros) =>
   records.some(({ atMicros, entry, kind, message, node, timer }) => {
@@ -80,7 +70,7 @@ const isRecorded = (records, step, endMicros) =>
       kind === 'deliver' &&
       messageIdOf(message) === step.message &&
       message.sentAtMicros === step.fromMicros &&
-      (message.arrivesAtMicros === step.toMicros || arrivesOnResume(records, message, step)) &&
+      message.arrivesAtMicros === step.toMicros &&
       (step.kind === 'client') === step.message.includes('c')
     );
   });

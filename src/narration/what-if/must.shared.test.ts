@@ -25,11 +25,7 @@ const createAdversary = (next) => {
   return {
     begin(run) {
       const isBounded = isSynchronous(run.protocol, run.scenario);
-      // The engine moves a paused server's messages to its inbox ahead of time.
-      const movable = run.world
-        .messages()
-        .filter(({ to }) => run.world.node(to).status !== 'paused');
-      for (const message of movable.map(messageIdOf)) {
+      for (const message of run.world.messages().map(messageIdOf)) {
         const byMicros = 1 + below(isBounded ? SLACK_MICROS : pick(next(), [50_000, STORM_MICROS]));
         const isLost = !isBounded && below(2) === 0;
         run.intervene(isLost ? { kind: 'drop', message } : { kind: 'delay', message, byMicros });

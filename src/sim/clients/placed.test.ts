@@ -45,9 +45,9 @@ it.each([
 it('cannot tell that a server is paused, and waits for its timeout', async () => {
   const lines = 'on abd\n1 s pause n1\n2 s c1 put x=1';
   const { asked, micros, skips } = await play(lines);
-  expect({ asked, skips }).toEqual({ asked: ['n1', 'n3'], skips: [] });
+  expect({ asked, skips }).toEqual({ asked: ['n1', 'n2'], skips: [] });
   expect(micros).toBeGreaterThan(seconds(4));
-  expect((await play(lines, { engineRevision: 1 })).asked).toEqual(['n3']);
+  expect((await play(lines, { engineRevision: 1 })).asked).toEqual(['n2']);
 });
 
 it('skips a crashed leader to which it is redirected', async () => {
