@@ -1,7 +1,21 @@
 import type { Fault } from './fault.ts';
 
-/** Bugs that were once fixed, each with the shared test or browser test that must notice its return. */
+/** Bugs that were once fixed or missed, each with the test that must notice it. */
 export const regressionFaults: readonly Fault[] = [
+  {
+    name: 'a Zab follower accepts COMMIT from any leader or epoch',
+    file: 'src/protocols/zab/algorithm/machine.ts',
+    find: "commit: { guard: and(['isCurrent', 'hasLeaderHistory']),",
+    replace: "commit: { guard: 'hasLeaderHistory',",
+    tests: ['src/protocols/zab/testing/fencing'],
+  },
+  {
+    name: 'States lets a late vote hide the winning one',
+    file: 'src/panels/inspect/states/running-machine.ts',
+    find: 'record.atMicros === nowMicros',
+    replace: 'record.atMicros <= nowMicros',
+    tests: ['src/panels/inspect/states/running-machine'],
+  },
   {
     name: 'an ABD write that no server holds counts as written',
     file: 'src/protocols/abd/teaching/endings.ts',

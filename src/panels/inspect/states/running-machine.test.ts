@@ -52,6 +52,22 @@ it('shows the event, guards and actions that made a leader', () => {
   expect(findInstance(charts, instancesAt(run, charts), null).chart).toBe(chart);
 });
 
+it('shows a late vote only at its own instant, and then the winning one again', () => {
+  const { node, run } = playUntil(({ role }) => role === 'leader');
+  const last = () => run.records.at(run.eventCount - 1);
+  const winning = last();
+  do run.advanceSome(2e6, 1);
+  while (last().node !== node || last().kind !== 'deliver');
+  const late = last();
+  expect(late).toMatchObject({
+    message: { message: { type: 'requestVoteResponse' } },
+    effects: [],
+  });
+  expect(lastStepOf(run, node).index).toBe(late.index);
+  run.advanceTo(late.atMicros + 1);
+  expect(lastStepOf(run, node).index).toBe(winning.index);
+});
+
 it('highlights the loop when a lone candidate times out again', () => {
   const script = ['n2', 'n3'].map((node) => ({
     atMicros: 1,
