@@ -24,8 +24,13 @@ it.each(Object.entries(runs))('opens %s with the same setup and run', async (lin
   expect([first, first.partner].filter(Boolean).map(pinOf)).toEqual(pins);
 });
 
-it.each(Object.entries(systems))('opens the model at %s as before', async (link, pin) => {
-  expect(pinOf(await loadPreset(link, loadProtocol))).toBe(pin);
+/** The parameter that corrected each system's waits in 1.3.0. Stored payloads lack it. */
+const CORRECTIONS = { etcd: 'announceCommits', kafka: 'fetchMode', mongodb: 'fetchMode' };
+
+it.each(Object.entries(systems))('opens %s as before, but for a correction', async (link, pin) => {
+  const { protocol, scenario } = await loadPreset(link, loadProtocol);
+  const { [CORRECTIONS[scenario.freePlay.system]]: _, ...parameters } = scenario.parameters;
+  expect(pinOf({ protocol, scenario: { ...scenario, parameters } })).toBe(pin);
 });
 
 it.each(Object.entries(views))('reads shared view %# as it was sent', (link, view) => {

@@ -18,6 +18,7 @@ import {
   type PrimaryBackup,
   type ShippedEntry,
   usesElections,
+  usesPolling,
   usesPull,
 } from './state.ts';
 
@@ -40,12 +41,16 @@ export const resetFailureTimeout = (node: Node): void => {
   node.setTimer('failureTimeout', state.appointed ? 0 : wait);
 };
 
+const schedulePoll = (node: Node): void => {
+  if (usesPolling(node)) node.setTimer('pullDue', node.parameters.pullInterval);
+};
+
 /** Starts a backup's timers. The controller leaves this role at once. */
 export const awaitPrimary = (node: Node): void => {
   if (node.role === 'backup' && node.state.controller === node.id)
     return node.setTimer('failureTimeout', 0);
   resetFailureTimeout(node);
-  if (usesPull(node)) node.setTimer('pullDue', node.parameters.pullInterval);
+  schedulePoll(node);
 };
 
 /** Drops a log that belongs to another history than the primary's, as Redis's full resynchronisation does. */
@@ -88,7 +93,7 @@ const sendAck = (node: Node): void => {
   const { followed: epoch, log, matched: index, primary } = node.state;
   if (usesPull(node)) {
     fetchAfter(node, log.length);
-    node.setTimer('pullDue', node.parameters.pullInterval);
+    schedulePoll(node);
   } else if (node.parameters.acknowledge !== 'none' && primary !== null) {
     node.send(primary, { type: 'acknowledge', epoch, index });
   }
@@ -97,7 +102,7 @@ const sendAck = (node: Node): void => {
 /** Polls the primary for new entries. */
 export const pull = (node: Node): void => {
   if (node.state.followed !== 0) fetchAfter(node, node.state.log.length);
-  if (usesPull(node)) node.setTimer('pullDue', node.parameters.pullInterval);
+  schedulePoll(node);
 };
 
 /** Adopts the primary's commit index, up to the last entry known to match its log. */
@@ -122,7 +127,7 @@ export const acceptHeartbeat = (node: Node, event: EventOf<PrimaryBackup, 'heart
   learnCommitIndex(node, stable);
   resetFailureTimeout(node);
   if (checksQuorum(node)) acknowledgeHeartbeat(node, event);
-  if (usesPull(node)) return;
+  if (usesPolling(node)) return;
   if (node.state.matched < lastIndex) fetchAfter(node, node.state.log.length);
   else if (node.state.controller !== null) acknowledgeHeartbeat(node, event);
   // An acknowledgement may have been lost: the primary still waits for one.

@@ -11,7 +11,7 @@ import {
   type RequestId,
   sampleValue,
 } from '../../../kit/internal.ts';
-import { note } from '../teaching/notes.ts';
+import { note, type Transfer } from '../teaching/notes.ts';
 import { recordResponse } from './check-quorum.ts';
 import { highWatermark, isBelowMinimum, recordProgress, reviewIsr } from './in-sync.ts';
 import { applyEntries, type Command, type Entry, type Log } from './log.ts';
@@ -22,6 +22,7 @@ import {
   type PendingRequest,
   type PrimaryBackup,
   type State,
+  usesPolling,
   usesPull,
 } from './state.ts';
 
@@ -53,11 +54,25 @@ export const ship = (node: Node): void => {
 };
 
 /** Ships a new entry immediately, or starts the batching timer. */
-const push = (node: Node): void => {
+const push = (node: Node): Transfer => {
+  const { backups, log, shipped } = node.state;
   const { shipDelay } = node.parameters;
-  if (usesPull(node)) return;
   if (shipDelay === 0) ship(node);
-  else if (node.state.shipped === node.state.log.length - 1) node.setTimer('shipDue', shipDelay);
+  else if (shipped === log.length - 1) node.setTimer('shipDue', shipDelay);
+  return { backups, transfer: shipDelay === 0 ? 'now' : 'batched' };
+};
+
+/**
+ * Sends a new entry to the backups whose fetch is open. A long poll is open if it asked for the end of
+ * the log, and a stream from the moment that the backup has caught up with the epoch's marker.
+ */
+const answerOpenFetches = (node: Node): Transfer => {
+  const { acknowledged, backups, epochStart, log } = node.state;
+  const openFrom = node.parameters.fetchMode === 'stream' ? epochStart : log.length - 1;
+  const open = backups.filter((_, position) => (acknowledged[position] ?? 0) >= openFrom);
+  if (usesPolling(node) || open.length === 0) return { backups, transfer: 'pulled' };
+  node.sendAll(open, replicateAfter(node, log.length - 1));
+  return { backups: open, transfer: 'awaited' };
 };
 
 /** Returns the highest index that the required number of backups have stored. */
@@ -234,7 +249,7 @@ const read = (node: Node, request: RequestId, operation: ReadOperation): void =>
 
 /** Executes a write, stores it, ships it, and answers when enough backups have stored it. */
 const write = (node: Node, event: EventBase, command: Command): void => {
-  const { state, parameters } = node;
+  const { state } = node;
   const { operation, request } = command;
   if (isBelowMinimum(state)) {
     const size = state.metadata?.isr.length ?? 0;
@@ -252,13 +267,7 @@ const write = (node: Node, event: EventBase, command: Command): void => {
   const index = state.log.length;
   state.store = applyEntries(state.store, [entry], index);
   state.pending = [...state.pending, { request, index, answer: { result } }];
-  push(node);
+  const transfer = usesPull(node) ? answerOpenFetches(node) : push(node);
   const isStable = advanceCommitIndex(node) !== null;
-  const pushed = parameters.shipDelay > 0 ? 'batched' : 'now';
-  const transfer = usesPull(node) ? 'pulled' : pushed;
-  note(node, isStable ? 'execute-and-reply' : 'execute', {
-    entries: [entry],
-    backups: state.backups,
-    transfer,
-  });
+  note(node, isStable ? 'execute-and-reply' : 'execute', { entries: [entry], ...transfer });
 };

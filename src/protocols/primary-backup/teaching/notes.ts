@@ -18,10 +18,12 @@ interface From {
 interface InEpoch {
   readonly epoch: number;
 }
-interface Executed extends Entries {
+/** How a new entry reaches which backups. It is `awaited` if their fetches are open. */
+export interface Transfer {
   readonly backups: readonly NodeId[];
-  readonly transfer: 'now' | 'batched' | 'pulled';
+  readonly transfer: 'now' | 'batched' | 'pulled' | 'awaited';
 }
+type Executed = Entries & Transfer;
 interface Committed extends Entries {
   readonly index: number;
   /** The acknowledgements needed; null if a commit waits for the ISR. */
@@ -49,9 +51,15 @@ const labelWrites = ({ entries }: Entries): string => {
   return others.length === 0 ? entryText(first) : `${others.length + 1} writes`;
 };
 
-export const formatTransfer = ({ backups, transfer }: Executed): string => {
+export const formatOpenFetches = ({ backups }: Transfer): string =>
+  `whose ${backups.length === 1 ? 'fetch' : 'fetches'} it has held open`;
+
+export const formatTransfer = (data: Transfer): string => {
+  const { backups, transfer } = data;
   if (backups.length === 0) return 'stores it';
   if (transfer === 'pulled') return 'holds it for the backups to fetch';
+  if (transfer === 'awaited')
+    return `sends it to ${formatList(backups)}, ${formatOpenFetches(data)}`;
   return transfer === 'batched' ? 'queues it for shipping' : `ships it to ${formatList(backups)}`;
 };
 
@@ -133,7 +141,7 @@ export const note = defineNotes({
     callout: 'Waits for no backup',
   },
   commit: {
-    quorum: ['acknowledge'],
+    quorum: ['acknowledge', 'fetch'],
     ...commits,
     ...committed,
   },

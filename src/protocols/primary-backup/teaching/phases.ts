@@ -12,7 +12,14 @@ import { storeHorizonMicros } from '../../families/stores/fates.ts';
 import { entriesText } from '../algorithm/log.ts';
 import type { Server } from '../algorithm/state.ts';
 import { condition, fate } from './endings.ts';
-import { type Entries, formatAcknowledgers, formatTransfer, type note } from './notes.ts';
+import {
+  type Entries,
+  formatAcknowledgers,
+  formatOpenFetches,
+  formatTransfer,
+  type note,
+  type Transfer,
+} from './notes.ts';
 
 const phase = phaseBuilder<Server, typeof note>();
 
@@ -26,6 +33,12 @@ const byEpoch = ({ server }: { readonly server: Server }): number => server.epoc
 const isCatchingUp = ({ before, server }: EmittedNote<Server, unknown>): boolean =>
   server.waits &&
   server.stable > (before.replicationId === server.replicationId ? before.log.length : 0);
+
+const describeTransfer = (data: Transfer) => {
+  const { backups: to, transfer } = data;
+  if (transfer === 'awaited') return say`sends it to ${{ to }}, ${formatOpenFetches(data)}`;
+  return transfer === 'now' ? say`ships it to ${{ to }}` : formatTransfer(data);
+};
 
 const TAKE_OVER_CAUSES = {
   'win-election': 'wins a majority of the votes',
@@ -52,7 +65,7 @@ export const phases: TypedPhases<Server> = {
     execute: phase(['execute'], {
       subject,
       sentence: ({ data, node }) =>
-        say`The primary ${{ node }} executes ${{ writes: formatWrites(data) }} and ${data.transfer === 'now' ? say`ships it to ${{ to: data.backups }}` : formatTransfer(data)}. Replication is synchronous, so the client must wait.`,
+        say`The primary ${{ node }} executes ${{ writes: formatWrites(data) }} and ${describeTransfer(data)}. Replication is synchronous, so the client must wait.`,
     }),
     'execute-and-reply': phase(['execute-and-reply'], {
       subject,

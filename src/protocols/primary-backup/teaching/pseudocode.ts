@@ -44,6 +44,8 @@ on request(op) from a client  @on request
     execute op on store; append it to log  @note execute execute-and-reply
     send REPLICATE(new entries) to the backups  @if transfer=push shipDelay=0
     start the shipping timer, unless it is running  // it lasts shipDelay  @if transfer=push shipDelay!=0
+    send REPLICATE(it) to each b with acked[b] = |log| − 1  // its FETCH found nothing, and has been held open  @if transfer=pull fetchMode=longPoll  @id answer-long-poll  @section Kafka, Replication
+    send REPLICATE(it) to each b that has acked the marker  // its FETCH has opened a stream  @if transfer=pull fetchMode=stream  @id stream-entry  @section MongoDB, Replica Set Data Synchronization
     commit()
 
 on shipping timeout  @on shipDue  @if shipDelay!=0
@@ -61,7 +63,8 @@ on REPLICATE(e, prevIndex, prevEpoch, entries, c)  @on replicate  @fields e=epoc
   matched := max(matched, prevIndex + |entries|)
   commitIndex := max(commitIndex, min(c, matched))
   reply ACK(matched)  @if transfer=push acknowledge!=none
-  if log has changed then reply FETCH(|log|); restart the pull timer  @if transfer=pull
+  if log has changed then reply FETCH(|log|); restart the pull timer  @if transfer=pull fetchMode=poll
+  if log has changed then reply FETCH(|log|)  // it also acknowledges the entries  @if transfer=pull fetchMode!=poll  @id fetch-again
 
 on ACK(e, i) from b at the primary, if e = epoch  @on acknowledge heartbeatAck  @fields e=epoch i=index
   acked[b] := max(acked[b], i); commit()  // asynchronous backups send no ACK
@@ -90,6 +93,9 @@ on HEARTBEAT(e, last, c)  @on heartbeat  @fields e=epoch c=stable
   if matched < last.index then reply FETCH(|log|)  @if transfer=push
   else if c < last.index then reply ACK(matched)  @if transfer=push failover!=controller acknowledge!=none
   else reply HEARTBEAT-ACK(matched)  @if transfer=push failover=controller
+  if matched < last.index then reply FETCH(|log|)  // the epoch's first fetch, or one after a loss  @if transfer=pull fetchMode!=poll  @id open-fetch
+  else if c < last.index then reply FETCH(|log|)  @if transfer=pull fetchMode!=poll failover!=controller  @id repeat-fetch
+  else reply HEARTBEAT-ACK(matched)  @if transfer=pull fetchMode!=poll failover=controller  @id confirm-fetch
 
 procedure follow(e)  @section PostgreSQL, Failover
   if e < epoch then reply REJECT(epoch); return false  @note old-primary-refused  @rule primary-backup/fencing
@@ -152,7 +158,7 @@ procedure lead()
   send HEARTBEAT to the backups  @if transfer=pull
   start the quorum timer  @if checkQuorum failover=election
 
-on every pullInterval at a backup that follows a primary  @on pullDue  @if transfer=pull
+on every pullInterval at a backup that follows a primary  @on pullDue  @if transfer=pull fetchMode=poll
   send FETCH(|log|) to the primary
 
 on FETCH(e, i, log[i].epoch) from b at the primary, if e = epoch  @on fetch  @fields e=epoch i=index
@@ -165,7 +171,8 @@ on SNAPSHOT(e, state)  @on wholeState  @fields e=epoch
   if not follow(e) or log already covers it then return
   replace log and store; matched := |log|  @note install-snapshot discard
   reply ACK(matched)  @if transfer=push acknowledge!=none
-  reply FETCH(|log|); restart the pull timer  @if transfer=pull
+  reply FETCH(|log|); restart the pull timer  @if transfer=pull fetchMode=poll
+  reply FETCH(|log|)  @if transfer=pull fetchMode!=poll  @id fetch-after-snapshot
 
 on every heartbeatInterval at a replica  @on backup/sessionDue primary/sessionDue  @if failover=controller  @section Kafka, Replication
   send SESSION(epoch, version, role) to the controller

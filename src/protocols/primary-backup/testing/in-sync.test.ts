@@ -64,14 +64,25 @@ it('does not report a loss when a stale primary overwrites a copy outside the IS
   expect(run.broken).toEqual([]);
 });
 
-it.each([1, 2, 3, 4, 5, 6])('keeps every committed entry on the whole ISR (seed %i)', (seed) => {
+it.each(
+  [1, 2, 3, 4, 5, 6].flatMap((seed) => [
+    [seed, 'push'],
+    [seed, 'pull'],
+  ]),
+)('keeps every committed entry on the whole ISR (seed %i, %s)', (seed, transfer) => {
   const everyMicros = [milliseconds(20), milliseconds(80)] as const;
   const run = Run.start(primaryBackup, {
     protocol: primaryBackup.id,
     seed,
     nodes: 4,
     clients: [{ workload: { everyMicros, keys: ['x'], operations: ['put'] } }],
-    parameters: { failover: 'controller', minInSync: 1 + (seed % 2), logKept: 3 },
+    parameters: {
+      failover: 'controller',
+      minInSync: 1 + (seed % 2),
+      logKept: 3,
+      transfer,
+      fetchMode: 'longPoll',
+    },
     diskMicros: [0, 0],
     script: randomFaultScript(seed, 4, seconds(3)),
     untilMicros: seconds(5),

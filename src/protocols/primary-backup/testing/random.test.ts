@@ -10,6 +10,8 @@ it.each<Partial<Parameters>>([
   { acknowledge: 'majority', failover: 'election' },
   { acknowledge: 'majority', failover: 'election', transfer: 'pull', logKept: 3 },
   { preVote: true, checkQuorum: true, transfer: 'pull' },
+  { preVote: true, checkQuorum: true, transfer: 'pull', fetchMode: 'stream', logKept: 3 },
+  { transfer: 'pull', fetchMode: 'longPoll' },
   { acknowledge: 'all', failover: 'election', ship: 'state', logKept: 2 },
   { acknowledge: 'all', failover: 'order', shipDelay: milliseconds(20) },
 ])('stays safe and converges under random faults with %o', (parameters) => {

@@ -109,6 +109,7 @@ on Ack(match) from f  @on appendEntriesResponse  @section §5.3, §5.4.2  @field
   N := the highest index with ${blanks.enoughCopies}  // copies: the leader, and each f with matchIndex[f] ≥ N
   if ${blanks.oldEntry} then return  @note withhold-commit  @rule raft/commit-only-own-term
   if N > commitIndex then applyUpTo(N)  @note commit commit-without-update  @id commit 8
+  if commitIndex has advanced then for each follower f do replicate(f)  // so that none waits for a heartbeat to apply it  @if announceCommits  @id announce-commit
 
 on Reject(prevLogIndex) from f  @on appendEntriesResponse  @section §5.3
   if ${blanks.newerReject} then stepDown(its term)  @note adopt-term

@@ -169,7 +169,7 @@ type Parameters = Readonly<Record<string, ParameterValue>>;
  * unchanged.
  */
 /** Parameters that are newer than their protocol's `regressionSeeds`. A separate stream keeps those runs. */
-const LATE_PARAMETERS = ['forwardWrites'];
+const LATE_PARAMETERS = ['forwardWrites', 'announceCommits', 'fetchMode'];
 
 /** Switches that take away a rule of the paper. Random runs keep all rules on. */
 const RULE_PARAMETERS = ['stickyAfterRemoval'];
