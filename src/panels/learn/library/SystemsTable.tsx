@@ -1,5 +1,7 @@
+import { formatList } from '../../../kit/presentation/words.ts';
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { describeEvidence, systemNotesOf } from '../../../scenario/real-system-notes.ts';
+import { productSettingsOf } from '../../../scenario/real-system-settings.ts';
 import { REAL_SYSTEMS, type RealSystem } from '../../../scenario/real-systems.ts';
 import { systemAddress } from '../../../session/free-play/preset-address.ts';
 import { onPlainClick } from '../../../ui/plain-click.ts';
@@ -18,6 +20,7 @@ const Row = ({
 }: SystemsTableProps & { readonly system: RealSystem }) => {
   const { omits, source, withdrawn } = systemNotesOf(system);
   const twin = REAL_SYSTEMS.find((each) => systemNotesOf(each).sharesRowWith === system.id);
+  const names = Object.values(productSettingsOf(system.id)).map(({ name }) => name);
   return (
     <tr>
       <th scope="row">{system.name}</th>
@@ -31,6 +34,7 @@ const Row = ({
         <p>
           {system.summary} {twin && `The same settings model ${twin.name}, which was not measured.`}
         </p>
+        <p>Its settings include {formatList([...new Set(names)])}.</p>
       </td>
       <td data-label={withdrawn ? undefined : 'Left out: '}>{withdrawn ?? omits}</td>
       <td>

@@ -73,3 +73,13 @@ it('shows the differences from a real system one click from its cluster', async 
   await page.press(/^Setup: MongoDB/);
   await expectText('group', 'Differences from MongoDB').toMatch(/Arbiters.*Measured against/s);
 });
+
+it('names and changes a real system’s settings in its own words', async () => {
+  const page = await openPage('#/primary-backup/free-play?system=kafka');
+  await find('button', /^Setup: Kafka.*acks=all/);
+  await page.press(/^Setup: Kafka/);
+  await expectText('group', 'Minimum ISR size').toContain('In Kafka: min.insync.replicas=2.');
+  await expectText('group', 'Writes wait for').toContain('acks=0 is not modelled');
+  await page.press('acks=1');
+  await find('button', /^Setup: Kafka, modified.*acks=1/);
+});
