@@ -168,6 +168,22 @@ const countHoles = (log: ReplicaLog): number => {
   return holes;
 };
 
+/** Every step of a server lists the end of its log again, although its entries seldom change. */
+const listedEntries = new WeakMap<object, readonly [basis: readonly unknown[], Copy]>();
+
+const copyOfEntry = (log: ReplicaLog, entry: unknown, index: number): Copy => {
+  const isCommitted = index <= log.committedLength;
+  const basis = [log.describe, log.name, index, isCommitted];
+  const key = typeof entry === 'object' ? entry : null;
+  const known = key && listedEntries.get(key);
+  if (known?.[0].every((part, position) => part === basis[position])) return known[1];
+  const described = log.describe(entry as never);
+  const state = (described.isCommitted ?? isCommitted) ? 'applied' : 'held';
+  const copy = entryCopy(described, indexPlace(index, log.name), state);
+  if (key) listedEntries.set(key, [basis, copy]);
+  return copy;
+};
+
 const fromLog = (log: ReplicaLog): Holdings =>
   logHoldings({
     name: log.name,
@@ -175,13 +191,9 @@ const fromLog = (log: ReplicaLog): Holdings =>
     holes: countHoles(log),
     copyAt: (index) => {
       if (index < 1 || index > log.length) return undefined;
-      const place = indexPlace(index, log.name);
-      if (index <= (log.compactedLength ?? 0)) return snapshotCopy(place);
+      if (index <= (log.compactedLength ?? 0)) return snapshotCopy(indexPlace(index, log.name));
       const entry = log.entryAt(index);
-      if (entry === undefined) return undefined;
-      const described = log.describe(entry);
-      const isCommitted = described.isCommitted ?? index <= log.committedLength;
-      return entryCopy(described, place, isCommitted ? 'applied' : 'held');
+      return entry === undefined ? undefined : copyOfEntry(log, entry, index);
     },
   });
 
