@@ -15,7 +15,8 @@ export function* readOlderLog(run: Run, log: OutcomeLog): Task<OutcomeLog | null
   if (known) return known;
   const retained = yield* retainedBefore(run, log.fromEvent, run.eventCount);
   const records = retained.map(({ record }) => record);
-  const older = logBefore(run, records, run.world);
+  // Whether the replicas agreed after each old write is not in the history.
+  const older = logBefore(run, records, run.world, Number.POSITIVE_INFINITY);
   for (const record of records) {
     older.take(record);
     yield;

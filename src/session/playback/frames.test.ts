@@ -6,9 +6,12 @@ import {
   shownEpisode,
 } from '../../narration/stops/guide.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
 import { writeNow } from '../actions/commands.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { describeScreen } from '../testing/split-transcript.ts';
+import { requestRowsOf } from '../view/request-rows.ts';
 
 /** Opens the same run twice. Only the first is being drawn, so only its forecasts are deferred. */
 const openBoth = async (id: string) => {
@@ -111,4 +114,33 @@ it.each([
   expect(describeScreen(drawn.run())).toEqual(describeScreen(run));
   writeNow(undefined, drawn.session);
   expect(awaitsResults(drawn.run())).toBe(false);
+});
+
+it('shows the latest rows of a long run first, and then an old write that was lost', async () => {
+  const [drawn, plain] = await openBoth('primary-backup');
+  const run = plain.run();
+  for (let index = 0; index < 60; index++) {
+    const operation = { kind: 'put', key: 'x', value: `v${index}` } as const;
+    run.intervene({ kind: 'operation', client: 'c1', operation });
+    run.advanceTo(run.nowMicros + 100_000);
+  }
+  const describeRows = (each: Run) =>
+    requestRowsOf(each).map(({ label, name }) => `${name} ${label}`);
+  const open = () => {
+    drawn.session.open(run.protocol, run.scenario, run.nowMicros);
+    while (drawn.session.store.getState().pendingSeek !== null) drawn.session.frame(16);
+    expect(awaitsResults(drawn.run())).toBe(true);
+  };
+  drawn.session.animate();
+  open();
+  expect(describeRows(drawn.run())).toHaveLength(50);
+  expect(describeRows(drawn.run())).toEqual(describeRows(run));
+  for (const node of run.world.nodeIds.filter(isServerId))
+    run.intervene({ kind: 'kill', node, destroys: true });
+  run.advanceTo(run.nowMicros + 100_000);
+  open();
+  expect(describeRows(drawn.run()).at(-1)).toBe('x=v59 Lost');
+  while (awaitsResults(drawn.run())) drawn.session.frame(16);
+  expect(describeRows(drawn.run())).toEqual(describeRows(run));
+  expect(describeRows(run)[0]).toBe('x=v0 Lost');
 });

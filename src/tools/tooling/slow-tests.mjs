@@ -15,6 +15,7 @@ export const SLOW_TESTS = [
   'src/session/two-clusters/walks.test.ts',
   'src/narration/endings/destroyed-writes.test.ts',
   'src/narration/what-if/failure-table.test.ts',
+  'src/narration/endings/long-runs.test.ts',
   'src/narration/what-if/papers.test.ts',
   'src/narration/what-if/own-questions.test.ts',
   'src/panels/run/what-if/',

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react';
+import { awaitsResults } from '../../../narration/index.ts';
 import type { EventEntry, FoldEntry, HistoryEntry } from '../../../narration/results.ts';
 import { latestMicrosOf } from '../../../session/playback/step-through.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
@@ -144,7 +145,9 @@ export const HistoryTable = ({
         {omitsOlder && (
           <tr className={styles['omission']}>
             <td colSpan={2 + holderColumnsOf(servers)}>
-              Older rows are left out. Rewind to see them.
+              {awaitsResults(run)
+                ? 'Checking the earlier requests…'
+                : 'Older rows are left out. Rewind to see them.'}
             </td>
           </tr>
         )}

@@ -23,9 +23,9 @@ export const Requests = () => {
   const size = useIsSpacious() && !isPresenting && view !== 'states' ? 'spacious' : 'compact';
   const [showsAll, setShowsAll] = useState(false);
   const stepThrough = useStepThrough();
-  if (run === null || isSeekingFar(run) || awaitsResults(run)) return null;
+  if (run === null || isSeekingFar(run)) return null;
   const all = historyEntriesOf(run);
-  const omitsOlder = omitsOlderRows(run, all);
+  const omitsOlder = awaitsResults(run) || omitsOlderRows(run, all);
   if (all.length === 0 && !omitsOlder) return null;
   const latest = shortenHistory(all, ROWS[size] - Number(omitsOlder));
   return (

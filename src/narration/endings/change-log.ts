@@ -1,0 +1,288 @@
+import { isFreePlay } from '../../protocols/free-play.ts';
+import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';
+import { operationsAfter } from '../../sim/clients/operations-log.ts';
+import { type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Phases } from '../../sim/protocol/phases.ts';
+import type { WorldView } from '../../sim/protocol/world-view.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { World } from '../../sim/world/world.ts';
+import { isUpdate } from '../cluster/updates.ts';
+import type { RecordedNote } from '../forecast/notes.ts';
+import { type RetainedEvent, requestedIn } from '../forecast/retained-events.ts';
+import type { FateClaim } from '../model/claim.ts';
+import { hasSameStatus, isDropped, judge } from '../model/result.ts';
+import { viewAt } from './current-view.ts';
+import { phasesFor } from './factual-phases.ts';
+import { fatesOf } from './fates.ts';
+
+/** The moment at which a request got a new reply, status or harm, and its fate then. */
+export interface ResultChange {
+  readonly event: number;
+  readonly atMicros: Micros;
+  readonly fate: FateClaim;
+}
+
+/** A change, and the event at which it was noticed. */
+export interface FoundChange extends ResultChange {
+  readonly foundAtEvent: number;
+}
+
+/** This many of the latest requests are judged after every decisive event, and the others when there is a reason. */
+const MAX_WATCHED = 6;
+/** A fork replays up to this many events, so a copy that is further behind is replaced. */
+const MAX_STEPPED_EVENTS = 1_000;
+
+const isFaultOrRepair = (record: EventRecord): boolean =>
+  record.kind === 'intervention' && record.entry.intervention.kind !== 'operation';
+
+const isUpheaval = ({ notes, record }: RetainedEvent): boolean =>
+  isFaultOrRepair(record) || notes.some(({ effect }) => effect.outcome === 'elected');
+
+const startsRequest = ({ record }: RetainedEvent): boolean =>
+  record.effects.some(({ kind }) => kind === 'invoke');
+
+/** Whether a request was acknowledged and nothing is wrong with it. */
+const isRoutine = ({ result }: FateClaim): boolean =>
+  result.reply === 'ok' && !result.isIncomplete && judge(result).tone === 'good';
+
+/** Whether a result can change without a further fault. */
+export const isUnsettled = ({ result }: FateClaim): boolean => {
+  const { harm, status } = judge(result);
+  if (result.reply === 'open' || result.isIncomplete || status === 'will-be-lost') return true;
+  return harm !== null && harm !== 'damage';
+};
+
+/** Keeps what a fresh look can no longer tell: compaction erases the evidence of a loss, and an overwrite needs both writes. */
+export const withMemory = (
+  fate: FateClaim,
+  last: FateClaim | undefined,
+  sawAll: boolean,
+): FateClaim => {
+  if (last === undefined) return fate;
+  const { result } = last;
+  const isForgotten =
+    last.source === 'fate' && fate.source === 'plain' && fate.result.holders === null;
+  if (isForgotten && isDropped(result) && result.reply === fate.result.reply) return last;
+  return !sawAll && result.isOverwritten && fate.result.effect === 'done'
+    ? { ...fate, result: { ...fate.result, isOverwritten: true } }
+    : fate;
+};
+
+/** Whether a fate has another reply, status or harm than the last one. */
+export const differs = ({ result }: FateClaim, last: FateClaim | undefined): boolean =>
+  last?.result.reply !== result.reply || !hasSameStatus(last.result, result);
+
+/** Reads a run's retained events once, and records each change of a result. */
+export class ChangeLog {
+  readonly events: readonly RetainedEvent[];
+  readonly phases: Phases<never>;
+  readonly changes = new Map<OperationId, readonly FoundChange[]>();
+  /** The position up to which the changes are complete. */
+  eventCount = 0;
+  readonly #run: Run;
+  readonly #records: EventRecord[] = [];
+  readonly #notes: RecordedNote[] = [];
+  readonly #unsettled = new Set<OperationId>();
+  /** The indexes of the followed requests among the run's operations, whose records are replaced as they end. */
+  readonly #followed: number[] = [];
+  #lastFault = -1;
+  #fork: World | null = null;
+  #script: Run['scenario']['script'] | null = null;
+
+  constructor(run: Run, phases: Phases<never>, events: readonly RetainedEvent[]) {
+    this.#run = run;
+    this.phases = phases;
+    this.events = events;
+  }
+
+  /**
+   * Takes the next event before a position. Returns false if there is none.
+   *
+   * @param recentEvent before this, a request that goes well is judged only at its start and its end
+   */
+  advance(eventCount: number, recentEvent: number): boolean {
+    const event = this.events[this.#records.length];
+    if (event === undefined || event.record.index >= eventCount) return false;
+    const { effects, index } = event.record;
+    const isFault = isFaultOrRepair(event.record);
+    // Whatever has changed unnoticed is not this action's doing.
+    if (isFault) this.#update(index, index, true);
+    this.#take(event);
+    for (const effect of effects)
+      if (effect.kind === 'invoke') this.#follow(operationIdOf(effect.request));
+    if (isFault) this.#lastFault = index;
+    if (!event.isDecisive) return true;
+    const changed = this.#update(index + 1, index, isUpheaval(event));
+    if (!isUpheaval(event) && changed.some((fate) => this.#isShared(fate)))
+      this.#update(index + 1, index, true);
+    if (index < recentEvent && startsRequest(event)) this.#skipRoutine(index);
+    return true;
+  }
+
+  #take({ notes, record }: RetainedEvent): void {
+    this.#records.push(record);
+    this.#notes.push(...notes);
+  }
+
+  #lastOf(id: OperationId): FoundChange | undefined {
+    return this.changes.get(id)?.at(-1);
+  }
+
+  /** A fault that has reached one earlier request may have reached them all. */
+  #isShared({ request, result }: FateClaim): boolean {
+    return request.invokedByEvent < this.#lastFault || isDropped(result);
+  }
+
+  /** Returns the next events, up to the last that can decide a request before another starts. None if there is a fault, repair or election. */
+  #listStretch({ completedByEvent, operation }: OperationRecord): readonly RetainedEvent[] {
+    const stretch: RetainedEvent[] = [];
+    for (let index = this.#records.length; ; index++) {
+      const event = this.events[index];
+      if (event === undefined || isUpheaval(event)) return [];
+      if (startsRequest(event)) break;
+      stretch.push(event);
+      if (isRead(operation.kind) && event.record.index === completedByEvent) break;
+    }
+    return stretch.slice(0, stretch.findLastIndex(({ isDecisive }) => isDecisive) + 1);
+  }
+
+  /** Judges the request that has just started at the end of its stretch. Unless all is well there, its events are left to be taken one by one. */
+  #skipRoutine(startEvent: number): void {
+    const request = this.#run.operations.findLast((each) => each.invokedByEvent === startEvent);
+    if (request?.outcome !== 'ok' || request.completedByEvent === null) return;
+    const { completedAtMicros, completedByEvent, id } = request;
+    const stretch = this.#listStretch(request);
+    const foundAtEvent = stretch.at(-1)?.record.index ?? -1;
+    if (foundAtEvent < completedByEvent) return;
+    const [records, notes] = [this.#records.length, this.#notes.length];
+    const [fork, script, checkpoint] = [this.#fork, this.#script, this.#fork?.checkpoint()];
+    for (const event of stretch) this.#take(event);
+    const changed = this.#judge(foundAtEvent + 1, false);
+    const isUneventful = (fate: FateClaim): boolean => {
+      const last = this.#lastOf(fate.request.id)?.fate;
+      const wasWell = fate.request.id === id || (last !== undefined && isRoutine(last));
+      return wasWell && isRoutine(fate) && !this.#isShared(fate) && !this.#mayHideLoss(fate);
+    };
+    if (changed.some((fate) => fate.request.id === id) && changed.every(isUneventful)) {
+      for (const fate of changed)
+        this.#record({
+          event: completedByEvent,
+          atMicros: completedAtMicros ?? 0,
+          fate,
+          foundAtEvent,
+        });
+      return;
+    }
+    this.#records.length = records;
+    this.#notes.length = notes;
+    if (checkpoint) fork?.restore(checkpoint);
+    [this.#fork, this.#script] = [fork, script];
+  }
+
+  /** A protocol no longer reports a write that it has compacted, even if it was lost. */
+  #mayHideLoss({ request, result, source }: FateClaim): boolean {
+    return Boolean(this.phases.fate) && isUpdate(request) && source === 'plain' && !result.holders;
+  }
+
+  #follow(id: OperationId): void {
+    if (!isFreePlay(this.#run.scenario) && !requestedIn(this.#run).has(id)) return;
+    const { operations } = this.#run;
+    let index = (this.#followed.at(-1) ?? -1) + 1;
+    while (index < operations.length && operations[index]?.id !== id) index++;
+    if (index === operations.length) return;
+    this.#followed.push(index);
+    this.changes.set(id, []);
+    this.#unsettled.add(id);
+  }
+
+  #worldAt(eventCount: number): WorldView {
+    const run = this.#run;
+    if (eventCount === run.eventCount && run.nowMicros === run.events.atMicrosOf(eventCount - 1))
+      return run.world;
+    const fork =
+      this.#fork &&
+      this.#script === run.scenario.script &&
+      eventCount - this.#fork.eventCount <= MAX_STEPPED_EVENTS
+        ? this.#fork
+        : run.fork(eventCount, { keepsScript: true });
+    fork.prolong(run.scenario.untilMicros);
+    while (fork.eventCount < eventCount && fork.step(run.scenario.untilMicros));
+    this.#fork = fork;
+    this.#script = run.scenario.script;
+    return fork;
+  }
+
+  /** Returns the latest requests that are unsettled, and the latest that another request can still undo. */
+  #listWatched(started: readonly OperationRecord[]): readonly OperationRecord[] {
+    const unsettled = [...this.#unsettled].slice(-MAX_WATCHED);
+    return started.filter(({ id, operation }, index) => {
+      if (unsettled.includes(id)) return true;
+      if (index < started.length - MAX_WATCHED || isRead(operation.kind)) return false;
+      const { result } = this.#lastOf(id)?.fate ?? {};
+      return !result?.isOverwritten;
+    });
+  }
+
+  /** Returns the fates that have changed at a position. */
+  #judge(eventCount: number, judgesAll: boolean): readonly FateClaim[] {
+    if (this.changes.size === 0) return [];
+    const run = this.#run;
+    const { operations } = run;
+    const started = this.#followed.map((index) => operations[index] as OperationRecord);
+    const watched = judgesAll ? started : this.#listWatched(started);
+    if (watched[0] === undefined) return [];
+    // What becomes of an update does not depend on the notes before it.
+    const fromEvent = watched.every(isUpdate) ? watched[0].invokedByEvent : 0;
+    const cluster = viewAt(run, {
+      world: this.#worldAt(eventCount),
+      requests: started,
+      notes: this.#notes.slice(
+        this.#notes.findLastIndex(({ record }) => record.index < fromEvent) + 1,
+      ),
+      eventsBefore: () => this.#records,
+    });
+    const requests = operationsAfter(watched, eventCount);
+    return fatesOf(run.protocol, phasesFor(run, this.phases), cluster, requests).flatMap(
+      (fresh) => {
+        const last = this.#lastOf(fresh.request.id)?.fate;
+        const fate = withMemory(fresh, last, requests.length === cluster.requests.length);
+        return differs(fate, last) ? fate : [];
+      },
+    );
+  }
+
+  /** Records the changes at a position, and returns their fates. */
+  #update(eventCount: number, foundAtEvent: number, judgesAll: boolean): readonly FateClaim[] {
+    const changed = this.#judge(eventCount, judgesAll);
+    for (const fate of changed) {
+      const change =
+        foundAtEvent < eventCount
+          ? { event: foundAtEvent, atMicros: this.#worldAt(eventCount).nowMicros, fate }
+          : backdate(this.#run, eventCount, fate, this.#lastOf(fate.request.id));
+      this.#record({ ...change, foundAtEvent });
+    }
+    return changed;
+  }
+
+  #record(change: FoundChange): void {
+    const { id } = change.fate.request;
+    if (isUnsettled(change.fate)) this.#unsettled.add(id);
+    else this.#unsettled.delete(id);
+    this.changes.set(id, [...(this.changes.get(id) ?? []), change]);
+  }
+}
+
+/** Dates a change that was noticed late by the last event that is known to precede it. */
+export const backdate = (
+  { events, interventions }: Run,
+  eventCount: number,
+  fate: FateClaim,
+  last: ResultChange | undefined,
+): ResultChange => {
+  const { completedByEvent, invokedByEvent } = fate.request;
+  const fault = interventions.findLast((each) => each.index < eventCount && isFaultOrRepair(each));
+  const event = Math.max(completedByEvent ?? invokedByEvent, last?.event ?? 0, fault?.index ?? 0);
+  return { event, atMicros: events.atMicrosOf(event) ?? 0, fate };
+};
