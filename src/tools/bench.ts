@@ -16,6 +16,7 @@ import { measureDrawing } from './bench/drawing.ts';
 import { figureTable } from './bench/figure-table.ts';
 import { measureFirstLoads, type Site } from './bench/first-load.ts';
 import { measureHourPage } from './bench/hour-page.ts';
+import { measureRendering } from './bench/rendering.ts';
 import { measureResponse } from './bench/response.ts';
 import { isNodeSection, type NodeSection, nodeSections, pageSections } from './bench/sections.ts';
 import { measureStudent } from './bench/student.ts';
@@ -104,6 +105,10 @@ const measureSites = async (asked: readonly string[], sites: readonly Site[]): P
   if (asked.includes('drag')) {
     const [first, ...others] = await measureDrag(sites);
     if (first !== undefined) print(figureTable('Main thread’s CPU time', first, others));
+  }
+  if (asked.includes('rendering')) {
+    const [first, ...others] = await measureRendering(sites);
+    if (first !== undefined) print(figureTable('At 12 frames a second', first, others));
   }
   if (!asked.includes('student')) return;
   const results = await measureStudent(sites);

@@ -1,5 +1,5 @@
 /** The unit of a figure. A rate is better when it is higher, and every other unit when it is lower. */
-export type Unit = 'per second' | 'ms' | 'bytes' | 'ratio';
+export type Unit = 'per second' | 'ms' | 'bytes' | 'ratio' | 'count';
 
 /** One measured value, and its cell in the section's table. */
 export interface Figure {

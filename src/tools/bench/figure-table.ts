@@ -18,6 +18,7 @@ const formats: Readonly<Record<Unit, (value: number) => string>> = {
   bytes: (value) =>
     value < MEBIBYTE ? `${threeDigits(value)} bytes` : `${threeDigits(value / MEBIBYTE)} MiB`,
   ratio: threeDigits,
+  count: formatInteger,
 };
 
 /** The best and the median turn of one figure. */
@@ -47,7 +48,7 @@ const formatGain = (current: Summary | null, earlier: Summary | null): string =>
   const gain = gainOver(earlier.best);
   if (!Number.isFinite(gain)) return ABSENT;
   const isWorse = gain * NOISE_RATIO < 1 && gainOver(earlier.median) < 1;
-  const loss = unit === 'bytes' || unit === 'ratio' ? 'larger' : 'slower';
+  const loss = unit === 'ms' || unit === 'per second' ? 'slower' : 'larger';
   return isWorse ? `**${gain.toFixed(2)} ${loss}**` : gain.toFixed(2);
 };
 

@@ -23,6 +23,7 @@ export const pageSections = [
   'diagram',
   'response',
   'drag',
+  'rendering',
   'student',
 ] as const;
 

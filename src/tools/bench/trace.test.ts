@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scriptPerFrame, type TraceEvent } from './trace.ts';
+import { countRendering, scriptPerFrame, type TraceEvent } from './trace.ts';
 
 const event = (name: string, ts: number, dur = 0, tid = 1): TraceEvent => ({
   name,
@@ -39,4 +39,17 @@ it('considers only the page’s main thread', () => {
 
 it('finds nothing in a trace without frames', () => {
   expect(scriptPerFrame([event('TimerFire', 0, 10)])).toEqual([]);
+});
+
+it('counts restyled elements and paints, and only the layouts within a script as forced', () => {
+  const events = [
+    event('FireAnimationFrame', 100, 900),
+    { ...event('UpdateLayoutTree', 200, 50), args: { elementCount: 7 } },
+    event('Layout', 300, 100),
+    { ...event('UpdateLayoutTree', 1_000, 50), args: { elementCount: 5 } },
+    event('Layout', 1_100, 100),
+    event('Paint', 1_300, 100),
+    event('Paint', 1_300, 100, 2),
+  ];
+  expect(countRendering(events)).toEqual({ restyled: 12, forcedLayouts: 1, paints: 1 });
 });

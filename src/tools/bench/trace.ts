@@ -9,6 +9,7 @@ export interface TraceEvent {
   readonly tdur?: number;
   readonly pid: number;
   readonly tid: number;
+  readonly args?: { readonly elementCount?: number };
 }
 
 /** The events that run script on the main thread. They can nest, and only the outermost count. */
@@ -68,4 +69,30 @@ export const longestTaskMillis = (events: readonly TraceEvent[]): number => {
     ({ name, pid, tid }) => name === 'RunTask' && `${pid}/${tid}` === thread,
   );
   return Math.max(...tasks.map(({ tdur = 0 }) => tdur)) / 1_000;
+};
+
+/** The work of the browser's renderer. Unlike a time, it hardly depends on the machine. */
+export interface RenderingCounts {
+  readonly restyled: number;
+  /** The layouts that a script had to wait for. */
+  readonly forcedLayouts: number;
+  readonly paints: number;
+}
+
+/** Counts the rendering work of the main thread in a trace. */
+export const countRendering = (events: readonly TraceEvent[]): RenderingCounts => {
+  const thread = mainThread(events);
+  const own = events.filter(({ ph, pid, tid }) => ph === 'X' && `${pid}/${tid}` === thread);
+  const named = (name: string): readonly TraceEvent[] => own.filter((each) => each.name === name);
+  const scripts = own.filter(({ name }) => scriptEvents.has(name));
+  const isForced = (layout: TraceEvent): boolean =>
+    scripts.some(({ ts, dur = 0 }) => ts <= layout.ts && layout.ts < ts + dur);
+  return {
+    restyled: named('UpdateLayoutTree').reduce(
+      (sum, { args }) => sum + (args?.elementCount ?? 0),
+      0,
+    ),
+    forcedLayouts: named('Layout').filter(isForced).length,
+    paints: named('Paint').length,
+  };
 };
