@@ -24,10 +24,10 @@ const followContinue = async (done) => {
   return key === undefined ? [] : [key, ...(await followContinue([...done, key]))];
 };
 
-it('leads a new student through every chapter, and everything but the labs', async () => {
+it('leads a new student through every unit’s chapter, and everything but the labs', async () => {
   const path = await followContinue([]);
   expect(path.filter((key) => key.startsWith('chapter/'))).toEqual(
-    textIds.map((id) => `chapter/${id}`),
+    textIds.slice(0, -1).map((id) => `chapter/${id}`),
   );
   expect(path.filter((key) => !key.startsWith('chapter/'))).toEqual(
     course.items.filter(({ kind }) => kind !== 'lab').map(({ key }) => key),

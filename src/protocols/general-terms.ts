@@ -318,6 +318,13 @@ export const generalTerms: readonly GeneralTerm[] = [
     example: { protocol: 'primary-backup', story: 'asynchronous', atMillis: 921 },
   },
   {
+    term: 'Recovery time objective',
+    synonyms: ['RTO'],
+    definition:
+      'The longest time for which a service may be down after a failure. It includes detecting the failure and the failover.',
+    example: { protocol: 'primary-backup', story: 'asynchronous', atMillis: 921 },
+  },
+  {
     term: 'Virtual node',
     keywords: ['vnode'],
     definition:

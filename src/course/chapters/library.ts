@@ -42,8 +42,11 @@ export const partsOfChapter = (first: string): readonly string[] => [
   ...SECOND_PARTS.filter(({ of }) => of === first).map(({ id }) => id),
 ];
 
+/** The chapter that closes the course. It belongs to no unit, so it changes no score, completion or checksum. */
+export const CLOSING_CHAPTER = { id: 'choosing-a-design', title: 'Choosing a design' } as const;
+
 /** Every built-in text in reading order, with its chapter's number and its label: `12`, `13, part 2`. */
-export const chapterTexts = chapterIds.flatMap((first, index) =>
+export const chapterTexts = [...chapterIds, CLOSING_CHAPTER.id].flatMap((first, index) =>
   partsOfChapter(first).map((id, part, all) => ({
     id,
     number: index + 1,

@@ -25,6 +25,8 @@ export const widgetNames = [
   'raft-crash-cases',
   'raft-minority-cases',
   'raft-region-cases',
+  'two-region-cases',
+  'asynchronous-region-cases',
   'dynamo-cases',
   'lease-cases',
   'paxos-cases',

@@ -2,9 +2,13 @@ import type { ComponentType } from 'react';
 import type { WidgetName } from '../../../course/lessons/widget-names.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 
-const cases = (protocol: string, question: string): ComponentType =>
+const cases = (protocol: string, question: string, problem?: string): ComponentType =>
   lazyComponent(async () =>
-    (await import('../../run/what-if/CaseFigure.tsx')).createCaseFigure(protocol, question),
+    (await import('../../run/what-if/CaseFigure.tsx')).createCaseFigure(
+      protocol,
+      question,
+      problem,
+    ),
   );
 
 /** The component for each `widget:` line of a lesson. Each loads when it is first shown. */
@@ -63,6 +67,8 @@ export const widgets: Readonly<Record<string, ComponentType>> = {
   'raft-crash-cases': cases('raft', 'crashes'),
   'raft-minority-cases': cases('raft', 'minority'),
   'raft-region-cases': cases('raft', 'region-fails'),
+  'two-region-cases': cases('raft', 'region-fails', 'orders'),
+  'asynchronous-region-cases': cases('primary-backup', 'region-fails', 'ledger'),
   'dynamo-cases': cases('dynamo', 'stale-read'),
   'lease-cases': cases('leases', 'pause'),
   'paxos-cases': cases('paxos', 'second-proposer'),

@@ -1,4 +1,6 @@
 import { type ComponentType, useCallback, useState } from 'react';
+import { buildDesign } from '../../../course/design/build-design.ts';
+import { PROBLEMS } from '../../../course/design/problems.ts';
 import { DEFAULT_QUESTION, decodeQuestion } from '../../../narration/what-if.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
@@ -7,10 +9,28 @@ import { useInView } from '../../common/use-in-view.ts';
 import { Cases } from './Cases.tsx';
 import { createTableJob } from './table-job.ts';
 
-const CaseFigure = ({ id, opening }: { readonly id: string; readonly opening: string }) => {
+interface CaseFigureProps {
+  readonly id: string;
+  readonly opening: string;
+  readonly problemId: string | undefined;
+}
+
+const loadSetup = async (id: string, problemId: string | undefined) => {
+  const protocol = await loadProtocol(id);
+  const problem = PROBLEMS.find((each) => each.id === problemId);
+  if (!protocol) return undefined;
+  const { scenario } = problem
+    ? buildDesign(protocol, problem, problem.start)
+    : freePlayOf(protocol);
+  return { protocol, scenario };
+};
+
+const CaseFigure = ({ id, opening, problemId }: CaseFigureProps) => {
   const [, wasInView, frame] = useInView();
   const isOutline = !wasInView;
-  const { error, value: protocol } = useAsync(useCallback(() => loadProtocol(id), [id]));
+  const { error, value: setup } = useAsync(
+    useCallback(() => loadSetup(id, problemId), [id, problemId]),
+  );
   const [job] = useState(createTableJob);
   const [question, onAsk] = useState(decodeQuestion(opening) ?? DEFAULT_QUESTION);
   const [revealed, onReveal] = useState<readonly number[] | undefined>([]);
@@ -18,17 +38,12 @@ const CaseFigure = ({ id, opening }: { readonly id: string; readonly opening: st
     return <p role="alert">The cases could not be loaded. Reload the page.</p>;
   return (
     <div ref={frame}>
-      {protocol && (
-        <Cases
-          {...{ isOutline, job, onAsk, onReveal, protocol, question, revealed }}
-          scenario={freePlayOf(protocol).scenario}
-        />
-      )}
+      {setup && <Cases {...{ ...setup, isOutline, job, onAsk, onReveal, question, revealed }} />}
     </div>
   );
 };
 
-/** Returns a chapter's table for one question about a protocol. Its answers start hidden. */
+/** Returns a chapter's table for one question about a protocol, in free play or in a design problem's first design. Its answers start hidden. */
 export const createCaseFigure =
-  (id: string, question: string): ComponentType =>
-  () => <CaseFigure id={id} opening={question} />;
+  (id: string, question: string, problemId?: string): ComponentType =>
+  () => <CaseFigure id={id} opening={question} problemId={problemId} />;
