@@ -33,6 +33,19 @@ describe('quorate what-if', () => {
     expect(JSON.parse((await whatIf(`${cell.results[0].link} --json`)).text)).toEqual(report);
   });
 
+  it('prints a store’s failures, whose links ask the same question again', async () => {
+    const report = JSON.parse(
+      (await whatIf('abd --servers 3 --question region-fails --json')).text,
+    );
+    expect(report).toMatchObject({
+      question: 'What if a region fails?',
+      columns: ['c1 in Virginia', 'c2 in Dublin'],
+    });
+    const cutOff = report.rows.find(({ label }) => label === 'Dublin cut off').cells[1].results[0];
+    expect(cutOff).toMatchObject({ label: 'No service', outcome: 'blocked' });
+    expect(JSON.parse((await whatIf(`${cutOff.link} --json`)).text)).toEqual(report);
+  });
+
   it('takes a real system’s name, and lists the other questions', async () => {
     const { text } = await whatIf('Postgres');
     expect(text).toMatch(/^What if the primary crashes\?/);
@@ -49,7 +62,8 @@ describe('quorate what-if', () => {
     ['rft', /Did you mean "raft"/],
     ['paxos --role leader', /Choose "the proposer" or "an acceptor"/],
     ['raft --fault melt', /crash, restart, isolate/],
-    ['raft --question liars', /Choose "crashes" or "minority"/],
+    ['raft --question liars', /Choose "crashes", "minority", "region-fails" or "server-fails"/],
+    ['paxos --question region-fails', /has no question "region-fails"/],
     ['raft --question crashes --fault lose', /cannot be used with/],
     ['raft --set speed=1', /no parameter speed/],
   ])('refuses %s', async (line, message) => {

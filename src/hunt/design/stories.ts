@@ -1,5 +1,6 @@
 import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
+import { isDestruction } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { meanLatencyMicros, SETTLE_LATENCIES, scriptEndMicros } from '../bounds.ts';
 import { type DesignPlan, mayVary } from './plan.ts';
@@ -7,7 +8,8 @@ import { type DesignPlan, mayVary } from './plan.ts';
 const isOutsideCore = ({ intervention: action }: ScriptEntry): boolean =>
   action.kind === 'operation'
     ? action.operation.kind === 'administer'
-    : ['addNode', 'removeNode', 'wipeDisk', 'loseUnsynced', 'corrupt'].includes(action.kind);
+    : isDestruction(action) ||
+      ['addNode', 'removeNode', 'wipeDisk', 'loseUnsynced', 'corrupt'].includes(action.kind);
 
 /** Returns a story's cluster and actions with the plan's design, and without its words. */
 const withDesign = ({ request, scenario, whole }: DesignPlan, story: Scenario): Scenario => {

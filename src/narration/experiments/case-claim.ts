@@ -1,6 +1,6 @@
 /** A run of a table can carry the claim that it ends on. A checksum ties the claim to that very run. */
 
-import { labelFreePlay, withoutFreePlayPrefix } from '../../scenario/free-play-label.ts';
+import { labelFreePlay } from '../../scenario/free-play-label.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
@@ -36,21 +36,16 @@ export const endOnClaim = (
   ...labelFreePlay(scenario, { ...labels, checksum: checksumOf(protocol, scenario) }),
 });
 
-/** Presents a case with a claim as an experiment, after the action at a time. Returns null once the user has changed the run. */
+/** Presents a case as an experiment whose answer is its claim. Returns null unless its actions up to a time are exactly the case's. */
 export const progressOfCase = (
   protocol: Protocol,
   scenario: Scenario,
   atMicros: Micros,
 ): ExperimentProgress | null => {
   const { checksum, claim: text } = scenario.freePlay ?? {};
-  if (text === undefined) return null;
-  const isLast = checksumOf(protocol, scenario, atMicros) === checksum;
-  if (!isLast && checksumOf(protocol, scenario) !== checksum) return null;
-  const title = withoutFreePlayPrefix(scenario.title ?? '');
-  const experiment = { title, question: title, scene: '', setup: [] };
-  return {
-    experiment: isLast ? { ...experiment, answer: () => ({ kind: 'claim', text }) } : experiment,
-    scene: null,
-    turn: undefined,
-  };
+  if (text === undefined || checksumOf(protocol, scenario, atMicros) !== checksum) return null;
+  const { title = text } = scenario;
+  const answer = () => ({ kind: 'claim', text });
+  const experiment = { title, question: title, scene: '', setup: [], answer };
+  return { experiment, scene: null, turn: undefined, isCase: true };
 };

@@ -21,7 +21,13 @@ export interface ExperimentProgress {
   } | null;
   /** The next turn that the user has not taken. */
   readonly turn: UserTurn | undefined;
+  /** Set for a case of a table, whose title already asks its question. */
+  readonly isCase?: true;
 }
+
+/** Returns the question that is shown beside an experiment's captions, or null. */
+export const shownQuestionOf = (progress: ExperimentProgress | null): string | null =>
+  progress === null || progress.isCase ? null : progress.experiment.question;
 
 /** The experiments of a protocol that has none of its own. */
 const DEFAULT_EXPERIMENTS: readonly FreePlayExperiment[] = [

@@ -14,13 +14,14 @@ import { loadGuide } from '../episodes/load-guide.ts';
 import { judge } from '../model/result.ts';
 import { outcomesOf } from '../outcomes/run-outcomes.ts';
 import { placeScenario } from '../setup/place-scenario.ts';
+import { layOut, READY_PLACEMENTS } from '../setup/placement.ts';
 import { currentOutcome } from '../stops/current-stop.ts';
 import { listRunStops } from '../stops/stops.ts';
 import { advanceToEnding } from './baseline.ts';
 import { fillTable } from './fill-table.ts';
 import { linkToTrial } from './link.ts';
-import { failureQuestion } from './question.ts';
-import { type CaseTable, formatSummary, tableRequestOf } from './table.ts';
+import { DEFAULT_QUESTION, failureQuestion, loadTables } from './question.ts';
+import { type CaseTable, cellsOf, tableRequestOf } from './table.ts';
 
 const THREE: readonly WorldRegion[] = ['virginia', 'dublin', 'california'];
 
@@ -142,3 +143,18 @@ describe('the table of failures', () => {
     expect(table.rows.map(({ label }) => label)).toContain('n2, n3, n4 or n5 destroyed or cut off');
   });
 });
+
+it('scales the waits and slow links of the other tables with a placement', async () => {
+  const protocol = await loadProtocol('dynamo');
+  if (!protocol) throw new Error('There is no Dynamo.');
+  const { scenario } = freePlayOf(protocol);
+  const question = { ...DEFAULT_QUESTION, id: 'stale-read' };
+  const tables = await loadTables(protocol);
+  const labelsIn = async (setup: Scenario) =>
+    cellsOf(await fillTable(protocol, tableRequestOf(protocol, setup, question, tables))).map(
+      ({ results }) => results[0]?.label,
+    );
+  const [, , world] = READY_PLACEMENTS;
+  const placed = placeScenario(protocol, scenario, world ? layOut(protocol, world, scenario) : {});
+  expect(await labelsIn(placed)).toEqual(await labelsIn(scenario));
+}, 60_000);

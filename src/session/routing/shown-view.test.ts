@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { placeScenario } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readView, withView } from '../../scenario/links/view.ts';
@@ -94,4 +95,18 @@ it.each(VIEWS.map((state) => [Object.keys(state).join(', '), state] as const))(
 
 it('ignores an object that the protocol lacks', () => {
   expect(openWith('#/?object=basket').store.getState().chosenObject).toBeNull();
+});
+
+it('keeps the protocol’s own question for a link to a placed store’s table that names none', async () => {
+  const raft = (await loadProtocol('raft'))!;
+  const placement = { n1: 'virginia', n2: 'dublin', n3: 'tokyo', c1: 'virginia' } as const;
+  const placed = placeScenario(raft, freePlayOf(raft).scenario, placement);
+  const askedIn = (view: object) => {
+    const session = createSession();
+    session.open(raft, placed, 0, { view, remember: false });
+    return session.store.getState().whatIf;
+  };
+  expect(askedIn({ tab: 'what-if' })).toBe(raft.freePlay?.question ?? 'crash.nothing');
+  expect(askedIn({ tab: 'what-if', question: 'region-fails' })).toBe('region-fails');
+  expect(askedIn({})).toBeNull();
 });
