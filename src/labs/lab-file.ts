@@ -4,6 +4,7 @@ import { detectFileKind } from '../scenario/files/file-kind.ts';
 import { findBlockMistake } from '../scenario/files/markdown-blocks.ts';
 import { excerpt } from '../text/characters.ts';
 import { splitHeading } from '../text/document.ts';
+import { findDeepNesting } from '../text/nesting.ts';
 import { BLOCKS, type Block, blocksOf, isBlock, optionalBlock } from './file/blocks.ts';
 import { readChecks, statedSizes } from './file/checks.ts';
 import { readSearch } from './file/search.ts';
@@ -68,7 +69,8 @@ export const readLab = (markdown: string, origin: 'file' | 'link' = 'file'): Lab
           .join(''),
       )}.`,
     );
-  const mistake = origin === 'file' ? findBlockMistake(body, BLOCKS) : null;
+  const mistake =
+    findDeepNesting(body) ?? (origin === 'file' ? findBlockMistake(body, BLOCKS) : null);
   if (mistake !== null) refuse(`Line ${mistake.line}: ${mistake.message}`);
   const tokens = lexer(body);
   const blocks = blocksOf(tokens).map(withLanguage);

@@ -1,7 +1,9 @@
 import type { MessageId, NodeId } from '../sim/data/identifiers.ts';
+import { isServerId } from '../sim/data/identifiers.ts';
 import { isSameValue } from '../sim/data/same-value.ts';
 import type { Intervention, InterventionKind, LinkSettings } from '../sim/scenario/intervention.ts';
-import { hyphenateSelector, isSelector } from '../sim/scenario/selector.ts';
+import { type Regions, regionIndexOf } from '../sim/scenario/regions.ts';
+import { hyphenateSelector, isSelector, regionIn } from '../sim/scenario/selector.ts';
 import { printAssignment, readAssignment } from './assignment.ts';
 import { printDiskSettings, readDiskSettings } from './disk-settings.ts';
 import { printLinkSettings, readLinkSettings } from './link-settings.ts';
@@ -44,12 +46,39 @@ export interface ActionContext {
   readonly vocabulary: Vocabulary;
   /** Returns the servers that exist at the time of the action. */
   readonly servers: () => readonly NodeId[];
+  /** The story's regions, whose names stand for their nodes. */
+  readonly regions?: Regions | undefined;
   /** Returns whether earlier actions may have left a link cut. */
   readonly hasCutLinks: () => boolean;
 }
 
-const readTargets = (reader: Reader, { servers }: ActionContext): readonly NodeId[] =>
-  takeAll(reader) ? servers() : readSomeNodes(reader);
+/** Replaces each region by its servers and listed clients. The engine reports a region that does not exist. */
+const expandRegions = (
+  names: readonly NodeId[],
+  { regions, servers }: ActionContext,
+): readonly NodeId[] =>
+  names.flatMap((name) => {
+    const index = regions?.names.findIndex((each) => each.name === regionIn(name)) ?? -1;
+    const listed = regions?.names[index]?.nodes;
+    if (regions === undefined || listed === undefined) return name;
+    return [
+      ...servers().filter((id) => regionIndexOf(regions, id) === index),
+      ...listed.filter((id) => !isServerId(id)),
+    ];
+  });
+
+/** Reads the nodes that an action applies to. Like `all`, a region means only its servers. */
+const readTargets = (reader: Reader, context: ActionContext): readonly NodeId[] =>
+  takeAll(reader)
+    ? context.servers()
+    : readSomeNodes(reader).flatMap((name) => {
+        const found = expandRegions([name], context).filter((id) => id === name || isServerId(id));
+        if (found.length === 0)
+          throw new StorySyntaxError(
+            `The region ${regionIn(name)} has no servers. Name its clients instead.`,
+          );
+        return found;
+      });
 
 /** How one kind of action is written and read. */
 interface ActionSyntax<Kind extends InterventionKind> {
@@ -122,12 +151,13 @@ const otherServers = (nodes: readonly NodeId[], { servers }: ActionContext): rea
   servers().filter((server) => !nodes.includes(server));
 
 const readIsolate = (reader: Reader, context: ActionContext): readonly Intervention[] => {
-  const nodes = readSomeNodes(reader);
+  const named = readSomeNodes(reader);
+  const nodes = expandRegions(named, context);
   if (reader.take('from') && !takeAll(reader))
-    return linksBetween('cut', nodes, readSomeNodes(reader));
+    return linksBetween('cut', nodes, expandRegions(readSomeNodes(reader), context));
   // A partition resolves a selector only once, but it would also heal links that are already cut.
-  return nodes.some(isSelector) && !context.hasCutLinks()
-    ? [{ kind: 'partition', groups: [nodes] }]
+  return named.some(isSelector) && !context.hasCutLinks()
+    ? [{ kind: 'partition', groups: [named] }]
     : linksBetween('cut', nodes, otherServers(nodes, context));
 };
 
@@ -137,7 +167,7 @@ const readHeal = (reader: Reader, context: ActionContext): readonly Intervention
     return readLinks(reader).map((link) => ({ kind: 'mend', ...bothEnds(link) }));
   }
   if (peekNode(reader) === null) return [{ kind: 'heal' }];
-  const nodes = readSomeNodes(reader);
+  const nodes = expandRegions(readSomeNodes(reader), context);
   return linksBetween('mend', nodes, otherServers(nodes, context));
 };
 

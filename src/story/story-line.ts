@@ -327,6 +327,7 @@ const actionContext = (draft: Draft, vocabulary: Vocabulary, atMicros: Micros): 
       .map(({ intervention }) => intervention);
   return {
     vocabulary,
+    regions: draft.settings.regions,
     servers: () => {
       const servers = new Set(
         Array.from({ length: draft.settings.nodes ?? 0 }, (_, index) => `n${index + 1}`),
@@ -341,6 +342,21 @@ const actionContext = (draft: Draft, vocabulary: Vocabulary, atMicros: Micros): 
       (earlier().findLast(({ kind }) => ['cut', 'partition', 'heal'].includes(kind))?.kind ??
         'heal') !== 'heal',
   };
+};
+
+/** Reads an action. If it fails at the bare name of a region, the error says how to write that. */
+const readActionIn = (reader: Reader, context: ActionContext): ReturnType<typeof readAction> => {
+  try {
+    return readAction(reader, context);
+  } catch (error) {
+    const typed = peekWorldRegion(reader)?.region ?? reader.keyword();
+    if (
+      error instanceof StorySyntaxError &&
+      context.regions?.names.some(({ name }) => name === typed)
+    )
+      throw new StorySyntaxError(`"${typed}" is a region. Did you mean "region-${typed}"?`);
+    throw error;
+  }
 };
 
 /** Bounds what `all` and ranges expand to. It equals the limit of the scenario format. */
@@ -379,7 +395,7 @@ const readEvent: LineReader = (tokens, draft, attempt, vocabulary) => {
       if (reader.peek()?.kind === 'text') break;
       if (draft.script.length > MAX_ACTIONS)
         throw new StorySyntaxError('The story has more than 2,000 actions.');
-      for (const intervention of readAction(
+      for (const intervention of readActionIn(
         reader,
         actionContext(draft, vocabulary, when.atMicros),
       )) {

@@ -52,3 +52,36 @@ it('never changes the round trips that stories rely on', () => {
     'sydney 145,199,297,263,151,103,1',
   ]);
 });
+
+const readActions = (lines) => {
+  const text = `# Test (ends 1 s)\nwith world virginia n1 n2 c1 | dublin n4 c2\n${lines}`;
+  const parsed = parseStory(text, vocabulary);
+  return (
+    parsed.story?.scenario.script.map(({ intervention }) => intervention) ??
+    parsed.problems[0].sentence
+  );
+};
+
+it.each(['crash', 'restart', 'pause', 'resume', 'wipe'])(
+  'applies %s to every server of a region, listed or not',
+  (verb) =>
+    expect(readActions(`1 ms ${verb} region-virginia`)).toEqual(
+      readActions(`1 ms ${verb} n1 n2 n3 n5`),
+    ),
+);
+
+it('isolates a region with its clients while other links are cut', () => {
+  expect(readActions('1 ms cut n1>n2, isolate region-dublin')).toEqual(
+    readActions('1 ms cut n1>n2, isolate n4 c2'),
+  );
+});
+
+it.each(['isolate Virginia', 'crash virginia', 'partition virginia | dublin'])(
+  'suggests the selector in "%s"',
+  (action) => expect(readActions(`1 ms ${action}`)).toContain('Did you mean "region-virginia"?'),
+);
+
+it('refuses more placed nodes than a run can have', () => {
+  const lines = Array.from({ length: 1_100 }, (_, index) => `with world tokyo n${index + 1}`);
+  expect(read(lines.join('\n'))).toMatch(/more nodes than a run can have/);
+});

@@ -22,6 +22,9 @@ export const peekWorldRegion = (
     return isWorldRegion(region) ? { region, length } : [];
   })[0];
 
+/** The most servers and clients of a scenario. Each line copies the placement, so the limit also bounds that work. */
+const MAX_PLACED_NODES = 1_016;
+
 /** Reads the rest of `world virginia n1 c1 | tokyo n2`, which adds to an `earlier` placement. */
 export const readWorld = (reader: Reader, earlier: Regions | undefined): Regions => {
   if (earlier !== undefined && !earlier.placed)
@@ -39,6 +42,8 @@ export const readWorld = (reader: Reader, earlier: Regions | undefined): Regions
         throw new StorySyntaxError(`${id} is placed twice. Name each node in one region.`);
       placement[id] = found.region;
     }
+    if (Object.keys(placement).length > MAX_PLACED_NODES)
+      throw new StorySyntaxError('"world" places more nodes than a run can have. Remove some.');
   } while (reader.take('|', '/', ',') || peekWorldRegion(reader));
   return regionsFor(placement);
 };

@@ -56,7 +56,8 @@ const readLines = async (
   const read = await readRunnableFile(`${head}${lines.join('\n')}`, loadProtocol);
   if (read.kind === 'problem')
     throw new CourseError(read.problem.mistakes?.[0]?.sentence ?? read.problem.sentence);
-  const [notice] = read.notices ?? [];
+  // Only the chapter's own lines can be mistaken.
+  const notice = read.notices?.find(({ line }) => line >= head.split('\n').length);
   if (notice !== undefined) throw new CourseError(notice.sentence);
   if (read.details?.summary || read.scenario.captions?.length)
     throw new CourseError(

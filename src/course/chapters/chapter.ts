@@ -5,6 +5,7 @@ import { blockName, findBlockMistake } from '../../scenario/files/markdown-block
 import { unknownName } from '../../story/names.ts';
 import { excerpt, normalizeLineBreaks } from '../../text/characters.ts';
 import { blankFrontMatter, splitHeading } from '../../text/document.ts';
+import { findDeepNesting } from '../../text/nesting.ts';
 import { slugOf } from '../../text/slug.ts';
 import { CourseError, courseLimits } from '../course.ts';
 import { widgetNames } from '../lessons/widget-names.ts';
@@ -218,7 +219,8 @@ export const parseChapter = (source: string, origin: Origin = 'file'): Chapter =
   const titled = splitHeading(source, 'chapter');
   if (titled === null) throw missingHeading(source);
   const { body, title } = titled;
-  const mistake = origin === 'file' ? findBlockMistake(body, BLOCKS) : null;
+  const mistake =
+    findDeepNesting(body) ?? (origin === 'file' ? findBlockMistake(body, BLOCKS) : null);
   if (mistake !== null) throw new CourseError(`Line ${mistake.line}: ${mistake.message}`);
   const parts: Part[] = [];
   let line = 1;

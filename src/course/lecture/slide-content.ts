@@ -1,6 +1,7 @@
 import { Lexer, type Token, walkTokens } from 'marked';
 import { formatCount } from '../../kit/presentation/words.ts';
 import type { BlockMistake } from '../../scenario/files/markdown-blocks.ts';
+import { findDeepNesting } from '../../text/nesting.ts';
 
 /** The value of a line such as `figure: states raft`. Lines count from 1. */
 interface Field {
@@ -107,5 +108,5 @@ export const findSlideMistake = ({
       line: caption.line,
       message: 'This caption has no figure of its own. Remove "caption:" to show it as text.',
     };
-  return findTableMistake(prose);
+  return findDeepNesting(prose) ?? findTableMistake(prose);
 };

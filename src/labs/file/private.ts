@@ -2,6 +2,7 @@ import { lexer } from 'marked';
 import { formatInteger } from '../../kit/presentation/words.ts';
 import { findBlockMistake } from '../../scenario/files/markdown-blocks.ts';
 import { normalizeLineBreaks } from '../../text/characters.ts';
+import { findDeepNesting } from '../../text/nesting.ts';
 import { weightOf } from '../grading/points.ts';
 import { SEARCH } from '../grading/result.ts';
 import { type Lab, LabError, type PrivateChecks } from '../lab.ts';
@@ -17,7 +18,7 @@ const readBlocks = (typed: string) => {
       `The file can have at most ${formatInteger(MAX_LAB_CHARACTERS)} characters.`,
     );
   const markdown = normalizeLineBreaks(typed);
-  const mistake = findBlockMistake(markdown, BLOCKS);
+  const mistake = findDeepNesting(markdown) ?? findBlockMistake(markdown, BLOCKS);
   if (mistake !== null) refuseLine(mistake.line, mistake.message);
   const blocks = blocksOf(lexer(markdown));
   const other = blocks.find(({ name }) => name !== 'check' && name !== 'search');

@@ -1,5 +1,6 @@
 import { Lexer, lexer, type MarkedToken, type Token, type Tokens } from 'marked';
 import { Fragment, type ReactNode } from 'react';
+import { findDeepNesting } from '../../text/nesting.ts';
 
 /** Only addresses on this site and on the web become links. */
 const isSafe = (href: string): boolean => /^(?:#\/|https?:\/\/)/i.test(href);
@@ -83,7 +84,8 @@ export const renderToken = (given: Token): ReactNode => {
 };
 
 /** A text of Markdown blocks. */
-export const Blocks = ({ text }: { readonly text: string }) => renderAll(lexer(text));
+export const Blocks = ({ text }: { readonly text: string }) =>
+  findDeepNesting(text) ? <p>{text}</p> : renderAll(lexer(text));
 
 /** One line of Markdown. */
 export const Inline = ({ text }: { readonly text: string }) => renderAll(Lexer.lexInline(text));
