@@ -5,6 +5,7 @@ import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { currentBranch } from '../branches/branches.ts';
+import { joinSide } from '../network/change-side.ts';
 import type { Session } from '../store.ts';
 import { MAX_REPLAYED_EVENTS } from './add-client.ts';
 import { sendOperation } from './commands.ts';
@@ -42,8 +43,13 @@ const withSpareServer = (
   }
 };
 
-/** Starts a new server and asks the cluster to make it a member, as one undo step. */
-export const addServer = (run: Run, voters: readonly NodeId[], own: Session): void => {
+/** Starts a new server on its neighbour's side of any partition, and asks the cluster to make it a member, as one undo step. */
+export const addServer = (
+  run: Run,
+  voters: readonly NodeId[],
+  neighbour: NodeId,
+  own: Session,
+): void => {
   const grown = withSpareServer(run, own);
   if (grown === null) {
     own.showError(
@@ -51,7 +57,9 @@ export const addServer = (run: Run, voters: readonly NodeId[], own: Session): vo
     );
     return;
   }
-  const members = [...voters, `n${grown.scenario.nodes}`];
+  const added = `n${grown.scenario.nodes}`;
+  for (const change of joinSide(grown, added, neighbour)) grown.intervene(change);
+  const members = [...voters, added];
   sendOperation(
     grown,
     { kind: 'administer', action: { kind: 'changeMembers', members } },

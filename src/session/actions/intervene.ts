@@ -2,7 +2,9 @@ import type { StoreApi } from 'zustand';
 import { describeIntervention } from '../../narration/text.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { isAwaitedDone, isPartOfAwaited } from '../../scenario/stories/awaited-action.ts';
+import { crossesCut } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { MAX_RUN_MICROS } from '../../sim/scenario/scenario.ts';
 import { currentBranch } from '../branches/branches.ts';
@@ -30,6 +32,16 @@ const MIN_REMAINING_MICROS = 2_000_000;
 
 /** Called with the user's interventions after they have been applied. */
 export type InterventionListener = (applied: readonly Intervention[]) => void;
+
+const refuseCrossing = ({ world }: Run, action: Intervention): void => {
+  const message = 'message' in action && world.message(action.message);
+  if (message && crossesCut(action, message))
+    throw new ScenarioError({
+      problem: 'wrong-state',
+      what: 'This message is on a cut link, which nothing can cross.',
+      remedy: 'Heal the link before a message is sent.',
+    });
+};
 
 /** Creates the actions that apply the user's interventions to the run. */
 export const createInterventionActions = (
@@ -126,6 +138,7 @@ export const createInterventionActions = (
       };
       try {
         for (const intervention of interventions) {
+          refuseCrossing(inRun, intervention);
           inRun.intervene(intervention);
           done++;
         }

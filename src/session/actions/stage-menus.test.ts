@@ -33,7 +33,7 @@ const open = (protocol: Protocol) => {
     actions.find((each) => each.label === label)?.perform(session);
     run.advanceTo(run.nowMicros + 1_500_000);
   };
-  return { run, choose };
+  return { run, choose, session };
 };
 
 it.each([raft, multiPaxos, viewstampedReplication])(
@@ -95,4 +95,55 @@ it('makes a server Byzantine, and honest again', () => {
   expect(run.world.node('n2').behaviour).toBe('two-faced');
   choose(serverActions(run, 'n2'), 'Make honest');
   expect(run.world.node('n2').behaviour).toBeNull();
+});
+
+it.each([
+  [
+    gossip,
+    {
+      kind: 'partition',
+      groups: [
+        ['n1', 'n2'],
+        ['n3', 'n4', 'n5', 'c1'],
+      ],
+    },
+  ],
+  [gossip, { kind: 'cut', from: 'n3', to: 'n1' }],
+  [
+    raft,
+    {
+      kind: 'partition',
+      groups: [
+        ['n1', 'n2'],
+        ['n3', 'n4', 'n5', 'c1'],
+      ],
+    },
+  ],
+])('adds a server with the links of the selected one (case %#)', (protocol, fault) => {
+  for (const selected of ['n1', 'n3']) {
+    const { run, session } = open(protocol);
+    session.intervene(fault);
+    serverActions(run, selected)
+      .find(({ label }) => label === 'Add a server')
+      .perform(session);
+    const { world } = session.playback.theRun();
+    const cutsOf = (id) =>
+      ['n1', 'n2', 'n3', 'n4', 'n5', 'c1'].map((other) => [
+        world.isCut(id, other),
+        world.isCut(other, id),
+      ]);
+    expect(cutsOf('n6')).toEqual(cutsOf(selected));
+    expect(cutsOf('n6').flat()).toContain(true);
+  }
+});
+
+it.each(['deliverNow', 'duplicate'])('refuses to take a message across a cut by %s', (kind) => {
+  const { run, session } = open(gossip);
+  session.intervene({ kind: 'cut', from: 'c1', to: 'n1' });
+  const operation = { kind: 'put', key: 'x', value: '1' };
+  session.intervene({ kind: 'operation', client: 'c1', to: 'n1', operation });
+  expect(session.intervene({ kind, message: 'c1>n1#1' })).toBe(false);
+  expect(session.store.getState().actionError.text).toContain('cut link');
+  expect(run.scenario.script).toHaveLength(2);
+  expect(session.intervene({ kind: 'drop', message: 'c1>n1#1' })).toBe(true);
 });

@@ -68,6 +68,24 @@ export const changeSide = (run: Run, node: NodeId, to: Destination): readonly In
     : changes;
 };
 
+/** Returns the interventions that give a new server the cut links of its neighbour, and so put it on the same side. */
+export const joinSide = (
+  { world }: Run,
+  added: NodeId,
+  neighbour: NodeId,
+): readonly Intervention[] => {
+  const { clients, servers } = membersOf(world);
+  const others = servers.filter((id) => id !== added);
+  const members = { servers: [...others, added], clients };
+  const cuts = cutsOf(world, members);
+  const wanted = new Set(cutsOf(world, { servers: others, clients }));
+  for (const id of [...others, ...clients]) {
+    if (cuts.has(linkKey(neighbour, id))) wanted.add(linkKey(added, id));
+    if (cuts.has(linkKey(id, neighbour))) wanted.add(linkKey(id, added));
+  }
+  return planLinkChanges(members, cuts, wanted);
+};
+
 interface SideChange {
   readonly label: string;
   readonly changes: readonly Intervention[];

@@ -14,7 +14,7 @@ import { useIsAsking } from '../../session/story/use-is-asking.ts';
 import type { MessageId } from '../../sim/data/identifiers.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { isOnCutLink, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
+import { crossesCut, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Prose } from '../description/Prose.tsx';
@@ -23,7 +23,6 @@ import styles from './MessageCard.module.css';
 interface Action {
   readonly label: string;
   readonly shortcut?: string;
-  readonly isWithheld?: (message: MessageInFlight) => boolean;
   readonly intervention: (message: MessageId) => Intervention;
 }
 
@@ -37,7 +36,6 @@ const ACTIONS: readonly Action[] = [
   {
     label: 'Duplicate',
     shortcut: 'D',
-    isWithheld: isOnCutLink,
     intervention: (message) => ({ kind: 'duplicate', message }),
   },
   ...[10, 100].map(
@@ -135,7 +133,7 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
       </div>
       {explanation && (
         <div className={styles['actions']}>
-          {ACTIONS.filter(({ isWithheld }) => !isWithheld?.(message)).map(
+          {ACTIONS.filter(({ intervention }) => !crossesCut(intervention(id), message)).map(
             ({ intervention, label, shortcut }) => (
               <Button
                 key={label}

@@ -4,6 +4,7 @@ import type { RunHistory } from '../../../session/history/run-history.ts';
 import { session } from '../../../session/store.ts';
 import { momentText } from '../../../session/text/format.ts';
 import type { MessageId } from '../../../sim/data/identifiers.ts';
+import { isOnCutLink, messageIdOf } from '../../../sim/run/record.ts';
 import styles from './ArrivalHandle.module.css';
 import type { Sheet } from './painter.ts';
 import { xOf } from './time-scale.ts';
@@ -31,6 +32,12 @@ export const ArrivalHandle = ({ id, history, sheet, untilMicros }: ArrivalHandle
   const toY = row && lanes.yOf(row.message.to);
   if (row === null || fromY === null || toY === null) return null;
   const { message, arrivesMicros } = row;
+  // An earlier arrival would take the message across the cut.
+  const sent =
+    message.diesAtMicros === null
+      ? []
+      : session.store.getState().run?.records.at(row.sentEvent)?.sent;
+  if (sent?.some((each) => messageIdOf(each) === id && isOnCutLink(each))) return null;
   const latest = message.diesAtMicros === null ? untilMicros : message.diesAtMicros - 1;
   const within = (micros: number): number =>
     Math.round(Math.max(message.sentAtMicros, Math.min(micros, latest)));

@@ -119,13 +119,15 @@ const MessageActions = ({ id, isCut }: { readonly id: MessageId; readonly isCut:
     <Actions label={`Actions for ${id}`}>
       <Button onClick={() => session.intervene({ kind: 'drop', message: id })}>Drop</Button>
       {!isCut && (
-        <Button onClick={() => session.intervene({ kind: 'duplicate', message: id })}>
-          Duplicate
-        </Button>
+        <>
+          <Button onClick={() => session.intervene({ kind: 'duplicate', message: id })}>
+            Duplicate
+          </Button>
+          <Button onClick={() => session.intervene({ kind: 'deliverNow', message: id })}>
+            Deliver now
+          </Button>
+        </>
       )}
-      <Button onClick={() => session.intervene({ kind: 'deliverNow', message: id })}>
-        Deliver now
-      </Button>
       <span className={styles['delay']}>
         <NumberField
           label="Delay"
