@@ -90,15 +90,19 @@ export const shortTimeoutsOf = (
   ];
 };
 
-/**
- * Warns if a timeout is too short for the scenario's settings,
- * unless that is the subject of a library story.
- */
-export const timeoutNotices = (protocol: Protocol, scenario: Scenario): readonly string[] => {
-  const warnings = shortTimeoutsOf(protocol, scenario).map(({ notice }) => notice);
-  if (warnings.length === 0) return warnings;
-  const story = findStory(protocol.scenarios, scenario);
-  return story !== undefined && shortTimeoutsOf(protocol, story.scenario).length > 0
-    ? []
-    : warnings;
+/** Returns the timeouts that are too short for the scenario's settings, unless that is the subject of a library story. */
+const unintendedTimeoutsOf = (protocol: Protocol, scenario: Scenario): readonly ShortTimeout[] => {
+  const short = shortTimeoutsOf(protocol, scenario);
+  const story = short.length > 0 ? findStory(protocol.scenarios, scenario) : undefined;
+  return story && shortTimeoutsOf(protocol, story.scenario).length > 0 ? [] : short;
 };
+
+/** Warns of each timeout that is too short, with its parameter's name and the remedy. */
+export const timeoutNotices = (protocol: Protocol, scenario: Scenario): readonly string[] =>
+  unintendedTimeoutsOf(protocol, scenario).map(({ notice }) => notice);
+
+/** Warns only of the first, in one sentence, for the page. Its button is the remedy for all of them. */
+export const briefTimeoutNotices = (protocol: Protocol, scenario: Scenario): readonly string[] =>
+  unintendedTimeoutsOf(protocol, scenario)
+    .slice(0, 1)
+    .map(({ fact }) => fact);

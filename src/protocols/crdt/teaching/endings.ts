@@ -16,7 +16,12 @@ import {
 } from '../../families/stores/fates.ts';
 import { precedesRequest } from '../../families/stores/judge-read.ts';
 import { serversWhere } from '../../families/stores/reach.ts';
-import { compareStores, discardedFate, spreadFate } from '../../families/stores/spread.ts';
+import {
+  compareStores,
+  discardedFate,
+  ownSuccessorsOf,
+  spreadFate,
+} from '../../families/stores/spread.ts';
 import { isEdit, objectIdOf, readKey, valuesOf } from '../algorithm/objects.ts';
 import type { Replica, Update } from '../algorithm/state.ts';
 import { contains, formatVector } from '../algorithm/vectors.ts';
@@ -89,7 +94,9 @@ export const fate: FateReader<Replica> = (request, cluster) => {
   const successors = notesIn(cluster, 'apply')
     .map(({ data }) => data.update)
     .filter((other) => replaces(other.edit, update.edit) && contains(other.past, update));
-  const isOverwritten = successors.length > 0;
+  const isOverwritten =
+    successors.length > 0 ||
+    ownSuccessorsOf(request, cluster).some((later) => updateOf(later, cluster));
   const hasApplied = ({ vector }: Replica): boolean => contains(vector, update);
   const stores = (replica: Replica): boolean => {
     if (operation.kind !== 'put' && operation.kind !== 'insert') return hasApplied(replica);

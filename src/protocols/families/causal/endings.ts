@@ -11,6 +11,7 @@ import { serversWhere } from '../stores/reach.ts';
 import {
   compareStores,
   discardedFate,
+  ownSuccessorsOf,
   type StoreComparison,
   spreadFate,
 } from '../stores/spread.ts';
@@ -57,7 +58,7 @@ export const causalFate = <Server extends VersionedStore>(
     [...store.values()].some(({ id }) => id === request.id);
   for (const { id, state } of cluster.servers) {
     const defeat = findDefeat(state, request.id);
-    if (defeat)
+    if (defeat && ownSuccessorsOf(request, cluster).every((later) => later.id !== defeat[0].id))
       return discardedFate(
         request,
         cluster,

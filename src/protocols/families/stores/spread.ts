@@ -76,6 +76,19 @@ export const spreadFate = <Server>(
       };
 };
 
+/** Lists the writes with which a client has itself replaced one of its writes. Losing a conflict to them is no loss. */
+export const ownSuccessorsOf = (
+  { client, invokedByEvent, operation }: OperationRecord,
+  { requests }: Pick<ClusterView, 'requests'>,
+): readonly OperationRecord[] =>
+  requests.filter(
+    (later) =>
+      later.client === client &&
+      later.invokedByEvent > invokedByEvent &&
+      [operation, later.operation].every(({ kind }) => kind === 'put' || kind === 'delete') &&
+      keysOf(later.operation)[0] === keysOf(operation)[0],
+  );
+
 /** Reports a write that has lost a conflict at some servers. */
 export const discardedFate = (
   request: OperationRecord,

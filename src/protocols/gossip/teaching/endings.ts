@@ -12,6 +12,7 @@ import {
 } from '../../../kit/internal.ts';
 import { staleReadFate } from '../../families/stores/fates.ts';
 import { OVERWRITTEN, reachOf, serversWhere, tenseOfLoss } from '../../families/stores/reach.ts';
+import { ownSuccessorsOf } from '../../families/stores/spread.ts';
 import { type Entry, formatEntry, hadSeen, isSameUpdate } from '../algorithm/database.ts';
 import type { Site } from '../algorithm/site.ts';
 import type { note } from './notes.ts';
@@ -54,8 +55,15 @@ export const fate = (request: OperationRecord, cluster: ClusterView<Site>): Fate
   const nodes = holdersOf(cluster, entry);
   const stores = ({ entries }: Site): boolean => entries.some((each) => isSameUpdate(each, entry));
   const holders = serversWhere(cluster, stores);
-  const defeat = notesIn(cluster, 'overwrite-concurrent', 'overwrite-tied').find(({ data }) =>
-    isSameUpdate(data.loser, entry),
+  const ownIds = ownSuccessorsOf(request, cluster).map(({ id }) => id);
+  const isOwnSuccessor = (other: Entry): boolean =>
+    other.timestamp > entry.timestamp &&
+    notesIn(cluster, 'write', 'write-certificate').some(
+      ({ data, operation }) =>
+        ownIds.some((id) => id === operation) && isSameUpdate(data.entry, other),
+    );
+  const defeat = notesIn(cluster, 'overwrite-concurrent', 'overwrite-tied').find(
+    ({ data }) => isSameUpdate(data.loser, entry) && !isOwnSuccessor(data.winner),
   );
   if (nodes.length === 0 && defeat) {
     const cause = `${hadSeen(entry, defeat.data.winner) ? 'an older' : 'a concurrent'} write has overwritten it`;
@@ -70,7 +78,9 @@ export const fate = (request: OperationRecord, cluster: ClusterView<Site>): Fate
     };
   }
   const replaces = (other: Entry): boolean =>
-    other.key === entry.key && !isSameUpdate(other, entry) && hadSeen(other, entry);
+    other.key === entry.key &&
+    !isSameUpdate(other, entry) &&
+    (hadSeen(other, entry) || isOwnSuccessor(other));
   const isOverwritten =
     nodes.length === 0 &&
     notesIn(cluster, 'write', 'write-certificate').some(({ data }) => replaces(data.entry));

@@ -1,7 +1,12 @@
 import { type ClusterView, type Condition, operationIdOf } from '../../../kit/internal.ts';
 import { type FateReader, readFate } from '../../families/stores/fates.ts';
 import { serversWhere } from '../../families/stores/reach.ts';
-import { compareStores, discardedFate, spreadFate } from '../../families/stores/spread.ts';
+import {
+  compareStores,
+  discardedFate,
+  ownSuccessorsOf,
+  spreadFate,
+} from '../../families/stores/spread.ts';
 import type { Server } from '../algorithm/multi-master.ts';
 import { dominates, type Version } from '../algorithm/versions.ts';
 import { type Conflict, formatWrite, type Written } from './notes.ts';
@@ -21,9 +26,13 @@ export const fate: FateReader<Server> = (request, cluster) => {
   const isOwn = (version: Version): boolean => operationIdOf(version.request) === id;
   const stores = ({ items }: Server): boolean =>
     [...items.values()].some(({ versions }) => versions.some(isOwn));
+  const ownIds = [request, ...ownSuccessorsOf(request, cluster)].map((each) => each.id);
   const defeats = cluster
     .notes<Conflict>('resolve-conflict', 'discard-later-write')
-    .filter(({ data }) => isOwn(data.loser) && !isOwn(data.winner));
+    .filter(
+      ({ data }) =>
+        isOwn(data.loser) && !ownIds.some((own) => own === operationIdOf(data.winner.request)),
+    );
   const defeat = defeats[0]?.data;
   if (defeat)
     return discardedFate(
