@@ -37,12 +37,15 @@ export const slowDown = (
 /**
  * Yields the worst runs in which a failure follows a saved write. The failing servers' messages reach only the fewest
  * others that the reply needs, in every choice of them. If the leader fails, each server that lacks the write tries to succeed it.
+ *
+ * @param writeMicros how long the client's write is known to take
  */
 export function* listBadMoments(
   drill: Drill,
   failure: Failure,
   client: NodeId,
   key: string,
+  writeMicros: Micros,
 ): Generator<BadMoment> {
   const { leader, protocol, servers, stepMicros, tripMicros } = drill;
   const others = servers.filter((id) => !failure.servers.includes(id));
@@ -55,7 +58,7 @@ export function* listBadMoments(
     // After a takeover, the failure would no longer be the first.
     const isDeposed = (): boolean => leader !== undefined && currentLeader(run)?.id !== leader;
     // The servers may first wait for a timeout, as when they shrink a set of replicas.
-    const limitMicros = 2 * stepMicros + (servers.length + 2) * tripMicros;
+    const limitMicros = 2 * (stepMicros + writeMicros) + (servers.length + 2) * tripMicros;
     stepUntil(run, limitMicros, () => write()?.outcome !== 'open' || isDeposed());
     if (write()?.outcome !== 'ok') return null;
     fail(drill, run, failure);

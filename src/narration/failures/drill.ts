@@ -122,12 +122,16 @@ export const prepareDrill = (
   };
 };
 
-/** Starts a run, and brings it to the opening of the cluster or some time after. */
-export const openRun = ({ opensAtMicros, protocol, setup }: Drill, afterMicros = 0): Run => {
-  const run = Run.start(protocol, setup, { monitors: false });
-  run.advanceTo(opensAtMicros + afterMicros);
+/** Runs a scenario of a drill's protocol up to some time. */
+export const replay = ({ protocol }: Drill, scenario: Scenario, untilMicros: Micros): Run => {
+  const run = Run.start(protocol, scenario, { monitors: false });
+  run.advanceTo(untilMicros);
   return run;
 };
+
+/** Starts a run, and brings it to the opening of the cluster or some time after. */
+export const openRun = (drill: Drill, afterMicros = 0): Run =>
+  replay(drill, drill.setup, drill.opensAtMicros + afterMicros);
 
 /** Lets some time pass. */
 export const wait = (run: Run, micros: Micros): void => run.advanceTo(run.nowMicros + micros);
