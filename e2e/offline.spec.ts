@@ -70,7 +70,7 @@ test('the offline copy reports a failure, resumes, and is checked on later visit
     link(page, 'Licences').click(),
   ]);
   await expect(notices.locator('body')).toContainText(
-    /quorate \d.*Mozilla Public License.*PYTHON SOFTWARE FOUNDATION LICENSE/s,
+    /quorate \d.*Mozilla Public License.*PYTHON SOFTWARE FOUNDATION LICENSE.*CC BY 4\.0.*Natural Earth/s,
   );
 
   await page.goto(`${host.url}?offline#/labs/unique-ids`);

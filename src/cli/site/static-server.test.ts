@@ -51,6 +51,13 @@ describe('serving a folder', () => {
     expect(script.headers.get('content-type')).toBe('text/javascript');
   });
 
+  it('compresses WebAssembly', async () => {
+    writeFileSync(join(folder, 'runtime.wasm'), Buffer.alloc(100_000));
+    const { url } = await serve({ port: 0 });
+    const { headers } = await fetch(`${url}runtime.wasm`, { headers: { 'accept-encoding': 'br' } });
+    expect(headers.get('content-encoding')).toBe('br');
+  });
+
   it('redirects a link whose # was encoded', async () => {
     const { url } = await serve({ port: 0 });
     const { headers } = await fetch(`${url}%23/raft/figure-8?t=1`, { redirect: 'manual' });
