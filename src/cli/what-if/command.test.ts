@@ -63,7 +63,7 @@ describe('quorate what-if', () => {
     ['paxos --role leader', /Choose "the proposer" or "an acceptor"/],
     ['raft --fault melt', /crash, restart, isolate/],
     ['raft --question liars', /Choose "crashes", "minority", "region-fails" or "server-fails"/],
-    ['paxos --question region-fails', /has no question "region-fails"/],
+    ['two-phase-commit --question region-fails', /has no question "region-fails"/],
     ['raft --question crashes --fault lose', /cannot be used with/],
     ['raft --set speed=1', /no parameter speed/],
   ])('refuses %s', async (line, message) => {

@@ -154,7 +154,7 @@ it('scales the waits and slow links of the other tables with a placement', async
     cellsOf(await fillTable(protocol, tableRequestOf(protocol, setup, question, tables))).map(
       ({ results }) => results[0]?.label,
     );
-  const [, , world] = READY_PLACEMENTS;
+  const world = READY_PLACEMENTS.at(-1);
   const placed = placeScenario(protocol, scenario, world ? layOut(protocol, world, scenario) : {});
   expect(await labelsIn(placed)).toEqual(await labelsIn(scenario));
 }, 60_000);

@@ -73,6 +73,8 @@ export const offersFailures = (protocol: Protocol, scenario: Scenario): boolean 
   protocol.operations.includes('put') &&
   protocol.operations.includes('get') &&
   protocol.readsReturn !== 'beliefs' &&
+  // Transactions span shards, of which the runs of one key would try only one.
+  requestsOf(protocol).request?.kind !== 'transaction' &&
   (isPlaced(scenario) || offersPlacement(protocol, { ...scenario, freePlay: {}, captions: [] }));
 
 /** Formats a question: `What if the leader crashes, and a read follows?` */
