@@ -1,5 +1,5 @@
 import { isPass } from './checks/pass-mark.ts';
-import { type Item, isOwnLink } from './items/item.ts';
+import { type Item, isOwnLink, mustWin } from './items/item.ts';
 import type { Answer, ItemWork, Work } from './work.ts';
 
 /** A student's standing on one item. */
@@ -44,8 +44,10 @@ const measureItem = async (
     // The same work can have been done where the lab gives partial credit.
     const isPassOrFail = item.kind === 'lab' && !item.address.includes('credit=');
     const points = isPassOrFail ? Math.floor(score) : score;
-    const mustWin = item.kind === 'challenge' || item.kind === 'lab';
-    const fallsShort = item.kind === 'check' ? !completesUnit(work) : mustWin && points < 1;
+    // A design that is only shown is done once it is opened.
+    const isShown = item.kind === 'design' && item.address.includes('?');
+    const fallsShort =
+      item.kind === 'check' ? !completesUnit(work) : !isShown && mustWin(item) && points < 1;
     const isFirstEdition = item.kind === 'check' && work.edition === undefined;
     return {
       status: fallsShort ? 'started' : 'done',

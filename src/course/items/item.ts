@@ -77,6 +77,7 @@ export interface Item {
     | 'exercise'
     | 'check'
     | 'challenge'
+    | 'design'
     | 'lab'
     | 'comparison'
     | 'sweep';
@@ -107,8 +108,13 @@ export interface Item {
   readonly print?: () => Promise<readonly PrintedQuestion[]>;
 }
 
-/** Whether a link contains a lecturer's own story, challenge or lab, rather than naming one from the library. */
-export const isOwnLink = (link: string): boolean => /^#\/(([\w-]+\/)?s|labs\/\d+)\//.test(link);
+/** Whether a link contains a lecturer's own story, challenge, design problem or lab, rather than naming one from the library. */
+export const isOwnLink = (link: string): boolean =>
+  /^#\/(([\w-]+\/)?s|design\/own|labs\/\d+)\//.test(link);
+
+/** Whether an item is done only once it is won, however many attempts that takes. */
+export const mustWin = ({ kind }: Pick<Item, 'kind'>): boolean =>
+  kind === 'challenge' || kind === 'design' || kind === 'lab';
 
 /** Says what a student writes in a lab. */
 export const labTopic = (writes: Lab['writes']): string =>

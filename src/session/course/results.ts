@@ -24,14 +24,16 @@ export const recordExercise = (
   writeRow('unfinished', key, null);
 };
 
-/** Records an attempt at a challenge, given by its ID if it is built in. Only another win replaces a win. */
-export const recordChallenge = (
-  challenge: string | Scenario,
-  moves: readonly string[],
-  hasWon: boolean,
-): void => {
-  const key = challengeKey(challenge);
+/** Records an attempt at a challenge or design problem. Only another win replaces a win. */
+export const recordAttempt = (key: string, moves: readonly string[], hasWon: boolean): void => {
   // The latest win is kept, since the lecturer may have changed the challenge since an earlier one.
   if (hasWon || loadResult(key)?.score !== 1)
     writeRow('results', key, { moves, score: Number(hasWon) });
 };
+
+/** Records an attempt at a challenge, given by its ID if it is built in. */
+export const recordChallenge = (
+  challenge: string | Scenario,
+  moves: readonly string[],
+  hasWon: boolean,
+): void => recordAttempt(challengeKey(challenge), moves, hasWon);

@@ -1,4 +1,4 @@
-import { type Item, type ItemStory, isOwnLink } from '../../course/items/item.ts';
+import { type Item, type ItemStory, isOwnLink, mustWin } from '../../course/items/item.ts';
 import { alignAnswers } from '../../course/items/story.ts';
 import { mergeAnswer, mergeResults } from '../../course/merge-work.ts';
 import { withRenamedWork } from '../../course/renamed-work.ts';
@@ -106,13 +106,12 @@ export const recoverRenamedWork = async (items: readonly Item[]): Promise<void> 
       writeAnswers(earlier, []);
     }
   }
-  const isWon = ({ kind }: Item): boolean => kind === 'challenge' || kind === 'lab';
   const stored = [...readTable('results').keys()].flatMap((key) => {
-    const work = /^(challenge|lab)\//.test(key) ? loadResult(key) : null;
+    const work = /^(challenge|design|lab)\//.test(key) ? loadResult(key) : null;
     return work === null ? [] : [[key, work] as const];
   });
-  const moved = await withRenamedWork(items.filter(isWon), Object.fromEntries(stored));
-  mergeWork(missing.filter(isWon), moved);
+  const moved = await withRenamedWork(items.filter(mustWin), Object.fromEntries(stored));
+  mergeWork(missing.filter(mustWin), moved);
   for (const [key] of stored) if (!(key in moved)) writeRow('results', key, null);
 };
 

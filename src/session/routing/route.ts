@@ -1,6 +1,7 @@
 import type { SweepView } from '../../compare/sweeps/sweep-address.ts';
 import type { ComparisonView } from '../../compare/table/address.ts';
 import type { LinkedChallenge } from '../../course/challenges/address.ts';
+import type { LinkedProblem } from '../../course/design/address.ts';
 import type { Lab } from '../../labs/lab.ts';
 import type { LabLink } from '../../labs/link.ts';
 import type { LinkProblem } from '../../scenario/links/link-problem.ts';
@@ -21,6 +22,8 @@ export type PageRoute =
   | { readonly kind: 'problem'; readonly problem: LinkProblem }
   | { readonly kind: 'compare'; readonly comparison: ComparisonView }
   | { readonly kind: 'challenge'; readonly challenge: LinkedChallenge }
+  /** The address follows `hash`. */
+  | { readonly kind: 'design'; readonly linked: LinkedProblem; readonly hash: string }
   | { readonly kind: 'course'; readonly hash: string }
   /** A heading or text of the lecture that this tab follows. */
   | { readonly kind: 'slide'; readonly hash: string }

@@ -1,7 +1,26 @@
-import { idOf, listDrafts } from '../../../session/course/drafts.ts';
+import { type Draft, idOf, listDrafts } from '../../../session/course/drafts.ts';
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { AssignmentChoice } from './AddToMenu.tsx';
+
+const lastAssignmentDraft = (): Draft | undefined => {
+  const lectureIds = listLectures().map(({ id }) => id);
+  return listDrafts().find((each) => !lectureIds.includes(idOf(each)));
+};
+
+/** Like `listAssignmentChoices`, for a link. */
+export const listLinkChoices = (link: string, title: string): readonly AssignmentChoice[] => {
+  const choice = (label: string, draft?: Draft): AssignmentChoice => ({
+    label,
+    save: async () =>
+      (await import('../../../session/course/assign.ts')).assignLink(link, title, draft),
+  });
+  const draft = lastAssignmentDraft();
+  return [
+    ...(draft ? [choice(`Assignment “${draft.title}”`, draft)] : []),
+    choice('New assignment'),
+  ];
+};
 
 /** Lists the ways to make homework of a run: in the assignment that was edited last, or in a new one. */
 export const listAssignmentChoices = async ({
@@ -11,8 +30,7 @@ export const listAssignmentChoices = async ({
   const { assignScenario, isInDraft, reassignScenario } = await import(
     '../../../session/course/assign.ts'
   );
-  const lectureIds = listLectures().map(({ id }) => id);
-  const draft = listDrafts().find((each) => !lectureIds.includes(idOf(each)));
+  const draft = lastAssignmentDraft();
   const fresh = { label: 'New assignment', save: () => assignScenario(protocol, scenario) };
   if (draft === undefined) return [fresh];
   const update = {

@@ -1,3 +1,4 @@
+import { PROBLEMS } from '../../../course/design/problems.ts';
 import { PICTURE_THEMES, STARTING_POINTS } from '../../../course/starting-points.ts';
 import styles from './StartingPoints.module.css';
 
@@ -8,7 +9,7 @@ const pictures = import.meta.glob<string>('./pictures/*.webp', {
 });
 
 /** Pictures of the stage, each with a question that its run answers. */
-export const StartingPoints = () => (
+const Questions = () => (
   <section className={styles['points']} aria-label="Start with a question">
     <h2>Start with a question</h2>
     <ul>
@@ -33,4 +34,21 @@ export const StartingPoints = () => (
       ))}
     </ul>
   </section>
+);
+
+/** The library's first screen: the design problems, and runs that each answer a question. */
+export const StartingPoints = () => (
+  <>
+    <nav className={styles['problems']} aria-label="Design problems">
+      <p>
+        <b>Which protocol should I use?</b> Design a system for
+      </p>
+      {PROBLEMS.map(({ id, task, title }) => (
+        <a key={id} href={`#/design/${id}`} data-tip={task}>
+          {title}
+        </a>
+      ))}
+    </nav>
+    <Questions />
+  </>
 );

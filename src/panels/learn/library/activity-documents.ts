@@ -1,5 +1,6 @@
 import { textIds } from '../../../course/chapters/library.ts';
 import { CHECK_PREFIX, checks } from '../../../course/checks/library.ts';
+import { PROBLEMS } from '../../../course/design/problems.ts';
 import { exerciseKinds } from '../../../course/exercises/library.ts';
 import { lessons } from '../../../course/lessons/library.ts';
 import { loadLesson } from '../../../course/lessons/load-lesson.ts';
@@ -31,7 +32,7 @@ export const listLabs = () =>
     body: ['labs code programming implement TypeScript Python'],
   }));
 
-/** Lists the chapters, lessons, quizzes and exercises as library entries. */
+/** Lists the chapters, lessons, quizzes, design problems and exercises as library entries. */
 export const listActivities = () => [
   ...textIds.map((id) => {
     const text = chapterTexts[`../../../course/chapters/texts/${id}.md`] ?? '';
@@ -90,6 +91,16 @@ export const listActivities = () => [
     topics: ['check a schedule', 'Hermitage'],
     body: [],
   },
+  ...PROBLEMS.map(({ difficulty, id, task, title }, index) => ({
+    href: `#/design/${id}`,
+    title,
+    summary: `${task} ${difficulty} Choose a protocol and place its servers.`,
+    category: 'Design problem',
+    topics: ['design problems', 'which protocol should I use', 'design a system', 'system design'],
+    body: ['requirements choosing architecture'],
+    // The problems of one topic are listed in their order.
+    weight: 0.9 - index / 100,
+  })),
   ...exerciseKinds.map(({ id, title, summary }) => ({
     href: `#/exercise/${id}`,
     title,

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { awaitsResults, currentOutcome } from '../../../narration/index.ts';
 import { beginningOfEnding, formatRow, omittedFrom } from '../../../narration/results.ts';
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
-import { session, useSession } from '../../../session/store.ts';
+import { useOwnSession, useSession } from '../../../session/store.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
 import {
   hasHistory,
@@ -24,6 +24,7 @@ const close = (): void => pageLayout.setSummaryOpen(false);
 
 /** Offers what a headline leaves out: the ending in full, the history, and the steps to the ending. */
 export const Summary = () => {
+  const session = useOwnSession();
   const run = useShownRun({ isUrgent: true });
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
   const isPresenting = usePageLayout((state) => state.isPresenting);
@@ -36,7 +37,7 @@ export const Summary = () => {
     return () => {
       if (session.store.getState().opening === opening) close();
     };
-  }, [anchor]);
+  }, [anchor, session]);
   const isPlaying = useSession(({ playCaption }) => playCaption !== null);
   const isDocked = useIsHistoryDocked();
   const stepThrough = useStepThrough();

@@ -42,7 +42,7 @@ const TeachPage = lazyPage(
   async () => (await import('../../learn/course/TeachPage.tsx')).TeachPage,
 );
 
-const PRACTICE = /^#\/(course\/practice|labs|challenge|exercise\/?($|\?))/;
+const PRACTICE = /^#\/(course\/practice|labs|challenge|design|exercise\/?($|\?))/;
 
 /** Chooses the page for a list of practice, or an address under `#/course`, `#/chapter`, `#/lesson` or `#/exercise`. */
 export const CoursePages = ({

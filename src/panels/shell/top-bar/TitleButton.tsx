@@ -1,3 +1,4 @@
+import type { MouseEventHandler } from 'react';
 import { type Tip, tipAttributes } from '../../../ui/Button.tsx';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import styles from './TitleButton.module.css';
@@ -10,7 +11,8 @@ interface TitleButtonProps extends Tip {
   readonly title: string;
   /** What the button does, for screen readers. */
   readonly action?: string;
-  readonly onClick: () => void;
+  readonly popup?: 'dialog' | 'menu';
+  readonly onClick: MouseEventHandler<HTMLElement>;
 }
 
 /** A page's title in the top bar, which opens a dialog to choose something else. */
@@ -19,13 +21,14 @@ export const TitleButton = ({
   isCaution = false,
   title,
   action,
+  popup = 'dialog',
   onClick,
   ...tip
 }: TitleButtonProps) => (
   <button
     type="button"
     className={styles['button']}
-    aria-haspopup="dialog"
+    aria-haspopup={popup}
     data-caution={isCaution}
     onClick={onClick}
     {...tipAttributes(tip)}

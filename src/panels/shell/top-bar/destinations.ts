@@ -41,6 +41,7 @@ const PARTS: Readonly<Record<Route['kind'], Destination['id'] | null>> = {
   slide: 'course',
   lab: 'course',
   challenge: 'course',
+  design: 'course',
   help: 'help',
   loading: null,
   problem: null,

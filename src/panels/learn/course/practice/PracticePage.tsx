@@ -12,7 +12,7 @@ const FILTERS = [
     label: 'All',
     href: '#/course/practice',
     about:
-      'Work out an answer in an exercise, break a protocol in a challenge, or write one in a lab. Practice does not count towards your score.',
+      'Work out an answer in an exercise, design a system, break a protocol in a challenge, or write one in a lab. Practice does not count towards your score.',
   },
   {
     id: 'exercise',
@@ -29,6 +29,13 @@ const FILTERS = [
       'You control the network and the faults. Reach each goal with the moves allowed; time waits for you, and undo is free.',
   },
   {
+    id: 'design',
+    label: 'Design problems',
+    href: '#/design',
+    about:
+      'Choose a protocol and place its servers to meet a list of requirements. Quorate then tries to break your design, and plays the run in which it fails.',
+  },
+  {
     id: 'lab',
     label: 'Labs',
     href: '#/labs',
@@ -37,7 +44,7 @@ const FILTERS = [
   },
 ] as const;
 
-const DONE = { exercise: 'Solved', challenge: 'Solved', lab: 'Passed' };
+const DONE = { exercise: 'Solved', challenge: 'Solved', design: 'Solved', lab: 'Passed' };
 
 interface PracticePageProps {
   readonly hash: string;
@@ -45,7 +52,7 @@ interface PracticePageProps {
   readonly error?: string;
 }
 
-/** The exercises, challenges and labs by unit. The address can choose one kind. */
+/** The exercises, challenges, design problems and labs. The address can choose one kind. */
 export const PracticePage = ({ hash, error }: PracticePageProps) => {
   const { about, id, label } =
     FILTERS.find((each) => hash.startsWith(`#/${each.id}`)) ?? FILTERS[0];
@@ -58,7 +65,7 @@ export const PracticePage = ({ hash, error }: PracticePageProps) => {
   return (
     <Frame
       title={title}
-      help={`course/${title.toLowerCase()}`}
+      help={`course/${title.toLowerCase().replace(' ', '-')}`}
       navigation={
         <CourseNavigation
           current="practice"
@@ -76,7 +83,7 @@ export const PracticePage = ({ hash, error }: PracticePageProps) => {
           {entries.every(({ status }) => status === 'new')
             ? 'Start with the first'
             : 'Continue with the next'}{' '}
-          {next.kind}
+          {next.kind === 'design' ? 'problem' : next.kind}
         </a>
       )}
       {groups.map((group) => (

@@ -1,0 +1,22 @@
+import { loadProtocol } from '../../protocols/index.ts';
+import { type DesignReport, judgeDesign } from './judge-design.ts';
+import type { Design, Problem } from './problem.ts';
+
+/** A design to judge. */
+export interface DesignRequest {
+  readonly problem: Problem;
+  readonly design: Design;
+}
+
+/** Like `judgeDesign`, for plain data. */
+export const judgeRequest = async (
+  { design, problem }: DesignRequest,
+  report: (progress: DesignReport) => void,
+): Promise<DesignReport> => {
+  const protocol = await loadProtocol(design.protocol);
+  if (protocol === null) throw new Error(`There is no protocol "${design.protocol}".`);
+  return judgeDesign(protocol, problem, design, report);
+};
+
+/** The worker's part in design problems. */
+export type DesignProblemApi = { readonly judgeDesign: typeof judgeRequest };

@@ -1,0 +1,195 @@
+import { Users } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { OFFERS } from '../../../course/design/offers.ts';
+import { DESIGN_SIZES, type Design } from '../../../course/design/problem.ts';
+import { type FailureCell, formatLatency } from '../../../narration/failures.ts';
+import {
+  addServer,
+  moveServer,
+  removeServer,
+  reorderServer,
+} from '../../../session/design/edit-design.ts';
+import { listRoutes, originOf, type PlacedServer } from '../../../session/design/map-view.ts';
+import { formatRegion } from '../../../sim/scenario/regions.ts';
+import {
+  roundTripMicros,
+  WORLD_REGIONS,
+  type WorldRegion,
+} from '../../../sim/scenario/world-regions.ts';
+import { tipAttributes } from '../../../ui/Button.tsx';
+import { PlusIcon } from '../../../ui/icons.tsx';
+import type { MenuGroups } from '../../../ui/Menu.tsx';
+import { offsetsBetween, regionAt, SITES } from '../../run/setup/map-geometry.ts';
+import outline from '../../run/setup/outline.json' with { type: 'json' };
+import styles from './DesignMap.module.css';
+import { ServerToken } from './ServerToken.tsx';
+
+interface DesignMapProps {
+  readonly design: Design;
+  readonly servers: readonly PlacedServer[];
+  readonly users: readonly WorldRegion[];
+  /** What each region's users get while nothing fails, once it is known. */
+  readonly healthy: readonly FailureCell[] | undefined;
+  readonly onChange: (design: Design) => void;
+}
+
+const formatTrip = (from: WorldRegion, to: WorldRegion): string =>
+  formatLatency(roundTripMicros(from, to));
+
+const formatTime = (micros: number | null | undefined): string => {
+  if (micros === undefined) return '…';
+  return micros === null ? 'fails' : formatLatency(micros);
+};
+
+const UserTimes = ({ cell }: { readonly cell: FailureCell | undefined }) => (
+  <div className={styles['users']} data-tip="The times that users here get while nothing fails">
+    <Users role="img" aria-label="Users" />
+    <dl>
+      <dt>write</dt>
+      <dd>{formatTime(cell?.service.writeMicros)}</dd>
+      <dt>read</dt>
+      <dd>{formatTime(cell?.service.readMicros)}</dd>
+    </dl>
+  </div>
+);
+
+/** The map of a design, on which servers are added, moved and removed. */
+export const DesignMap = ({ design, healthy, onChange, servers, users }: DesignMapProps) => {
+  const map = useRef<HTMLDivElement>(null);
+  const [target, setTarget] = useState<WorldRegion>();
+  // A server that moves or goes takes the focus with it, so the region's nearest control gets it.
+  const [focus, setFocus] = useState<{ readonly region: WorldRegion }>();
+  useEffect(() => {
+    const site = focus && map.current?.querySelector(`[data-region="${focus.region}"]`);
+    const controls = [...(site?.querySelectorAll('button') ?? [])];
+    (controls.at(-2) ?? controls.at(-1))?.focus({ preventScroll: true });
+  }, [focus]);
+  const origin = originOf(design, users);
+  const routes = listRoutes(design, users);
+  const { roles } = OFFERS[design.protocol];
+  const isFull = servers.length >= DESIGN_SIZES.maximum;
+  const change = (next: Design, region: WorldRegion): void => {
+    onChange(next);
+    setFocus({ region });
+  };
+  const move = ({ index, isLeader, region }: PlacedServer, to: WorldRegion | undefined): void => {
+    if (to && to !== region) change(moveServer(design, index, to, isLeader), to);
+  };
+  const remove = ({ index, region }: PlacedServer): void =>
+    change(removeServer(design, index), region);
+  const menuOf = (server: PlacedServer): MenuGroups => {
+    const { index, region } = server;
+    const reorder = (label: string, to: number) =>
+      roles === 'order' &&
+      index !== to && { label, onSelect: () => change(reorderServer(design, index, to), region) };
+    return [
+      [
+        servers.length > DESIGN_SIZES.minimum && {
+          label: 'Remove',
+          shortcut: 'Delete',
+          onSelect: () => remove(server),
+        },
+        roles === 'leader' &&
+          region !== design.leader && {
+            label: `Start with the leader in ${formatRegion(region)}`,
+            onSelect: () => change({ ...design, leader: region }, region),
+          },
+        reorder('Put first in the order', 0),
+        reorder('Put last in the order', servers.length - 1),
+      ],
+      WORLD_REGIONS.filter((each) => each !== region).map((each) => ({
+        label: `Move to ${formatRegion(each)}`,
+        detail: `${formatTrip(region, each)} away`,
+        onSelect: () => move(server, each),
+      })),
+    ];
+  };
+  const regionUnder = (x: number, y: number): WorldRegion | undefined =>
+    map.current ? regionAt(map.current, x, y) : undefined;
+  return (
+    <div className={styles['frame']}>
+      <div ref={map} className={styles['map']} role="group" aria-label="Map">
+        <svg
+          className={styles['world']}
+          viewBox={`0 0 ${outline.width} ${outline.height}`}
+          aria-hidden="true"
+        >
+          <path d={outline.land} />
+          {routes.map(([from, to]) => {
+            const [{ x: x1, y: y1 }, { x: x2, y: y2 }] = [outline.sites[from], outline.sites[to]];
+            return <line key={from + to} {...{ x1, x2, y1, y2 }} />;
+          })}
+          {[...new Set(design.servers)].map((region) => (
+            <circle key={region} cx={outline.sites[region].x} cy={outline.sites[region].y} r={9} />
+          ))}
+        </svg>
+        {routes.map(([from, to]) => (
+          <span
+            key={from + to}
+            className={styles['trip']}
+            style={offsetsBetween(from, to)}
+            data-tip={`The round trip between ${formatRegion(from)} and ${formatRegion(to)}`}
+          >
+            <span className="unseen">{`${formatRegion(from)} to ${formatRegion(to)} and back: `}</span>
+            {formatTrip(from, to)}
+          </span>
+        ))}
+        {SITES.map(({ isAbove, offsets, region }) => {
+          const name = formatRegion(region);
+          const isUsed = design.servers.includes(region) || users.includes(region);
+          return (
+            <div
+              key={region}
+              className={styles['site']}
+              style={offsets}
+              role="group"
+              aria-label={name}
+              data-region={region}
+              data-above={isAbove}
+              data-used={isUsed}
+              data-target={region === target}
+            >
+              <span className={styles['name']}>
+                <b>{name}</b>
+                {region !== origin && (
+                  <small data-tip={`The round trip from ${formatRegion(origin)}`}>
+                    {formatTrip(origin, region)}
+                  </small>
+                )}
+              </span>
+              <span className={styles['servers']}>
+                {servers
+                  .filter((server) => server.region === region)
+                  .map((server) => (
+                    <ServerToken
+                      key={server.id}
+                      server={server}
+                      menu={menuOf(server)}
+                      onRemove={() => remove(server)}
+                      onDrag={(point) => setTarget(point && regionUnder(...point))}
+                      onDrop={(x, y) => {
+                        setTarget(undefined);
+                        move(server, regionUnder(x, y));
+                      }}
+                    />
+                  ))}
+                <button
+                  type="button"
+                  className={styles['add']}
+                  aria-label={`Add a server in ${name}`}
+                  aria-disabled={isFull}
+                  {...(isFull &&
+                    tipAttributes({ tip: `A design has at most ${DESIGN_SIZES.maximum} servers` }))}
+                  onClick={() => isFull || onChange(addServer(design, region))}
+                >
+                  <PlusIcon />
+                </button>
+              </span>
+              {users.includes(region) && <UserTimes cell={healthy?.[users.indexOf(region)]} />}
+            </div>
+          );
+        })}
+      </div>
+    </div>
+  );
+};

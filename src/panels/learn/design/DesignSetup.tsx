@@ -1,0 +1,180 @@
+import { ArrowDown, ArrowUp } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { modesOfDesign, OFFERS } from '../../../course/design/offers.ts';
+import { DESIGN_PROTOCOLS, DESIGN_SIZES, type Design } from '../../../course/design/problem.ts';
+import {
+  changeProtocol,
+  reorderServer,
+  resizeDesign,
+} from '../../../session/design/edit-design.ts';
+import type { PlacedServer } from '../../../session/design/map-view.ts';
+import { usePageLayout } from '../../../session/page/layout.ts';
+import { formatRegion } from '../../../sim/scenario/regions.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { IconButton } from '../../../ui/IconButton.tsx';
+import { ChevronIcon } from '../../../ui/icons.tsx';
+import { MenuButton } from '../../../ui/MenuButton.tsx';
+import { Popover } from '../../../ui/Popover.tsx';
+import styles from './DesignSetup.module.css';
+
+interface DesignSetupProps {
+  readonly design: Design;
+  readonly servers: readonly PlacedServer[];
+  readonly onChange: (design: Design) => void;
+}
+
+const SIZES = Array.from(
+  { length: DESIGN_SIZES.maximum - DESIGN_SIZES.minimum + 1 },
+  (_, index) => DESIGN_SIZES.minimum + index,
+);
+
+interface PopoverSettingProps {
+  readonly title: string;
+  readonly words: ReactNode;
+  readonly children: (close: () => void) => ReactNode;
+}
+
+const PopoverSetting = ({ children, title, words }: PopoverSettingProps) => {
+  const [anchor, setAnchor] = useState<HTMLElement | null>(null);
+  const isPresenting = usePageLayout((layout) => layout.isPresenting);
+  const close = (): void => {
+    anchor?.focus();
+    setAnchor(null);
+  };
+  return (
+    <>
+      <Button
+        look="bare"
+        aria-haspopup="dialog"
+        aria-expanded={anchor !== null}
+        onClick={({ currentTarget }) => setAnchor(currentTarget)}
+      >
+        {words}
+      </Button>
+      {anchor && (
+        <Popover title={title} anchor={anchor} align="start" large={isPresenting} onClose={close}>
+          {children(close)}
+        </Popover>
+      )}
+    </>
+  );
+};
+
+const ServerOrder = ({ design, onChange, servers }: DesignSetupProps) => (
+  <ol className={styles['order']}>
+    {servers.map(({ id, index, region, role }) => (
+      <li key={id}>
+        <b translate="no">{id}</b> {formatRegion(region)} <small>{role}</small>
+        {[index - 1, index + 1].map((to) => (
+          <IconButton
+            key={to}
+            look="bare"
+            label={`Move ${id} ${to < index ? 'earlier' : 'later'}`}
+            disabled={servers[to] === undefined}
+            onClick={() => onChange(reorderServer(design, index, to))}
+          >
+            {to < index ? <ArrowUp aria-hidden /> : <ArrowDown aria-hidden />}
+          </IconButton>
+        ))}
+      </li>
+    ))}
+  </ol>
+);
+
+/** The line that chooses a design's protocol, size, modes, and its first leader or order. */
+export const DesignSetup = (props: DesignSetupProps) => {
+  const { design, onChange, servers } = props;
+  const { roles, title } = OFFERS[design.protocol];
+  const option = (label: string, isChosen: boolean, next: Design) => ({
+    label,
+    detail: isChosen ? '✓' : undefined,
+    onSelect: () => isChosen || onChange(next),
+  });
+  const leader = design.leader ?? design.servers[0] ?? '';
+  return (
+    <div className={styles['line']} role="group" aria-label="Setup">
+      <PopoverSetting
+        title="Choose a protocol"
+        words={
+          <>
+            <span className="unseen">Protocol: </span>
+            <b>{title}</b>
+            <ChevronIcon />
+          </>
+        }
+      >
+        {(close) => (
+          <div className={styles['protocols']}>
+            {DESIGN_PROTOCOLS.map((id) => (
+              <button
+                key={id}
+                type="button"
+                aria-pressed={id === design.protocol}
+                onClick={() => {
+                  close();
+                  onChange(changeProtocol(design, id));
+                }}
+              >
+                <b>{OFFERS[id].title}</b> <span>{OFFERS[id].summary}</span>
+              </button>
+            ))}
+          </div>
+        )}
+      </PopoverSetting>
+      <MenuButton
+        look="bare"
+        groups={() => [
+          SIZES.map((size) =>
+            option(`${size} servers`, size === servers.length, resizeDesign(design, size)),
+          ),
+        ]}
+      >
+        <b>{servers.length}</b> servers
+      </MenuButton>
+      {modesOfDesign(design).map(({ label, name, value, values }) => (
+        <MenuButton
+          key={name}
+          look="bare"
+          groups={() => [
+            values.map((each) =>
+              option(`${label} ${each.label}`, each.value === value, {
+                ...design,
+                modes: { ...design.modes, [name]: each.value },
+              }),
+            ),
+          ]}
+        >
+          {label} <b>{values.find((each) => each.value === value)?.label}</b>
+        </MenuButton>
+      ))}
+      {roles === 'leader' && (
+        <MenuButton
+          look="bare"
+          tip="The region of the first leader. After a failure, the servers elect another"
+          groups={() => [
+            [...new Set(design.servers)].map((region) =>
+              option(`Leader in ${formatRegion(region)}`, region === leader, {
+                ...design,
+                leader: region,
+              }),
+            ),
+          ]}
+        >
+          Leader in <b>{formatRegion(leader)}</b>
+        </MenuButton>
+      )}
+      {roles === 'order' && (
+        <PopoverSetting
+          title="Order of the servers"
+          words={
+            <>
+              Order <b>{formatRegion(leader)} first</b>
+            </>
+          }
+        >
+          {() => <ServerOrder {...props} />}
+        </PopoverSetting>
+      )}
+    </div>
+  );
+};

@@ -1,0 +1,128 @@
+import { useState } from 'react';
+import { describeRequirement } from '../../../course/design/problem.ts';
+import { useCourseContext } from '../../../session/course/context.ts';
+import { compareSize, summarise } from '../../../session/design/goal-view.ts';
+import type { Draft, Workbench } from '../../../session/design/workbench.ts';
+import { Button } from '../../../ui/Button.tsx';
+import styles from './Goal.module.css';
+import { Dropped, Impossible } from './Impossible.tsx';
+import { ProblemEditor } from './ProblemEditor.tsx';
+import { RequirementList, type RequirementRow } from './RequirementList.tsx';
+import { Solved } from './Solved.tsx';
+import type { Judgement } from './use-judgement.ts';
+
+interface GoalProps {
+  readonly workbench: Workbench;
+  readonly draft: Draft;
+  readonly judgement: Judgement;
+  readonly hints: readonly string[];
+  readonly watched: number | undefined;
+  readonly onWatch: (index: number) => void;
+  readonly onHint: () => void;
+}
+
+const listRows = ({ dropped, problem }: Draft, { error, report }: Judgement): RequirementRow[] =>
+  problem.requirements.map((requirement, index) => {
+    const text = describeRequirement(requirement);
+    const verdict = report?.verdicts[index];
+    const hasRun = Boolean(verdict);
+    if (dropped.includes(index))
+      return { text, hasRun, status: 'dropped', detail: `Dropped. ${verdict?.reason ?? ''}` };
+    if (verdict)
+      return { text, hasRun, status: verdict.isMet ? 'met' : 'unmet', detail: verdict.reason };
+    return {
+      text,
+      hasRun,
+      status: error ? 'unknown' : 'pending',
+      detail: error ? 'Not judged.' : 'Testing…',
+    };
+  });
+
+const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
+
+/** The requirements and their verdicts, with the hints, the solved state, This cannot be done and the editor. */
+export const Goal = ({
+  draft,
+  hints,
+  judgement,
+  onHint,
+  onWatch,
+  watched,
+  workbench,
+}: GoalProps) => {
+  const { dropped, problem } = draft;
+  const { report } = judgement;
+  const [task, setTask] = useState<'design' | 'conflict' | 'edit'>('design');
+  const [refuted, setRefuted] = useState<{ readonly draft: Draft; readonly text: string }>();
+  const isHomework = useCourseContext(({ scope }) => scope !== '');
+  const { isSolved, met } = summarise(draft, report);
+  const size = compareSize(problem, draft);
+  const close = (): void => setTask('design');
+  return (
+    <>
+      <div key={task} className={styles['goal']}>
+        {task === 'edit' && <ProblemEditor draft={draft} onChange={workbench.editProblem} />}
+        {task === 'conflict' && (
+          <Impossible
+            {...{ draft, met }}
+            onClose={close}
+            onDrop={(index) => {
+              workbench.setDropped([...dropped, index]);
+              close();
+            }}
+            onRefuted={(text) => {
+              setRefuted({ draft, text });
+              onHint();
+              close();
+            }}
+          />
+        )}
+        {task === 'design' && (
+          <>
+            <RequirementList
+              rows={listRows(draft, judgement)}
+              isCompact={isSolved}
+              {...{ onWatch, watched }}
+            />
+            {isSolved && report && (
+              <Solved {...{ draft, report }} onShow={workbench.showSolution} />
+            )}
+            <Dropped draft={draft} onChange={workbench.setDropped} />
+            {size && <p className={styles['note']}>{size}</p>}
+            {refuted?.draft === draft && (
+              <p className={styles['hint']} role="alert">
+                {refuted.text}
+              </p>
+            )}
+            {!isSolved &&
+              hints.map((hint, index) => (
+                <p key={hint} ref={reveal} className={styles['hint']} data-spoken>
+                  <b>Hint {index + 1}.</b> {hint}
+                </p>
+              ))}
+          </>
+        )}
+      </div>
+      <div className={styles['foot']}>
+        <Button
+          large
+          aria-disabled={isSolved || task !== 'design'}
+          tip="Pick the requirements that no design can meet together"
+          onClick={() => !isSolved && task === 'design' && setTask('conflict')}
+        >
+          This cannot be done
+        </Button>
+        {!isHomework && (
+          <Button
+            large
+            look={task === 'edit' ? 'strong' : 'bare'}
+            tip="Change the title, users and requirements. Share then links to your own problem"
+            onClick={() => setTask(task === 'edit' ? 'design' : 'edit')}
+          >
+            {task === 'edit' ? 'Finish editing' : 'Edit problem'}
+          </Button>
+        )}
+      </div>
+    </>
+  );
+};

@@ -1,0 +1,127 @@
+import { useState } from 'react';
+import { explainDrops, findOpenConflicts } from '../../../course/design/attempt.ts';
+import { type Conflict, findConflict } from '../../../course/design/conflicts.ts';
+import { describeRequirement } from '../../../course/design/problem.ts';
+import { refuteConflict } from '../../../session/design/goal-view.ts';
+import type { Draft } from '../../../session/design/workbench.ts';
+import { Button } from '../../../ui/Button.tsx';
+import styles from './Goal.module.css';
+
+interface ImpossibleProps {
+  readonly draft: Draft;
+  /** The indices of the requirements that the design meets. */
+  readonly met: readonly number[];
+  readonly onDrop: (index: number) => void;
+  /** Returns to the list with the reason why the picked requirements do not conflict. */
+  readonly onRefuted: (text: string) => void;
+  readonly onClose: () => void;
+}
+
+const focus = (element: HTMLElement | null): void => element?.focus();
+
+/** Asks which requirements conflict. If an argument needs exactly those, it offers to drop one. */
+export const Impossible = ({ draft, met, onClose, onDrop, onRefuted }: ImpossibleProps) => {
+  const { dropped, problem } = draft;
+  const texts = problem.requirements.map(describeRequirement);
+  const [picked, setPicked] = useState<readonly number[]>([]);
+  const [feedback, setFeedback] = useState('');
+  const [conflict, setConflict] = useState<Conflict>();
+  const submit = (): void => {
+    const found = findConflict(problem.requirements, picked);
+    const { offersHint, text } = refuteConflict(problem, picked, met);
+    if (found) setConflict(found);
+    else if (picked.length < 2) setFeedback('Pick at least two requirements.');
+    else if (offersHint) onRefuted(text);
+    else setFeedback(text);
+  };
+  if (conflict)
+    return (
+      <section className={styles['card']} aria-label="Conflict" data-tone="good">
+        <h2 ref={focus} tabIndex={-1}>
+          Correct: no design meets these together
+        </h2>
+        <p data-spoken>
+          <b>{conflict.title}.</b> {conflict.argument}
+        </p>
+        <h3>Drop one, and meet the rest</h3>
+        {conflict.indices.map((index) => (
+          <button
+            key={index}
+            type="button"
+            className={styles['choice']}
+            onClick={() => onDrop(index)}
+          >
+            <b>Drop</b> {texts[index]}
+          </button>
+        ))}
+      </section>
+    );
+  return (
+    <section className={styles['card']} aria-label="This cannot be done">
+      <h2 ref={focus} tabIndex={-1}>
+        Which requirements can no design meet together?
+      </h2>
+      {[...texts.keys()]
+        .filter((index) => !dropped.includes(index))
+        .map((index) => (
+          <label key={index} className={styles['choice']}>
+            <input
+              type="checkbox"
+              checked={picked.includes(index)}
+              onChange={({ target: { checked } }) => {
+                setFeedback('');
+                setPicked(checked ? [...picked, index] : picked.filter((each) => each !== index));
+              }}
+            />
+            {texts[index]}
+          </label>
+        ))}
+      {feedback && <p role="alert">{feedback}</p>}
+      <div className={styles['buttons']}>
+        <Button large look="accent" onClick={submit}>
+          These conflict
+        </Button>
+        <Button large onClick={onClose}>
+          Cancel
+        </Button>
+      </div>
+    </section>
+  );
+};
+
+interface DroppedProps {
+  readonly draft: Draft;
+  readonly onChange: (dropped: readonly number[]) => void;
+}
+
+/** Keeps the argument for each dropped requirement at hand, and lets the learner drop another in place of the last. */
+export const Dropped = ({ draft: { dropped, problem }, onChange }: DroppedProps) => {
+  const { requirements } = problem;
+  const earlier = dropped.slice(0, -1);
+  const conflicts = explainDrops(requirements, dropped);
+  const canSwap = (index: number): boolean =>
+    index !== dropped.at(-1) &&
+    findOpenConflicts(requirements, earlier).some(({ indices }) => indices.includes(index));
+  return conflicts.map(({ argument, indices, title }, number) => (
+    <details key={indices.join()} className={styles['card']}>
+      <summary>Why one had to go: {title}</summary>
+      <p>{argument}</p>
+      {number === earlier.length &&
+        requirements.map(
+          (requirement, index) =>
+            indices.includes(index) &&
+            canSwap(index) && (
+              <button
+                // biome-ignore lint/suspicious/noArrayIndexKey: requirements are identified by their index
+                key={index}
+                type="button"
+                className={styles['choice']}
+                onClick={() => onChange([...earlier, index])}
+              >
+                <b>Drop instead</b> {describeRequirement(requirement)}
+              </button>
+            ),
+        )}
+    </details>
+  ));
+};

@@ -1,0 +1,66 @@
+import { Icon } from '../../../ui/icons.tsx';
+import styles from './RequirementList.module.css';
+
+/** One line of a goal. */
+export interface RequirementRow {
+  readonly text: string;
+  readonly status: keyof typeof STATUSES;
+  /** Says why it is met or not. */
+  readonly detail: string;
+  /** Whether there is a run to watch. */
+  readonly hasRun: boolean;
+}
+
+const STATUSES = {
+  met: { name: 'Met', mark: 'm2.5 8.5 3.8 3.8 7.2-8.3' },
+  unmet: { name: 'Not met', mark: 'm3.5 3.5 9 9m0-9-9 9' },
+  pending: { name: 'Not judged yet', mark: 'M8 2.5A5.5 5.5 0 1 1 2.5 8' },
+  unknown: { name: 'Not judged', mark: 'M8 8h0' },
+  dropped: { name: 'Dropped', mark: 'M3.5 8h9' },
+} as const;
+
+interface RequirementListProps {
+  readonly rows: readonly RequirementRow[];
+  /** The index of the row whose run is on the stage. */
+  readonly watched?: number | undefined;
+  /** Leaves out the reasons. */
+  readonly isCompact?: boolean;
+  readonly onWatch?: (index: number) => void;
+}
+
+/** A list of requirements, each with its verdict and reason. A row that has a run plays it. */
+export const RequirementList = ({ isCompact, onWatch, rows, watched }: RequirementListProps) => (
+  <ul className={styles['list']} aria-label="Requirements" data-compact={isCompact}>
+    {rows.map(({ detail, hasRun, status, text }, index) => (
+      <li
+        // biome-ignore lint/suspicious/noArrayIndexKey: two rows can have the same text
+        key={index}
+        className={styles['row']}
+        data-status={status}
+        aria-current={index === watched}
+      >
+        <span className={styles['mark']} role="img" aria-label={STATUSES[status].name}>
+          <Icon>
+            <path strokeWidth="2.2" d={STATUSES[status].mark} />
+          </Icon>
+        </span>
+        <p>
+          <b>{text}</b> {!isCompact && <span>{detail}</span>}
+        </p>
+        {onWatch && (
+          <button
+            type="button"
+            className={styles['watch']}
+            aria-label={`${status === 'unmet' ? 'Watch it fail' : 'Watch a run'}: ${text}`}
+            disabled={!hasRun}
+            onClick={() => onWatch(index)}
+          >
+            <Icon>
+              <path d="M4 2.5v11L13.2 8z" />
+            </Icon>
+          </button>
+        )}
+      </li>
+    ))}
+  </ul>
+);

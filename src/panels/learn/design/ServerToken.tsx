@@ -1,0 +1,47 @@
+import { useState } from 'react';
+import type { PlacedServer } from '../../../session/design/map-view.ts';
+import { formatRegion } from '../../../sim/scenario/regions.ts';
+import { Menu, type MenuGroups } from '../../../ui/Menu.tsx';
+import { type TokenActions, useTokenDrag } from '../../run/setup/use-token-drag.ts';
+import styles from './DesignMap.module.css';
+
+interface ServerTokenProps extends Omit<TokenActions, 'onPress'> {
+  readonly server: PlacedServer;
+  readonly menu: MenuGroups;
+  readonly onRemove: () => void;
+}
+
+/** A server on the map. It can be dragged, and a press opens its menu. */
+export const ServerToken = ({ menu, onRemove, server, ...actions }: ServerTokenProps) => {
+  const { id, isLeader, region, role, showsRole } = server;
+  const [anchor, setAnchor] = useState<HTMLElement | null>(null);
+  const handlers = useTokenDrag({
+    ...actions,
+    onPress: (token) => setAnchor(anchor ? null : token),
+  });
+  return (
+    <span className={styles['seat']}>
+      {showsRole && (
+        <span className={styles['role']} aria-hidden="true">
+          {role}
+        </span>
+      )}
+      <button
+        type="button"
+        className={styles['server']}
+        data-leads={isLeader}
+        aria-label={`${id} in ${formatRegion(region)}${role && `: ${role}`}`}
+        aria-haspopup="menu"
+        aria-expanded={anchor !== null}
+        translate="no"
+        onKeyDown={({ key }) => (key === 'Delete' || key === 'Backspace') && onRemove()}
+        {...handlers}
+      >
+        {id}
+      </button>
+      {anchor && (
+        <Menu groups={menu} anchor={anchor} side="bottom" onClose={() => setAnchor(null)} />
+      )}
+    </span>
+  );
+};

@@ -1,0 +1,61 @@
+import { describeDesign } from '../../../course/design/describe-design.ts';
+import type { DesignReport } from '../../../course/design/judge-design.ts';
+import { OFFERS } from '../../../course/design/offers.ts';
+import { describeRequirement, type Solution } from '../../../course/design/problem.ts';
+import {
+  findOtherSolution,
+  listCaveats,
+  listTradeOffs,
+} from '../../../course/design/trade-offs.ts';
+import type { Draft } from '../../../session/design/workbench.ts';
+import { Button } from '../../../ui/Button.tsx';
+import styles from './Goal.module.css';
+
+interface SolvedProps {
+  readonly draft: Draft;
+  readonly report: DesignReport;
+  readonly onShow: (solution: Solution) => void;
+}
+
+const NO_COST = 'Nothing that these runs show, beyond the cost of its servers.';
+
+/** What a solved problem teaches, what the design gave up, and another way to solve it. */
+export const Solved = ({ draft, onShow, report }: SolvedProps) => {
+  const { design, dropped, problem, source } = draft;
+  const prepared = 'id' in problem ? problem : undefined;
+  const shown = prepared?.solutions.find(
+    (each) => each.dropped === dropped[0] && describeDesign(each.design) === describeDesign(design),
+  );
+  const other = prepared && findOtherSolution(prepared, design);
+  const otherDrop = problem.requirements[other?.dropped ?? -1];
+  const costs = report.isComplete
+    ? listTradeOffs(problem, report.rows)
+    : ['Running the other failures…'];
+  const isOwn = source === 'learner' || source === 'start';
+  return (
+    <section className={styles['card']} aria-label="Solution" data-tone="good">
+      <h2>{`${isOwn ? 'Solved' : 'A solution'} with ${design.servers.length} servers`}</h2>
+      {prepared && <p>{prepared.lesson}</p>}
+      {shown && <p>{shown.text}</p>}
+      <h3>What this design gave up</h3>
+      <ul>
+        {(costs.length > 0 ? costs : [NO_COST]).map((cost) => (
+          <li key={cost}>{cost}</li>
+        ))}
+      </ul>
+      {other && (
+        <>
+          <h3>Another solution: {OFFERS[other.design.protocol].title}</h3>
+          <p>
+            {otherDrop && `It drops “${describeRequirement(otherDrop)}”. `}
+            {other.text}{' '}
+            <Button look="link" onClick={() => onShow(other)}>
+              Show it on the map
+            </Button>
+          </p>
+        </>
+      )}
+      <small>{listCaveats(problem, design).join(' ')}</small>
+    </section>
+  );
+};

@@ -1,0 +1,78 @@
+import type { ReactNode } from 'react';
+import type { WatchedRun } from '../../../session/design/workbench.ts';
+import { nextStepOf } from '../../../session/free-play/next-step.ts';
+import { playTrial } from '../../../session/free-play/play-case.ts';
+import type { Commands } from '../../../session/page/controls.ts';
+import { type SessionState, useSession } from '../../../session/store.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Clock, PlayButton } from '../../run/playback/playback-controls.tsx';
+import { ClusterDialogs } from '../../shell/dialogs/Dialogs.tsx';
+import { PanelBoundary } from '../../shell/errors/PanelBoundary.tsx';
+import { FrameLoop } from '../../shell/playback/FrameLoop.tsx';
+import { Timeline } from '../../shell/playback/TimeBar.tsx';
+import styles from './Design.module.css';
+
+const hasEnded = ({ run }: SessionState): boolean =>
+  run !== null && !['phase', 'outcome'].includes(nextStepOf(run).kind);
+
+/** Returns what the keys do to a watched run. A step beyond its end returns to the design. */
+export const watchingCommands = ({ session }: WatchedRun, onReturn: () => void): Commands => ({
+  toggle: session.toggle,
+  back: session.previousMoment,
+  next: () => (hasEnded(session.store.getState()) ? onReturn() : session.nextMoment()),
+  undo: onReturn,
+});
+
+interface WatchingStepsProps {
+  readonly watched: WatchedRun;
+  readonly onReturn: () => void;
+}
+
+/** Steps through a watched run, or leaves it. */
+export const WatchingSteps = ({ onReturn, watched }: WatchingStepsProps) => {
+  const { protocol, session, trial } = watched;
+  const isOver = useSession(hasEnded);
+  return (
+    <>
+      <Button large tip="Back" shortcut="←" onClick={session.previousMoment}>
+        Back
+      </Button>
+      <Button
+        large
+        className={styles['next'] ?? ''}
+        data-main-action
+        onClick={() => (isOver ? playTrial(session, protocol, trial) : session.nextMoment())}
+      >
+        {isOver ? 'Watch again' : 'Next'}
+      </Button>
+      <Button large look="accent" onClick={onReturn}>
+        Back to my design
+      </Button>
+    </>
+  );
+};
+
+interface WatchedStageProps {
+  readonly stage: ReactNode;
+  /** The buttons that follow the timeline. */
+  readonly children: ReactNode;
+}
+
+/** The ordinary stage and its timeline, for the session in context. */
+export const WatchedStage = ({ children, stage }: WatchedStageProps) => (
+  <>
+    <div className={styles['stage']}>
+      <PanelBoundary name="The stage">{stage}</PanelBoundary>
+    </div>
+    <section className={styles['foot']} aria-label="Time">
+      <PlayButton />
+      <Clock />
+      <div className={styles['timeline']}>
+        <Timeline />
+      </div>
+      {children}
+    </section>
+    <FrameLoop />
+    <ClusterDialogs />
+  </>
+);

@@ -1,0 +1,52 @@
+import { useCallback, useMemo, useState } from 'react';
+import { type BuiltDesign, buildDesign } from '../../../course/design/build-design.ts';
+import type { DesignReport } from '../../../course/design/judge-design.ts';
+import type { DesignProblemApi, DesignRequest } from '../../../course/design/worker.ts';
+import { loadProtocol } from '../../../protocols/index.ts';
+import type { Draft } from '../../../session/design/workbench.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { ScenarioError } from '../../../sim/scenario/errors.ts';
+import { createJob } from '../../../workers/job.ts';
+import { useAsync } from '../../common/use-async.ts';
+import { useKeptJob } from '../../common/use-job.ts';
+
+/** What is known of a draft. Nothing in it ever belongs to an earlier one. */
+export interface Judgement {
+  /** Missing while the protocol loads, and if the design cannot run. */
+  readonly built?: BuiltDesign & { readonly protocol: Protocol };
+  readonly report?: DesignReport | undefined;
+  readonly error?: string | undefined;
+  /** Set if the error may be temporary. */
+  readonly retry?: () => void;
+}
+
+const createJudgingJob = () =>
+  createJob<DesignRequest, DesignReport, DesignReport>((request, { report, startWorker }) =>
+    startWorker<DesignProblemApi>().call('judgeDesign', request, report),
+  );
+
+/** Builds a draft's design, and judges it in a worker. */
+export const useJudgement = ({ design, problem: { requirements, users } }: Draft): Judgement => {
+  const loaded = useAsync(useCallback(() => loadProtocol(design.protocol), [design.protocol]));
+  const protocol = loaded.value;
+  const building = useMemo((): Judgement => {
+    try {
+      return protocol ? { built: { ...buildDesign(protocol, { users }, design), protocol } } : {};
+    } catch (error) {
+      if (error instanceof ScenarioError)
+        return { error: `This design cannot run. ${error.message}` };
+      throw error;
+    }
+  }, [protocol, users, design]);
+  const [job] = useState(createJudgingJob);
+  // A new title needs no new verdicts.
+  const request = { problem: { title: '', users, requirements }, design };
+  const { error, progress, restart, result } = useKeptJob(job, building.built && request);
+  if (loaded.error !== undefined)
+    return {
+      error: 'The protocol could not be loaded. Check your connection and reload the page.',
+    };
+  if (error !== undefined)
+    return { ...building, error: `The design could not be judged. ${error}`, retry: restart };
+  return { ...building, report: result ?? progress };
+};

@@ -1,0 +1,67 @@
+/* The changes that a learner can make to a design. Servers are named by their index. */
+
+import { modesOfDesign, OFFERS } from '../../course/design/offers.ts';
+import { DESIGN_SIZES, type Design, type DesignProtocol } from '../../course/design/problem.ts';
+import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
+
+/** Counts the servers at the end of the order that hold no data: a chain's master, or a controller. */
+export const countManagers = (design: Design): number =>
+  Number(
+    design.protocol === 'chain-replication' ||
+      modesOfDesign(design).some(
+        ({ name, value }) => name === 'failover' && value === 'controller',
+      ),
+  );
+
+/** Adds a replica at the end of the order, so that a master or controller keeps its region. */
+export const addServer = (design: Design, region: WorldRegion): Design => {
+  const { servers } = design;
+  return servers.length >= DESIGN_SIZES.maximum
+    ? design
+    : { ...design, servers: servers.toSpliced(servers.length - countManagers(design), 0, region) };
+};
+
+/** Removes a server, unless the design is at its smallest. */
+export const removeServer = (design: Design, index: number): Design =>
+  design.servers.length <= DESIGN_SIZES.minimum
+    ? design
+    : { ...design, servers: design.servers.toSpliced(index, 1) };
+
+/** Moves a server to a region. The first leader takes its role along. */
+export const moveServer = (
+  design: Design,
+  index: number,
+  region: WorldRegion,
+  isLeader: boolean,
+): Design => ({
+  ...design,
+  servers: design.servers.with(index, region),
+  ...(isLeader && OFFERS[design.protocol].roles === 'leader' && { leader: region }),
+});
+
+/** Moves a server to another place in the order. */
+export const reorderServer = (design: Design, from: number, to: number): Design => ({
+  ...design,
+  servers: design.servers
+    .toSpliced(from, 1)
+    .toSpliced(to, 0, ...design.servers.slice(from, from + 1)),
+});
+
+/** Removes the last replicas, or adds each new one to whichever region in use has the fewest servers. */
+export const resizeDesign = (design: Design, size: number): Design => {
+  const { servers } = design;
+  const countIn = (region: WorldRegion): number => servers.filter((each) => each === region).length;
+  const [emptiest = 'virginia'] = servers.toSorted((a, b) => countIn(a) - countIn(b));
+  const next =
+    size > servers.length
+      ? addServer(design, emptiest)
+      : removeServer(design, servers.length - 1 - countManagers(design));
+  return size === servers.length || next === design ? design : resizeDesign(next, size);
+};
+
+/** Changes the protocol, in its default modes. The servers stay where they are, and the leader's region comes first. */
+export const changeProtocol = (design: Design, protocol: DesignProtocol): Design => {
+  if (protocol === design.protocol) return design;
+  const leader = design.leader ? design.servers.indexOf(design.leader) : 0;
+  return { protocol, modes: {}, servers: reorderServer(design, Math.max(0, leader), 0).servers };
+};

@@ -1,0 +1,48 @@
+/* The changes that a lecturer can make to a problem. Each keeps it valid. */
+
+import { type LinkedProblem, type OwnProblem, problemLimits } from '../../course/design/address.ts';
+import type { Problem, Requirement } from '../../course/design/problem.ts';
+import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
+
+/** Changes a problem. A prepared one loses its hints and solutions, which may no longer be right. */
+export const editProblem = (
+  { requirements, start, title, users }: LinkedProblem['problem'],
+  changes: Partial<OwnProblem>,
+): OwnProblem => ({ title, users, requirements, start, ...changes });
+
+/** Returns the change that gives a problem other users. A requirement that loses all its users applies to those that remain. */
+export const setUsers = (
+  { requirements }: Problem,
+  users: readonly WorldRegion[],
+): Partial<OwnProblem> => ({
+  users,
+  requirements: requirements.map((each) => {
+    if (!('users' in each)) return each;
+    const kept = each.users.filter((user) => users.includes(user));
+    return { ...each, users: kept.length > 0 ? kept : users };
+  }),
+});
+
+const USUAL_LIMIT_MILLIS = 100;
+
+/** Lists the requirements that can be added to a problem, one of each kind. A full problem has none. */
+export const listNewRequirements = ({
+  requirements,
+  users,
+}: Problem): readonly { readonly label: string; readonly requirement: Requirement }[] => {
+  const failures = ['server-destroyed'] as const;
+  const limitMillis = USUAL_LIMIT_MILLIS;
+  if (requirements.length >= problemLimits.requirements) return [];
+  return [
+    {
+      label: 'A time limit',
+      requirement: { kind: 'time', request: 'write', users, limitMillis, failures: [] },
+    },
+    {
+      label: 'Service goes on',
+      requirement: { kind: 'service', requests: ['write', 'read'], users, failures },
+    },
+    { label: 'No saved write is lost', requirement: { kind: 'no-loss', failures } },
+    { label: 'No read misses a saved write', requirement: { kind: 'fresh-reads', failures: [] } },
+  ];
+};

@@ -1,0 +1,119 @@
+import { createStore } from 'zustand';
+import {
+  designAddress,
+  designKey,
+  type LinkedProblem,
+  type OwnProblem,
+} from '../../course/design/address.ts';
+import { type DesignAttempt, formatAttempt, parseAttempt } from '../../course/design/attempt.ts';
+import type { Design, Solution } from '../../course/design/problem.ts';
+import type { Trial } from '../../narration/what-if.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { loadResult, recordAttempt } from '../course/results.ts';
+import { playTrial } from '../free-play/play-case.ts';
+import { createSession, type Session } from '../store.ts';
+import { editProblem } from './edit-problem.ts';
+
+/** A problem and the attempt at it: one step of the undo history. */
+export interface Draft extends DesignAttempt {
+  readonly problem: LinkedProblem['problem'];
+  /** Only the learner's own design, or a start that needs no change, counts as their work. */
+  readonly source: 'start' | 'link' | 'solution' | 'learner';
+}
+
+/** A run on the stage, in place of the map. */
+export interface WatchedRun {
+  readonly session: Session;
+  readonly protocol: Protocol;
+  readonly trial: Trial;
+  /** The index of the requirement that it is about, if any. */
+  readonly requirement?: number | undefined;
+}
+
+interface WorkbenchState {
+  readonly draft: Draft;
+  /** The earlier drafts, the latest last. */
+  readonly past: readonly Draft[];
+  readonly watched: WatchedRun | null;
+}
+
+const startOf = (problem: Draft['problem']): Draft => ({
+  problem,
+  design: problem.start,
+  dropped: [],
+  source: 'start',
+});
+
+/** Stores an attempt as the learner's work, if it is theirs. */
+const record = (draft: Draft, isSolved: boolean): void => {
+  if (draft.source === 'learner' || (draft.source === 'start' && isSolved))
+    recordAttempt(designKey(draft.problem), [formatAttempt(draft)], isSolved);
+};
+
+const resume = ({ attempt, problem }: LinkedProblem): Draft => {
+  const [text] = loadResult(designKey(problem))?.moves ?? [];
+  // A reload finds the learner's own design in the address.
+  if (attempt)
+    return { problem, ...attempt, source: formatAttempt(attempt) === text ? 'learner' : 'link' };
+  const stored = parseAttempt(problem.requirements, text ?? '');
+  return typeof stored === 'string' ? startOf(problem) : { problem, ...stored, source: 'learner' };
+};
+
+/** Creates the state of the design page. It opens with the link's design, or else the learner's last one. */
+export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: string) => void) => {
+  const store = createStore<WorkbenchState>()(() => ({
+    draft: resume(linked),
+    past: [],
+    watched: null,
+  }));
+  const { getState: get, setState: set } = store;
+
+  const show = (draft: Draft, past: readonly Draft[]): void => {
+    set({ draft, past, watched: null });
+    showAddress(designAddress({ problem: draft.problem, attempt: draft }));
+    // The learner may hand in before the verdicts arrive, and marking judges the design again.
+    record(draft, false);
+  };
+
+  const change = (changes: Partial<Draft>): void => {
+    const { draft, past } = get();
+    const next = { ...draft, ...changes };
+    if (!isSameValue({ ...next, source: draft.source }, draft)) show(next, [...past, draft]);
+  };
+
+  return {
+    store,
+    recordSolved: (draft: Draft): void => record(draft, true),
+    setDesign: (design: Design): void => change({ design, source: 'learner' }),
+    setDropped: (dropped: readonly number[]): void => change({ dropped, source: 'learner' }),
+    startAgain: (): void => change(startOf(get().draft.problem)),
+
+    showSolution({ design, dropped }: Solution): void {
+      change({ design, dropped: dropped === undefined ? [] : [dropped], source: 'solution' });
+    },
+
+    /** Makes the problem the user's own, with some changes. Other requirements have other conflicts, so none stays dropped. */
+    editProblem(changes: Partial<OwnProblem>): void {
+      const problem = editProblem(get().draft.problem, changes);
+      change({ problem, source: 'link', ...(changes.requirements && { dropped: [] }) });
+    },
+
+    undo(): void {
+      const { past } = get();
+      const last = past.at(-1);
+      if (last) show(last, past.slice(0, -1));
+    },
+
+    /** Plays a run in a session of its own, so that the page's address and the design stay. */
+    watch(protocol: Protocol, trial: Trial, requirement?: number): void {
+      const session = get().watched?.session ?? createSession();
+      playTrial(session, protocol, trial);
+      set({ watched: { session, protocol, trial, requirement } });
+    },
+
+    stopWatching: (): void => set({ watched: null }),
+  };
+};
+
+export type Workbench = ReturnType<typeof createWorkbench>;
