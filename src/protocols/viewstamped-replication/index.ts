@@ -103,5 +103,6 @@ export const viewstampedReplication: Protocol = defineProtocol({
     narrate,
     whyNot,
     loadFigure: () => import('./teaching/figure.ts'),
+    loadElection: () => import('./teaching/election.ts'),
   },
 });

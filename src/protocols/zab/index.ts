@@ -93,5 +93,6 @@ export const zab: Protocol = defineProtocol({
     whyNot,
     topology,
     loadFigure: () => import('./teaching/figure.ts'),
+    loadElection: () => import('./teaching/election.ts'),
   },
 });

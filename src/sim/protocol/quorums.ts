@@ -28,6 +28,8 @@ export interface QuorumProgress {
   readonly decides?: { readonly slot: number; readonly value: string } | undefined;
   /** Set for a no-op or a finished write-back, which leaves the decision before it on the stage. */
   readonly isBookkeeping?: boolean;
+  /** Set if it decides anything but a client's write, such as a no-op, a read or a configuration. */
+  readonly hasNoWrite?: boolean;
   /** The number of Byzantine servers tolerated. A pair then needs one more than this in both. */
   readonly maxFaulty?: number;
 }

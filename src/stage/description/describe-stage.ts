@@ -11,6 +11,8 @@ import { shownTags } from '../clients/shown-tags.ts';
 import { readInstruments } from '../instruments/readings.ts';
 import { describeQuorums, type QuorumPicture } from '../quorums/quorum-picture.ts';
 import type { StageView } from '../stage-view.ts';
+import { describeVotes } from '../votes/vote-words.ts';
+import { votesOf } from '../votes/votes.ts';
 
 /** The most sentences on one topic. */
 const MOST_SENTENCES = 6;
@@ -164,7 +166,7 @@ const describeWaiting = (
 
 /**
  * Returns the stage's text alternative, one line for each topic: roles, regions, failures, the network, values,
- * replicas, quorums, clients' cards and waiting. Like the drawing, it can hide the conclusions that would answer a question.
+ * replicas, quorums, votes, clients' cards and waiting. Like the drawing, it can hide the conclusions that would answer a question.
  */
 export const describeStage = (
   run: Run,
@@ -174,6 +176,7 @@ export const describeStage = (
 ): readonly string[] => {
   const servers = view.members.servers.map((id) => run.world.node(id));
   const comparison = hidesConclusions ? null : compareForTags(run, servers);
+  const votes = votesOf(run, view);
   return [
     describeRoles(view),
     describeRegions(run, view),
@@ -188,6 +191,7 @@ export const describeStage = (
     ),
     comparison === null ? [] : [summariseReplicas(comparison)],
     describeQuorums(quorums),
+    limited(describeVotes(hidesConclusions ? { ...votes, refusals: [] } : votes), 'votes'),
     describeCards(run, view, hidesConclusions),
     describeWaiting(view, quorums),
   ].flatMap((sentences) => (sentences.length === 0 ? [] : sentences.join(' ')));

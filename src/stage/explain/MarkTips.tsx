@@ -1,5 +1,6 @@
 import { type RefObject, useEffect, useMemo, useState } from 'react';
 import { useOwnSession } from '../../session/store.ts';
+import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
 import { loadTerms } from '../../session/view/load-terms.ts';
 import type { GlossaryTerm } from '../../sim/protocol/glossary.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
@@ -7,6 +8,8 @@ import { provideTips } from '../../ui/provided-tips.ts';
 import { Prose } from '../description/Prose.tsx';
 import { drawnProof } from '../proof.ts';
 import { stageViewOf, useStageView } from '../use-stage.ts';
+import { explainRefusal } from '../votes/refusals.ts';
+import { useRefusal } from '../votes/use-refusal.ts';
 import { type Definitions, indexDefinitions } from './definitions.ts';
 import { explainMark } from './explain-mark.ts';
 import { findMarkElement, readMark } from './find-mark.ts';
@@ -30,6 +33,7 @@ const useDefinitions = (): Definitions => {
 export const MarkTips = ({ svg }: { readonly svg: RefObject<SVGSVGElement | null> }) => {
   const session = useOwnSession();
   const definitions = useDefinitions();
+  const hidesReasons = useIsNearQuestion();
   useEffect(() => {
     const scene = svg.current;
     if (scene === null) return;
@@ -42,7 +46,11 @@ export const MarkTips = ({ svg }: { readonly svg: RefObject<SVGSVGElement | null
       if (isTouch && element.matches('[role="button"], [data-tool], [data-node]')) return null;
       if (element.matches('[data-node]') && element.querySelector('[aria-expanded="true"]'))
         return null;
-      const mark = readMark(element, view, drawnProof(state)?.messages ?? []);
+      const read = readMark(element, view, drawnProof(state)?.messages ?? []);
+      const mark =
+        read?.kind === 'message' && state.run && !hidesReasons
+          ? { ...read, refusal: explainRefusal(state.run, read.message) }
+          : read;
       const text =
         (mark && explainMark(view, definitions, mark)) ?? element.getAttribute('data-tip');
       if (text === null) return null;
@@ -52,13 +60,16 @@ export const MarkTips = ({ svg }: { readonly svg: RefObject<SVGSVGElement | null
           : element.getBoundingClientRect();
       return { element, text, anchor };
     });
-  }, [svg, session, definitions]);
+  }, [svg, session, definitions, hidesReasons]);
   return null;
 };
 
 /** The sentence on a message in flight. */
 export const MessageSentence = ({ message }: { readonly message: MessageInFlight }) => {
   const definitions = useDefinitions();
-  const text = useStageView((view) => explainMark(view, definitions, { kind: 'message', message }));
+  const refusal = useRefusal(message);
+  const text = useStageView((view) =>
+    explainMark(view, definitions, { kind: 'message', message, refusal }),
+  );
   return <Prose text={text ?? ''} />;
 };

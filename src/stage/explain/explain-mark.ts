@@ -29,7 +29,11 @@ export type Mark =
       readonly members: readonly NodeId[];
       readonly state: 'example' | 'gathering' | 'complete' | 'earlier';
     }
-  | { readonly kind: 'message'; readonly message: MessageInFlight }
+  | {
+      readonly kind: 'message';
+      readonly message: MessageInFlight;
+      readonly refusal?: string | null;
+    }
   | { readonly kind: 'loss'; readonly loss: Loss };
 
 const QUORUM_STATES = {
@@ -121,6 +125,7 @@ export const explainMark = (
         : withMeaning(`${shape}, ${QUORUM_STATES[mark.state]}`, define(definitions, 'quorum'));
     }
     case 'message':
+      if (mark.refusal) return `${nameOf(mark.message)}: ${mark.refusal}`;
       return withMeaning(
         nameOf(mark.message),
         defineMessage(definitions, protocol.describeMessage(mark.message.message).label) ??

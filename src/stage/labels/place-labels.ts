@@ -98,3 +98,26 @@ export const placeLabels = <Request extends LabelRequest>(
   }
   return placed;
 };
+
+/**
+ * Places labels, and tries again if one has no room: in the `tightObstacles`, which leave the room that nodes
+ * reserve but do not fill, and then with each refusal's reason alone.
+ */
+export const fitLabels = <Request extends LabelRequest & { readonly reason?: string | undefined }>(
+  requests: readonly Request[],
+  obstacles: readonly Box[],
+  tightObstacles: readonly Box[] | null,
+  stage: Size,
+): { readonly requests: readonly Request[]; readonly centres: ReadonlyMap<Request, Point> } => {
+  const roomy = placeLabels(requests, obstacles, stage);
+  if (tightObstacles === null || roomy.size === new Set(requests.map(({ text }) => text)).size)
+    return { requests, centres: roomy };
+  const centres = placeLabels(requests, tightObstacles, stage);
+  const placed = [...centres.keys()].map(({ text }) => text);
+  if (requests.every(({ reason, text }) => !reason || placed.includes(text)))
+    return { requests, centres };
+  const brief = requests
+    .map((request) => ({ ...request, text: request.reason ?? request.text }))
+    .sort((one, other) => Number(!one.reason) - Number(!other.reason));
+  return { requests: brief, centres: placeLabels(brief, tightObstacles, stage) };
+};

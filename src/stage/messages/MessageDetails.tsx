@@ -18,6 +18,7 @@ import { crossesCut, type MessageInFlight, messageIdOf } from '../../sim/run/rec
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Prose } from '../description/Prose.tsx';
+import { useRefusal } from '../votes/use-refusal.ts';
 import styles from './MessageCard.module.css';
 
 interface Action {
@@ -91,6 +92,7 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
   const scenario = useSession((state) => state.run?.scenario);
   const isAsking = useIsAsking();
   const listing = useListing(protocol);
+  const refusal = useRefusal(message);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the run changes in place, with every action and question
   const explanation = useMemo(
     () => run && listing && explainMessage(run, listing, message),
@@ -109,6 +111,11 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a part that scrolls must be reachable by keyboard */}
       <div className={styles['body']} tabIndex={0}>
+        {refusal && (
+          <p data-refusal>
+            <Prose text={refusal} />
+          </p>
+        )}
         <Fields fields={fields.filter(({ isFolded }) => !isFolded)} />
         {folded.length > 0 && (
           <details className={styles['folded']}>

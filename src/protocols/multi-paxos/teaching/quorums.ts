@@ -2,6 +2,7 @@ import {
   type Count,
   countAmong,
   defineQuorums,
+  isRead,
   type QuorumProgress,
 } from '../../../kit/internal.ts';
 import { multiPaxosNode } from '../algorithm/multi-paxos.ts';
@@ -28,6 +29,7 @@ const accepting = (
   counts,
   epoch: ballot,
   isBookkeeping: command === null,
+  hasNoWrite: command === null || 'members' in command || isRead(command.operation.kind),
 });
 
 const chosen = (data: Votes & Omit<Pvalue, 'ballot'>, { ballot }: Server): QuorumProgress =>

@@ -1,6 +1,7 @@
 import {
   countAmong,
   defineQuorums,
+  isRead,
   type NodeId,
   type QuorumProgress,
 } from '../../../kit/internal.ts';
@@ -16,6 +17,7 @@ const about = (words: string, { number, request }: Slot) => ({
   noun: 'replicas',
   copy: requestText(request),
   isBookkeeping: request === null,
+  hasNoWrite: request === null || isRead(request.operation.kind),
 });
 
 /** The primary sends no PREPARE: its PRE-PREPARE is its part of the certificate. */

@@ -99,25 +99,23 @@ export const acceptsLog = (node: Node, { lastEpoch, lastIndex }: LogEnd): boolea
   return isUpToDate || !node.ruleEnabled('primary-backup/most-complete-backup');
 };
 
+/** Returns the last entries that a voter compares, for its note. */
+export const logEndsOf = (
+  { state: { log } }: Node,
+  from: NodeId,
+  { lastEpoch, lastIndex }: LogEnd,
+) => ({ from, lastEpoch, lastIndex, ownEpoch: log.epochAt(log.length), ownIndex: log.length });
+
 /** Votes for an up-to-date candidate. A higher epoch is adopted even if the vote is refused. */
 export const castVote = (node: Node, { from, message }: EventOf<PrimaryBackup, 'stand'>): void => {
   const { state } = node;
-  const { epoch, lastEpoch, lastIndex } = message;
-  const ownIndex = state.log.length;
-  const ownEpoch = state.log.epochAt(ownIndex);
+  const { epoch } = message;
   const isHigher = epoch > state.epoch;
   const granted = isHigher && acceptsLog(node, message);
   if (isHigher) enterEpoch(state, epoch);
   node.send(from, { type: 'vote', epoch: state.epoch, granted });
   if (granted) resetFailureTimeout(node);
-  if (isHigher)
-    note(node, granted ? 'grant-vote' : 'refuse-vote', {
-      from,
-      lastEpoch,
-      lastIndex,
-      ownEpoch,
-      ownIndex,
-    });
+  if (isHigher) note(node, granted ? 'grant-vote' : 'refuse-vote', logEndsOf(node, from, message));
   else note(node, 'refuse-old-epoch', { from, epoch, newer: state.epoch });
 };
 

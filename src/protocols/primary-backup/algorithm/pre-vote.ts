@@ -1,6 +1,6 @@
 import type { EventOf } from '../../../kit/internal.ts';
 import { note } from '../teaching/notes.ts';
-import { acceptsLog, enterEpoch } from './failover.ts';
+import { acceptsLog, enterEpoch, logEndsOf } from './failover.ts';
 import type { Node, PrimaryBackup, View } from './state.ts';
 
 /* A trial election, like MongoDB's dry run and the Sentinels' agreement that a primary is down. */
@@ -32,7 +32,7 @@ export const answerPreVote = (
   const granted = !hasPrimary && acceptsLog(node, message);
   node.send(from, { type: 'preVoteReply', epoch, granted });
   if (granted) note(node, 'grant-pre-vote');
-  else note(node, 'refuse-pre-vote', { from, hasPrimary });
+  else note(node, 'refuse-pre-vote', { ...logEndsOf(node, from, message), hasPrimary });
 };
 
 /** Whether a reply grants a pre-vote that the server still awaits. */

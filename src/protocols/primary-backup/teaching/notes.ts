@@ -34,7 +34,7 @@ interface Votes extends InEpoch {
   readonly majority: number;
   readonly total: number;
 }
-interface LogEnds extends From {
+export interface LogEnds extends From {
   readonly lastEpoch: number;
   readonly lastIndex: number;
   readonly ownEpoch: number;
@@ -209,7 +209,7 @@ export const note = defineNotes({
   'grant-pre-vote': {},
   'refuse-pre-vote': {
     section: replicaSetSection,
-    text: ({ from, hasPrimary }: From & { readonly hasPrimary: boolean }) =>
+    text: ({ from, hasPrimary }: LogEnds & { readonly hasPrimary: boolean }) =>
       `refuses a pre-vote to ${from}, ${hasPrimary ? 'because the primary was recently active' : 'whose log is less up to date'}`,
   },
   'lose-quorum': {

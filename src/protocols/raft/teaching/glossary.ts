@@ -39,7 +39,7 @@ export const glossary: Glossary = {
       term: 'Split vote',
       definition:
         'An election in which no candidate wins a majority. The term ends without a leader.',
-      example: { story: 'split-vote', atMillis: 117 },
+      example: { story: 'split-vote', atMillis: 135 },
     },
     {
       term: 'RequestVote',

@@ -2,6 +2,7 @@ import {
   type Count,
   countAmong,
   defineQuorums,
+  isRead,
   type NodeId,
   type QuorumProgress,
 } from '../../../kit/internal.ts';
@@ -43,6 +44,7 @@ const committed = (
   subject: opNumber,
   decides: { slot: opNumber, value: formatEntry(entry) },
   copy: formatEntry(update),
+  hasNoWrite: 'members' in update || isRead(update.operation.kind),
 });
 
 /** The f + 1 logs of a view change include one from each f + 1 that prepared an operation (§4.2). */

@@ -35,7 +35,8 @@ export const quorumPairing = defineQuorums<Server, typeof note>(zabNode.read, {
   pending: (server) => {
     const { delivered, phase, self, vote } = server;
     const meter = pendingQuorum(server);
-    if (meter === null) return [];
+    // Every looking server counts the votes for its choice, but only the candidate's own count elects it.
+    if (meter === null || (phase === 'election' && vote.leader !== self.id)) return [];
     if (phase === 'broadcast')
       return [
         {

@@ -1,0 +1,30 @@
+import type { Quorum } from '../../narration/index.ts';
+import { cssColour, epochColour } from '../../ui/epoch.ts';
+import type { StageView } from '../stage-view.ts';
+
+export const ACCENT = cssColour('accent');
+/** The groups of colours whose pale tints merge: the blues, teal and green, and green and olive. */
+const LOOK_ALIKES = [
+  [ACCENT, epochColour(4), epochColour(7)],
+  [epochColour(7), epochColour(1)],
+  [epochColour(1), epochColour(6)],
+];
+const SPARE_COLOURS = [ACCENT, ...[5, 1, 2, 3].map(epochColour)];
+
+const looksAlike = (one: string, other: string): boolean =>
+  one === other || LOOK_ALIKES.some((group) => group.includes(one) && group.includes(other));
+
+/** Returns the colour of a quorum's write or epoch, unless it has neither or that is too like one of `taken`. */
+export const colourOf = (
+  { copy, epoch }: Quorum,
+  { palette, summary }: StageView,
+  ...taken: readonly string[]
+): string => {
+  const ofCopy = copy ? summary.colours.get(copy) : undefined;
+  const own = ofCopy ?? (epoch === undefined ? 'accent' : { epoch });
+  return (
+    [cssColour(own, palette), ...SPARE_COLOURS].find((each) =>
+      taken.every((other) => !looksAlike(each, other)),
+    ) ?? ACCENT
+  );
+};

@@ -1,0 +1,49 @@
+import { decisionOf } from '../../narration/index.ts';
+import type { StageView } from '../stage-view.ts';
+import type { Candidate } from '../votes/votes.ts';
+import type { ChosenQuorum, Focus } from './choose-quorums.ts';
+
+/** Returns whether two servers are on the same side of any partition. */
+const areTogether = ({ outlooks }: StageView, one: string, other: string): boolean =>
+  outlooks.some(({ part }) => part.servers.includes(one) && part.servers.includes(other));
+
+/** Adds every candidate's quorum to the chosen ones, each in its candidate's colour. */
+export const withCandidates = (
+  chosen: readonly ChosenQuorum[],
+  candidates: readonly Candidate[],
+  view: StageView,
+  { named = [], selected }: Focus,
+): readonly ChosenQuorum[] => {
+  if (candidates.length === 0) return chosen;
+  const ownOf = ({ quorum }: ChosenQuorum): Candidate | undefined =>
+    candidates.find((each) => each.quorum.node === quorum.node);
+  /** Backups and learners count the same messages as the candidate. */
+  const isRecount = (each: ChosenQuorum, { quorum }: Candidate): boolean =>
+    ownOf(each) === undefined &&
+    decisionOf(each.quorum) === decisionOf(quorum) &&
+    areTogether(view, each.quorum.node, quorum.node);
+  const main = chosen.map((each): ChosenQuorum => {
+    const { node, status } = each.quorum;
+    if (status !== 'gathering') return each;
+    const isAttended = node === selected || node === named[0];
+    const own =
+      ownOf(each) ?? candidates.find((candidate) => !isAttended && isRecount(each, candidate));
+    return own ? { ...each, quorum: own.quorum, colour: own.colour } : each;
+  });
+  const rivals = candidates.filter((candidate) =>
+    main.every((each) => each.quorum.node !== candidate.quorum.node && !isRecount(each, candidate)),
+  );
+  // Under several growing shapes, an earlier one could not be matched with its partner.
+  const isContested = ({ quorum: { node, status } }: ChosenQuorum): boolean =>
+    status === 'gathering' && rivals.some(({ quorum }) => areTogether(view, node, quorum.node));
+  const all = [
+    ...main.map((each) => (isContested(each) ? { ...each, earlier: undefined } : each)),
+    ...rivals.map(({ colour, quorum }) => ({ quorum, colour, earlier: undefined, isRival: true })),
+  ];
+  // Two counts keep their places on the line, whichever of them is ahead.
+  const rankOf = ({ colour }: ChosenQuorum): number =>
+    candidates.findIndex((candidate) => candidate.colour === colour);
+  return all.length === 2 && all.every((each) => each.colour && !each.earlier)
+    ? all.sort((one, other) => rankOf(one) - rankOf(other))
+    : all;
+};

@@ -1,0 +1,64 @@
+import { memo } from 'react';
+import { useSession } from '../../session/store.ts';
+import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { chipOutline } from '../chips/Chip.tsx';
+import { TRAY_HEIGHT } from '../chips/chip-geometry.ts';
+import { rowTopOf } from '../layout/docks.ts';
+import type { StageLayout } from '../layout/layout.ts';
+import { placedVotesOf, type TextLine } from './place-votes.ts';
+import styles from './VoteMarks.module.css';
+
+interface VoteMarksProps {
+  readonly id: NodeId;
+  readonly layout: StageLayout;
+}
+
+const Line = ({ isCondensed, text, width, x, y }: TextLine) => (
+  <text x={x} y={y} textLength={isCondensed ? width : undefined} lengthAdjust="spacingAndGlyphs">
+    {text}
+  </text>
+);
+
+/** A server's count or vote, which takes the place of its role, and the last entry that a refusal compared. */
+export const VoteMarks = memo(({ id, layout }: VoteMarksProps) => {
+  const hidesReasons = useIsNearQuestion();
+  const { entry, label } =
+    useSession((state) => placedVotesOf(state, layout, hidesReasons).marks.get(id)) ?? {};
+  return (
+    <>
+      {label && (
+        <g
+          className={styles['vote']}
+          color={label.colour}
+          data-vote={label.kind}
+          data-tip={label.tip}
+        >
+          {label.lines.map((line) => (
+            <Line key={line.y} {...line} />
+          ))}
+          {label.region && (
+            <g className={styles['region']}>
+              <Line {...label.region} />
+            </g>
+          )}
+        </g>
+      )}
+      {entry && (
+        <g
+          className={styles['compared']}
+          data-compared={entry.isOlder ? 'older' : 'newer'}
+          data-tip={entry.tip}
+        >
+          {entry.chip && (
+            <rect
+              transform={`translate(${entry.chip.x} ${rowTopOf(layout, id) + TRAY_HEIGHT / 2})`}
+              {...chipOutline(entry.chip.width, 2.5)}
+            />
+          )}
+          {entry.note && <Line {...entry.note} />}
+        </g>
+      )}
+    </>
+  );
+});

@@ -1,0 +1,98 @@
+import { formatCount } from '../../kit/presentation/words.ts';
+import { formatNames } from '../../session/text/replica-summary.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { LogEnd } from '../../sim/protocol/election.ts';
+import { cssColour } from '../../ui/epoch.ts';
+import { briefCount, membersOf } from '../quorums/quorum-text.ts';
+import type { LogRefusal, Votes } from './votes.ts';
+
+/** A server's part in an election, which the stage writes in place of its role. */
+export interface VoteWords {
+  readonly kind: 'count' | 'support' | 'refusal';
+  /** The ways to write it, best first. Each has one or two lines. */
+  readonly wordings: readonly (readonly string[])[];
+  readonly colour: string | undefined;
+  readonly tip: string;
+}
+
+/** The last entry of a log that a refusal compared. */
+export interface ComparedEntry {
+  readonly index: number;
+  /** The part of it that decided: `last: term 2`. */
+  readonly text: string;
+  readonly isOlder: boolean;
+  readonly tip: string;
+}
+
+const explainLogRefusal = ({ because, candidate, voter }: LogRefusal): string =>
+  `${voter} refused ${candidate} because ${because}.`;
+
+/** Returns a server's count, or else whom it supports, or else whom it has refused for an older log. */
+export const voteWordsOf = (
+  { candidates, refusals, supports }: Votes,
+  id: NodeId,
+): VoteWords | null => {
+  const own = candidates.find(({ quorum }) => quorum.node === id);
+  if (own) {
+    const { colour, noun, quorum, role } = own;
+    const members = membersOf(quorum);
+    const count = formatCount(members.length, noun);
+    const from = members.length > 0 ? `, from ${formatNames(members)}` : '';
+    return {
+      kind: 'count',
+      wordings: [[`${role}: ${count}`], [role, count], [count]],
+      colour,
+      tip: `${id} has counted ${count}${from}: ${briefCount({ ...quorum, lines: [] })}.`,
+    };
+  }
+  const support = supports.find(({ voter }) => voter === id);
+  if (support) {
+    const { candidate, colour, text } = support;
+    const tip = `${id} supports ${candidate} and does not know the result yet.`;
+    return { kind: 'support', wordings: [[text], [`For ${candidate}`]], colour, tip };
+  }
+  const refusal = refusals.findLast(({ voter }) => voter === id);
+  if (refusal === undefined) return null;
+  return {
+    kind: 'refusal',
+    wordings: [[`Refused ${refusal.candidate}`], [`Not ${refusal.candidate}`]],
+    colour: cssColour('bad'),
+    tip: explainLogRefusal(refusal),
+  };
+};
+
+/** Returns a server's last entry, if a refusal has compared it. Epochs decide, and indices only between equal epochs. */
+export const comparedEntryOf = (
+  { refusals }: Votes,
+  id: NodeId,
+  epochWord: string,
+): ComparedEntry | null => {
+  const refusal =
+    refusals.findLast(({ candidate }) => candidate === id) ??
+    refusals.findLast(({ voter }) => voter === id);
+  if (refusal === undefined) return null;
+  const { candidate, candidateEnd, voterEnd } = refusal;
+  const format = ({ epoch, index }: LogEnd): string => {
+    if (index === 0) return 'empty log';
+    return `last: ${candidateEnd.epoch === voterEnd.epoch ? `index ${index}` : `${epochWord} ${epoch}`}`;
+  };
+  const isOlder = candidate === id;
+  const end = isOlder ? candidateEnd : voterEnd;
+  return { index: end.index, text: format(end), isOlder, tip: explainLogRefusal(refusal) };
+};
+
+/** Describes the voters for screen readers. The candidates' counts are described with their quorums. */
+export const describeVotes = ({ refusals, supports }: Votes): readonly string[] => {
+  const list = <Item>(
+    items: readonly (Item & { readonly voter: NodeId })[],
+    wordsOf: (item: Item) => string,
+  ): readonly string[] =>
+    [...new Set(items.map(wordsOf))].map((words) => {
+      const voters = items.flatMap((item) => (wordsOf(item) === words ? item.voter : []));
+      return `${words}: ${formatNames(voters)}.`;
+    });
+  return [
+    ...list(supports, ({ text }) => text),
+    ...list(refusals, ({ candidate }) => `Refused ${candidate} for its older log`),
+  ];
+};

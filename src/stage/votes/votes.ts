@@ -1,0 +1,111 @@
+import { pendingTallies, type Quorum } from '../../narration/index.ts';
+import { isChanged } from '../../sim/changes/changes.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Candidacy, Election, LogEnd } from '../../sim/protocol/election.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { reuseIfEqual } from '../appearance.ts';
+import { colourOf } from '../quorums/quorum-colour.ts';
+import type { StageView } from '../stage-view.ts';
+import { loadedElection } from './load-election.ts';
+import { standingAnswers } from './vote-log.ts';
+
+/** A server that is gathering support, with its own count. */
+export interface Candidate extends Candidacy {
+  readonly quorum: Quorum;
+  /** The colour of its shape and of its voters' words, which differs from its rivals'. */
+  readonly colour: string;
+}
+
+/** A voter's support for another server. */
+export interface Support {
+  readonly voter: NodeId;
+  readonly candidate: NodeId;
+  /** `Voted for n2`. */
+  readonly text: string;
+  /** The candidate's colour, while it is gathering in the voter's epoch. */
+  readonly colour: string | undefined;
+}
+
+/** A refusal of a server that is still a candidate, with the two last entries that were compared. */
+export interface LogRefusal {
+  readonly voter: NodeId;
+  readonly candidate: NodeId;
+  readonly because: string;
+  readonly voterEnd: LogEnd;
+  readonly candidateEnd: LogEnd;
+}
+
+/** The open elections at one moment. */
+export interface Votes {
+  readonly candidates: readonly Candidate[];
+  readonly supports: readonly Support[];
+  readonly refusals: readonly LogRefusal[];
+}
+
+export const NO_VOTES: Votes = { candidates: [], supports: [], refusals: [] };
+
+type Server = StageView['summary']['servers'][number];
+
+/** Colours are given from the last server down, since that is the candidate to outlast the others in Zab. */
+const candidatesOf = (
+  view: StageView,
+  election: Election,
+  servers: readonly Server[],
+): readonly Candidate[] => {
+  const candidates: Candidate[] = [];
+  for (const { id, state } of servers.toReversed()) {
+    const candidacy = election.candidacy(state);
+    const [tally] = candidacy ? pendingTallies(view.protocol, state) : [];
+    if (candidacy === null || tally === undefined) continue;
+    const quorum = { ...tally, node: id, status: 'gathering' } as const;
+    const colour = colourOf(quorum, view, ...candidates.map((rival) => rival.colour));
+    candidates.unshift({ ...candidacy, quorum, colour });
+  }
+  return candidates;
+};
+
+const readVotes = (run: Run, view: StageView, election: Election): Votes => {
+  const answers = standingAnswers(run, election);
+  // A Byzantine server's state need not be what it has told the others.
+  const servers = view.summary.servers.flatMap((server) =>
+    server.status === 'down' || view.nodes.get(server.id)?.traitor
+      ? []
+      : { ...server, state: run.world.node(server.id).state },
+  );
+  const candidates = candidatesOf(view, election, servers);
+  const candidateAt = (id: NodeId) => candidates.find(({ quorum }) => quorum.node === id);
+  const epochOf = (id: NodeId) => view.nodes.get(id)?.epoch;
+  const supports = servers.flatMap(({ id, state }) => {
+    const voted = answers.find(({ refusal, voter }) => voter === id && refusal === null);
+    const candidate = candidateAt(id) ? null : election.supported(state, voted?.candidate ?? null);
+    if (candidate === null) return [];
+    const colour = epochOf(id) === epochOf(candidate) ? candidateAt(candidate)?.colour : undefined;
+    return { voter: id, candidate, text: `${election.supportWords} ${candidate}`, colour };
+  });
+  const refusals = (isChanged(run.scenario) ? [] : answers).flatMap(
+    ({ candidate, refusal, voter }) =>
+      refusal?.compared && candidateAt(candidate) && servers.some(({ id }) => id === voter)
+        ? {
+            voter,
+            candidate,
+            because: refusal.because,
+            voterEnd: refusal.compared.own,
+            candidateEnd: refusal.compared.candidate,
+          }
+        : [],
+  );
+  return candidates.length + supports.length === 0 ? NO_VOTES : { candidates, supports, refusals };
+};
+
+const cache = new WeakMap<Run, { readonly view: StageView; readonly votes: Votes }>();
+
+/** Returns the open elections at the moment shown. The result keeps its identity while they do not change. */
+export const votesOf = (run: Run, view: StageView): Votes => {
+  const election = loadedElection(run.protocol);
+  if (election === undefined) return NO_VOTES;
+  const last = cache.get(run);
+  if (last?.view === view) return last.votes;
+  const votes = reuseIfEqual(last?.votes, readVotes(run, view, election));
+  cache.set(run, { view, votes });
+  return votes;
+};
