@@ -51,3 +51,18 @@ test('the running machine shows a selected server’s last step, and an observer
   await page.getByRole('menuitem', { name: 'Log entry' }).click();
   await expect(page.getByText('This chart only observes')).toBeVisible();
 });
+
+test('a chart that is too tall scrolls to the selected server', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openLink(page, '#/paxos/one-proposer?t=0.14&tab=states&chart=1');
+  for (const [id, state] of [
+    ['n2', 'undecided.listening'],
+    ['n6', 'decided'],
+  ] as const) {
+    await nodeOf(page, id).dispatchEvent('click');
+    await expect(page.getByRole('group', { name: `Last step of ${id}` })).toBeVisible();
+    await expect(page.locator(`[data-token=${id}][data-in="${state}"]`)).toBeInViewport({
+      ratio: 0.99,
+    });
+  }
+});

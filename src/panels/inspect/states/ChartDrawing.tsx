@@ -11,10 +11,11 @@ import {
   type PlacedState,
   seatsCorner,
 } from './chart-layout.ts';
-import { lastEdge, tokensIn } from './chart-view.ts';
+import { lastPath, latestToken, tokensIn } from './chart-view.ts';
 import styles from './States.module.css';
 import { seatAt } from './seats.ts';
 import { TokenMark } from './TokenMark.tsx';
+import { type Size, useInView } from './use-in-view.ts';
 
 interface StateBoxProps {
   readonly state: PlacedState;
@@ -125,6 +126,8 @@ interface ChartDrawingProps {
   readonly title: string;
   readonly layout: ChartLayout;
   readonly scale: number;
+  /** The size of the parent, which scrolls if the chart is larger. */
+  readonly space: Size;
   readonly servers: readonly NodeId[];
   readonly tokens: readonly Token[];
   readonly colourOf: (node: NodeId) => string;
@@ -137,6 +140,7 @@ export const ChartDrawing = ({
   title,
   layout,
   scale,
+  space,
   servers,
   tokens,
   colourOf,
@@ -145,7 +149,7 @@ export const ChartDrawing = ({
   const isScrubbing = useSession(({ mode }) => mode === 'scrubbing');
   const isAnimated = !useReducedMotion() && !isScrubbing;
   const { edges, height, seats, states, width } = layout;
-  const last = lastEdge(edges, tokens);
+  const last = lastPath(edges, tokens);
   const seatIndices = tokens.map(({ node }) => servers.indexOf(node));
   const marks = tokens.flatMap((token) =>
     states
@@ -158,8 +162,12 @@ export const ChartDrawing = ({
         colour: colourOf(token.node),
       })),
   );
+  const selected = useSession(({ selection }) => selection?.kind === 'node' && selection.id);
+  const followed = tokens.find(({ node }) => node === selected) ?? latestToken(tokens);
+  const svg = useInView(marks.find(({ token }) => token === followed)?.seat, scale, space);
   return (
     <svg
+      ref={svg}
       role="group"
       aria-label={`State chart: ${title}`}
       width={Math.floor(width * scale)}
@@ -182,7 +190,7 @@ export const ChartDrawing = ({
         <Transition
           key={`${edge.from} ${edge.to}`}
           edge={edge}
-          isLast={edge === last}
+          isLast={last.includes(edge)}
           onOpen={openerOf(edge)}
         />
       ))}

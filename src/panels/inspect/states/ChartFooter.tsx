@@ -1,7 +1,7 @@
 import { Fragment, useMemo } from 'react';
 import type { Listing } from '../../../kit/algorithm/listing.ts';
 import type { Chart, RunningChart } from '../../../kit/statechart/load-charts.ts';
-import { useSession } from '../../../session/store.ts';
+import { useOwnSession, useSession } from '../../../session/store.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -48,12 +48,28 @@ const Step = ({
 };
 
 /** Says whether a chart runs or only observes. Under one that runs, it shows the selected server's last step. */
-export const ChartFooter = ({ run, chart, listing }: ChartFooterProps) => {
+export const ChartFooter = ({
+  run,
+  chart,
+  charts,
+  listing,
+}: ChartFooterProps & { readonly charts: readonly Chart[] }) => {
+  const { store } = useOwnSession();
+  const running = charts.findIndex((each) => !('read' in each));
   const server = useSession(({ selection }) =>
     selection?.kind === 'node' && isServerId(selection.id) ? selection.id : null,
   );
   if ('read' in chart)
-    return <p className={styles['footer']}>This chart only observes: no server runs it.</p>;
+    return (
+      <p className={styles['footer']}>
+        This chart only observes: no server runs it.{' '}
+        {running >= 0 && (
+          <Button look="link" onClick={() => store.setState({ chart: `${running}` })}>
+            Show Server
+          </Button>
+        )}
+      </p>
+    );
   if (server === null)
     return (
       <p className={styles['footer']}>

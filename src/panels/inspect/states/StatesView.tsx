@@ -32,6 +32,7 @@ import {
   instanceId,
   instancesAt,
   lastEdge,
+  strandedStates,
   tokensOf,
 } from './chart-view.ts';
 import { lineOfEdge } from './edge-line.ts';
@@ -77,6 +78,7 @@ const Lines = ({ label, lines }: { readonly label: string; readonly lines: reado
 
 const InstanceView = ({
   run,
+  charts,
   hasAlgorithm,
   instance,
   children,
@@ -99,9 +101,11 @@ const InstanceView = ({
   const graph = useMemo(() => withLabels(declared, JSON.parse(labels)), [declared, labels]);
   const states = describeStates(graph, tokens);
   const hidden = JSON.stringify(hiddenEdges(graph, tokens));
+  const stranded = JSON.stringify(strandedStates(graph, JSON.parse(hidden), tokens));
   const layouts = useMemo(
-    () => layoutChart(withoutEdges(graph, JSON.parse(hidden)), servers.length),
-    [graph, hidden, servers.length],
+    () =>
+      layoutChart(withoutEdges(graph, JSON.parse(hidden), JSON.parse(stranded)), servers.length),
+    [graph, hidden, stranded, servers.length],
   );
   const fitted =
     size && !isText
@@ -147,11 +151,12 @@ const InstanceView = ({
           <Lines label="Servers by state" lines={states} />
           <Lines label="Transitions" lines={graph.edges.map(edgeText)} />
         </div>
-        {fitted && (
+        {fitted && size && (
           <ChartDrawing
             key={title}
             {...fitted}
             title={title}
+            space={size}
             servers={servers}
             tokens={tokens}
             colourOf={(node) => tokenColour(run, node)}
@@ -159,7 +164,7 @@ const InstanceView = ({
           />
         )}
       </div>
-      <ChartFooter run={run} chart={chart} listing={listing} />
+      <ChartFooter run={run} chart={chart} charts={charts} listing={listing} />
     </section>
   );
 };

@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from 'react';
 import type { Point } from '../../../figures/shapes.ts';
 import type { Token } from '../../../narration/index.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
-import { edgeBetween, stateText } from './chart-graph.ts';
+import { pathBetween, stateText } from './chart-graph.ts';
 import type { ChartLayout } from './chart-layout.ts';
 import { tokenText } from './chart-view.ts';
 import styles from './States.module.css';
@@ -25,16 +25,18 @@ const keyframesAlong = (points: readonly Point[]): Keyframe[] => {
   }));
 };
 
-/** Returns the curve between two states, backwards if the run was rewound, or nothing if no single transition joins them. */
+/** Returns the curve between two states, backwards if the run was rewound, or nothing if no step joins them. */
 const curveBetween = (
   { edges }: ChartLayout,
   from: string,
   to: string,
   isRewound: boolean,
 ): readonly Point[] =>
-  (isRewound
-    ? edgeBetween(edges, to, from)?.points.toReversed()
-    : edgeBetween(edges, from, to)?.points) ?? [];
+  isRewound
+    ? pathBetween(edges, to, from)
+        .flatMap(({ points }) => points)
+        .toReversed()
+    : pathBetween(edges, from, to).flatMap(({ points }) => points);
 
 interface TokenMarkProps {
   readonly token: Token;

@@ -148,11 +148,19 @@ export const chartGraph = (machine: AnyStateMachine): ChartGraph => {
   return { root: hasAny ? { ...root, children: [...root.children, ANY_STATE] } : root, edges };
 };
 
-/** Removes the edges at these indices, and "any state" if it then has none. */
-export const withoutEdges = (graph: ChartGraph, indices: readonly number[]): ChartGraph => {
+/** Removes the edges at these indices, and each outer state that thereby loses its last edge and is not `occupied`. */
+export const withoutEdges = (
+  graph: ChartGraph,
+  indices: readonly number[],
+  occupied: readonly string[] = [],
+): ChartGraph => {
   const edges = graph.edges.filter((_, index) => !indices.includes(index));
-  const hasAny = edges.some(({ from }) => from === ANY_STATE.id);
-  const children = graph.root.children.filter((state) => hasAny || state !== ANY_STATE);
+  const endsOf = (some: readonly ChartEdge[]) => some.flatMap(({ from, to }) => [from, to]);
+  const [before, kept] = [endsOf(graph.edges), [...endsOf(edges), ...occupied]];
+  const children = graph.root.children.filter(
+    ({ id, isInitial }) =>
+      isInitial || !before.includes(id) || kept.some((each) => isWithin(each, id)),
+  );
   return { edges, root: { ...graph.root, children } };
 };
 
@@ -195,6 +203,23 @@ export const edgeBetween = <Edge extends ChartEdge>(
     (edge) =>
       from !== to && edge.from !== edge.to && isWithin(from, edge.from) && isWithin(to, edge.to),
   ) ?? edges.find((edge) => from !== to && edge.from === ANY_STATE.id && isWithin(to, edge.to));
+
+/** Returns the edge between two innermost states, if it takes the `note`, or else the two by way of a state that a step passes through. */
+export const pathBetween = <Edge extends ChartEdge>(
+  edges: readonly Edge[],
+  from: string,
+  to: string,
+  note = '',
+): readonly Edge[] => {
+  const direct = edgeBetween(edges, from, to);
+  if (direct && (note === '' || direct.events.includes(note))) return [direct];
+  const usual = edges.filter(({ isRare }) => !isRare && from !== to);
+  const paths = usual.flatMap((first) => {
+    const second = first.from === from && edgeBetween(usual, first.to, to);
+    return second && second.from === first.to ? [[first, second]] : [];
+  });
+  return paths[0] ?? (direct ? [direct] : []);
+};
 
 /** Names a state with those that enclose it: `prepared, blocked`. */
 export const stateText = (id: string): string =>

@@ -220,10 +220,19 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
       ...middle,
       ...passRank(boxes, to, middle.at(-1) ?? label, direction).toReversed(),
     ];
+    const enter = (id: string, index: number, outside: Point): readonly Point[] => {
+      const { edges = [], states = [] } = placed[index] ?? {};
+      return enterTo(
+        id,
+        states,
+        outside,
+        edges.flatMap((inner) => inner.label ?? []),
+      );
+    };
     const route = [
-      ...enterTo(edge.from, placed[from]?.states ?? [], bends[0] ?? label).toReversed(),
+      ...enter(edge.from, from, bends[0] ?? label).toReversed(),
       ...bends,
-      ...enterTo(edge.to, placed[to]?.states ?? [], bends.at(-1) ?? label),
+      ...enter(edge.to, to, bends.at(-1) ?? label),
     ];
     return {
       ...edge,

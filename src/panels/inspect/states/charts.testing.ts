@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { type AnyStateMachine, and, not, or, setup } from 'xstate';
+import { type AnyStateMachine, and, not, or, raise, setup } from 'xstate';
 import { type ChartGraph, isWithin } from './chart-graph.ts';
 import { layoutChart } from './chart-layout.ts';
 import type { Rectangle } from './edge-routes.ts';
@@ -12,7 +12,7 @@ export const copyOf = (machine: AnyStateMachine): AnyStateMachine =>
     xstateSource(machine)
       .replace(/^import (.*) from "xstate";/, 'const $1 = xstate;')
       .replace('export const machine =', 'return'),
-  )({ and, not, or, setup });
+  )({ and, not, or, raise, setup });
 
 const overlap = (a: Rectangle, b: Rectangle): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;

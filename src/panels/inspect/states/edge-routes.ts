@@ -38,17 +38,20 @@ export const borderTowards = ({ x, y, width, height }: Rectangle, point: Point):
     : { x: clamp(point.x, x, x + width), y: along(point.y, y, height) };
 };
 
-/** Returns the way from a point outside the first of `states` to one of them, around the substates in between. */
+/** Returns the way from a point outside the first of `states` to one of them, around the substates in between, and their labels if it can. */
 export const enterTo = (
   id: string,
   states: readonly (Rectangle & { readonly id: string })[],
   from: Point,
+  labels: readonly Rectangle[],
 ): readonly Point[] => {
   const [outer, goal] = [states[0], states.find((each) => each.id === id)];
   if (outer === undefined || goal === undefined) return [];
   const obstacles = states.filter((each) => !isWithin(id, each.id) && !isWithin(each.id, id));
-  const isClear = (way: readonly Point[]): boolean =>
-    way.every((end, index) => !crossesAny(way[index - 1] ?? from, end, obstacles));
+  const avoids =
+    (boxes: readonly Rectangle[]) =>
+    (way: readonly Point[]): boolean =>
+      way.every((end, index) => !crossesAny(way[index - 1] ?? from, end, boxes));
   const [left, right, top, bottom] = [
     outer.x + INSET,
     outer.x + outer.width - INSET,
@@ -67,7 +70,9 @@ export const enterTo = (
       { x: goal.x + goal.width / 2, y },
     ]),
   ].map((bends) => [...bends, borderTowards(goal, bends.at(-1) ?? from)]);
-  return ways.find(isClear) ?? ways[0] ?? [];
+  return (
+    ways.find(avoids([...obstacles, ...labels])) ?? ways.find(avoids(obstacles)) ?? ways[0] ?? []
+  );
 };
 
 /** Returns the bend that takes an edge from one of some boxes past its neighbours, if the direct way would cross them. */

@@ -1,7 +1,7 @@
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { statesIn } from '../../../kit/statechart/structure.ts';
 import { delayOf, isOnDone, transitionsOf } from './chart-graph.ts';
-import { actionNames, combinationOf, nameOf } from './references.ts';
+import { combinationOf, nameOf, raisedBy } from './references.ts';
 
 /** Stands in for a delay that the protocol computes. */
 const COMPUTED_DELAY_MILLIS = 1_000;
@@ -42,13 +42,22 @@ const copyGuard = (
 const guardOf = (transition: AnyTransitionDefinition) =>
   transition.guard === undefined ? undefined : copyGuard(transition.guard, inlineName(transition));
 
-/** Finds a guard in the JSON of a chart, where its source is still a string. */
-const QUOTED_GUARD = /(?<=^ +"guard": )".*"/gm;
+/** Finds a guard or a `raise` in the JSON of a chart, where its source is still a string. */
+const QUOTED_SOURCE = /(?<=^ +"guard": )".*"|"raise\(.*\)"/gm;
 
 /** Returns nothing for an empty list, and a single item by itself. */
 const compact = <Item>(items: readonly Item[]) => (items.length > 1 ? items : items[0]);
 
-const actionsOf = (actions: readonly unknown[]) => compact(actionNames(actions));
+/** A raised event keeps `holds`, so that the guards of its transitions can hold too. */
+const actionsOf = (actions: readonly unknown[]) =>
+  compact(
+    actions.flatMap((each) => {
+      const type = raisedBy(each);
+      return type === null
+        ? (nameOf(each) ?? [])
+        : `raise(({ event }) => ({ ...event, type: ${JSON.stringify(type)} }))`;
+    }),
+  );
 
 const candidatesOf = (transitions: readonly AnyTransitionDefinition[]) =>
   compact(
@@ -108,11 +117,11 @@ export const xstateSource = ({ implementations, root }: AnyStateMachine): string
   );
   const actions = section(
     'actions',
-    'An action does nothing. In place of one that raises an event, send that event.',
-    actionNames([
+    'An action does nothing.',
+    [
       ...statesIn(root).flatMap(({ entry, exit }) => [...entry, ...exit]),
       ...transitions.flatMap((each) => each.actions),
-    ]),
+    ].flatMap((each) => nameOf(each) ?? []),
     () => '() => {}',
   );
   const delays = section(
@@ -125,10 +134,13 @@ export const xstateSource = ({ implementations, root }: AnyStateMachine): string
       `${typeof implementations.delays[name] === 'number' ? implementations.delays[name] : COMPUTED_DELAY_MILLIS}`,
   );
   const config = JSON.stringify({ id: ROOT_ID, ...configOf(root) }, null, 2).replace(
-    QUOTED_GUARD,
+    QUOTED_SOURCE,
     (quoted) => JSON.parse(quoted),
   );
-  const imports = [...['and', 'not', 'or'].filter((name) => config.includes(`${name}(`)), 'setup'];
+  const imports = [
+    ...['and', 'not', 'or', 'raise'].filter((name) => config.includes(`${name}(`)),
+    'setup',
+  ];
   const source = `import { ${imports.join(', ')} } from "xstate";\n\n// Every state and transition is here. The guards and actions are placeholders, without the protocol's code.\nexport const machine = setup({\n${guards}${actions}${delays}}).createMachine(${config});\n`;
   return source.replace(/^( +)"([a-z]\w*)":/gim, '$1$2:');
 };

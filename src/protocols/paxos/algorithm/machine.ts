@@ -4,6 +4,13 @@ import { type PaxosChart, paxosSetup } from './setup.ts';
 
 const query = { guard: 'isQuery', actions: 'answerQuery' } as const;
 
+const learns = {
+  description: 'a quorum accepted one ballot',
+  guard: 'hasLearned',
+  target: '#paxos.decided',
+  meta: { cause: 'accepted' },
+} as const;
+
 /** A ballot can fail in either phase. Without backoff, the next one starts at once. */
 const ballotFails = {
   refusal: [
@@ -90,6 +97,7 @@ export const paxosMachine = paxosSetup.createMachine({
           description: 'Phase 2',
           entry: ['sendAccept', 'awaitAnswers'],
           on: ballotFails,
+          always: learns,
         },
         holdingOff: {
           entry: 'backOff',
@@ -97,12 +105,8 @@ export const paxosMachine = paxosSetup.createMachine({
         },
       },
       on: { learn: { actions: 'learn' }, request: [query, { actions: 'queueClient' }] },
-      always: {
-        description: 'a quorum accepted one ballot',
-        guard: 'hasLearned',
-        target: 'decided',
-        meta: { cause: 'accepted' },
-      },
+      // Any node may learn the value, whoever proposed it.
+      always: learns,
     },
     decided: { entry: 'stopRetrying', on: { request: [query, { actions: 'replyWithChosen' }] } },
   },

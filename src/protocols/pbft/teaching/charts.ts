@@ -21,14 +21,12 @@ const restarts = {
   prepare: reassigned,
 };
 const prepared = { target: 'prepared', description: '2f matching PREPAREs from backups' };
-const commits = {
-  target: 'committed',
-  guard: 'isWaiting',
-  description: '2f + 1 matching COMMITs, out of turn',
-};
-const executes = (description: string) => ({
-  'execute-write': { target: 'executed', description },
-  'execute-without-write': { target: 'executed', description },
+const committed = { target: 'committed', description: '2f + 1 matching COMMITs' };
+const commits = { ...committed, guard: 'isWaiting' };
+const executed = { target: 'executed', description: 'earlier ones executed' };
+const onExecution = <Transition>(transition: Transition) => ({
+  'execute-write': transition,
+  'execute-without-write': transition,
 });
 const copies = { target: 'executed', description: 'state transfer', ...rare };
 const transfers = {
@@ -63,12 +61,16 @@ const request: StateChart<PbftNode> = {
           on: {
             'count-commit': commits,
             prepared: commits,
-            ...executes('2f + 1 matching COMMITs, in turn'),
+            ...onExecution(committed),
             ...restarts,
             ...transfers,
           },
         },
-        committed: { on: { ...executes('earlier ones executed'), ...restarts, ...transfers } },
+        committed: {
+          on: { ...onExecution(executed), ...restarts, ...transfers },
+          // A request whose turn has come commits and executes in one step.
+          always: { ...executed, guard: 'isExecuted' },
+        },
         executed: {},
       },
     },
@@ -77,6 +79,7 @@ const request: StateChart<PbftNode> = {
         isInLog: ({ event }) => event.server.log.has(Number(event.subject)),
         isWaiting: ({ event: { server, subject } }) =>
           phaseAt(server, Number(subject)) === 'committed',
+        isExecuted: ({ event }) => phaseAt(event.server, Number(event.subject)) === 'executed',
         isReassigned: ({ event }) =>
           phaseAt(event.server, Number(event.subject)) === 'pre-prepared',
       },

@@ -58,9 +58,11 @@ export const takeOffice = (node: Node, epoch: number): void => {
   if (checksQuorum(node)) resetQuorumTimeout(node);
 };
 
-/** Whether a backup needs votes to take over. The configured primary does not. */
-export const needsElection = (node: View): boolean =>
-  !node.readonlyState.appointed && usesElections(node);
+/** Whether the server is the configured primary, and has yet to take office. */
+export const isConfiguredPrimary = (node: View): boolean => node.readonlyState.appointed;
+
+/** Whether a backup needs votes to take over. */
+export const needsElection = (node: View): boolean => usesElections(node);
 
 /** Takes office without an election, as the next in the fixed order or as the configured primary. */
 export const takeOver = (node: Node): void => {

@@ -33,9 +33,15 @@ export const primaryBackupMachine = primaryBackupSetup.createMachine({
         // Failover by timeout. The controller and the configured primary start with a timeout of zero.
         failureTimeout: [
           {
-            description: 'is configured as controller',
+            ...rare('is configured as controller'),
             guard: 'isController',
             target: 'controller',
+          },
+          {
+            ...rare('is configured as primary'),
+            guard: 'isConfiguredPrimary',
+            target: 'primary',
+            actions: 'takeOver',
           },
           {
             description: 'takes over',

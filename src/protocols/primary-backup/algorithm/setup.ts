@@ -17,6 +17,7 @@ import type { PrimaryBackup } from './state.ts';
 type Raised = { type: 'preVote.counted' };
 
 const guards = {
+  isConfiguredPrimary: failover.isConfiguredPrimary,
   needsElection: failover.needsElection,
   isNewVote: failover.isNewVote,
   needsOneMoreVote: failover.needsOneMoreVote,

@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest';
+import { createActor } from 'xstate';
+import { loadCharts } from '../../../kit/statechart/load-charts.ts';
+import { tokensAt } from '../../../narration/index.ts';
+import { loadProtocol } from '../../../protocols/index.ts';
+import { scenarioOf } from '../../../protocols/testing/scenario-runs.ts';
+import { Run } from '../../../sim/run/run.ts';
+import { chartGraph, withoutEdges } from './chart-graph.ts';
+import { hiddenEdges, lastPath, strandedStates } from './chart-view.ts';
+import { copyOf } from './charts.testing.ts';
+
+it('copies a raised event, so that a vote with a majority elects the copy of Raft', async () => {
+  const [{ machine: raft }] = await loadCharts(await loadProtocol('raft'));
+  const copy = copyOf(raft);
+  const snapshot = copy.resolveState({ value: 'candidate', context: {} });
+  const actor = createActor(copy, { snapshot }).start();
+  actor.send({ type: 'requestVoteResponse', holds: ['isNewVote'] });
+  expect(actor.getSnapshot().value).toBe('candidate');
+  actor.send({ type: 'requestVoteResponse', holds: ['isNewVote', 'hasMajority'] });
+  expect(actor.getSnapshot().value).toBe('leader');
+});
+
+it('takes a request in PBFT through committed on its usual way', async () => {
+  const protocol = await loadProtocol('pbft');
+  const [chart] = await loadCharts(protocol);
+  const run = Run.start(protocol, scenarioOf(protocol, 'normal-case'));
+  run.advanceTo(run.scenario.untilMicros);
+  const path = lastPath(chartGraph(chart.machine).edges, tokensAt(run, chart, '1'));
+  expect(path.map(({ from, to }) => `${from} ${to}`)).toEqual([
+    'prepared committed',
+    'committed executed',
+  ]);
+});
+
+it('draws primary/backup’s controller only if a server is one', async () => {
+  const [{ machine: server }] = await loadCharts(await loadProtocol('primary-backup'));
+  const graph = chartGraph(server);
+  const statesWith = (value: string): readonly string[] => {
+    const tokens = [{ node: 'n1', status: 'up', value, move: null }];
+    const hidden = hiddenEdges(graph, tokens);
+    const { root } = withoutEdges(graph, hidden, strandedStates(graph, hidden, tokens));
+    return root.children.map(({ id }) => id);
+  };
+  expect(statesWith('backup')).toEqual(['backup', 'candidate', 'primary']);
+  expect(statesWith('controller')).toContain('controller');
+});
