@@ -130,3 +130,28 @@ it('shows a presented log’s terms alike with its notes and without them', () =
   });
   expect(new Set(counts)).toEqual(new Set([5, 10]));
 });
+
+const sequenceOf = (steps: readonly string[]) => ({
+  kind: 'sequence' as const,
+  lifelines: ['n1', 'n2', 'n3'].map((label) => ({ label, outages: [] })),
+  steps,
+  remainingPhases: [],
+  arrows: [],
+});
+
+const textsOf = (figure: Figure, height: number): readonly string[] =>
+  fitFigure(figure, { width: 437, height })
+    .layout.sections.flatMap(({ shapes }) => shapes)
+    .flatMap((shape) => (shape.kind === 'text' ? shape.text : []));
+
+it('leaves out the messages below a table rather than squeeze them', () => {
+  const figure = { ...table(3, 4), diagrams: [...table(3, 4).diagrams, sequenceOf(['state'])] };
+  expect(textsOf(figure, 330)).toContain('state');
+  expect(textsOf(figure, 210)).not.toContain('state');
+});
+
+it('widens a step whose title would take a third line from the lifelines', () => {
+  const steps = ['request', 'pre-prepare', 'prepare', 'commit', 'reply (2 must match)'];
+  const texts = textsOf({ title: 'Phases', diagrams: [sequenceOf(steps)] }, 210);
+  expect(texts.filter((text) => /reply|must|match/.test(text))).toHaveLength(2);
+});

@@ -2,6 +2,7 @@ import { clamp } from '../sim/data/arithmetic.ts';
 import type { Figure } from '../sim/protocol/figure.ts';
 import { type FigureLayout, layoutFigure } from './layout.ts';
 import { mergeEqualRows } from './merge-rows.ts';
+import { roomySequenceHeight } from './sequence.ts';
 import type { Size } from './shapes.ts';
 import { FONT } from './text.ts';
 
@@ -93,11 +94,22 @@ export const countCellLinesInHall = (figure: Figure, space: Size): number =>
 export const countShortenedInHall = (figure: Figure, space: Size): number =>
   shortenedText(layoutAt(figure, space, PRESENTED_SCALE).layout).length;
 
+/** Leaves out the messages below another diagram if a low space would squeeze them. The space-time diagram still has them. */
+const withoutSqueezedSequence = (figure: Figure, space: Size): Figure => {
+  const [main, sequence, ...others] = figure.diagrams;
+  if (main === undefined || sequence?.kind !== 'sequence' || others.length > 0) return figure;
+  if (space.width <= LOW_ASPECT * space.height) return figure;
+  // The sections are the first diagram, its legend and then the sequence.
+  const height = layoutFigure(figure, space).sections[2]?.height ?? 0;
+  return height < roomySequenceHeight(sequence) ? { ...figure, diagrams: [main] } : figure;
+};
+
 /**
  * Scales a figure to a space: down until all of it fits, a little further if that shows its values in
  * full, or up as long as that costs none of its text.
  */
-export const fitFigure = (figure: Figure, space: Size, isPresented = false): FittedFigure => {
+export const fitFigure = (whole: Figure, space: Size, isPresented = false): FittedFigure => {
+  const figure = isPresented ? whole : withoutSqueezedSequence(whole, space);
   const at = (scale: number): FittedFigure => layoutAt(figure, space, scale);
   const fits = (fitted: FittedFigure): boolean => fitsIn(fitted, space);
   const natural = Math.min(space.width / BASE_SIZE.width, space.height / BASE_SIZE.height);

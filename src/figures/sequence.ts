@@ -24,6 +24,14 @@ import { FONT, textWidth, wrapText } from './text.ts';
 
 const MIN_STEP_WIDTH = 58;
 const MAX_STEP_WIDTH = 250;
+/** Between lifelines that are closer than this, a label would hide its own arrows. */
+const ROOMY_PITCH = 26;
+/** The gap between a heading's second line and the next heading. */
+const HEADING_GAP = 4;
+
+/** Returns the height that a diagram with one line of titles needs for its labels to fit between its lifelines. */
+export const roomySequenceHeight = ({ lifelines }: SequenceDiagram): number =>
+  18 + LINE_HEIGHT + ROOMY_PITCH * lifelines.length;
 
 interface Column {
   readonly step: number;
@@ -39,6 +47,14 @@ const minWidthOf = (name: string): number =>
     140,
   );
 
+const twoLineWidthOf = (name: string): number => {
+  let width = minWidthOf(name);
+  while (width < MAX_STEP_WIDTH && wrapText(name, FONT.small, width - 4).length > 2) width += 4;
+  return width;
+};
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
 /** Returns the latest steps that fit, followed by the remaining phases that fit. */
 const columnsOf = (
   { steps, remainingPhases, rounds = [] }: SequenceDiagram,
@@ -48,22 +64,22 @@ const columnsOf = (
   const names = [...steps, ...remainingPhases].map((name, step) =>
     (rounds[step] ?? 1) > 1 ? `${name} ×${rounds[step]}` : name,
   );
-  const widthOf = (from: number, to: number): number =>
-    names.slice(from, to).reduce((sum, name) => sum + minWidthOf(name), 0);
+  const widthOf = (from: number, to: number): number => sum(names.slice(from, to).map(minWidthOf));
   let [first, end] = [0, names.length];
   while (end - first > 1 && widthOf(first, end) > room) {
     if (end > steps.length) end -= 1;
     else first += 1;
   }
-  const extra = Math.min(
-    (room - widthOf(first, end)) / (end - first),
-    MAX_STEP_WIDTH - MIN_STEP_WIDTH,
-  );
-  return names.slice(first, end).map((name, index) => ({
+  const shown = names.slice(first, end);
+  // A third line of one title takes its height from all the lifelines, so spare width goes to that title first.
+  const wider = shown.map(twoLineWidthOf);
+  const widths = sum(wider) <= room ? wider : shown.map(minWidthOf);
+  const extra = Math.min((room - sum(widths)) / shown.length, MAX_STEP_WIDTH - MIN_STEP_WIDTH);
+  return shown.map((name, index) => ({
     name,
     step: first + index,
-    x: left + widthOf(first, first + index) + index * extra,
-    width: minWidthOf(name) + extra,
+    x: left + sum(widths.slice(0, index)) + index * extra,
+    width: (widths[index] ?? 0) + extra,
   }));
 };
 
@@ -120,8 +136,10 @@ export const layoutSequence = (diagram: SequenceDiagram, space: Size): Layout =>
   const left = headingsWidth(lifelines, space.width);
   const right = space.width - 2;
   const columns = columnsOf(diagram, left, right - left - 6);
-  const fitsNormal = columns.every(({ name, width }) =>
-    name.split(' ').every((word) => textWidth(word, FONT.normal) <= width - 4),
+  const fitsNormal = columns.every(
+    ({ name, width }) =>
+      name.split(' ').every((word) => textWidth(word, FONT.normal) <= width - 4) &&
+      wrapText(name, FONT.normal, width - 4).length <= 2,
   );
   const size = fitsNormal ? FONT.normal : FONT.small;
   const titles = columns.map(({ name, width }) => wrapText(name, size, width - 4));
@@ -221,7 +239,11 @@ export const layoutSequence = (diagram: SequenceDiagram, space: Size): Layout =>
         ? [label('No recent messages', (left + right) / 2, 13)]
         : [label('time →', 2, 13, { anchor: 'start' }), ...columnShapes]),
       ...lifelines.flatMap((each) => [
-        ...heading(each, { x: 2, y: yOf(each.label), width: left - 6, height: pitch }, 'start'),
+        ...heading(
+          each,
+          { x: 2, y: yOf(each.label), width: left - 6, height: pitch - HEADING_GAP },
+          'start',
+        ),
         ...lifelineShapes(each, yOf(each.label), xOf, right),
       ]),
       ...arrowShapes,
