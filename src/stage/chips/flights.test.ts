@@ -3,8 +3,9 @@ import { paxos } from '../../protocols/paxos/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { pillBox, placeLabels } from '../labels/place-labels.ts';
 import { rowTopOf } from '../layout/docks.ts';
-import { boxesOverlap, distance } from '../layout/geometry.ts';
+import { boxesOverlap, distance, growBox } from '../layout/geometry.ts';
 import { textBoxesOf } from '../layout/text-boxes.ts';
 import { laneBetween } from '../links/lanes.ts';
 import { laneProgress, shapeBox } from '../messages/progress.ts';
@@ -13,7 +14,7 @@ import { layOut, SCREENS } from '../testing/screens.ts';
 import { openWithServers } from '../testing/twenty-writes.ts';
 import { chooseCargo } from './cargo.ts';
 import { TRAY_HEIGHT } from './chip-geometry.ts';
-import { flightBox, planFlights } from './flights.ts';
+import { flightBox, planFlights, wayOf } from './flights.ts';
 import { rowsOf } from './rows.ts';
 
 const look = (run: Run) => new StageViewBuilder().look(run);
@@ -55,6 +56,26 @@ it('lands each chip of a fan in its slot', () => {
     expect(x).toBeCloseTo(centre.x + row.x + row.chips[1].x);
     expect(y).toBeCloseTo(centre.y + rowTopOf(layout, message.to) + TRAY_HEIGHT / 2);
   }
+});
+
+it.each([3, 5, 7])('labels a fan among %i servers where no chip passes', (nodes) => {
+  const { layout, obstacles, plan } = fanOut(nodes);
+  const flights = plan();
+  const text = 'AppendEntries';
+  const requests = flights.map(({ message: { from, to } }) => ({
+    text,
+    lane: laneBetween(layout, from, to),
+  }));
+  const [centre] = placeLabels(
+    requests,
+    [...obstacles, ...flights.flatMap(wayOf)],
+    layout.size,
+  ).values();
+  for (const { message, pointAt, width } of flights)
+    for (let micros = message.sentAtMicros; micros < message.arrivesAtMicros; micros += 100) {
+      const chip = growBox(flightBox(pointAt(micros), width), -8);
+      expect(boxesOverlap(chip, pillBox(centre, text))).toBe(false);
+    }
 });
 
 it('rests one chip of a broadcast, clear of the nodes, wherever the run is paused', () => {

@@ -167,9 +167,17 @@ describe('a row', () => {
       length: 1,
       copyAt: () => ({ ...log('|').copies[0], state: 'applied' }),
     });
-    expect(texts([committed, committed])[0]).toBe('_');
-    expect(texts([committed, log('|')])[0]).toBe(' _');
-    expect(texts([committed, committed], { pointed: [1] })[0]).toBe(' _');
+    expect(texts([committed, committed])[0]).toBe('');
+    const chipsOf = (...args: Parameters<typeof rowsFor>) => rowsFor(...args)[0].chips;
+    const noOp = [{ copy: { isNoOp: true } }];
+    expect(chipsOf([committed, committed])).toEqual([]);
+    expect(chipsOf([committed, log('|')])).toMatchObject(noOp);
+    expect(chipsOf([committed, committed], { pointed: [1] })).toMatchObject(noOp);
+  });
+
+  it('has no empty slot until the first write', () => {
+    expect(texts([log(''), log('')])).toEqual(['', '']);
+    expect(texts([log('a'), log('')])).toEqual(['a _', '_ _']);
   });
 
   it('keeps a lingering discard in view while the log grows', () => {

@@ -29,6 +29,8 @@ const OFFSETS: readonly (readonly [widths: number, heights: number])[] = [
   [-0.65, 0],
   [0, -2.1],
   [0, 2.1],
+  [0.85, 0],
+  [-0.85, 0],
 ];
 
 /** Returns the box of a pill, with its width estimated for the stage's small bold type. */
@@ -43,6 +45,8 @@ export interface LabelRequest {
   readonly lane: Lane;
   /** The place of the message's own shape while it stands still, which the label leaves visible. */
   readonly shape?: Box | undefined;
+  /** The centre that it has had so far, which it keeps while that is free. */
+  readonly previous?: Point | undefined;
 }
 
 /** Returns the centre of each label that fits without covering anything. Each text is placed once. */
@@ -56,19 +60,9 @@ export const placeLabels = <Request extends LabelRequest>(
   const waiting = new Map(requests.map(({ text }) => [text, pillBox({ x: 0, y: 0 }, text).right]));
   // Neighbouring positions mostly fail on the same obstacle, and a large cluster has hundreds.
   let blocker: Box | undefined;
-  const tryPlacing = (
-    request: Request,
-    fraction: number,
-    [widths, heights]: readonly [number, number],
-  ): void => {
+  const tryAt = (request: Request, { x, y }: Point): void => {
     const half = waiting.get(request.text);
     if (half === undefined) return;
-    const x = clamp(laneX(request.lane, fraction) + 2 * half * widths, half, stage.width - half);
-    const y = clamp(
-      laneY(request.lane, fraction) + PILL_HEIGHT * heights,
-      PILL_HEIGHT,
-      stage.height - PILL_HEIGHT,
-    );
     const box = {
       left: x - half,
       right: x + half,
@@ -83,6 +77,21 @@ export const placeLabels = <Request extends LabelRequest>(
     waiting.delete(request.text);
     taken.push({ ...box, top: box.top - 2, bottom: box.bottom + 2 });
   };
+  const tryPlacing = (
+    request: Request,
+    fraction: number,
+    [widths, heights]: readonly [number, number],
+  ): void => {
+    const half = waiting.get(request.text);
+    if (half === undefined) return;
+    const x = laneX(request.lane, fraction) + 2 * half * widths;
+    const y = laneY(request.lane, fraction) + PILL_HEIGHT * heights;
+    tryAt(request, {
+      x: clamp(x, half, stage.width - half),
+      y: clamp(y, PILL_HEIGHT, stage.height - PILL_HEIGHT),
+    });
+  };
+  for (const request of requests) if (request.previous) tryAt(request, request.previous);
   for (const text of waiting.keys()) {
     // Two labels on one arrow would read as one message.
     const isLabelled = ({ lane }: Request): boolean =>

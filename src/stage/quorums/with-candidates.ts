@@ -1,6 +1,6 @@
 import { decisionOf } from '../../narration/index.ts';
 import type { StageView } from '../stage-view.ts';
-import type { Candidate } from '../votes/votes.ts';
+import type { Candidate, Votes } from '../votes/votes.ts';
 import type { ChosenQuorum, Focus } from './choose-quorums.ts';
 
 /** Returns whether two servers are on the same side of any partition. */
@@ -10,7 +10,7 @@ const areTogether = ({ outlooks }: StageView, one: string, other: string): boole
 /** Adds every candidate's quorum to the chosen ones, each in its candidate's colour. */
 export const withCandidates = (
   chosen: readonly ChosenQuorum[],
-  candidates: readonly Candidate[],
+  { candidates, supports }: Votes,
   view: StageView,
   { named = [], selected }: Focus,
 ): readonly ChosenQuorum[] => {
@@ -25,7 +25,9 @@ export const withCandidates = (
   const main = chosen.map((each): ChosenQuorum => {
     const { node, status } = each.quorum;
     if (status !== 'gathering') return each;
-    const isAttended = node === selected || node === named[0];
+    // A caption may be about a learner's count, but that of a supporter only repeats its candidate's.
+    const isAttended =
+      node === selected || (node === named[0] && supports.every(({ voter }) => voter !== node));
     const own =
       ownOf(each) ?? candidates.find((candidate) => !isAttended && isRecount(each, candidate));
     return own ? { ...each, quorum: own.quorum, colour: own.colour } : each;

@@ -6,8 +6,9 @@ import { chipOutline } from '../chips/Chip.tsx';
 import { TRAY_HEIGHT } from '../chips/chip-geometry.ts';
 import { rowTopOf } from '../layout/docks.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { placedVotesOf, type TextLine } from './place-votes.ts';
+import { placedVotesOf, shownVotes, type TextLine } from './place-votes.ts';
 import styles from './VoteMarks.module.css';
+import { NO_VOTES } from './votes.ts';
 
 interface VoteMarksProps {
   readonly id: NodeId;
@@ -20,8 +21,7 @@ const Line = ({ isCondensed, text, width, x, y }: TextLine) => (
   </text>
 );
 
-/** A server's count or vote, which takes the place of its role, and the last entry that a refusal compared. */
-export const VoteMarks = memo(({ id, layout }: VoteMarksProps) => {
+const Marks = ({ id, layout }: VoteMarksProps) => {
   const hidesReasons = useIsNearQuestion();
   const { entry, label } =
     useSession((state) => placedVotesOf(state, layout, hidesReasons).marks.get(id)) ?? {};
@@ -61,4 +61,9 @@ export const VoteMarks = memo(({ id, layout }: VoteMarksProps) => {
       )}
     </>
   );
-});
+};
+
+/** A server's count or vote, which takes the place of its role, and the last entry that a refusal compared. */
+export const VoteMarks = memo((props: VoteMarksProps) =>
+  useSession((state) => shownVotes(state) !== NO_VOTES) ? <Marks {...props} /> : null,
+);

@@ -95,6 +95,8 @@ export const SLOW_TESTS = [
   'src/stage/partitions/slicing.test.ts',
   'src/session/view/merge-losers.test.ts',
   'src/stage/quorums/',
+  'src/stage/votes/',
+  'src/panels/inspect/states/protocol-charts.test.ts',
   'src/stage/instruments/',
   'src/story/round-trip.test.ts',
   'src/tools/compatibility/results.test.ts',

@@ -1,0 +1,187 @@
+import { expect, it } from 'vitest';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
+import { writeNow } from '../../session/actions/commands.ts';
+import { type FreePlay, openFreePlay } from '../../session/testing/open-free-play.ts';
+import { describeStage } from '../description/describe-stage.ts';
+import { fitLabels, pillBox } from '../labels/place-labels.ts';
+import { boxesOverlap, growBox } from '../layout/geometry.ts';
+import { textBoxesOf } from '../layout/text-boxes.ts';
+import { laneBetween } from '../links/lanes.ts';
+import { shownQuorums } from '../quorums/shown-quorums.ts';
+import { compose } from '../testing/compose.ts';
+import { WINDOWS } from '../testing/screens.ts';
+import { stageViewOf } from '../use-stage.ts';
+import { loadElection } from './load-election.ts';
+import { placedVotesOf } from './place-votes.ts';
+import { explainRefusal } from './refusals.ts';
+import { votesOf } from './votes.ts';
+
+const open = async (id: string, settings = {}, atMicros?: number): Promise<FreePlay> => {
+  const protocol = await loadProtocol(id);
+  await loadElection(protocol);
+  return openFreePlay(protocol, undefined, settings, atMicros);
+};
+
+const stateOf = ({ session }: FreePlay) => session.store.getState();
+const votesIn = (play: FreePlay) => votesOf(play.run(), stageViewOf(stateOf(play)));
+
+const marksOf = (play: FreePlay, hidesReasons = false) => {
+  const { layout } = compose(stateOf(play), WINDOWS[0]);
+  return placedVotesOf(stateOf(play), layout, hidesReasons).marks;
+};
+
+const wordsOf = (play: FreePlay, hidesReasons = false): Record<string, string> =>
+  Object.fromEntries(
+    [...marksOf(play, hidesReasons)].map(([id, { label }]) => [
+      id,
+      label?.lines.map(({ text }) => text).join(' '),
+    ]),
+  );
+
+/** Moves on event by event until a condition holds. */
+const playUntil = (play: FreePlay, isReached: () => boolean): void => {
+  play.settle();
+  const limit = play.run().nowMicros + 3_000_000;
+  while (!isReached()) {
+    expect(play.run().nowMicros).toBeLessThan(limit);
+    play.session.seekTo(play.run().world.nextEventMicros());
+    play.settle();
+  }
+};
+
+const crashLeader = (play: FreePlay): void => {
+  const leader = [...stageViewOf(stateOf(play)).nodes.values()].find(({ leads }) => leads);
+  play.session.intervene({ kind: 'kill', node: leader.id });
+};
+
+const cutOffFollower = async (settings = {}): Promise<FreePlay> => {
+  const play = await open('raft', settings);
+  play.session.interveneAll([
+    { kind: 'cut', from: 'n3', to: 'n4' },
+    { kind: 'cut', from: 'n4', to: 'n3' },
+  ]);
+  writeNow(undefined, play.session);
+  return play;
+};
+
+it('shows both counts and both votes at the stop of Raft’s split vote', async () => {
+  const story = scenarioOf(await loadProtocol('raft'), 'split-vote');
+  const stop = story.captions.find(({ text }) => text.includes('split vote'));
+  const play = await open('raft', story, stop.atMicros);
+  expect(wordsOf(play)).toEqual({
+    n1: 'Candidate: 2 votes',
+    n2: 'Candidate: 2 votes',
+    n3: 'Voted for n1',
+    n4: 'Voted for n2',
+  });
+  const shapes = shownQuorums(stateOf(play), false);
+  expect(shapes.map(({ members }) => members.join())).toEqual(['n1,n3', 'n2,n4']);
+  expect(['n3', 'n4'].map((id) => marksOf(play).get(id).label.colour)).toEqual(
+    shapes.map(({ colour }) => colour),
+  );
+  expect(shapes[0].colour).not.toBe(shapes[1].colour);
+  expect(describeStage(play.run(), stageViewOf(stateOf(play)), false, shapes).join(' ')).toMatch(
+    /Votes for n1.*Votes for n2.*Voted for n1: n3\. Voted for n2: n4\./,
+  );
+});
+
+it('gives the reason for a refusal and marks the two last entries, except near a question', async () => {
+  const play = await cutOffFollower();
+  const refusing = () =>
+    play
+      .run()
+      .world.messages()
+      .find((sent) => explainRefusal(play.run(), sent)?.includes('log'));
+  playUntil(play, () => refusing() !== undefined);
+  const { from } = refusing();
+  expect(explainRefusal(play.run(), refusing())).toBe(
+    `${from} refuses n4 because the candidate’s log (last term 1, index 1) is behind its own (last term 1, index 2).`,
+  );
+  expect(wordsOf(play)[from]).toBe('Refused n4');
+  expect([marksOf(play).get('n4').entry, marksOf(play).get(from).entry]).toMatchObject([
+    { isOlder: true, text: 'last: index 1', chip: {} },
+    { isOlder: false, text: 'last: index 2', chip: {} },
+  ]);
+  expect(wordsOf(play, true)).toEqual({ n4: 'Candidate: 1 vote' });
+});
+
+it('shortens a refusal’s label to its reason rather than leave it out', async () => {
+  const { layout } = compose(stateOf(await open('raft')), WINDOWS[0]);
+  const request = {
+    text: 'vote denied: older log',
+    reason: 'older log',
+    lane: laneBetween(layout, 'n1', 'n3'),
+  };
+  const { x } = layout.points.get('n1');
+  const walls = [
+    { left: 0, right: x - 30, top: 0, bottom: 1_000 },
+    { left: x + 100, right: 2_000, top: 0, bottom: 1_000 },
+  ];
+  const [[{ text }, centre]] = fitLabels([request], walls, walls, layout.size).centres;
+  expect(text).toBe('older log');
+  expect(walls.some((wall) => boxesOverlap(wall, pillBox(centre, text)))).toBe(false);
+});
+
+it.each([
+  ['raft', 5, {}],
+  ['raft', 7, {}],
+  ['raft', 5, { preVote: true }],
+  ['zab', 5, {}],
+  ['viewstamped-replication', 5, {}],
+  ['multi-paxos', 5, {}],
+  ['pbft', 4, {}],
+  ['primary-backup', 5, { failover: 'election' }],
+] as const)(
+  '%s with %i servers %o writes its votes clear of other text, and removes them after the election',
+  async (id, nodes, changed) => {
+    const { parameters } = freePlayOf(await loadProtocol(id)).scenario;
+    const play = await open(id, { nodes, parameters: { ...parameters, ...changed } });
+    crashLeader(play);
+    if (id === 'pbft') writeNow(undefined, play.session);
+    playUntil(play, () => votesIn(play).candidates.length > 0 && votesIn(play).supports.length > 1);
+    for (const screen of WINDOWS) {
+      const { layout, widths } = compose(stateOf(play), screen);
+      const { boxes, marks } = placedVotesOf(stateOf(play), layout, false);
+      expect(marks.size, screen.name).toBeGreaterThan(2);
+      const withoutRoles = Object.fromEntries(
+        Object.entries(widths).map(([node, [role, ...rest]]) => [
+          node,
+          [marks.has(node) ? 0 : role, ...rest],
+        ]),
+      );
+      const all = [...boxes, ...textBoxesOf(layout, withoutRoles)];
+      const covering = boxes.filter((box) =>
+        all.some((other) => other !== box && boxesOverlap(growBox(box, -3), other)),
+      );
+      expect(covering, screen.name).toEqual([]);
+    }
+    playUntil(play, () => marksOf(play).size === 0);
+    expect(
+      [...stageViewOf(stateOf(play)).nodes.values()].some(({ role }) =>
+        /^(Leader|Primary|Prospective)$/.test(role),
+      ),
+    ).toBe(true);
+  },
+);
+
+it.each(['raft', 'multi-paxos', 'viewstamped-replication'])(
+  'under Play, a new leader’s quorum in %s overlaps only that of a write',
+  async (id) => {
+    const earlierAfter = async (operation?: object): Promise<readonly string[]> => {
+      const play = await open(id);
+      if (operation) play.session.intervene({ kind: 'operation', client: 'c1', operation });
+      play.follow();
+      crashLeader(play);
+      play.follow();
+      const shapes = shownQuorums({ ...stateOf(play), mode: 'playing' }, false);
+      return shapes.flatMap(({ isEarlier, title }) => (isEarlier ? title : []));
+    };
+    expect(await earlierAfter()).toEqual([]);
+    expect(await earlierAfter({ kind: 'get', key: 'x' })).toEqual([]);
+    expect(await earlierAfter({ kind: 'put', key: 'x', value: '1' })).toEqual([
+      expect.stringContaining('x=1'),
+    ]);
+  },
+);
