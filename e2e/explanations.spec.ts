@@ -23,7 +23,7 @@ test('pointing explains a term, a role and a heading, and a right click opens th
   const menu = page.getByRole('toolbar', { name: 'Actions for n3' });
   await expect(menu).toHaveText(/^n3 is the leader in term 1\./);
   await menu.getByRole('button', { name: 'Isolate' }).click();
-  await expectTip(page.locator('[data-heading="n3"] text'), /^A partition separates n3 from/);
+  await expectTip(page.locator('[data-heading="n3"] text'), /^A partition separates n3\b.* from/);
 });
 
 test('the legend begins with the marks on the stage, and omits those of other protocols', async ({

@@ -4,6 +4,7 @@ export { askAgainInSteps, type Replay, withAllActions } from './experiments/ask-
 export { loadExperiments, parseActions } from './experiments/experiment.ts';
 export { planExperiment } from './experiments/plan.ts';
 export { setUpExperiment } from './experiments/set-up.ts';
+export { isAskedAtOnce } from './experiments/turns.ts';
 export { readActions } from './replay/actions.ts';
 export { resolve } from './replay/resolve.ts';
 export { changePlacedSetup, NO_REGIONS, offersPlacement } from './setup/change-placement.ts';

@@ -6,14 +6,14 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type AdaptedExperiment, adaptExperiment } from './adapt.ts';
 import { parseActions } from './set-up.ts';
-import { remainingTurns } from './turns.ts';
+import { isAskedAtOnce, remainingTurns } from './turns.ts';
 
 export { parseActions };
 
 /** How far a run has got through an experiment. */
 export interface ExperimentProgress {
   readonly experiment: FreePlayExperiment;
-  /** The end of the setup, until the user acts. A first turn that is a request is asked for there. */
+  /** The end of the setup, until the user acts. A first turn that is a request or a timeout is asked for there. */
   readonly scene: {
     readonly atMicros: Micros;
     readonly text: string;
@@ -100,14 +100,13 @@ export const progressOf = (
       invokedAtMicros === setup.operations[index]?.invokedAtMicros,
   );
   if (!isUndisturbed) return { experiment, turn, scene: null };
-  const isRequest = turn && parseActions(run, turn.action)[0]?.kind === 'operation';
   return {
     experiment,
     turn,
     scene: {
       atMicros: setup.nowMicros,
       text: experiment.scene,
-      turn: isRequest ? turn : undefined,
+      turn: isAskedAtOnce(run, turn) ? turn : undefined,
     },
   };
 };

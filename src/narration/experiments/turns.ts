@@ -35,6 +35,11 @@ const preempts = (done: Intervention, asked: Intervention): boolean =>
     ? (done.kind === 'kill' || done.kind === 'pause') && done.node === asked.to
     : isSameValue(done, asked);
 
+/** Whether an experiment asks for its first turn at the end of its setup, since the decisive moment would otherwise pass. */
+export const isAskedAtOnce = (run: Run, turn: UserTurn | undefined): boolean =>
+  turn !== undefined &&
+  ['operation', 'fireTimer'].includes(parseActions(run, turn.action)[0]?.kind ?? '');
+
 /** Returns the turns that the user's actions have not taken, or null if an action has made one pointless. */
 export const remainingTurns = (
   run: Run,

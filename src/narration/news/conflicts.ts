@@ -51,17 +51,35 @@ export const findConflicts = (run: Run): readonly Divergence[] =>
     };
   });
 
-/** Whether siblings all come from one request, of which each attempt has made a version. */
-const areRetries = (
+/** Returns the labels of which there are more versions than requests, because each attempt at one has made a version. */
+const findDuplicates = (
   labels: readonly string[],
   { eventCount, operations, protocol }: Run,
-): boolean =>
-  new Set(labels).size === 1 &&
-  operations.filter(
-    ({ invokedByEvent, operation }) =>
-      invokedByEvent < eventCount &&
-      requestCopies(protocol, operation).some(({ label }) => label === labels[0]),
-  ).length === 1;
+): readonly string[] =>
+  labels.filter((label, index) => {
+    const { length: earlier } = labels.slice(0, index).filter((each) => each === label);
+    if (earlier === 0) return false;
+    const { length: requests } = operations.filter(
+      ({ invokedByEvent, operation }) =>
+        invokedByEvent < eventCount &&
+        requestCopies(protocol, operation).some((each) => each.label === label),
+    );
+    return requests > 0 && earlier >= requests;
+  });
+
+const describeSiblings = (key: string, labels: readonly string[], run: Run): string => {
+  const duplicates = findDuplicates(labels, run);
+  if (duplicates.length === labels.length - 1)
+    return `${labels.length} versions of ${labels[0]} as siblings, because the write was retried and each attempt made a version`;
+  if (labels.length > MAX_NAMED_SIBLINGS)
+    return `${labels.length} concurrent versions of ${key} as siblings, for a client to reconcile`;
+  const writes = duplicates.reduce((rest, label) => rest.toSpliced(rest.indexOf(label), 1), labels);
+  const rest =
+    duplicates.length === 0
+      ? 'for a client to reconcile'
+      : `with ${duplicates.length > 1 ? 'duplicates' : 'a duplicate'} of ${formatList([...new Set(duplicates)])} from a retry`;
+  return `the concurrent writes ${formatList(writes)} as siblings, ${rest}`;
+};
 
 /** Finds the keys of which a running replica keeps several versions. It reads copies, since a CRDT has its siblings in one state. */
 const findSiblings = (run: Run): readonly Divergence[] => {
@@ -85,17 +103,10 @@ const findSiblings = (run: Run): readonly Divergence[] => {
       each.labels.length > most.labels.length ? each : most,
     );
     const nodes = holders.flatMap((each) => (isSameValue(each.labels, labels) ? each.id : []));
-    const subject = formatServers(nodes, 'keeps', 'keep');
-    const writes =
-      labels.length > MAX_NAMED_SIBLINGS
-        ? `${labels.length} concurrent versions of ${key}`
-        : `the concurrent writes ${formatList(labels)}`;
     return {
       topic: topicOf.siblings(key, labels.length),
       implies: labels.slice(2).map((_, index) => topicOf.siblings(key, index + 2)),
-      text: areRetries(labels, run)
-        ? `${subject} ${labels.length} versions of ${labels[0]} as siblings, because the write was retried and each attempt made a version.`
-        : `${subject} ${writes} as siblings, for a client to reconcile.`,
+      text: `${formatServers(nodes, 'keeps', 'keep')} ${describeSiblings(key, labels, run)}.`,
       holdings: nodes.map((id) => JSON.stringify([id, key, labels])),
     };
   });

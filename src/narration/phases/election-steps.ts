@@ -67,12 +67,20 @@ export const findElection = (
   const isLate = (step: Stop): boolean =>
     lastWin(step) > (notesUpTo(step, startNotes).at(-1)?.record.index ?? Number.POSITIVE_INFINITY);
   const all = stops.map((stop) => atItsEvent(stop, forecast));
+  const hasPrelude = Object.values(phases).some(({ election }) => election === 'prelude');
+  /** Whether a start that is told comes next, after nothing but its preludes. */
+  const startsNext = (index: number): boolean => {
+    const next = all.findIndex(
+      (each, at) => at > index && !each.retry && roleOf(each) !== 'prelude',
+    );
+    return roleOf(all[next]) === 'start' && isTold(next);
+  };
   const isTold = (index: number): boolean => {
     const [stop, next] = [all[index], all[index + 1]];
-    if (stop?.retry) return roleOf(next) === 'prelude' && isTold(index + 1);
+    if (stop?.retry) return hasPrelude && startsNext(index);
     const role = roleOf(stop);
     if (stop === undefined || role === undefined) return false;
-    if (role === 'prelude') return roleOf(next) === 'start' && isTold(index + 1);
+    if (role === 'prelude') return startsNext(index);
     if (role !== 'start') return !isLate(stop) && (!!winAfter(stop) || !isRepetition(stop));
     const isAnswered = roleOf(next) !== 'start' && isTold(index + 1);
     return isAnswered || winAfter(stop) !== undefined || !isRepetition(stop);

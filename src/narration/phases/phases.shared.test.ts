@@ -54,8 +54,10 @@ export const tests: SharedTests = async (protocol, runs) => {
     }
   };
 
-  it('offers two or three experiments without regions; all name their mechanism and answer if they are its own', () => {
-    expect([2, 3]).toContain(experiments.filter(({ placement }) => !placement).length);
+  it('lists two to four experiments before its fold; all name their mechanism and answer if they are its own', () => {
+    expect([2, 3, 4]).toContain(
+      experiments.filter(({ isFolded, placement }) => !placement && !isFolded).length,
+    );
     if (!isBuiltIn) return;
     for (const { expects = {} } of experiments) {
       expect(expects.stops?.length).toBeGreaterThan(0);

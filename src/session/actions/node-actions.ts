@@ -17,30 +17,6 @@ export const pauseOrResume = (world: WorldView, node: NodeId): Intervention | nu
   return { kind: status === 'paused' ? 'resume' : 'pause', node };
 };
 
-/**
- * Returns the interventions that disconnect a node from all servers without changing other links. Empty if
- * it is already isolated.
- */
-export const isolate = (world: WorldView, node: NodeId): readonly Intervention[] => {
-  const others = world.nodeIds.filter((id) => {
-    const { kind, status } = world.node(id);
-    return id !== node && kind === 'server' && status !== 'removed';
-  });
-  const open = others.flatMap((id) =>
-    [
-      { from: node, to: id },
-      { from: id, to: node },
-    ].filter(({ from, to }) => !world.isCut(from, to)),
-  );
-  if (open.length === 0) return [];
-  const othersWhole = others.every((from) =>
-    others.every((to) => from === to || !world.isCut(from, to)),
-  );
-  return othersWhole
-    ? [{ kind: 'partition', groups: [[node]] }]
-    : open.map(({ from, to }) => ({ kind: 'cut', from, to }));
-};
-
 /** Whether the protocol supports reads. */
 export const servesReads = ({ operations }: Pick<Protocol, 'operations'>): boolean =>
   operations.includes('get');

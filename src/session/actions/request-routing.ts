@@ -97,6 +97,8 @@ export const isDown = (world: WorldView, id: NodeId): boolean => {
 
 const nobody = (why: string): RequestRoute => ({ kind: 'nobody', why });
 
+const NO_SERVER = 'No server is running. Restart one first (Shift+K).';
+
 const downText = (server: NodeId): string =>
   `${server} is down and cannot take requests. Select another server, or restart it (Shift+K).`;
 
@@ -120,10 +122,9 @@ export const isLeftToClient = (
 const clientAsks = ({ world }: Run, client: NodeId, server: NodeId | null): RequestRoute => {
   const asks: RequestRoute = { kind: 'asks', client, to: server };
   if (server === null) {
-    const reachesOne = membersOf(world).servers.some(
-      (id) => !isDown(world, id) && isConnected(world, client, id),
-    );
-    return reachesOne
+    const running = membersOf(world).servers.filter((id) => !isDown(world, id));
+    if (running.length === 0) return nobody(NO_SERVER);
+    return running.some((id) => isConnected(world, client, id))
       ? asks
       : nobody(`${client} cannot reach any running server. Heal its links first (H).`);
   }
@@ -165,7 +166,7 @@ export const routeRequest = (
   const unserved = declarationOf(run, kind)?.unserved;
   if (chosen === null && unserved !== undefined) return nobody(unserved);
   const to = chosen ?? usualServer(run, parts);
-  if (to === null) return nobody('No server is running. Restart one first (Shift+K).');
+  if (to === null) return nobody(NO_SERVER);
   if (isDown(world, to)) return nobody(downText(to));
   const part = parts.find(({ servers }) => servers.includes(to));
   const here = (part?.clients ?? []).filter(

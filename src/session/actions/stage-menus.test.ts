@@ -6,8 +6,11 @@ import { paxos } from '../../protocols/paxos/index.ts';
 import { pbft } from '../../protocols/pbft/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { viewstampedReplication } from '../../protocols/viewstamped-replication/index.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { partitionServers } from '../network/create-partition.ts';
 import { createSession } from '../store.ts';
+import { openFreePlay } from '../testing/open-free-play.ts';
 import { linkActions, type StageAction, serverActions } from './stage-menus.ts';
 
 const labelsOf = (actions: readonly StageAction[]) => actions.map(({ label }) => label);
@@ -88,6 +91,26 @@ it('keeps the clock, routine timers and membership off the first level', () => {
     new Set(['Crash', 'Pause', 'Isolate', 'Write', 'Read', 'Fire election timeout']),
   );
 });
+
+it.each(['n1', 'n3'])(
+  'isolates %s as the toolbar does, and rejoins it with its client',
+  async (node) => {
+    const [menu, toolbar] = [await openFreePlay(raft), await openFreePlay(raft)];
+    const choose = (label: string) =>
+      serverActions(menu.run(), node)
+        .find((each) => each.label === label)
+        .perform(menu.session);
+    choose('Isolate');
+    partitionServers([node], toolbar.session);
+    expect(menu.run().scenario.script).toEqual(toolbar.run().scenario.script);
+    menu.session.intervene({ kind: 'cut', from: 'n2', to: 'n4' });
+    choose('Rejoin');
+    const cuts = menu.run().world.cutLinks();
+    expect(cuts.filter(({ from, to }) => isServerId(from) || isServerId(to))).toEqual([
+      { from: 'n2', to: 'n4' },
+    ]);
+  },
+);
 
 it('makes a server Byzantine, and honest again', () => {
   const { choose, run } = open(pbft);

@@ -12,6 +12,7 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { sendOperation, toggleCrash, writeNow } from '../actions/commands.ts';
+import { routeRequest } from '../actions/request-routing.ts';
 import { setTraffic, startExperiment, takeTurn } from '../free-play/actions.ts';
 import { watchNews } from '../testing/check-news.ts';
 import { FRAME_MILLIS, playFrame, sendTyped } from '../testing/hasty-walk.ts';
@@ -403,11 +404,72 @@ it('says that the siblings of one write come from a retry', async () => {
   expect(matching(listen(play)(40), /siblings/)[0]).toContain('was retried');
 });
 
+it('names a duplicate after an early heal if, and only if, a retry has left one', async () => {
+  const counts = new Set();
+  for (const waitMicros of [300_000, 800_000, 1_300_000, 2_100_000]) {
+    const play = await open('dynamo');
+    play.session.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
+    for (const [client, value] of Object.entries({ c1: 'tea', c2: 'milk' }))
+      play.session.intervene({
+        kind: 'operation',
+        client,
+        operation: { kind: 'put', key: 'x', value },
+      });
+    play.session.seekTo(play.run().nowMicros + waitMicros);
+    play.settle();
+    play.session.intervene({ kind: 'heal' });
+    const captions = playToRest(play);
+    const length = Math.max(
+      ...['n1', 'n2', 'n3'].map(
+        (id) =>
+          holdingsAt(play.run(), id).copies.filter(
+            ({ state, value }) => state === 'applied' && value === 'tea',
+          ).length,
+      ),
+    );
+    counts.add(length);
+    expect(captions.at(-1)).toContain('x=tea succeeded only after the heal');
+    expect(captions.at(-1).includes('duplicate version')).toBe(length > 1);
+    expect(matching(captions, /x=tea(,| and) x=tea/)).toEqual([]);
+  }
+  expect([...counts].sort()).toEqual([1, 2]);
+});
+
+it('says no sentence twice when every holder of two increments crashes', async () => {
+  const play = await open('crdt');
+  for (const client of ['c1', 'c2']) {
+    const operation = { kind: 'add', key: 'likes', amount: 1 };
+    play.session.intervene({ kind: 'operation', client, operation });
+    play.follow();
+  }
+  play.session.interveneAll(['n1', 'n2', 'n3'].map((node) => ({ kind: 'kill', node })));
+  expect(
+    playToRest(play)
+      .at(-1)
+      .match(/only at servers that are down/g),
+  ).toHaveLength(1);
+  expect(routeRequest(play.run(), { client: 'c1', server: null }).why).toMatch(/Restart one/);
+});
+
+it('rests on a write that will be lost, also after a later request', async () => {
+  const play = await openFreePlay(await loadProtocol('virtual-synchrony'), undefined, { nodes: 5 });
+  play.session.intervene({ kind: 'partition', groups: [['n1', 'n2', 'c1']] });
+  for (const [value, server] of [
+    ['1', 'n1'],
+    ['2', 'n4'],
+  ]) {
+    send(play, { kind: 'put', value }, server);
+    expect(playToRest(play).at(-1)).toMatch(/x=1[^.]* will be lost/);
+  }
+});
+
 it('tells an election and a read once each', async () => {
   const play = await open('raft');
   toggleCrash(play.session);
-  expect(watch(play).join(' ')).toMatch(
-    /^[^.]*crashes\.[^.]*starts an election[^.]*\.[^.]*vote for[^.]*\.[^.]*wins[^.]*\.$/,
+  expect(watch(play)).toEqual(
+    [/crashes/, /each start an election/, /vote for n1/, /refuse a rival/, /^n1 wins/].map(
+      (words) => expect.stringMatching(words),
+    ),
   );
   send(play, { kind: 'get' });
   expect(watch(play)).toHaveLength(2);

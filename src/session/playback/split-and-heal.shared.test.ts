@@ -16,6 +16,12 @@ export const tests: SharedTests = (protocol) => {
     );
   });
 
+  it('tells a heal that does not wait for the writes as its transcript does', async () => {
+    await expect(await transcribeSplit(protocol, true)).toMatchFileSnapshot(
+      resolve(import.meta.dirname, `../../protocols/${protocol.id}/generated/hasty-split.txt`),
+    );
+  });
+
   randomSearch(
     'says what became of a partition’s writes, below their cause and however late',
     { count: 4, cost: 20, regressions: regressionSeedsOf(protocol, 'splits') },

@@ -12,6 +12,7 @@ import { type FreePlay, openFreePlay } from './open-free-play.ts';
 
 /** Longer than any caption that gives way to another. */
 const REST_MILLIS = 5_500;
+const HASTY_MILLIS = 4_000;
 const MAX_MILLIS = 180_000;
 
 /** Plays until the last action's ending has passed and the caption stays. Returns the captions. */
@@ -24,6 +25,18 @@ export const playToRest = (play: FreePlay): readonly string[] => {
     const last = shownEpisode(play.run())?.stops.at(-1);
     const hasEnded = last?.ending !== undefined && hasHappened(last, play.run());
     restMillis = hasEnded && caption === captions.at(-1) ? restMillis + FRAME_MILLIS : 0;
+    if (caption !== null && caption !== captions.at(-1)) captions.push(caption);
+    playFrame(play);
+  }
+  return captions;
+};
+
+/** Plays for a while, and returns the captions. */
+const playFor = (play: FreePlay, millis: number): readonly string[] => {
+  const captions: string[] = [];
+  for (let left = millis; left > 0; left -= FRAME_MILLIS) {
+    if (play.session.store.getState().mode === 'paused') play.session.play();
+    const caption = play.session.store.getState().playCaption;
     if (caption !== null && caption !== captions.at(-1)) captions.push(caption);
     playFrame(play);
   }
@@ -44,8 +57,11 @@ export const describeScreen = (run: Run): readonly string[] => [
   }),
 ];
 
-/** Makes the first ready partition under Play, writes from each card, and heals. Returns what the user is told. */
-export const transcribeSplit = async (protocol: Protocol): Promise<string> => {
+/**
+ * Makes the first ready partition under Play, writes from each card, and heals. Returns what the user is told. A hasty
+ * user writes last from the side that is cut off, and heals without waiting for the result.
+ */
+export const transcribeSplit = async (protocol: Protocol, isHasty = false): Promise<string> => {
   const play = await openFreePlay(protocol, undefined, {}, 1_500_000);
   const { run, session } = play;
   const lines: string[] = [];
@@ -55,11 +71,17 @@ export const transcribeSplit = async (protocol: Protocol): Promise<string> => {
   lines.push(`# ${partition?.label}`, ...playToRest(play));
   const [{ named } = {}] = cardOperations(run());
   if (named === undefined) throw new Error('A card has no request.');
-  for (const [client, word] of Object.entries({ c1: 'tea', c2: 'milk' })) {
+  const writes = Object.entries({ c1: 'tea', c2: 'milk' });
+  const isCutOff = !run().world.isCut('c1', partition?.servers[0] ?? '');
+  for (const [client, word] of isHasty && isCutOff ? writes.toReversed() : writes) {
     typeRequest(session, named, word);
     sendFrom(session, client, named);
     play.settle();
-    lines.push('', `# ${client} writes`, ...playToRest(play));
+    lines.push(
+      '',
+      `# ${client} writes`,
+      ...(isHasty ? playFor(play, HASTY_MILLIS) : playToRest(play)),
+    );
   }
   const screen = () => describeScreen(run()).map((line) => `  ${line}`);
   lines.push(...screen());

@@ -15,6 +15,7 @@ import { describeScreen } from './split-transcript.ts';
 import { createPick, drawSetup } from './walks.ts';
 
 const WAITS_MICROS = [15_000, 60_000, 400_000, 1_500_000, 5_000_000];
+const MAX_USUAL_MICROS = 150_000;
 const WORDS = ['tea', 'milk', 'cocoa'];
 const READ: Operation = { kind: 'get', key: 'x' };
 
@@ -75,12 +76,29 @@ const actAndCheckRows = (run: Run, action: Intervention): readonly string[] => {
   return captions;
 };
 
+/** Checks what is said of a write that was acknowledged after the heal, against the requests that its client sent. */
+const checkLateWrite = (run: Run, write: OperationRecord, sentence: string): void => {
+  const { index: healEvent = 0 } = run.interventions.at(-1) ?? {};
+  const { client, completedByEvent, id, invokedByEvent, outcome } = write;
+  const isLate = outcome === 'ok' && Number(completedByEvent) > healEvent;
+  if (sentence.includes('succeeded only after the heal')) expect(isLate, sentence).toBe(true);
+  if (!isLate) return;
+  const { length: attempts } = [
+    ...run.records.between(invokedByEvent, Number(completedByEvent)),
+  ].filter(({ node, sent }) => node === client && sent.some(({ operation }) => operation === id));
+  if (attempts === 1) expect(sentence).not.toMatch(/through a retry|duplicate/);
+  if (Number(write.completedAtMicros) - write.invokedAtMicros > MAX_USUAL_MICROS)
+    expect(sentence).toContain('only after the heal');
+};
+
 const checkRecap = (run: Run, caption: string): void => {
   for (const write of writesOf(run)) {
-    const sentence =
-      caption.split('. ').find((each) => new RegExp(`’s (write )?x=${wordOf(write)}`).test(each)) ??
-      '';
+    const sentences = caption
+      .split('. ')
+      .filter((each) => new RegExp(`’s (write )?x=${wordOf(write)}`).test(each));
+    const sentence = sentences.findLast((each) => !each.startsWith('Retrying')) ?? '';
     expect(sentence, `${wordOf(write)} is not mentioned`).not.toBe('');
+    checkLateWrite(run, write, sentences[0] ?? '');
     if (/(is|are|be) (lost|discarded)/.test(sentence))
       expect(sentence).toMatch(
         write.outcome === 'ok' ? /(was|were) acknowledged/ : /(never|not been) acknowledged/,

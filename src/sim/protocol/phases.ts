@@ -84,7 +84,7 @@ export interface Phase<Server = unknown> {
   readonly isResult?: true;
   /**
    * Its part in an election, whose steps Play tells by their first sentences. A `prelude`, such as the start of a timer,
-   * is told only if a `start` follows. The win is a note with the outcome `elected`.
+   * is told only if a `start` follows, as is a client's retry in such a protocol. The win is a note with the outcome `elected`.
    */
   readonly election?: 'prelude' | 'start' | 'step' | 'refusal';
   /**

@@ -11,6 +11,7 @@ import { stageViewOf, useStageView } from '../use-stage.ts';
 import { explainRefusal } from '../votes/refusals.ts';
 import { useRefusal } from '../votes/use-refusal.ts';
 import { type Definitions, indexDefinitions } from './definitions.ts';
+import { describeServer } from './describe-server.ts';
 import { explainMark } from './explain-mark.ts';
 import { findMarkElement, readMark } from './find-mark.ts';
 
@@ -54,6 +55,7 @@ export const MarkTips = ({ svg }: { readonly svg: RefObject<SVGSVGElement | null
       const text =
         (mark && explainMark(view, definitions, mark)) ?? element.getAttribute('data-tip');
       if (text === null) return null;
+      if (isTouch && mark?.kind === 'role' && text === describeServer(view, mark.node)) return null;
       const anchor =
         mark?.kind === 'quorum'
           ? new DOMRect(point.x, point.y, 0, POINTER_PIXELS)

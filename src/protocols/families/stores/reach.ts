@@ -18,7 +18,8 @@ export const reachOf = (
   const extent = holders.some(isRunning) ? 'Partly' : 'Not';
   // A broadcast is owed only to correct servers, but a replica that is down still lacks its copy.
   const isPartial = word === 'Replicated' ? missing.length > 0 : missing.some(isRunning);
-  const label = isPartial ? `${extent} ${word.toLowerCase()}` : word;
+  const whole = word === 'Replicated' && holders.length === 1 ? 'Stored' : word;
+  const label = isPartial ? `${extent} ${word.toLowerCase()}` : whole;
   return { effect: 'done', label, holders, missing };
 };
 

@@ -36,7 +36,7 @@ export const fate = ({ id, operation }: OperationRecord, cluster: Cluster): Fate
     return {
       kind: 'applied',
       effect: 'done',
-      label: missing.some(isUp) ? extent : 'Replicated',
+      label: missing.some(isUp) ? extent : nodes.length > 1 ? 'Replicated' : 'Stored',
       holders: nodes,
       missing,
       nodes,

@@ -48,7 +48,7 @@ export const phases: TypedPhases<PbftNode> = {
       sentence: ofCorrect((step) => {
         const primaryAt = ({ server }: Pick<Note, 'server'>): NodeId =>
           primaryOf(server.group, server.view);
-        return say`${withVerb({ nodes: alike(step, primaryAt) }, 'relays', 'relay')} the client’s request to the primary ${{ primary: primaryAt(step) }}, with a timer running. It stops when the request is executed.`;
+        return say`${withVerb({ nodes: alike(step, primaryAt) }, 'relays', 'relay')} the request to ${{ primary: primaryAt(step) }}, with a timer running. The timer stops when the request is executed.`;
       }),
     }),
     'pre-prepare': phase(['pre-prepare'], {

@@ -1,5 +1,6 @@
 import { commandText, type FreePlayExperiment, inNodeOrder, say } from '../../../kit/internal.ts';
 import type { Server } from '../algorithm/state.ts';
+import { electionExperiments } from './election-experiments.ts';
 import { condition, fate, notesIn } from './endings.ts';
 import { worldExperiments } from './world.ts';
 
@@ -71,6 +72,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   {
     id: 'crash-three-of-the-five',
     title: 'Crash three of the five',
+    isFolded: true,
     needs: ['nodes'],
     question: 'Can the other two commit a write?',
     scene: 'n1, n2 and n5 have crashed, which leaves the leader with one follower.',
@@ -95,5 +97,6 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       copies: { 'x=1': 3 },
     },
   },
+  ...electionExperiments,
   ...worldExperiments,
 ];

@@ -72,6 +72,11 @@ const isCandidateBehind = ({ before: { log }, received }: Event): boolean => {
   return (lastLogTerm - lastTermOf(log) || lastLogIndex - log.length) < 0;
 };
 
+const winnerFacts = ({ running, state }: Claim) => {
+  const leader = running.find((id) => state(id).role === 'leader') ?? '';
+  return { leader, term: state(leader).currentTerm };
+};
+
 const leadership = leaderFacts<Server>(
   ({ currentTerm, role }) => (role === 'leader' ? currentTerm : null),
   reachesQuorum,
@@ -309,6 +314,29 @@ export const checks: SentenceChecks<Server, Message> = {
           },
           says: /wins/,
         })),
+    'tie-broken': (claim) => {
+      const starts = eventsOf<Server, Message>(claim).filter(
+        ({ atMicros, outbox }) =>
+          atMicros > (claim.run.interventions[0]?.atMicros ?? 0) &&
+          outbox('requestVote').length > 0,
+      );
+      const failedTerm = starts[0]?.after.currentTerm;
+      const rivals = starts.filter(({ after }) => after.currentTerm === failedTerm);
+      return {
+        states: { ...winnerFacts(claim), failedTerm, rivals: rivals.map(({ node }) => node) },
+        says: /wins/,
+      };
+    },
+    'old-log-refused': (claim) => {
+      const denials = eventsOf<Server, Message>(claim).filter(
+        (each) => each.message?.type === 'requestVote' && isCandidateBehind(each),
+      );
+      const voters = denials.map(({ node }) => node);
+      return {
+        states: { ...winnerFacts(claim), candidate: denials[0]?.from, voters },
+        says: /^No.*wins/,
+      };
+    },
     survives: (claim) => survivorFacts(claim, ({ id }) => wasCommitted({ ...claim, value: id })),
     'needs-majority': (claim) =>
       eventsOf<Server, Message>(claim)
@@ -333,6 +361,8 @@ export const checks: SentenceChecks<Server, Message> = {
     lost: (claim) => isInNoLog(claim) && wasCommitted(claim),
     leader: (claim) => allLead(claim) && staysLeader(claim),
     'takes-over': staysLeader,
+    'tie-broken': staysLeader,
+    'old-log-refused': staysLeader,
     'split-brain': allLead,
     'no-quorum': ({ each, later }) =>
       each(

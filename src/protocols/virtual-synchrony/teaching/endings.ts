@@ -6,7 +6,7 @@ import {
   formatServers,
   type OperationRecord,
 } from '../../../kit/internal.ts';
-import { OVERWRITTEN, serversWhere } from '../../families/stores/reach.ts';
+import { OVERWRITTEN, serversWhere, tenseOfLoss } from '../../families/stores/reach.ts';
 import { formatUpdate, hasQuorum, roleOf, type Server } from '../algorithm/state.ts';
 import { subscriptionsOf } from '../algorithm/topics.ts';
 
@@ -107,7 +107,7 @@ export const fate = ({ id, operation }: OperationRecord, cluster: Cluster): Fate
         holders,
         nodes,
         value,
-        text: `${text}, but no survivor did, so view ${next.id} lacks it.`,
+        text: `${text}, but no survivor did, so view ${next.id} lacks it and it ${tenseOfLoss(cluster, holders)} lost.`,
       }
     : {
         kind: 'delivered',

@@ -1,5 +1,6 @@
 import { formatCount, outcomeText, resultText } from '../../../../kit/presentation/words.ts';
-import { isolate, servesReads } from '../../../../session/actions/node-actions.ts';
+import { servesReads } from '../../../../session/actions/node-actions.ts';
+import { isIsolated, isolate, rejoin } from '../../../../session/network/isolate.ts';
 import { useOwnSession } from '../../../../session/store.ts';
 import { momentText, spanText } from '../../../../session/text/format.ts';
 import {
@@ -17,7 +18,6 @@ import { Actions, Panel } from '../Panel.tsx';
 import { Section } from '../Section.tsx';
 import { Facts } from '../server/Facts.tsx';
 import { formatData } from '../server/format-data.ts';
-import { rejoin } from '../server/rejoin.ts';
 import { Timers } from '../server/Timers.tsx';
 import { WhyNot } from '../server/WhyNot.tsx';
 import styles from './ClientInspector.module.css';
@@ -43,8 +43,7 @@ export const ClientInspector = ({ run, node }: ClientInspectorProps) => {
     open === null
       ? 'is idle'
       : `has waited ${waited === null ? '' : `${waited} `}for ${describeTarget(open)}`;
-  const cuts = isolate(world, node.id);
-  const isAlone = cuts.length === 0;
+  const isAlone = isIsolated(world, node.id);
   return (
     <Panel title={node.id} about={about}>
       <Actions label={`Actions for ${node.id}`}>
@@ -67,7 +66,7 @@ export const ClientInspector = ({ run, node }: ClientInspectorProps) => {
         <Button
           shortcut="I"
           tip={isAlone ? 'Heal all its links' : 'Cut all its links'}
-          onClick={() => session.interveneAll(isAlone ? rejoin(world, node.id) : cuts)}
+          onClick={() => (isAlone ? rejoin : isolate)(node.id, session)}
         >
           {isAlone ? 'Rejoin' : 'Isolate'}
         </Button>

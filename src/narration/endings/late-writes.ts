@@ -1,0 +1,79 @@
+/** Finds the writes that were still waiting when a partition healed, and the duplicates that retries leave. */
+
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import type { OperationId } from '../../sim/data/identifiers.ts';
+import { isRequest } from '../../sim/machine/wire.ts';
+import type { ClusterView } from '../../sim/protocol/phases.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { holdingsOf, requestCopies } from '../cluster/copies.ts';
+import { causesOf } from '../forecast/causes.ts';
+import type { Forecast } from '../forecast/forecast.ts';
+import type { Claim } from '../model/claim.ts';
+import { hasTakenEffect, isDropped, type RequestResult } from '../model/result.ts';
+
+/** A request that succeeds within this many message delays at its first attempt was not held up. */
+const USUAL_DELAYS = 8;
+
+/** Says of each write that took effect only after a heal whether a retry got it acknowledged. */
+export type LateWrites = ReadonlyMap<OperationId, { readonly isByRetry: boolean }>;
+
+/** A client may also retry in vain, while its first attempt is still under way. */
+const succeedsByRetry = (
+  { answeredBy, client, completedByEvent, id, invokedAtMicros }: OperationRecord,
+  before: RequestResult | undefined,
+  forecast: Forecast,
+): boolean => {
+  const isAttempt = (record: EventRecord): record is EventRecord & { kind: 'deliver' } =>
+    record.kind === 'deliver' &&
+    record.operation === id &&
+    record.message.from === client &&
+    isRequest(record.message.message);
+  const isRetry = (record: EventRecord): boolean =>
+    isAttempt(record) && record.message.sentAtMicros > invokedAtMicros;
+  const attempts = [...forecast.eventsBefore(completedByEvent ?? 0)].filter(isAttempt);
+  const isDiscarded = forecast.log.outcomes.some(
+    ({ claim }) =>
+      claim?.evidence?.kind === 'discarded' && claim.evidence.writes.some((each) => each.id === id),
+  );
+  const hasFirstFailed = before?.holders?.running.length
+    ? isDiscarded || isDropped(before)
+    : attempts.every((each) => each.node !== answeredBy || isRetry(each));
+  return (hasFirstFailed ? attempts : causesOf(completedByEvent ?? 0, forecast)).some(isRetry);
+};
+
+/** Returns the requests that a partition has held up until the forecast's heal. `earlier` are their fates before it. */
+export const findLateWrites = (forecast: Forecast, earlier: readonly Claim[]): LateWrites => {
+  const { fromEvent, log, requests } = forecast;
+  return new Map(
+    requests.flatMap((request): readonly [OperationId, { isByRetry: boolean }][] => {
+      const { completedAtMicros, completedByEvent, id, invokedAtMicros, invokedByEvent } = request;
+      if (invokedByEvent >= fromEvent || (completedByEvent ?? fromEvent) < fromEvent) return [];
+      const { result } = earlier.find((each) => each.request?.id === id) ?? {};
+      if (request.outcome !== 'ok')
+        return result && !hasTakenEffect(result) ? [[id, { isByRetry: false }]] : [];
+      const isByRetry = succeedsByRetry(request, result, forecast);
+      const isSlow = (completedAtMicros ?? 0) - invokedAtMicros > USUAL_DELAYS * log.delayMicros;
+      return isByRetry || isSlow ? [[id, { isByRetry }]] : [];
+    }),
+  );
+};
+
+/** Returns where a running server keeps more copies of a write than the clients have requested, if one does. */
+export const findDuplicate = (
+  protocol: Protocol,
+  { history, requests, running, world }: ClusterView,
+  { operation }: OperationRecord,
+): 'index' | 'key' | 'slot' | undefined => {
+  const [write] = requestCopies(protocol, operation);
+  const { length } = (history?.() ?? requests).filter((each) =>
+    requestCopies(protocol, each.operation).some(({ id }) => id === write?.id),
+  );
+  return running
+    .map(({ id }) =>
+      holdingsOf(protocol, world.node(id).state).copies.filter(
+        (copy) => copy.id === write?.id && copy.state === 'applied' && !copy.isVariable,
+      ),
+    )
+    .find((copies) => copies.length > length)?.[0]?.place.kind;
+};

@@ -1,0 +1,37 @@
+import {
+  cutsOf,
+  linksOf,
+  membersOf,
+  planLinkChanges,
+  withoutLinks,
+} from '../../narration/cluster.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { WorldView } from '../../sim/protocol/world-view.ts';
+import type { Session } from '../store.ts';
+import { partitionNodes, partitionServers } from './create-partition.ts';
+
+const isCutOffFrom = (world: WorldView, node: NodeId, servers: readonly NodeId[]): boolean =>
+  servers.every((id) => id === node || (world.isCut(node, id) && world.isCut(id, node)));
+
+/** Whether a node has no link to any other server. */
+export const isIsolated = (world: WorldView, node: NodeId): boolean =>
+  isCutOffFrom(world, node, membersOf(world).servers);
+
+/** Cuts a node off from the other servers. A server takes its clients along, as in the toolbar's partitions. */
+export const isolate = (node: NodeId, own: Session): boolean =>
+  isServerId(node) ? partitionServers([node], own) : partitionNodes(new Set([node]), own);
+
+/** Heals a node's links, and those of the clients that reach only it. */
+export const rejoin = (node: NodeId, own: Session): boolean => {
+  const { world } = own.playback.theRun();
+  const members = membersOf(world);
+  const others = members.servers.filter((id) => id !== node);
+  const clients = members.clients.filter(
+    (id) => isServerId(node) && !world.isCut(id, node) && isCutOffFrom(world, id, others),
+  );
+  const links = linksOf(members).filter((ends) =>
+    ends.some((id) => id === node || clients.includes(id)),
+  );
+  const cuts = cutsOf(world, members);
+  return own.interveneAll(planLinkChanges(members, cuts, withoutLinks(cuts, links)));
+};
