@@ -54,6 +54,19 @@ export const summarise = (
   };
 };
 
+/** About two lines of the list. */
+const MAX_REASON_CHARACTERS = 125;
+
+/** Keeps as many sentences of a reason as fit, and at least one. Its run ends on all of them. */
+export const shortenReason = (reason: string): string => {
+  const sentences = reason.split(/(?<=\.) /);
+  const fitting = sentences.filter(
+    (_, index) =>
+      index === 0 || sentences.slice(0, index + 1).join(' ').length <= MAX_REASON_CHARACTERS,
+  );
+  return fitting.join(' ');
+};
+
 /** Returns the row of the failure in which a verdict's run was made. */
 export const findRowOf = ({ rows }: DesignReport, { witness }: Verdict): FailureRow | undefined =>
   rows.find(({ cells }) =>

@@ -2,6 +2,7 @@
 export const SLOW_TESTS = [
   'src/cli/',
   'src/compare/',
+  'src/course/items/design.test.ts',
   'src/hunt/',
   'src/labs/',
   'src/narration/replay/resolve.test.ts',

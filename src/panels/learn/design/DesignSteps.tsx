@@ -12,13 +12,15 @@ interface DesignStepsProps {
   readonly hintCount: number;
   readonly onHint: () => void;
   readonly onShowSolution: (solution: Solution) => void;
+  /** Given if the solved state is out of sight. */
+  readonly onReview: (() => void) | undefined;
   /** Missing while no requirement is known to be unmet. */
   readonly onWatch: (() => void) | undefined;
 }
 
 /** Hint, which becomes Show solution except in homework, and the main button. */
 export const DesignSteps = (props: DesignStepsProps) => {
-  const { draft, hintCount, isSolved, onHint, onShowSolution, onWatch } = props;
+  const { draft, hintCount, isSolved, onHint, onReview, onShowSolution, onWatch } = props;
   const { dropped, problem } = draft;
   const isHomework = useCourseContext(({ scope }) => scope !== '');
   const nextInCourse = useCourseContext(({ next }) => next?.address);
@@ -36,7 +38,12 @@ export const DesignSteps = (props: DesignStepsProps) => {
   const help = offersSolution ? () => onShowSolution(solution) : hasHint && onHint;
   return (
     <>
-      {hints.length > 0 && (
+      {isSolved && onReview && (
+        <Button large onClick={onReview}>
+          See what it gave up
+        </Button>
+      )}
+      {hints.length > 0 && !(isSolved && onReview) && (
         <Button large aria-disabled={isSolved || !help} onClick={() => !isSolved && help && help()}>
           {offersSolution ? 'Show solution' : hintCount > 0 ? 'Another hint' : 'Hint'}
         </Button>

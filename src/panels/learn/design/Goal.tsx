@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { describeRequirement } from '../../../course/design/problem.ts';
+import { describeCoverage, describeDemand } from '../../../course/design/problem.ts';
 import { useCourseContext } from '../../../session/course/context.ts';
-import { compareSize, summarise } from '../../../session/design/goal-view.ts';
+import { compareSize, shortenReason, summarise } from '../../../session/design/goal-view.ts';
 import type { Draft, Workbench } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Goal.module.css';
@@ -23,19 +23,17 @@ interface GoalProps {
 
 const listRows = ({ dropped, problem }: Draft, { error, report }: Judgement): RequirementRow[] =>
   problem.requirements.map((requirement, index) => {
-    const text = describeRequirement(requirement);
     const verdict = report?.verdicts[index];
-    const hasRun = Boolean(verdict);
-    if (dropped.includes(index))
-      return { text, hasRun, status: 'dropped', detail: `Dropped. ${verdict?.reason ?? ''}` };
-    if (verdict)
-      return { text, hasRun, status: verdict.isMet ? 'met' : 'unmet', detail: verdict.reason };
-    return {
-      text,
-      hasRun,
-      status: error ? 'unknown' : 'pending',
-      detail: error ? 'Not judged.' : 'Testing…',
+    const reason = verdict ? shortenReason(verdict.reason) : '';
+    const row = {
+      text: describeDemand(requirement),
+      condition: describeCoverage(requirement),
+      hasRun: Boolean(verdict),
     };
+    if (dropped.includes(index)) return { ...row, status: 'dropped', detail: `Dropped. ${reason}` };
+    if (verdict) return { ...row, status: verdict.isMet ? 'met' : 'unmet', detail: reason };
+    if (error) return { ...row, status: 'unknown', detail: 'Not judged.' };
+    return { ...row, status: 'pending', detail: 'Testing…' };
   });
 
 const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
@@ -88,20 +86,20 @@ export const Goal = ({
               <Solved {...{ draft, report }} onShow={workbench.showSolution} />
             )}
             <Dropped draft={draft} onChange={workbench.setDropped} />
-            {size && <p className={styles['note']}>{size}</p>}
+            {size && !isSolved && <p className={styles['note']}>{size}</p>}
             {refuted?.draft === draft && (
               <p className={styles['hint']} role="alert">
                 {refuted.text}
               </p>
             )}
-            {!isSolved &&
-              hints.map((hint, index) => (
-                <p key={hint} ref={reveal} className={styles['hint']} data-spoken>
-                  <b>Hint {index + 1}.</b> {hint}
-                </p>
-              ))}
           </>
         )}
+        {!isSolved &&
+          hints.map((hint, index) => (
+            <p key={hint} ref={reveal} className={styles['hint']} data-spoken>
+              <b>Hint {index + 1}.</b> {hint}
+            </p>
+          ))}
       </div>
       <div className={styles['foot']}>
         <Button

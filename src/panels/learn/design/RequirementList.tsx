@@ -4,6 +4,8 @@ import styles from './RequirementList.module.css';
 /** One line of a goal. */
 export interface RequirementRow {
   readonly text: string;
+  /** The rest of its sentence, in plain type. */
+  readonly condition?: string;
   readonly status: keyof typeof STATUSES;
   /** Says why it is met or not. */
   readonly detail: string;
@@ -31,7 +33,7 @@ interface RequirementListProps {
 /** A list of requirements, each with its verdict and reason. A row that has a run plays it. */
 export const RequirementList = ({ isCompact, onWatch, rows, watched }: RequirementListProps) => (
   <ul className={styles['list']} aria-label="Requirements" data-compact={isCompact}>
-    {rows.map(({ detail, hasRun, status, text }, index) => (
+    {rows.map(({ condition = '', detail, hasRun, status, text }, index) => (
       <li
         // biome-ignore lint/suspicious/noArrayIndexKey: two rows can have the same text
         key={index}
@@ -45,13 +47,14 @@ export const RequirementList = ({ isCompact, onWatch, rows, watched }: Requireme
           </Icon>
         </span>
         <p>
-          <b>{text}</b> {!isCompact && <span>{detail}</span>}
+          <b>{text}</b>
+          {condition} {!isCompact && <span>{detail}</span>}
         </p>
         {onWatch && (
           <button
             type="button"
             className={styles['watch']}
-            aria-label={`${status === 'unmet' ? 'Watch it fail' : 'Watch a run'}: ${text}`}
+            aria-label={`${status === 'unmet' ? 'Watch it fail' : 'Watch a run'}: ${text}${condition}`}
             disabled={!hasRun}
             onClick={() => onWatch(index)}
           >

@@ -7,6 +7,7 @@ import {
   listCaveats,
   listTradeOffs,
 } from '../../../course/design/trade-offs.ts';
+import { compareSize } from '../../../session/design/goal-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Goal.module.css';
@@ -35,7 +36,7 @@ export const Solved = ({ draft, onShow, report }: SolvedProps) => {
   return (
     <section className={styles['card']} aria-label="Solution" data-tone="good">
       <h2>{`${isOwn ? 'Solved' : 'A solution'} with ${design.servers.length} servers`}</h2>
-      {prepared && <p>{prepared.lesson}</p>}
+      {prepared && <p>{`${prepared.lesson} ${compareSize(problem, draft)}`}</p>}
       {shown && <p>{shown.text}</p>}
       <h3>What this design gave up</h3>
       <ul>
