@@ -242,13 +242,14 @@ export const narrator =
       return record.incarnation > 0 && isServerId(record.node ?? '')
         ? options.onRestart(record)
         : null;
-    if (record.kind === 'intervention' || record.kind === 'diskDone') return null;
+    if (record.kind === 'intervention') return null;
     const notes = effectsByKind(record.effects).notes.filter(
       (each) => !isConsoleNote(each) && each.text !== '',
     );
     const note =
       notes.find(({ outcome }) => outcome) ?? notes.find(({ important }) => important) ?? notes[0];
-    if (note === undefined) return options.otherwise?.(record) ?? null;
+    if (note === undefined)
+      return (record.kind !== 'diskDone' && options.otherwise?.(record)) || null;
     const joinsNotes = options.joinsNotes ?? options.tellsAll;
     const { rule, section, text } = joinsNotes ? (notes[0] ?? note) : note;
     const citation =

@@ -207,7 +207,8 @@ export const checks: SentenceChecks<Server, Message> = {
       const { after, before } = event;
       const index = Number(value);
       const entries = (index > before.log.length ? after : before).log.slice(
-        before.commitIndex,
+        // A commit that has waited for a disk is reported after commitIndex has passed it.
+        index > before.commitIndex ? before.commitIndex : 0,
         index,
       );
       const entry = entries.findLast(isRequested);
@@ -226,7 +227,7 @@ export const checks: SentenceChecks<Server, Message> = {
           },
           says: /commits/,
           saysIf: {
-            'now that it knows': !isOld,
+            'now that': !isOld,
             'its no-op': isOld && !isCountedOld,
             unsafe: isCountedOld,
           },
