@@ -24,20 +24,21 @@ export const crossingNotices = (protocol: Protocol, scenario: Scenario): readonl
   if (pending === 0 || count('cut', 'partition') === 0) return [];
   const notices = new Set<string>();
   const added: NodeId[] = [];
-  const onRecord = (record: EventRecord): void => {
+  const observe = (world: World, record: EventRecord): void => {
     if (record.kind !== 'intervention') return;
     const { intervention } = record.entry;
     const { touched } = record;
     if (intervention.kind === 'addNode') added.push(intervention.node);
     if (!touched || intervention.kind === 'delay') return;
     pending -= 1;
-    if (crossesCut(intervention, touched))
+    if (crossesCut(world, intervention, touched))
       notices.add(
         `The script ${intervention.kind === 'duplicate' ? 'duplicates' : 'delivers'} a message from ${touched.from} to ${touched.to} on a cut link. It crosses the cut, which a real partition would prevent. Remove that step, or heal the link before the message is sent.`,
       );
   };
   try {
-    const world = new World(protocol, scenario, { onRecord });
+    const world = new World(protocol, scenario);
+    world.recordTo((record) => observe(world, record));
     while (pending > 0 && world.eventCount < MAX_EVENTS && world.step(scenario.untilMicros)) {
       // The script may put the server on a side at the same instant.
       if (added.length > 0) world.advanceTo(world.nowMicros);

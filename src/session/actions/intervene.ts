@@ -35,7 +35,7 @@ export type InterventionListener = (applied: readonly Intervention[]) => void;
 
 const refuseCrossing = ({ world }: Run, action: Intervention): void => {
   const message = 'message' in action && world.message(action.message);
-  if (message && crossesCut(action, message))
+  if (message && crossesCut(world, action, message))
     throw new ScenarioError({
       problem: 'wrong-state',
       what: 'This message is on a cut link, which nothing can cross.',

@@ -140,18 +140,18 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
       </div>
       {explanation && (
         <div className={styles['actions']}>
-          {ACTIONS.filter(({ intervention }) => !crossesCut(intervention(id), message)).map(
-            ({ intervention, label, shortcut }) => (
-              <Button
-                key={label}
-                shortcut={shortcut}
-                tip={shortcut && label}
-                onClick={() => perform(intervention(id))}
-              >
-                {label}
-              </Button>
-            ),
-          )}
+          {ACTIONS.filter(
+            ({ intervention }) => !(run && crossesCut(run.world, intervention(id), message)),
+          ).map(({ intervention, label, shortcut }) => (
+            <Button
+              key={label}
+              shortcut={shortcut}
+              tip={shortcut && label}
+              onClick={() => perform(intervention(id))}
+            >
+              {label}
+            </Button>
+          ))}
         </div>
       )}
     </>

@@ -8,7 +8,7 @@ import { momentText, spanText, wordsOf } from '../../../../session/text/format.t
 import { operationText } from '../../../../sim/clients/operation.ts';
 import type { MessageId, OperationId } from '../../../../sim/data/identifiers.ts';
 import { milliseconds } from '../../../../sim/data/time.ts';
-import { isOnCutLink } from '../../../../sim/run/record.ts';
+import { crossesCut } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { NumberField } from '../../../../ui/NumberField.tsx';
@@ -47,7 +47,13 @@ export const MessageInspector = ({ run, id }: MessageInspectorProps) => {
   const fields = fieldsOfMessage(run, listing ?? [], message);
   return (
     <Panel title={label} about={`${from} → ${to}`}>
-      {inFlight && <MessageActions key={id} id={id} isCut={isOnCutLink(inFlight)} />}
+      {inFlight && (
+        <MessageActions
+          key={id}
+          id={id}
+          isCut={crossesCut(run.world, { kind: 'deliverNow', message: id }, inFlight)}
+        />
+      )}
       <Section title="Delivery">
         <Facts
           facts={[
