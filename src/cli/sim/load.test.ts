@@ -56,7 +56,7 @@ it('keeps the ID, description and opening time of a UTF-16 file with # in its na
   const text = '# mine: Café (opens 1 s, ends 2 s)\nA description.\non raft\n';
   await writeFile(join(folder, 'Lecture #3.txt'), text, 'utf16le');
   expect((await run(join(folder, 'Lecture #3.txt'), storyCommand)).out).toBe(
-    `${text}with revision 3\n`,
+    `${text}with revision 3, engine-revision 2\n`,
   );
 });
 

@@ -63,7 +63,7 @@ describe('the story command', () => {
     expect(await story(encoded.hash)).toEqual({
       status: 0,
       complaint: '',
-      out: '# (ends 2 s)\non raft\nwith seed 7, revision 3, nodes 3, engine-revision 2\n500 ms  crash n1\n',
+      out: '# (ends 2 s)\non raft\nwith seed 7, revision 3, engine-revision 2, nodes 3\n500 ms  crash n1\n',
     });
   });
 

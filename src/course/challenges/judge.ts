@@ -1,4 +1,5 @@
 import { isWithheld } from '../../check/changed/requirements.ts';
+import { dependsOnEngine } from '../../scenario/engine-revision.ts';
 import { withProtection } from '../../scenario/schema/protection.ts';
 import { withoutChanges } from '../../sim/changes/changes.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -66,6 +67,24 @@ export const judgeChallenge = (
     if (!(error instanceof ScenarioError)) throw error;
     return { status: 'invalid', moveCount: 0, reason: error.message };
   }
+};
+
+/**
+ * Returns the scenario under which stored moves are replayed. They state no revision of the engine, so it is the
+ * current one unless they win only under revision 1.
+ */
+export const withWinningEngine = (
+  protocol: Protocol,
+  scenario: Scenario,
+  moves: readonly string[],
+): Scenario => {
+  const wins = (each: Scenario): boolean => judgeChallenge(protocol, each, moves).status === 'won';
+  const former = { ...scenario, engineRevision: 1 };
+  const { challenge: _challenge, ...run } = scenario;
+  const mayDiffer = dependsOnEngine(run) || moves.some((move) => move.includes('pause'));
+  return scenario.engineRevision === undefined && mayDiffer && !wins(scenario) && wins(former)
+    ? former
+    : scenario;
 };
 
 /** Returns the moves of a challenge's stored solution, if it has one. */

@@ -1,7 +1,7 @@
 import { renameStory } from '../../scenario/stories/story-titles.ts';
 import { quoted } from '../../scenario/wording.ts';
 import { challengeAddress, readChallengeAddress } from '../challenges/address.ts';
-import { type ChallengeResult, judgeChallenge } from '../challenges/judge.ts';
+import { type ChallengeResult, judgeChallenge, withWinningEngine } from '../challenges/judge.ts';
 import { withoutSolution } from '../challenges/without-solution.ts';
 import { CourseError } from '../course.ts';
 import { challengeKey } from '../work.ts';
@@ -35,7 +35,9 @@ export const loadChallengeItem = async (link: string, newTitle: string): Promise
     mark: async ({ moves }) => {
       if (moves === undefined) return [MISSING];
       const attempt = JSON.stringify(moves);
-      const result = results.get(attempt) ?? judgeChallenge(protocol, scenario, moves);
+      const result =
+        results.get(attempt) ??
+        judgeChallenge(protocol, withWinningEngine(protocol, scenario, moves), moves);
       results.set(attempt, result);
       const { status, reason } = result;
       return [
