@@ -16,6 +16,7 @@ export {
   settingsOf,
 } from './setup/differences.ts';
 export { evenRegions, MAX_REGIONS } from './setup/even-regions.ts';
+export { firstLeaderOf } from './setup/first-leader.ts';
 export {
   applicableRulesOf,
   mainModesOf,
@@ -27,7 +28,6 @@ export {
 export { formatParameter, formatParameterValue } from './setup/parameter-text.ts';
 export {
   changeKeepingLeader,
-  firstLeaderOf,
   leaderRegionOf,
   moveNode,
   placeScenario,

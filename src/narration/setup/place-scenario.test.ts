@@ -6,8 +6,9 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { clientSettingsOf, parametersOf, serverIds } from '../../sim/world/nodes.ts';
 import { differencesOf } from './differences.ts';
+import { firstLeaderOf } from './first-leader.ts';
 import { sizesOf } from './modes.ts';
-import { firstLeaderOf, placeScenario } from './place-scenario.ts';
+import { placeScenario } from './place-scenario.ts';
 import { placementOf } from './placement.ts';
 
 it.each([

@@ -1,17 +1,15 @@
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { Run } from '../../sim/run/run.ts';
-import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Placement, regionsFor, type WorldRegion } from '../../sim/scenario/world-regions.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
-import { currentLeader, type LeadingNode } from '../cluster/leader.ts';
 import { changePlacedSetup, followRegions, offersPlacement } from './change-placement.ts';
+import { firstLeaderOf } from './first-leader.ts';
 import { placementOf, serverRegionsOf, withServersIn } from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
-import { changeSetup, findSetupProblem, setupOf } from './setup.ts';
-import { hasManualTimeouts, openingMicrosOf, scaleTimeouts } from './timeouts.ts';
+import { changeSetup, findSetupProblem } from './setup.ts';
+import { hasManualTimeouts, scaleTimeouts } from './timeouts.ts';
 
 /*
  * No field stores the first leader's region. It follows from the servers' names and the seed, which are chosen here,
@@ -21,24 +19,6 @@ import { hasManualTimeouts, openingMicrosOf, scaleTimeouts } from './timeouts.ts
 /** Names alone decide nearly every election, so few seeds are ever tried. */
 const MAX_SEEDS = 12;
 const SEED_COUNT = 2 ** 32;
-/** An opening takes a few hundred events, but very short intervals could make it take millions. */
-const MAX_EVENTS = 5_000;
-
-/** Returns the server that leads when free play opens in a setup, or null. It runs the setup until then. */
-export const firstLeaderOf = (protocol: Protocol, scenario: Scenario): LeadingNode | null => {
-  try {
-    const run = Run.start(protocol, setupOf(scenario), { monitors: false });
-    run.advanceSome(
-      Math.min(openingMicrosOf(protocol, scenario), scenario.untilMicros),
-      MAX_EVENTS,
-    );
-    return currentLeader(run);
-  } catch (error) {
-    // A changed formula can stop a run, which then says why.
-    if (error instanceof ScenarioError && endsRunEarly(error)) return null;
-    throw error;
-  }
-};
 
 /** Manual timeouts elect nobody, so the choice of leader is the one that automatic timeouts would make. */
 const chosenLeaderOf = (protocol: Protocol, scenario: Scenario): NodeId | undefined =>

@@ -52,7 +52,7 @@ export const LeaderChooser = ({
     <span className={options['label']}>{label}</span>
     <Choices choices={leaderChoicesOf(protocol, scenario, value)} onChoose={onChoose} />
     <p className={options['explanation']}>
-      Its server is filled on the map. After a failure, the protocol chooses the next one.
+      The map marks the first one. After a failure, the protocol chooses the next.
     </p>
   </div>
 );
