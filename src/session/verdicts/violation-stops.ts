@@ -53,8 +53,8 @@ export const monitorViolations = (run: Pick<Run, 'broken'>): readonly PropertyVi
 
 /** Whether Play pauses at a violation: of safety, unless the protocol allows the anomaly. A story or a lab pauses at any. */
 export const pausesPlay = (run: Run, { atEvent, id }: PropertyViolation): boolean => {
-  // A counterexample pauses at stops of its own.
-  if (selectsViolations(run)) return false;
+  // A counterexample pauses at stops of its own, and a failure's run goes on to its claim.
+  if (selectsViolations(run) || run.scenario.freePlay?.claim !== undefined) return false;
   if (isStory(run.scenario))
     return allowsAddedStop(run, run.events.atMicrosOf(atEvent) ?? run.nowMicros);
   if ('submission' in run.protocol) return true;

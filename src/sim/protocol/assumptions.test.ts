@@ -189,3 +189,18 @@ describe('a protocol’s list of assumptions', () => {
     expect(assumed([guarantee], third)).toContain('at most 1 of 4 servers to be Byzantine');
   });
 });
+
+it('takes a destroyed server for a crashed one, except where writes must last', () => {
+  const destroyed = ['n1', 'n2'].map((node) => ({
+    atMicros: 410_000,
+    intervention: { kind: 'kill', node, destroys: true } as const,
+  }));
+  const durable = {
+    ...safe,
+    guarantees: safe.guarantees.map((each) => ({ ...each, verdict: 'no-lost-writes' })),
+  };
+  expect(broken(safe, destroyed, 'safe', 500_000)).toBeNull();
+  expect(broken(durable, destroyed, 'no-lost-writes', 500_000)).toBe(
+    'after 2 servers were destroyed at 0.410 s: Raft assumes surviving disks',
+  );
+});
