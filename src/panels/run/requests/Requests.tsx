@@ -23,7 +23,8 @@ export const Requests = () => {
   const size = useIsSpacious() && !isPresenting && view !== 'states' ? 'spacious' : 'compact';
   const [showsAll, setShowsAll] = useState(false);
   const stepThrough = useStepThrough();
-  if (run === null || isSeekingFar(run)) return null;
+  const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
+  if (run === null || isSeekingFar(run) || (isSeeking && awaitsResults(run))) return null;
   const all = historyEntriesOf(run);
   const omitsOlder = awaitsResults(run) || omitsOlderRows(run, all);
   if (all.length === 0 && !omitsOlder) return null;
