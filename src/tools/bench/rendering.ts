@@ -90,9 +90,7 @@ const lockClock = `{
   };
 }`;
 
-const IS_LOADED = `document.querySelector('#root [data-node]') !== null &&
-  document.documentElement.dataset.pending === '0' &&
-  document.documentElement.dataset.prefetching === '0'`;
+const LOADED = 'html[data-pending="0"][data-prefetching="0"] #root [data-node]';
 
 /** Longer than a sleeping frame loop waits, so that it has woken on the locked clock. */
 const WAKING_MILLIS = 1_000;
@@ -108,7 +106,7 @@ export const countScenes = async (
     const play = (steps: readonly Step[]) => page.evaluate(`playSteps(${JSON.stringify(steps)})`);
     await page.addInitScript(lockClock);
     await page.goto(url + hash, { waitUntil: 'networkidle' });
-    await page.waitForFunction(IS_LOADED, null, { polling: 100, timeout: 120_000 });
+    await page.waitForSelector(LOADED, { timeout: 120_000 });
     // CSS transitions follow real time, so they would last for more frames on an idle machine.
     const devTools = await page.context().newCDPSession(page);
     await devTools.send('Animation.setPlaybackRate', { playbackRate: 1_000 });

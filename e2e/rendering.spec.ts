@@ -1,0 +1,26 @@
+import { countScenes } from '../src/tools/bench/rendering.ts';
+import { expect, test } from './fixtures.ts';
+
+/** About 15% above the measured counts, which differ by a few percent between runs. */
+const BUDGETS = {
+  write: { restyled: 1_100, forcedLayouts: 8, paints: 275 },
+  election: { restyled: 820, forcedLayouts: 5, paints: 180 },
+  partition: { restyled: 1_670, forcedLayouts: 13, paints: 270 },
+  pair: { restyled: 980, forcedLayouts: 5, paints: 385 },
+};
+
+test('a write, an election, a partition and a pair stay within their budgets for rendering', async ({
+  baseURL,
+  browser,
+}) => {
+  test.slow();
+  const scenes = await countScenes(browser, baseURL);
+  for (const [scene, budgets] of Object.entries(BUDGETS))
+    for (const [name, budget] of Object.entries(budgets)) {
+      const count = scenes[scene][name];
+      // Printed so that a budget can be lowered to it.
+      process.stdout.write(`${scene}, ${name}: ${count} of ${budget}\n`);
+      expect.soft(count, `${scene}, ${name}`).toBeLessThanOrEqual(budget);
+      if (name !== 'forcedLayouts') expect.soft(count, `${scene}, ${name}`).toBeGreaterThan(0);
+    }
+});
