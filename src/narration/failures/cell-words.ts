@@ -1,10 +1,10 @@
-import type { Micros } from '../../sim/data/time.ts';
 import type { Summary } from '../endings/fate-summary.ts';
 import {
   type Failure,
   type FailureCell,
   type FailureHarm,
   formatLatency,
+  isSameSpeed,
   type Service,
   type Witness,
 } from './failure.ts';
@@ -19,12 +19,6 @@ const HARM_LABELS: Readonly<Record<FailureHarm, string>> = {
   discarded: 'Saved write discarded',
   stale: 'Stale read',
 };
-
-/** Disks vary by less than this, and regions by more. */
-const SAME_TIME_MICROS = 5_000;
-
-const isSameTime = (one: Micros | null, other: Micros | null): boolean =>
-  one === null || other === null ? one === other : Math.abs(one - other) < SAME_TIME_MICROS;
 
 /** Names what is missing from a service, or returns the empty string. */
 const formatGap = ({ readMicros, writeMicros }: Service): string => {
@@ -58,11 +52,7 @@ export const summariseCell = (
   });
   if (kind === 'none' && !gap)
     return words(times[0] ?? '', ...times.slice(1), worst !== undefined && 'can be stale');
-  const changed =
-    isSameTime(service.writeMicros, healthy.service.writeMicros) &&
-    isSameTime(service.readMicros, healthy.service.readMicros)
-      ? []
-      : times;
+  const changed = isSameSpeed(service, healthy.service) ? [] : times;
   const lack = gap && kind === 'cut-off' ? `${gap} until the heal` : gap;
   const outage = service.outageMicros > 0 && `back after ${formatLatency(service.outageMicros)}`;
   if (worst) return words(HARM_LABELS[worst.kind], lack.toLowerCase(), outage, ...changed);

@@ -152,9 +152,10 @@ export const send = (
   run: Run,
   client: NodeId,
   operation: Operation,
+  to?: NodeId,
 ): (() => OperationRecord | undefined) => {
   const index = run.operations.length;
-  run.intervene({ kind: 'operation', client, operation });
+  run.intervene({ kind: 'operation', client, operation, ...(to && { to }) });
   run.advanceTo(run.nowMicros);
   return () => run.operations[index];
 };
@@ -169,8 +170,9 @@ export const ask = (
   client: NodeId,
   operation: Operation,
   forMicros: Micros,
+  to?: NodeId,
 ): OperationRecord | undefined => {
-  const record = send(run, client, operation);
+  const record = send(run, client, operation, to);
   stepUntil(run, forMicros, () => record()?.outcome !== 'open');
   return record()?.outcome === 'ok' ? record() : undefined;
 };
