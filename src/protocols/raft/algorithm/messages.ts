@@ -52,6 +52,8 @@ export interface AppendArguments {
   readonly leaderCommit: number;
   /** Switches leader stickiness on at a follower that is too far behind to know of a removal. */
   readonly afterRemoval?: true;
+  /** Set if it was sent because the commit index advanced, which only its label shows. */
+  readonly announcesCommit?: true;
   /** Identifies the heartbeat round by its send time on the leader's clock. Used by ReadIndex and leases. */
   readonly round?: number;
 }

@@ -343,6 +343,9 @@ export const note = defineChangeableNotes({
 
   // Reads that bypass the log.
   'confirm-leadership': {},
+  'leadership-confirmed': {
+    values: (data: Agreement & { round: number }) => formatAgreement(data),
+  },
   'read-under-lease': {
     rule: 'raft/lease-drift-bound',
     text: ({ reader }: { reader: NodeId }) =>

@@ -169,6 +169,9 @@ on a read from a client, or ReadIndex from a follower  @on request:get readIndex
 on ReadIndexReply(readIndex) of the current term  @on readIndexResponse  @if reads!=log followerReads  @section D §6.4
   serveRead(readIndex)
 
+procedure confirmRound()  // after each Ack or Reject of the current term  @if reads!=log  @section D §6.4
+  if a majority has replied to a read's heartbeats then that read goes on  // no other leader had been elected when it arrived  @note leadership-confirmed
+
 procedure serveRead(readIndex)  @if reads!=log  @section D §6.4
   wait until commitIndex ≥ readIndex  @rule raft/wait-applied
   reply with the result in store  @note serve-read
