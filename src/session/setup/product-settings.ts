@@ -29,14 +29,14 @@ export const inProductWords = (
     : setting;
 };
 
-/** Adds a real system's main settings to those of the setup line, after its other parameters. */
+/** Adds a real system's main settings to those of the setup line, after the ones that it already has. */
 export const withProductSettings = (
   protocol: Protocol,
   scenario: Scenario,
   shown: readonly ShownSetting[],
 ): readonly ShownSetting[] =>
   shown.toSpliced(
-    shown.findLastIndex(({ kind }) => kind === 'parameter') + 1,
+    shown.findLastIndex(({ id }) => findProductSetting(scenario, id)?.isMain) + 1,
     0,
     ...settingsOf(protocol, scenario)
       .filter(({ id }) => findProductSetting(scenario, id)?.isMain)
