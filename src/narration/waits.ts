@@ -1,6 +1,13 @@
 /** What a client waited for: a request's critical path, its parts and their words. */
 
 export {
+  describeElection,
+  describeOutage,
+  describeSkips,
+  describeSpread,
+  electionName,
+} from './waits/describe-lanes.ts';
+export {
   describeParts,
   describeQuorum,
   describeStep,
@@ -12,4 +19,5 @@ export {
 } from './waits/describe-wait.ts';
 export type { RequestWait, WaitKind, WaitMessage } from './waits/request-wait.ts';
 export { type RoundedStep, roundSteps } from './waits/round-steps.ts';
+export { listRounds } from './waits/rounds.ts';
 export { traceWait } from './waits/trace-wait.ts';

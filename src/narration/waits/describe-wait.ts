@@ -1,7 +1,8 @@
-import { formatCount, formatList, formatServers, wordsOf } from '../../kit/presentation/words.ts';
+import { formatCount, formatList, formatServers } from '../../kit/presentation/words.ts';
 import { sum } from '../../sim/data/arithmetic.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { taskText } from '../text/operations.ts';
+import { describeSkips, describeSpread, listLaneEvents } from './describe-lanes.ts';
 import type {
   RequestWait,
   WaitKind,
@@ -11,6 +12,7 @@ import type {
   WaitStep,
 } from './request-wait.ts';
 import { type RoundedStep, roundParts, roundSteps } from './round-steps.ts';
+import { timerName } from './timer-names.ts';
 import { formatWait } from './wait-time.ts';
 
 /** A wait in words. */
@@ -26,17 +28,6 @@ export interface WaitDescription {
 type TimerStep = Extract<RoundedStep, { readonly kind: 'timer' }>;
 
 const isTimer = (step: RoundedStep): step is TimerStep => step.kind === 'timer';
-
-const CLIENT_TIMERS: Readonly<Record<string, string>> = {
-  requestTimeout: 'timeout',
-  retryDue: 'back-off',
-};
-
-const timerName = ({ node, timer }: Pick<TimerStep, 'node' | 'timer'>): string => {
-  const words = wordsOf(timer);
-  const name = /\btime(out|r)\b/.test(words) ? words : `“${words}” timer`;
-  return isServerId(node) ? name : (CLIENT_TIMERS[timer] ?? name);
-};
 
 const QUEUES = { busy: 'queued', paused: 'paused', held: 'held' } as const;
 
@@ -184,7 +175,9 @@ export const describeWait = (wait: RequestWait): WaitDescription => {
       describeRetries(wait, timers),
       describeRedirects(wait),
       wait.origin ? null : causes,
+      describeSkips(wait),
       describeLocalReply(wait),
+      describeSpread(wait),
       wait.status === 'waiting' ? 'The critical path is known once the request ends.' : null,
     ].filter((remark) => remark !== null),
   };
@@ -221,7 +214,7 @@ export const describeStep = ({ messages, origin }: RequestWait, step: RoundedSte
   return `${time}: ${step.node}’s ${step.kind === 'disk' ? 'disk write' : stepName(step)}`;
 };
 
-/** Returns the text form of a wait's diagram: the critical path with its quorums, and then the late and lost messages. */
+/** Returns the text form of a wait's diagram: the critical path with its quorums, the late and lost messages, and the outages and elections. */
 export const listWaitSteps = (wait: RequestWait): readonly string[] => {
   const steps = roundSteps(wait);
   const stepBefore = ({ atMicros, node }: WaitQuorum) =>
@@ -238,5 +231,6 @@ export const listWaitSteps = (wait: RequestWait): readonly string[] => {
       const count = others.filter((each) => each === text).length;
       return count > 1 ? `${text} (${count} times)` : text;
     }),
+    ...listLaneEvents(wait),
   ];
 };

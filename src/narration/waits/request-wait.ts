@@ -1,4 +1,5 @@
 import type { OperationRecord } from '../../sim/clients/operation.ts';
+import type { Skip } from '../../sim/clients/placed.ts';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 
@@ -67,6 +68,36 @@ export interface WaitQuorum {
   readonly counts: readonly { readonly have: number; readonly total: number }[];
 }
 
+/** A time in which a node did not run. It may have begun before the request. */
+export interface WaitOutage {
+  readonly node: NodeId;
+  readonly status: 'down' | 'paused';
+  readonly fromMicros: Micros;
+  /** Null if it outlasts the diagram. */
+  readonly toMicros: Micros | null;
+}
+
+/** The moment at which a server became the leader. */
+export interface WaitElection {
+  readonly node: NodeId;
+  readonly atMicros: Micros;
+  /** The protocol's name for its leader. */
+  readonly role: string;
+  /** False if it took over or was appointed. */
+  readonly hasVotes: boolean;
+}
+
+/** The moment after its reply at which a write first reached a second region. */
+export interface WaitSpread {
+  readonly node: NodeId;
+  readonly atMicros: Micros;
+  readonly region: string;
+  /** The region that had the only copies until then. */
+  readonly firstRegion: string;
+  /** The message that brought it, which may belong to no request. */
+  readonly message: WaitMessage | null;
+}
+
 /** What a client waited for, as far as the run's position shows. */
 export interface RequestWait {
   readonly request: OperationRecord;
@@ -81,6 +112,11 @@ export interface RequestWait {
   readonly origin: WaitOrigin | null;
   readonly messages: readonly WaitMessage[];
   readonly quorums: readonly WaitQuorum[];
+  readonly outages: readonly WaitOutage[];
+  readonly elections: readonly WaitElection[];
+  /** The servers that a placed client did not ask, which saved it a timeout. */
+  readonly skips: readonly Skip[];
+  readonly spread: WaitSpread | null;
   /** The client, and then the other nodes in the order in which they took part. */
   readonly nodes: readonly { readonly id: NodeId; readonly region: string | null }[];
 }

@@ -112,9 +112,7 @@ it('names the request that held a lock', async () => {
 
 it('names the earlier timer that made a block', async () => {
   const wait = traceWait(await play('casper', [[13, write]]), 'c1#1');
-  expect(describeWait(wait).remarks[0]).toContain(
-    '“slot” timer, which was set before this request',
-  );
+  expect(describeWait(wait).remarks[0]).toContain('slot timer, which was set before this request');
 });
 
 it('knows nothing of the future after a rewind, and follows an action in the past', async () => {

@@ -5,8 +5,10 @@ import { isServerId, type OperationId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { findCriticalPath } from './critical-path.ts';
+import { findLaneEvents } from './lane-events.ts';
 import { findPathQuorums } from './path-quorums.ts';
 import { type RequestWait, WAIT_KINDS } from './request-wait.ts';
+import { findSpread } from './spread.ts';
 import { listWaitMessages } from './wait-messages.ts';
 import { clientCrashMicrosOf, waitMicrosOf } from './wait-time.ts';
 
@@ -19,12 +21,21 @@ const trace = (run: Run, request: OperationRecord): Traced => {
   const path = findCriticalPath(run, request);
   const { origin, steps } = path;
   const quorums = findPathQuorums(run, request, path.events);
-  const { finalEventCount, messages } = listWaitMessages(run, request, path, quorums);
+  const listed = listWaitMessages(run, request, path, quorums);
+  const { messages } = listed;
+  const { spread, finalEventCount: spreadEventCount } = findSpread(run, request);
+  const finalEventCount = Math.max(listed.finalEventCount, spreadEventCount);
+  const lastEvent = request.completedByEvent ?? Math.min(run.eventCount, finalEventCount) - 1;
+  const endEvent = Math.max(lastEvent + 1, listed.lastEvent + 1, spread ? spreadEventCount : 0);
+  const laneEvents = findLaneEvents(run, request, endEvent);
   const involved = [
     ...messages
       .toSorted((one, other) => other.progress - one.progress || one.toMicros - other.toMicros)
       .flatMap(({ from, to }) => [from, to]),
     ...steps.map(({ node }) => node),
+    ...(spread ? [spread.message?.from ?? spread.node, spread.node] : []),
+    ...laneEvents.skips.map(({ server }) => server),
+    ...[...laneEvents.elections, ...laneEvents.outages].map(({ node }) => node).filter(isServerId),
   ];
   const ids = new Set([request.client, ...involved.filter((id) => !isServerId(id)), ...involved]);
   const wait: RequestWait = {
@@ -45,6 +56,8 @@ const trace = (run: Run, request: OperationRecord): Traced => {
       members,
       counts,
     })),
+    ...laneEvents,
+    spread,
     nodes: [...ids].map((id) => ({
       id,
       region: regionNameOf(run.scenario.regions, id) ?? null,

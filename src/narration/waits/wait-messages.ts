@@ -9,7 +9,7 @@ import {
 } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type CriticalPath, departureMicrosOf } from './critical-path.ts';
-import type { PathQuorum } from './path-quorums.ts';
+import type { Delivery, PathQuorum } from './path-quorums.ts';
 import type { WaitMessage } from './request-wait.ts';
 
 /** Messages are followed for this many events after a request's end, or after its start while it is open. */
@@ -102,13 +102,38 @@ const timesOf = (
   };
 };
 
-/** Lists the messages of a request's diagram, in the order in which they were sent, and the position from which that list is final. */
+const describeFlight = (run: Run, flight: Flight, role: WaitMessage['role']): WaitMessage => {
+  const { delayed, from, message, to } = flight.message;
+  const times = timesOf(flight, run.nowMicros);
+  // A late answer that was held must not seem to arrive before its quorum.
+  const toMicros = role === 'late' ? (flight.end?.atMicros ?? run.nowMicros) : times.toMicros;
+  return {
+    id: messageIdOf(flight.message),
+    from,
+    to,
+    label: run.protocol.describeMessage(message).label,
+    role,
+    ...times,
+    toMicros,
+    isDelayed: delayed !== undefined || toMicros > times.toMicros,
+  };
+};
+
+/** Describes a delivered message that is on neither the critical path nor a quorum. */
+export const describeDelivery = (run: Run, end: Delivery): WaitMessage =>
+  describeFlight(run, { message: end.message, end }, 'other');
+
+/** Lists the messages of a request's diagram, in the order in which they were sent, the last event that they reach, and the position from which that list is final. */
 export const listWaitMessages = (
   run: Run,
   request: OperationRecord,
   { events, steps }: CriticalPath,
   quorums: readonly PathQuorum[],
-): { readonly messages: readonly WaitMessage[]; readonly finalEventCount: number } => {
+): {
+  readonly messages: readonly WaitMessage[];
+  readonly lastEvent: number;
+  readonly finalEventCount: number;
+} => {
   const critical = new Map(
     steps.flatMap((step) => ('message' in step ? [[step.message, step] as const] : [])),
   );
@@ -129,23 +154,11 @@ export const listWaitMessages = (
   const { finalEventCount, flights } = collectFlights(run, request, given);
   const messages = flights
     .map((flight): WaitMessage => {
-      const { delayed, from, message, to } = flight.message;
       const id = messageIdOf(flight.message);
-      const times = timesOf(flight, run.nowMicros);
-      const role = roleOf(id, flight);
-      // A late answer that was held must not seem to arrive before its quorum.
-      const toMicros = role === 'late' ? (flight.end?.atMicros ?? run.nowMicros) : times.toMicros;
-      return {
-        id,
-        from,
-        to,
-        label: run.protocol.describeMessage(message).label,
-        role,
-        ...times,
-        toMicros: critical.get(id)?.toMicros ?? toMicros,
-        isDelayed: delayed !== undefined || toMicros > times.toMicros,
-      };
+      const message = describeFlight(run, flight, roleOf(id, flight));
+      return { ...message, toMicros: critical.get(id)?.toMicros ?? message.toMicros };
     })
     .sort((one, other) => one.fromMicros - other.fromMicros || one.toMicros - other.toMicros);
-  return { messages, finalEventCount };
+  const lastEvent = Math.max(...flights.map(({ end }) => end?.index ?? run.eventCount - 1));
+  return { messages, lastEvent, finalEventCount };
 };

@@ -111,6 +111,19 @@ const checkMessages = ({ messageDelays, messages, quorums }) => {
   }
 };
 
+/** Checks the marks on the lanes against the world at their moments. */
+const checkLanes = (run, { elections, outages, request, spread }) => {
+  const statusAt = (node, atMicros) => {
+    run.seekTo(atMicros);
+    return run.world.node(node).status;
+  };
+  for (const { fromMicros, node, status, toMicros } of outages)
+    if (toMicros !== fromMicros) expect(statusAt(node, fromMicros)).toBe(status);
+  for (const { atMicros } of elections)
+    expect(atMicros).toBeGreaterThanOrEqual(request.invokedAtMicros);
+  if (spread) expect(spread.atMicros).toBeGreaterThanOrEqual(request.completedAtMicros);
+};
+
 const checkDrawing = (wait) => {
   const { height, sections, width } = layoutWait(
     wait,
@@ -159,6 +172,7 @@ const checkWalk = (protocol, seed) => {
     expect(moment.waits).not.toEqual([]);
     expect(waitsOf(sought)).toEqual(moment.waits);
   }
+  checkLanes(sought, choose(checked[0].waits));
 };
 
 export const tests: SharedTests = (protocol) => {

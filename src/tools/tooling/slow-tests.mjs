@@ -109,6 +109,7 @@ export const SLOW_TESTS = [
   'src/tools/faults/command.test.ts',
   'src/tools/measure/command.test.ts',
   'src/tools/real-systems/',
+  'src/narration/waits/real-systems.test.ts',
   'src/tools/new-protocol/command.test.ts',
   'src/tools/new-protocol/released-template.test.ts',
 ];

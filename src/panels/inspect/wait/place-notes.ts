@@ -26,6 +26,33 @@ const collide = (one: TextShape, other: TextShape): boolean =>
   Math.abs(one.x - other.x) < halfWidthOf(one) + halfWidthOf(other) &&
   Math.abs(one.y - other.y) <= one.size;
 
+const WORD_GAP = 4;
+
+/** Moves each of a row of notes in one direction until it clears the one before it, starting from an edge. */
+const push = (notes: readonly TextShape[], edge: number, sign: 1 | -1): readonly TextShape[] => {
+  let free = sign * edge;
+  const pushed = (sign > 0 ? notes : notes.toReversed()).map((note) => {
+    const x = Math.max(sign * note.x, free + halfWidthOf(note));
+    free = x + halfWidthOf(note) + WORD_GAP;
+    return { ...note, x: sign * x };
+  });
+  return sign > 0 ? pushed : pushed.toReversed();
+};
+
+/** Moves a row of notes apart, evenly to both sides, and keeps them in order between two edges. */
+export const spaceOut = (
+  notes: readonly TextShape[],
+  left: number,
+  right: number,
+): readonly TextShape[] => {
+  const leftwards = push(notes, right, -1);
+  const even = push(notes, left, 1).map((note, index) => ({
+    ...note,
+    x: (note.x + (leftwards[index]?.x ?? note.x)) / 2,
+  }));
+  return push(push(even, left, 1), right, -1);
+};
+
 /** Chooses for each note, in order, the first of its alternatives that covers least. A note without room is left out. */
 export const placeNotes = (
   notes: readonly (readonly TextShape[])[],

@@ -21,18 +21,37 @@ const HEADING_GAP = 7;
 /** Late messages may double the axis. Beyond that they would squeeze the wait itself. */
 const MAX_EXTENSION = 2;
 
-/** Returns an axis on which some waits can be compared. */
+/** The wait for a second region is folded to at least this share of the longest wait. */
+const MIN_TAIL_SHARE = 0.5;
+
+const longestGapIn = (times: readonly Micros[]): Micros =>
+  times.reduce((most, time, index) => Math.max(most, time - (times[index - 1] ?? 0)), 0);
+
+/** Returns an axis on which some waits can be compared. It goes on until each write has reached a second region. */
 export const waitAxisOf = (waits: readonly RequestWait[]): WaitAxis => {
-  const moments = waits.flatMap(({ messages, micros, request, steps }) => [
+  const moments = waits.flatMap(({ elections, messages, micros, outages, request, steps }) => [
     micros,
-    ...[...steps, ...messages]
-      .flatMap(({ fromMicros, toMicros }) => [fromMicros, toMicros])
-      .map((atMicros) => atMicros - request.invokedAtMicros),
+    ...[
+      ...[...steps, ...messages].flatMap(({ fromMicros, toMicros }) => [fromMicros, toMicros]),
+      ...outages.flatMap(({ fromMicros, toMicros }) => [fromMicros, toMicros ?? fromMicros]),
+      ...elections.map(({ atMicros }) => atMicros),
+    ].map((atMicros) => Math.max(0, atMicros - request.invokedAtMicros)),
   ]);
+  const spreads = waits.flatMap(({ request, spread }) =>
+    spread
+      ? [spread.message?.fromMicros ?? spread.atMicros, spread.atMicros].map((atMicros) =>
+          Math.max(0, atMicros - request.invokedAtMicros),
+        )
+      : [],
+  );
   const sorted = [...new Set([0, ...moments])].sort((one, other) => one - other);
-  const limit = MAX_EXTENSION * Math.max(...waits.map(({ micros }) => micros));
-  const endMicros = Math.max(1, Math.min(limit, sorted.at(-1) ?? 0));
-  const times = [...sorted.filter((time) => time < endMicros), endMicros];
+  const longest = Math.max(...waits.map(({ micros }) => micros));
+  const limit = MAX_EXTENSION * longest;
+  const hasTail = spreads.some((time) => time > limit);
+  const lastMicros = Math.max(1, Math.min(limit, sorted.at(-1) ?? 0));
+  const near = [...sorted.filter((time) => time <= lastMicros), ...(hasTail ? [] : [lastMicros])];
+  const times = [...new Set([...near, ...spreads])].sort((one, other) => one - other);
+  const endMicros = times.at(-1) ?? lastMicros;
   const slowest = waits
     .flatMap(({ messages }) => messages)
     .reduce(
@@ -40,9 +59,9 @@ export const waitAxisOf = (waits: readonly RequestWait[]): WaitAxis => {
         isDelayed ? most : Math.max(most, toMicros - fromMicros),
       0,
     );
-  const folds =
-    slowest > 0 &&
-    times.some((time, index) => time - (times[index - 1] ?? 0) > FOLD_IN_MESSAGES.from * slowest);
+  const folds = slowest > 0 && longestGapIn(near) > FOLD_IN_MESSAGES.from * slowest;
+  // The tail is folded without folding anything before it.
+  const unfolded = hasTail ? Math.max(1, longestGapIn(near), MIN_TAIL_SHARE * longest) : endMicros;
   const nodes = waits.flatMap((wait) => wait.nodes);
   const widthOf = (texts: readonly string[], size: number): number =>
     HEADING_GAP + Math.max(...texts.map((text) => textWidth(text, size)));
@@ -53,7 +72,7 @@ export const waitAxisOf = (waits: readonly RequestWait[]): WaitAxis => {
   return {
     endMicros,
     times,
-    longestGapMicros: folds ? FOLD_IN_MESSAGES.to * slowest : endMicros,
+    longestGapMicros: folds ? FOLD_IN_MESSAGES.to * slowest : unfolded,
     nameWidth,
     headingWidth:
       nameWidth +

@@ -1,0 +1,54 @@
+import { formatList, formatWithVerb } from '../../kit/presentation/words.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { RequestWait, WaitElection, WaitOutage } from './request-wait.ts';
+import { formatWait } from './wait-time.ts';
+
+const formatMoment = ({ request }: RequestWait, atMicros: Micros): string =>
+  formatWait(atMicros - request.invokedAtMicros);
+
+/** Names an election in two words: `elected leader`, `new primary`. */
+export const electionName = ({ hasVotes, role }: WaitElection): string =>
+  `${hasVotes ? 'elected' : 'new'} ${role.toLowerCase()}`;
+
+/** Says when a server became the leader, counting from the request. */
+export const describeElection = (wait: RequestWait, election: WaitElection): string =>
+  `${election.node} ${election.hasVotes ? 'was elected' : 'became the'} ${election.role.toLowerCase()} at ${formatMoment(wait, election.atMicros)}`;
+
+/** Says when a node crashed or was paused, and when it ran again, counting from the request. */
+export const describeOutage = (
+  wait: RequestWait,
+  { fromMicros, node, status, toMicros }: WaitOutage,
+): string => {
+  const [began, ended] = status === 'down' ? ['crashed', 'restarted'] : ['was paused', 'resumed'];
+  const when =
+    fromMicros > wait.request.invokedAtMicros
+      ? `${began} at ${formatMoment(wait, fromMicros)}`
+      : `was ${status} from the start`;
+  return `${node} ${when}${toMicros === null ? '' : `, and ${ended} at ${formatMoment(wait, toMicros)}`}`;
+};
+
+/** Lists the outages and elections on a diagram's lanes. */
+export const listLaneEvents = (wait: RequestWait): readonly string[] => [
+  ...wait.outages
+    .filter(({ node }) => wait.nodes.some(({ id }) => id === node))
+    .map((outage) => describeOutage(wait, outage)),
+  ...wait.elections.map((election) => describeElection(wait, election)),
+];
+
+const SKIP_REASONS = { down: 'down', 'cut-off': 'cut off', paused: 'paused' } as const;
+
+/** Says what a placed client is assumed to know, since a real one would have had to find it out. */
+export const describeSkips = ({ request: { client }, skips }: RequestWait): string | null => {
+  const facts = [...new Set(skips.map(({ reason }) => reason))].map((reason) => {
+    const servers = skips.filter((each) => each.reason === reason).map(({ server }) => server);
+    return `${formatWithVerb(servers, 'is', 'are')} ${SKIP_REASONS[reason]}`;
+  });
+  return facts.length === 0
+    ? null
+    : `${client} is assumed to know that ${formatList(facts)}. Skipping ${skips.length > 1 ? 'each' : 'it'} saved a timeout.`;
+};
+
+/** Says for how long an acknowledged write was in only one region. */
+export const describeSpread = (wait: RequestWait): string | null =>
+  wait.spread &&
+  `The write was only in ${wait.spread.firstRegion} until it reached ${wait.spread.region} at ${formatMoment(wait, wait.spread.atMicros)}.`;

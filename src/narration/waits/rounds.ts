@@ -1,0 +1,44 @@
+import type { Micros } from '../../sim/data/time.ts';
+import type { RequestWait, WaitMessage } from './request-wait.ts';
+
+/** A message between servers on the critical path, with its answer or the hops that pass it on. */
+export interface WaitRound {
+  readonly name: string;
+  readonly fromMicros: Micros;
+  readonly toMicros: Micros;
+}
+
+/** A label has the message's name before its payload, but after any group or transaction: `G1 ack index 4`. */
+const nameOf = ({ label }: WaitMessage): string =>
+  /(?<=^| )(?:[a-z-]+ [a-z]+|[a-zA-Z][a-zA-Z_-]+|\d[a-z])(?=$|[ (:])/.exec(label)?.[0] ?? label;
+
+/** Divides the critical path among the servers into rounds, each named after its first message. */
+export const listRounds = ({ messages, steps }: RequestWait): readonly WaitRound[] => {
+  const path = steps.flatMap((step) =>
+    'message' in step
+      ? messages
+          .filter(({ id }) => id === step.message)
+          .map((message) => ({ ...message, kind: step.kind }))
+      : [],
+  );
+  // A broadcast begins a round of its own, even where it returns to the last sender.
+  const isBroadcast = ({ from, fromMicros, label, to }: WaitMessage): boolean =>
+    messages.some(
+      (other) =>
+        other.from === from &&
+        other.fromMicros === fromMicros &&
+        other.label === label &&
+        other.to !== to,
+    );
+  const rounds: (WaitRound & { readonly isAnswered: boolean })[] = [];
+  for (const [index, message] of path.entries()) {
+    if (message.kind !== 'servers') continue;
+    const [before, last, name] = [path[index - 1], rounds.at(-1), nameOf(message)];
+    const { fromMicros, to, toMicros } = message;
+    const isOpen = last && before?.kind === 'servers' && !last.isAnswered && !isBroadcast(message);
+    if (isOpen && (to === before.from || name === last.name))
+      rounds[rounds.length - 1] = { ...last, toMicros, isAnswered: to === before.from };
+    else rounds.push({ name, fromMicros, toMicros, isAnswered: false });
+  }
+  return rounds;
+};

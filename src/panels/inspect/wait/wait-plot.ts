@@ -1,0 +1,93 @@
+import {
+  arrow,
+  crossPath,
+  label,
+  type Point,
+  path,
+  type Shape,
+  type TextShape,
+} from '../../../figures/shapes.ts';
+import { FONT, textWidth } from '../../../figures/text.ts';
+import { describeWaitMessage, type WaitMessage } from '../../../narration/waits.ts';
+import type { NodeId } from '../../../sim/data/identifiers.ts';
+import type { Micros } from '../../../sim/data/time.ts';
+import { cssColour } from '../../../ui/epoch.ts';
+import type { Stroke } from './place-notes.ts';
+
+/** The distance from a lane to a note above or below it. */
+export const NOTE_OFFSET = 10;
+/** The three weights of messages. */
+export const WEIGHTS = { critical: 2.6, counted: 1.3, late: 0.8, other: 0.6 } as const;
+
+/** The positions of times and nodes. */
+export interface Plot {
+  readonly xOf: (atMicros: Micros) => number;
+  readonly yOf: (node: NodeId) => number;
+  readonly hasLane: (node: NodeId) => boolean;
+  readonly left: number;
+  readonly right: number;
+  readonly colour: string;
+}
+
+/** A message's line, cut off where the axis ends. */
+export type MessageLine = Stroke & { readonly message: WaitMessage; readonly isClipped: boolean };
+
+/** Returns the point at a fraction of a line. */
+export const pointAlong = ({ end, start }: Omit<Stroke, 'weight'>, share: number): Point => ({
+  x: start.x + share * (end.x - start.x),
+  y: start.y + share * (end.y - start.y),
+});
+
+/** Returns the line of a message, as far as it has travelled. */
+export const lineOf = (message: WaitMessage, { right, xOf, yOf }: Plot): MessageLine => {
+  const start = { x: xOf(message.fromMicros), y: yOf(message.from) };
+  const end = {
+    x: xOf(message.toMicros),
+    y: start.y + message.progress * (yOf(message.to) - start.y),
+  };
+  const isClipped = end.x > right + 1;
+  return {
+    message,
+    start,
+    end: isClipped ? pointAlong({ start, end }, (right - start.x) / (end.x - start.x)) : end,
+    isClipped,
+    weight: WEIGHTS[message.role],
+  };
+};
+
+/** Returns the width of a lost message's cross as a line that notes avoid. */
+export const crossOf = ({ end, message }: MessageLine): readonly Stroke[] =>
+  message.status === 'lost'
+    ? [{ start: { ...end, x: end.x - 5 }, end: { ...end, x: end.x + 5 }, weight: WEIGHTS.critical }]
+    : [];
+
+/** Draws an arrow, or a line to where the message is or was lost. */
+export const drawMessage = (
+  { end, isClipped, message, start, weight }: MessageLine,
+  plot: Plot,
+): readonly Shape[] => {
+  const { from, id, role, status, to } = message;
+  const colour = role === 'critical' || role === 'counted' ? plot.colour : 'var(--link)';
+  const about = { tip: describeWaitMessage(message), subject: { nodes: [from, to], message: id } };
+  if (status === 'delivered' && !isClipped)
+    return [{ ...arrow(start, end, colour, weight), ...about }];
+  const line = path(`M${start.x} ${start.y}L${end.x} ${end.y}`, colour, {
+    strokeWidth: weight,
+    ...about,
+  });
+  return status === 'lost' && !isClipped
+    ? [line, path(crossPath(end), cssColour('bad'), { strokeWidth: 1.5, ...about })]
+    : [{ ...line, isDashed: true }];
+};
+
+/** Returns the places above and below a point for its note, centred and then to either side. */
+export const notesAround = (
+  text: string,
+  { x, y }: Point,
+  style: Partial<TextShape>,
+): readonly TextShape[] =>
+  [0, -1, 1, -1.6].flatMap((side) =>
+    [-1, 1].map((level) =>
+      label(text, x + side * (textWidth(text, FONT.small) / 2 + 6), y + level * NOTE_OFFSET, style),
+    ),
+  );
