@@ -93,7 +93,7 @@ export const SLOW_TESTS = [
   'src/session/verdicts/with-durability.test.ts',
   'src/sim/run/bounds.test.ts',
   'src/sim/run/run.test.ts',
-  'src/sim/testing/physics/',
+  'src/protocols/testing/physics.test.ts',
   'src/stage/partitions/slicing.test.ts',
   'src/session/view/merge-losers.test.ts',
   'src/stage/quorums/',

@@ -56,11 +56,22 @@ const explainLoyalty = ({ before: { role, self } }: Event): readonly Mentions[] 
       ];
 
 const sender: Check = ({ from }) => [from];
-const commit: Check = (event) => [
-  'commits',
-  ...committedIn(event),
-  holdersOf(event, event.after.commitIndex),
-];
+const commit: Check = (event) => {
+  const { after, before } = event;
+  if (after.commitIndex > before.commitIndex)
+    return ['commits', ...committedIn(event), holdersOf(event, after.commitIndex)];
+  // A commit that has waited for a disk is reported after commitIndex has passed it.
+  const indices = Array.from({ length: after.commitIndex }, (_, index) => index + 1);
+  const ranges = indices.flatMap((last) =>
+    indices.slice(0, last).map((first) => ({ first, last })),
+  );
+  return anyOf(ranges, ({ first, last }) => [
+    'commits',
+    ...rangeOf(first, last),
+    entryAt(last, after),
+    holdersOf(event, last),
+  ]);
+};
 const staleTerm: Check = ({ before, from, received }) => [
   from,
   received('requestVote', 'appendEntries', 'installSnapshot').term,

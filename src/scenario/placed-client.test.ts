@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { loadProtocol } from '../../protocols/index.ts';
-import { readScenarioFile } from '../../scenario/files/read-file.ts';
-import { seconds } from '../data/time.ts';
-import { Run } from '../run/run.ts';
-import { skipsIn } from './skips.ts';
+import { loadProtocol } from '../protocols/index.ts';
+import { skipsIn } from '../sim/clients/skips.ts';
+import { seconds } from '../sim/data/time.ts';
+import { Run } from '../sim/run/run.ts';
+import { readScenarioFile } from './files/read-file.ts';
 
 const WORLD = 'world virginia n1 c1 | dublin n2 c2 | california n3 | tokyo n4 | pune n5';
 const RAFT = `on raft

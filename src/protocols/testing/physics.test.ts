@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { raft } from '../../../protocols/raft/index.ts';
-import { auditPhysics } from './audit.ts';
+import { auditPhysics } from '../../sim/testing/physics/audit.ts';
+import { raft } from '../raft/index.ts';
 
 const workload = { everyMicros: [20_000, 60_000], keys: ['x'], operations: ['put'] };
 const scenario = {
