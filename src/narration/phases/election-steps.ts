@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Forecast } from '../forecast/forecast.ts';
 import { notesWithIds } from '../forecast/notes.ts';
-import type { Election, Stop } from '../model/stop.ts';
+import type { ElectionSteps, Stop } from '../model/stop.ts';
 
 /** A win within this many message delays of a step is its result. */
 const DELAYS_TO_WIN = 14;
@@ -28,7 +28,7 @@ export const findElection = (
   { stops: phases = {} }: Phases<never>,
   forecast: Forecast,
   stops: readonly Stop[],
-): Election | undefined => {
+): ElectionSteps | undefined => {
   const startNotes = Object.entries(phases).flatMap(([id, { election, notes = [id] }]) =>
     election === 'start' ? notes : [],
   );

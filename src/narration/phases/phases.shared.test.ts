@@ -54,8 +54,8 @@ export const tests: SharedTests = async (protocol, runs) => {
     }
   };
 
-  it('lists two to four experiments before its fold; all name their mechanism and answer if they are its own', () => {
-    expect([2, 3, 4]).toContain(
+  it('lists two or three experiments before its fold; all name their mechanism and answer if they are its own', () => {
+    expect([2, 3]).toContain(
       experiments.filter(({ isFolded, placement }) => !placement && !isFolded).length,
     );
     if (!isBuiltIn) return;

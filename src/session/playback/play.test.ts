@@ -177,6 +177,23 @@ it('moves on during a slow forecast, and then tells the ending that it has passe
   expect(session.store.getState().playCaption).toMatch(/^n3 leads term 1/);
 });
 
+it('misses no step of an election that starts during a slow forecast', async () => {
+  const { session } = await open('raft');
+  let millis = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => millis++);
+  onTestFinished(() => clock.mockRestore());
+  session.animate();
+  session.onFrame(() => {});
+  session.play();
+  session.intervene({ kind: 'fireTimer', node: 'n1', timer: 'electionTimeout' });
+  const captions = new Set();
+  for (let frames = 0; frames < 200; frames++) {
+    session.frame(FRAME_MILLIS);
+    captions.add(session.store.getState().playCaption);
+  }
+  expect([...captions].join(' ')).toMatch(/n1 times out.* vote for n1.* n1 wins/);
+});
+
 it('does not call a transaction stored because an earlier one had one of its writes', async () => {
   const play = await open('two-phase-commit');
   sendTyped(play, 'b=tea, d=milk');
@@ -406,33 +423,27 @@ it('says that the siblings of one write come from a retry', async () => {
 
 it('names a duplicate after an early heal if, and only if, a retry has left one', async () => {
   const counts = new Set();
-  for (const waitMicros of [300_000, 800_000, 1_300_000, 2_100_000]) {
+  for (const [waitMicros, to] of [[300_000], [2_100_000], [300_000, 'n2']]) {
     const play = await open('dynamo');
     play.session.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
     for (const [client, value] of Object.entries({ c1: 'tea', c2: 'milk' }))
       play.session.intervene({
         kind: 'operation',
         client,
+        ...(client === 'c2' && to && { to }),
         operation: { kind: 'put', key: 'x', value },
       });
     play.session.seekTo(play.run().nowMicros + waitMicros);
     play.settle();
     play.session.intervene({ kind: 'heal' });
     const captions = playToRest(play);
-    const length = Math.max(
-      ...['n1', 'n2', 'n3'].map(
-        (id) =>
-          holdingsAt(play.run(), id).copies.filter(
-            ({ state, value }) => state === 'applied' && value === 'tea',
-          ).length,
-      ),
-    );
+    const { length } = holdingsAt(play.run(), 'n2').copies;
     counts.add(length);
     expect(captions.at(-1)).toContain('x=tea succeeded only after the heal');
-    expect(captions.at(-1).includes('duplicate version')).toBe(length > 1);
-    expect(matching(captions, /x=tea(,| and) x=tea/)).toEqual([]);
+    expect(captions.at(-1).includes('duplicate version')).toBe(length > 2);
+    expect(matching(captions, /(x=\w+)(,| and) \1/)).toEqual([]);
   }
-  expect([...counts].sort()).toEqual([1, 2]);
+  expect([...counts].sort()).toEqual([2, 3]);
 });
 
 it('says no sentence twice when every holder of two increments crashes', async () => {
