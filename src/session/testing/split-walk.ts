@@ -80,14 +80,17 @@ const actAndCheckRows = (run: Run, action: Intervention): readonly string[] => {
 const checkLateWrite = (run: Run, write: OperationRecord, sentence: string): void => {
   const { index: healEvent = 0 } = run.interventions.at(-1) ?? {};
   const { client, completedByEvent, id, invokedByEvent, outcome } = write;
-  const isLate = outcome === 'ok' && Number(completedByEvent) > healEvent;
+  const isLate =
+    outcome === 'ok' && invokedByEvent < healEvent && Number(completedByEvent) > healEvent;
   if (sentence.includes('succeeded only after the heal')) expect(isLate, sentence).toBe(true);
   if (!isLate) return;
   const { length: attempts } = [
     ...run.records.between(invokedByEvent, Number(completedByEvent)),
   ].filter(({ node, sent }) => node === client && sent.some(({ operation }) => operation === id));
   if (attempts === 1) expect(sentence).not.toMatch(/through a retry|duplicate/);
-  if (Number(write.completedAtMicros) - write.invokedAtMicros > MAX_USUAL_MICROS)
+  // A write that has since been replaced is only listed.
+  const isReplaced = new RegExp(`overwrote.*${wordOf(write)}|overwritten`).test(sentence);
+  if (!isReplaced && Number(write.completedAtMicros) - write.invokedAtMicros > MAX_USUAL_MICROS)
     expect(sentence).toContain('only after the heal');
 };
 
