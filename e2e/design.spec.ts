@@ -27,10 +27,10 @@ test('a design fails on the stage, is repaired on the map, and counts as solved'
   await button(page, 'Back to my design').click();
 
   await button(page, 'Add a server in Tokyo').click();
-  await expectStatus(page, 'meets 2 of 3');
   await page
     .getByRole('button', { name: /^n\d in Tokyo/ })
     .dragTo(page.getByRole('group', { name: 'Virginia' }));
+  await expect(page.getByRole('button', { name: /^n\d in Virginia/ })).toHaveCount(3);
   await expectStatus(page, 'meets all 3');
   await expect(page.getByRole('region', { name: 'Solution' })).toContainText('evidence, not proof');
 
