@@ -50,10 +50,11 @@ export const Goal = ({
 }: GoalProps) => {
   const { dropped, problem } = draft;
   const { report } = judgement;
-  const [task, setTask] = useState<'design' | 'conflict' | 'edit'>('design');
+  const [chosen, setTask] = useState<'design' | 'conflict' | 'edit'>('design');
   const [refuted, setRefuted] = useState<{ readonly draft: Draft; readonly text: string }>();
   const isHomework = useCourseContext(({ scope }) => scope !== '');
   const { isSolved, met } = summarise(draft, report);
+  const task = chosen === 'conflict' && isSolved ? 'design' : chosen;
   const size = compareSize(problem, draft);
   const close = (): void => setTask('design');
   return (
@@ -62,6 +63,8 @@ export const Goal = ({
         {task === 'edit' && <ProblemEditor draft={draft} onChange={workbench.editProblem} />}
         {task === 'conflict' && (
           <Impossible
+            // Undo can change the requirements under a choice.
+            key={JSON.stringify([problem.requirements, dropped])}
             {...{ draft, met }}
             onClose={close}
             onDrop={(index) => {

@@ -54,6 +54,9 @@ export const Impossible = ({ draft, met, onClose, onDrop, onRefuted }: Impossibl
             <b>Drop</b> {texts[index]}
           </button>
         ))}
+        <div className={styles['buttons']}>
+          <Button onClick={onClose}>Keep them all for now</Button>
+        </div>
       </section>
     );
   return (

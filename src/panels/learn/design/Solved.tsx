@@ -32,6 +32,7 @@ export const Solved = ({ draft, onShow, report }: SolvedProps) => {
   const costs = report.isComplete
     ? listTradeOffs(problem, report.rows)
     : ['Running the other failures…'];
+  const kept = problem.requirements.filter((_, index) => !dropped.includes(index));
   const isOwn = source === 'learner' || source === 'start';
   return (
     <section className={styles['card']} aria-label="Solution" data-tone="good">
@@ -56,7 +57,7 @@ export const Solved = ({ draft, onShow, report }: SolvedProps) => {
           </p>
         </>
       )}
-      <small>{listCaveats(problem, design).join(' ')}</small>
+      <small>{listCaveats({ ...problem, requirements: kept }, design).join(' ')}</small>
     </section>
   );
 };

@@ -41,7 +41,7 @@ export const StartingPoints = () => (
   <>
     <nav className={styles['problems']} aria-label="Design problems">
       <p>
-        <b>Which protocol should I use?</b> Design a system for
+        <b>Which protocol should I use?</b> Try a design problem:
       </p>
       {PROBLEMS.map(({ id, task, title }) => (
         <a key={id} href={`#/design/${id}`} data-tip={task}>

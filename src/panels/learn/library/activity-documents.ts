@@ -14,6 +14,8 @@ export const chapterTexts = import.meta.glob<string>('../../../course/chapters/t
   eager: true,
 });
 
+const CHOOSING = 'which protocol should I use';
+
 /** Lists the labs as library entries. */
 export const listLabs = () =>
   [
@@ -42,7 +44,7 @@ export const listActivities = () => [
       title,
       summary,
       category: 'Chapter',
-      topics: [],
+      topics: id === 'choosing-a-design' ? [CHOOSING] : [],
       body: [],
     };
   }),
@@ -96,7 +98,7 @@ export const listActivities = () => [
     title,
     summary: `${task} ${difficulty} Choose a protocol and place its servers.`,
     category: 'Design problem',
-    topics: ['design problems', 'which protocol should I use', 'design a system', 'system design'],
+    topics: ['design problems', CHOOSING, 'design a system', 'system design'],
     body: ['requirements choosing architecture'],
     // The problems of one topic are listed in their order.
     weight: 0.9 - index / 100,
