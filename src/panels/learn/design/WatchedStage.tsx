@@ -6,10 +6,6 @@ import type { Commands } from '../../../session/page/controls.ts';
 import { type SessionState, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Clock, PlayButton } from '../../run/playback/playback-controls.tsx';
-import { ClusterDialogs } from '../../shell/dialogs/Dialogs.tsx';
-import { PanelBoundary } from '../../shell/errors/PanelBoundary.tsx';
-import { FrameLoop } from '../../shell/playback/FrameLoop.tsx';
-import { Timeline } from '../../shell/playback/TimeBar.tsx';
 import styles from './Design.module.css';
 
 const hasEnded = ({ run }: SessionState): boolean =>
@@ -54,25 +50,20 @@ export const WatchingSteps = ({ onReturn, watched }: WatchingStepsProps) => {
 
 interface WatchedStageProps {
   readonly stage: ReactNode;
+  readonly timeline: ReactNode;
   /** The buttons that follow the timeline. */
   readonly children: ReactNode;
 }
 
 /** The ordinary stage and its timeline, for the session in context. */
-export const WatchedStage = ({ children, stage }: WatchedStageProps) => (
+export const WatchedStage = ({ children, stage, timeline }: WatchedStageProps) => (
   <>
-    <div className={styles['stage']}>
-      <PanelBoundary name="The stage">{stage}</PanelBoundary>
-    </div>
+    <div className={styles['stage']}>{stage}</div>
     <section className={styles['foot']} aria-label="Time">
       <PlayButton />
       <Clock />
-      <div className={styles['timeline']}>
-        <Timeline />
-      </div>
+      <div className={styles['timeline']}>{timeline}</div>
       {children}
     </section>
-    <FrameLoop />
-    <ClusterDialogs />
   </>
 );
