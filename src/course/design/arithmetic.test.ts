@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadProtocol } from '../../engine.ts';
 import { listFailures, prepareDrill, testFailure } from '../../narration/failures.ts';
 import { loadCaptions } from '../../narration/index.ts';
+import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { roundTripMicros } from '../../sim/scenario/world-regions.ts';
 import { buildDesign } from './build-design.ts';

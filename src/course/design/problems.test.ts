@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadProtocol } from '../../engine.ts';
+import { loadProtocol } from '../../protocols/index.ts';
 import { findConflict, findConflicts } from './conflicts.ts';
 import { judgeDesign } from './judge-design.ts';
 import { describeRequirement } from './problem.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { loadProtocol } from '../../engine.ts';
 import { openingMicrosOf, timeoutScaleOf } from '../../narration/setup.ts';
+import { loadProtocol } from '../../protocols/index.ts';
 import { returnsElement } from '../../sim/clients/elements.ts';
 import { draw, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';

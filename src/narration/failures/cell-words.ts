@@ -10,7 +10,7 @@ import {
 } from './failure.ts';
 
 /** A cell in two short lines, with its worst run. */
-export interface CellSummary extends Summary {
+interface CellSummary extends Summary {
   readonly witness: Witness;
 }
 

@@ -24,6 +24,7 @@ const loaders: Readonly<Record<NodeSection, () => Promise<readonly BenchCase[]>>
   checks: async () => (await import('./checks.ts')).checkCases,
   hunt: async () => (await import('./hunt.ts')).huntCases,
   actions: async () => (await import('./actions.ts')).actionCases,
+  failures: async () => (await import('./failures.ts')).failureCases,
   play: async () => (await import('./play.ts')).playCases,
 };
 
