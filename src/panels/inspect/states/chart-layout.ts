@@ -201,7 +201,16 @@ const drawChildren = (parent: ChartState, graph: ChartGraph, style: Style): Draw
     if (from < 0 || to < 0 || (from === to && !isOwnLoop)) return [];
     return { edge, from, to, key: { v: `${from}`, w: `${to}`, name: `${index}` } };
   });
-  for (const { edge, from, key, to } of links) {
+  const offsetOf = ({ edge, from }: (typeof links)[number]): number => {
+    const { height = 0, states = [], width = 0 } = parts[from] ?? {};
+    const source = states.find(({ id }) => id === edge.from);
+    if (source === undefined) return 0;
+    return direction === 'TB'
+      ? source.x + (source.width - width) / 2
+      : source.y + (source.height - height) / 2;
+  };
+  // Dagre lines up parallel edges in reverse, and one from a substate belongs on that substate's side.
+  for (const { edge, from, key, to } of links.toSorted((a, b) => offsetOf(b) - offsetOf(a))) {
     const label = labelOf(edge, style);
     const across = direction === 'TB' ? 'width' : 'height';
     const room = label[across] + (from === to ? LOOP_REACH / 2 : 0);

@@ -6,6 +6,7 @@ import { loadProtocol } from '../../../protocols/index.ts';
 import { scenarioOf } from '../../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { chartGraph, withoutEdges } from './chart-graph.ts';
+import { fitChart, layoutChart } from './chart-layout.ts';
 import { hiddenEdges, lastPath, strandedStates } from './chart-view.ts';
 import { copyOf } from './charts.testing.ts';
 
@@ -43,4 +44,16 @@ it('draws primary/backup’s controller only if a server is one', async () => {
   };
   expect(statesWith('backup')).toEqual(['backup', 'candidate', 'primary']);
   expect(statesWith('controller')).toContain('controller');
+});
+
+it('draws Paxos’s way from proposing to decided on the side of proposing', async () => {
+  const [, { machine }] = await loadCharts(await loadProtocol('paxos'));
+  const graph = chartGraph(machine);
+  const layouts = layoutChart(withoutEdges(graph, hiddenEdges(graph, [])), 5);
+  const { edges } = fitChart(layouts, { width: 457, height: 352 }).layout;
+  const [own, shared] = ['undecided.proposing', 'undecided'].map((source) =>
+    edges.find(({ from, to }) => from === source && to === 'decided'),
+  );
+  const sideOf = ({ x }: { x: number }): number => Math.sign(x - shared.label.x);
+  expect(sideOf(own.label)).toBe(sideOf(own.points[0]));
 });
