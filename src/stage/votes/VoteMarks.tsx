@@ -1,4 +1,3 @@
-import { memo } from 'react';
 import { useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -6,11 +5,10 @@ import { chipOutline } from '../chips/Chip.tsx';
 import { TRAY_HEIGHT } from '../chips/chip-geometry.ts';
 import { rowTopOf } from '../layout/docks.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { placedVotesOf, shownVotes, type TextLine } from './place-votes.ts';
+import { placedVotesOf, type TextLine } from './place-votes.ts';
 import styles from './VoteMarks.module.css';
-import { NO_VOTES } from './votes.ts';
 
-interface VoteMarksProps {
+export interface VoteMarksProps {
   readonly id: NodeId;
   readonly layout: StageLayout;
 }
@@ -21,7 +19,8 @@ const Line = ({ isCondensed, text, width, x, y }: TextLine) => (
   </text>
 );
 
-const Marks = ({ id, layout }: VoteMarksProps) => {
+/** A server's count or vote, which takes the place of its role, and the last entry that a refusal compared. */
+export const VoteMarks = ({ id, layout }: VoteMarksProps) => {
   const hidesReasons = useIsNearQuestion();
   const { entry, label } =
     useSession((state) => placedVotesOf(state, layout, hidesReasons).marks.get(id)) ?? {};
@@ -62,8 +61,3 @@ const Marks = ({ id, layout }: VoteMarksProps) => {
     </>
   );
 };
-
-/** A server's count or vote, which takes the place of its role, and the last entry that a refusal compared. */
-export const VoteMarks = memo((props: VoteMarksProps) =>
-  useSession((state) => shownVotes(state) !== NO_VOTES) ? <Marks {...props} /> : null,
-);

@@ -13,14 +13,14 @@ import { shownQuorums } from '../quorums/shown-quorums.ts';
 import { compose } from '../testing/compose.ts';
 import { WINDOWS } from '../testing/screens.ts';
 import { stageViewOf } from '../use-stage.ts';
-import { loadElection } from './load-election.ts';
 import { placedVotesOf } from './place-votes.ts';
 import { explainRefusal } from './refusals.ts';
+import { loadVoteCode } from './vote-code.ts';
 import { votesOf } from './votes.ts';
 
 const open = async (id: string, settings = {}, atMicros?: number): Promise<FreePlay> => {
   const protocol = await loadProtocol(id);
-  await loadElection(protocol);
+  await loadVoteCode(protocol);
   return openFreePlay(protocol, undefined, settings, atMicros);
 };
 
