@@ -170,3 +170,15 @@ it.each(['deliverNow', 'duplicate'])('refuses to take a message across a cut by 
   expect(run.scenario.script).toHaveLength(2);
   expect(session.intervene({ kind: 'drop', message: 'c1>n1#1' })).toBe(true);
 });
+
+it('warns when a stored script gets past a cut', async () => {
+  const { run, session } = open(gossip);
+  const script = [
+    { kind: 'partition', groups: [['n1', 'n2']] },
+    { kind: 'addNode', node: 'n6' },
+  ].map((intervention) => ({ atMicros: 1_000, intervention }));
+  session.open(gossip, { ...run.scenario, script });
+  await expect
+    .poll(() => session.store.getState().notices.join(), { timeout: 10_000 })
+    .toContain('adds n6');
+});
