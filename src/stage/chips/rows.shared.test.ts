@@ -28,7 +28,8 @@ export const tests: SharedTests = (protocol) => {
         const { layout } = layOut(run, first, screen);
         return [first, last]
           .flatMap((view) => [
-            ...([...rowsOf(view, layout).values()].some(({ width }) => width > 0)
+            // Before the first write, `dataFaults` asks for a row only at a server that holds something.
+            ...(view === first || [...rowsOf(view, layout).values()].some(({ width }) => width > 0)
               ? []
               : ['no row']),
             ...dataFaults(view, layout),
