@@ -21,6 +21,7 @@ export const StillChart = ({ chart, size }: { readonly chart: Chart; readonly si
       <ChartDrawing
         {...fitted}
         title={chart.title}
+        space={size}
         servers={[]}
         tokens={[]}
         colourOf={() => ''}
