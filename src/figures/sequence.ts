@@ -26,8 +26,6 @@ const MIN_STEP_WIDTH = 58;
 const MAX_STEP_WIDTH = 250;
 /** Between lifelines that are closer than this, a label would hide its own arrows. */
 const ROOMY_PITCH = 26;
-/** The gap between a heading's second line and the next heading. */
-const HEADING_GAP = 4;
 
 /** Returns the height that a diagram with one line of titles needs for its labels to fit between its lifelines. */
 export const roomySequenceHeight = ({ lifelines }: SequenceDiagram): number =>
@@ -239,11 +237,7 @@ export const layoutSequence = (diagram: SequenceDiagram, space: Size): Layout =>
         ? [label('No recent messages', (left + right) / 2, 13)]
         : [label('time →', 2, 13, { anchor: 'start' }), ...columnShapes]),
       ...lifelines.flatMap((each) => [
-        ...heading(
-          each,
-          { x: 2, y: yOf(each.label), width: left - 6, height: pitch - HEADING_GAP },
-          'start',
-        ),
+        ...heading(each, { x: 2, y: yOf(each.label), width: left - 6, height: pitch }, 'start'),
         ...lifelineShapes(each, yOf(each.label), xOf, right),
       ]),
       ...arrowShapes,
