@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { axeViolationsInBothThemes } from './axe.ts';
-import { button } from './course-steps.ts';
+import { button, download, upload } from './course-steps.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -66,7 +66,7 @@ test('an impossible problem is solved by keyboard on a phone', async ({ page }) 
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
 });
 
-test('a lecturer’s own problem is a link and an assignment', async ({ page }) => {
+test('a lecturer’s own problem is a link, and an assignment that is marked', async ({ page }) => {
   await page.goto('./#/design/blog');
   await button(page, 'Add a server in Virginia').click();
   await button(page, 'Edit problem').click();
@@ -87,6 +87,21 @@ test('a lecturer’s own problem is a link and an assignment', async ({ page }) 
   await choose(page, 'New assignment');
   await expect(page).toHaveURL(/#\/course\/edit/);
   await expect(page.getByRole('main')).toContainText('Design problem');
+
+  await page.goto(await page.getByLabel('Link for students').inputValue());
+  await page.getByRole('link', { name: /^Start/ }).click();
+  await expect(button(page, '2 servers')).toBeVisible();
+  await expect(button(page, 'Edit problem')).toHaveCount(0);
+  await button(page, 'Add a server in Virginia').click();
+  await expectStatus(page, 'meets all 3');
+  await button(page, 'Continue').click();
+  await expect(page.getByText('1 of 1 done')).toBeVisible(JUDGING);
+  await page.getByLabel('Your name').fill('Student');
+  const file = await download(page, () => button(page, 'Download file to hand in').click());
+  await page.goto('./#/course/mark');
+  await upload(page, 'Choose files', file);
+  await button(page, /Tickets/).click();
+  await expect(page.getByRole('row', { name: 'Student 1 1' })).toBeVisible(JUDGING);
 
   await page.goto(link.slice(0, -10));
   await expect(page.getByRole('main')).toContainText('The design in this link is');

@@ -128,6 +128,7 @@ export const DesignMap = ({ design, healthy, onChange, servers, users }: DesignM
             key={from + to}
             className={styles['trip']}
             style={offsetsBetween(from, to)}
+            data-route={[from, to].sort().join()}
             data-tip={`The round trip between ${formatRegion(from)} and ${formatRegion(to)}`}
           >
             <span className="unseen">{`${formatRegion(from)} to ${formatRegion(to)} and back: `}</span>
