@@ -14,11 +14,13 @@ const saved = async (page: Page, button: string) => {
 test('a sweep: open one, run it, open the run of a dot, come back, save', async ({ page }) => {
   await page.goto('./#/compare/calm/raft?seeds=1..1');
   await page.getByRole('link', { name: /^Sweeps/ }).click();
+  await page.getByText(/^\d+ more sweeps$/).click();
   await page
     .getByRole('list', { name: 'Raft' })
     .getByRole('link', { name: 'Wide-area elections' })
     .click();
   await expect(page.getByRole('heading', { name: 'Wide-area elections' })).toBeVisible();
+  await page.getByText('Change the settings').click();
   await page.getByRole('textbox', { name: 'Trials per setting' }).fill('20');
   const whole = page.getByText('40 trials', { exact: true });
   await expect(whole).toBeVisible({ timeout: 90_000 });
@@ -44,6 +46,7 @@ test('a sweep: open one, run it, open the run of a dot, come back, save', async 
 
 test('a sweep is changed in place, told what is wrong, and held by its link', async ({ page }) => {
   await page.goto('./#/sweep/raft-loss');
+  await page.getByText('Change the settings').click();
   const values = page.getByRole('textbox', { name: 'Values: Loss' });
   await values.fill('0 %, much');
   await values.press('Enter');
@@ -54,6 +57,7 @@ test('a sweep is changed in place, told what is wrong, and held by its link', as
   await values.press('Enter');
   await expect(page.getByRole('rowheader', { name: '25 %' })).toBeVisible();
   await page.reload();
+  await page.getByText('Change the settings').click();
   await expect(values).toHaveValue('0 %, 25 %');
 
   await page.getByRole('button', { name: 'File' }).click();
