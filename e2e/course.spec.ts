@@ -238,7 +238,7 @@ test('the first skipped question of a course is warned about, and keys follow th
   }
 });
 
-test('a lesson is found by search, runs its widget and leads to a story and back', async ({
+test('a section is found by search, and its lesson runs a widget and leads to a story and back', async ({
   page,
 }) => {
   await page.goto('./#/course/mark');
@@ -246,6 +246,8 @@ test('a lesson is found by search, runs its widget and leads to a story and back
   await page.getByRole('searchbox').fill('CAP');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'The CAP theorem' })).toBeFocused();
+  await expect(page).toHaveURL(/#\/chapter\/consistency/);
+  await page.goto('./#/lesson/cap');
   await expect(page.getByText('✗ not linearizable')).toBeVisible();
   await page.getByLabel('waits for the other replica').check();
   await expect(page.getByText('✗ not available')).toBeVisible();

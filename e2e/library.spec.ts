@@ -108,6 +108,24 @@ test('the library has an address, and opens on six pictures and a map that leads
   await expect(map).toBeVisible();
 });
 
+test('Comparisons opens on the pairs and a table, and two protocols open as a pair', async ({
+  page,
+}) => {
+  await page.goto('./#/library');
+  await page.getByRole('link', { name: 'Comparisons' }).click();
+  const prepared = page.getByRole('region', { name: 'Prepared comparisons' });
+  await expect(prepared.getByRole('link')).toHaveCount(6);
+  await page.getByRole('combobox', { name: 'Second protocol' }).click();
+  await page.getByRole('option', { name: /^Chain replication/ }).click();
+  const column = page.getByRole('columnheader', { name: /^Chain replication/ });
+  await expect(column).toBeVisible({ timeout: 60_000 });
+  expect(await seriousAxeViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Open as a pair' }).click();
+  await expect(page.locator('[data-node="n1"].NodeGlyph-node')).toHaveCount(2);
+  await page.goBack();
+  await expect(page.getByRole('combobox', { name: 'Second protocol' })).toHaveText(/^Chain/);
+});
+
 test('comparisons and sweeps are tabs of the library, and search leads to a table of cases', async ({
   page,
 }) => {

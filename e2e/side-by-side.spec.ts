@@ -71,6 +71,7 @@ test('from one cluster to several, with other settings, and on a phone one at a 
   await openLink(page, '#/raft/playground?t=1.5');
   await navigateTo(page, 'Library');
   await page.getByRole('link', { name: 'Comparisons' }).click();
+  await page.getByRole('link', { name: 'Side by side', exact: true }).click();
   await expect(cluster(page, 'Raft')).toBeVisible();
   await page.getByRole('button', { name: 'Choose' }).click();
   const chooser = page.getByRole('dialog', { name: 'Compare' });

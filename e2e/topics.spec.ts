@@ -43,7 +43,7 @@ test('the search in Help leads to lessons whose widgets work by keyboard', async
   await button('Watch with vector').press('Enter');
   await expect(page.getByRole('group', { name: 'Logical timestamps' })).toBeVisible();
 
-  await openTopic('read scaling');
+  await openTopic('geo-replication');
   await page.getByLabel('2 + 2 + 1').press('Space');
   await expectStatus('survives the loss of any one region');
   await page.getByLabel('Delay between regions').press('End');

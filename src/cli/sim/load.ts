@@ -16,7 +16,7 @@ import {
 import { decodeLink, encodeLink, type LinkPosition } from '../../scenario/links/link.ts';
 import { linkNotices } from '../../scenario/links/link-notices.ts';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
-import { withoutPartner } from '../../scenario/links/partner-link.ts';
+import { findNamedPartner, withoutPartner } from '../../scenario/links/partner-link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { hasPartner, readView, type View } from '../../scenario/links/view.ts';
 import { findPreparedPair } from '../../scenario/prepared-pairs.ts';
@@ -104,7 +104,7 @@ const loadFirstCluster = async (hash: string, warn: Warn): Promise<LoadedScenari
   );
   warn(`This is a pair of clusters, and only the first (${first.title}) is run.\n`);
   if (other.kind === 'link') warn(`To run the second (${second.title}), use '${other.hash}'\n`);
-  return findPreparedPair(hash)
+  return findPreparedPair(hash) || findNamedPartner(hash)
     ? { kind: 'scenario', protocol, scenario }
     : loadLink(withoutPartner(hash), warn);
 };

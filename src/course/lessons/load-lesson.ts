@@ -17,7 +17,7 @@ export const lessonAt = (address: string): (typeof lessons)[number] => {
 /** Returns a built-in lesson as a course of its own, which starts with a link to its chapter. */
 export const loadLesson = (name: string): Course => {
   const { chapter, id, title } = lessonAt(`#/lesson/${name}`);
-  const { units, ...course } = parseCourse(`# Lesson: ${title}\n${outlines[id].text}`);
+  const { units, ...course } = parseCourse(`# Lesson: ${title}\n${outlines[id]}`);
   return {
     ...course,
     units: units.map((unit, index) => (index > 0 ? unit : { ...unit, chapter })),

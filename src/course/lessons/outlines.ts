@@ -1,25 +1,8 @@
 import type { LessonId } from './library.ts';
 
-interface Outline {
-  /** The phrases for which search ranks the lesson first. */
-  readonly topics: readonly string[];
-  /** Its summary, widgets and items, in the format of a course file. */
-  readonly text: string;
-}
-
-/** The contents of each lesson. Links number its items and an embedded lesson is scored by them, so they must not change. */
-export const outlines: Readonly<Record<LessonId, Outline>> = {
-  'failure-models': {
-    topics: [
-      'failure model',
-      'fault model',
-      'fail-stop',
-      'omission fault',
-      'disk corruption',
-      'disk loss',
-      'crash or partition',
-    ],
-    text: `A failure model lists the faults that a protocol must tolerate. See each kind of fault in a run, and why a node cannot tell a crash from a partition.
+/** Each lesson in the format of a course file. Links number its items and an embedded lesson is scored by them, so they must not change. */
+export const outlines: Readonly<Record<LessonId, string>> = {
+  'failure-models': `A failure model lists the faults that a protocol must tolerate. See each kind of fault in a run, and why a node cannot tell a crash from a partition.
 ## From fail-stop to Byzantine
 widget: fault-quiz
 ## A crash or a partition?
@@ -29,18 +12,7 @@ widget: crash-or-partition
 - compare/leader-cut-off/raft,primary-backup:acknowledge=none:failover=order | The same wrong guess, with and without a quorum
 ## The price of a wider model
 - compare/calm/chain-replication,raft,pbft | Fail-stop, crash and Byzantine tolerance: the cost of a write`,
-  },
-  'logical-time': {
-    topics: [
-      'logical time',
-      'logical clock',
-      'Lamport clock',
-      'Lamport timestamp',
-      'vector timestamp',
-      'happens-before',
-      'epochs as clocks',
-    ],
-    text: `Physical clocks disagree, so distributed systems order events by cause and effect. Compare events by their Lamport timestamps, vector timestamps and epochs.
+  'logical-time': `Physical clocks disagree, so distributed systems order events by cause and effect. Compare events by their Lamport timestamps, vector timestamps and epochs.
 ## Why not use the time of day?
 - dynamo/clock-skew
 ## Happens-before and Lamport clocks
@@ -53,17 +25,7 @@ widget: vector-clocks
 widget: epoch-quiz
 - zab/epoch-before-zxid | Comparing histories from different epochs
 - leases/delayed-write | A fencing token is an epoch that the storage checks`,
-  },
-  'consistency-models': {
-    topics: [
-      'consistency',
-      'consistency model',
-      'sequential consistency',
-      'linearization point',
-      'IRIW',
-      'store buffering',
-    ],
-    text: `A consistency model says which values a read may return. Edit a history of reads and writes, and see at once which models allow it.
+  'consistency-models': `A consistency model says which values a read may return. Edit a history of reads and writes, and see at once which models allow it.
 ## Edit a history
 widget: history-editor
 ## The models in real protocols
@@ -72,10 +34,7 @@ widget: history-editor
 - cops/first-visit | Causal: COPS checks dependencies
 - session-guarantees/first-visit | Session guarantees: a client changes replicas
 - exercise/linearizable?seed=2`,
-  },
-  cap: {
-    topics: ['CAP', 'CAP theorem', 'PACELC', 'ACID', 'BASE'],
-    text: `During a network partition, a replicated store must give up either linearizability or availability. Play the proof, then see how real protocols choose.
+  cap: `During a network partition, a replicated store must give up either linearizability or availability. Play the proof, then see how real protocols choose.
 ## The proof needs only two nodes
 widget: cap-proof
 ## One partition, several protocols
@@ -90,20 +49,7 @@ widget: stores-without-partition
 - two-phase-commit/first-visit | ACID: two-phase commit blocks
 - dynamo/removed-item-returns | BASE: a shopping cart merges
 - crdt/below-zero | BASE: selling the last ticket`,
-  },
-  sharding: {
-    topics: [
-      'sharding',
-      'geo-replication',
-      'cross-cluster replication',
-      'replica placement',
-      'read scaling',
-      'modulo hashing',
-      'rebalancing',
-      'virtual nodes',
-      'RPO',
-    ],
-    text: `Sharding divides the keys among servers, and replication copies each shard. Decide where keys and replicas go, and measure what each choice costs.
+  sharding: `Sharding divides the keys among servers, and replication copies each shard. Decide where keys and replicas go, and measure what each choice costs.
 ## Which server stores a key?
 widget: key-movement
 ## One consensus group per shard
@@ -120,20 +66,7 @@ widget: read-scaling
 ## Failover between clusters
 widget: region-failover
 - primary-backup/github-2018`,
-  },
-  quorums: {
-    topics: [
-      'consensus properties',
-      'quorum size',
-      'cluster size',
-      'odd number of nodes',
-      'why clusters are odd',
-      'k-resilience',
-      '2f + 1',
-      '2k + 1',
-      'k + 1',
-    ],
-    text: `How many servers does it take to tolerate f faults? The answer is f + 1, 2f + 1 or 3f + 1, depending on how they fail. Test each bound on a real protocol.
+  quorums: `How many servers does it take to tolerate f faults? The answer is f + 1, 2f + 1 or 3f + 1, depending on how they fail. Test each bound on a real protocol.
 ## Four properties
 - paxos/first-visit
 ## How many servers?
@@ -144,18 +77,7 @@ widget: quorum-sliders
 - byzantine-generals/first-visit
 ## Why clusters are odd
 widget: cluster-sizes`,
-  },
-  flp: {
-    topics: [
-      'FLP',
-      'FLP impossibility',
-      'FLP theorem',
-      'Fischer Lynch Paterson',
-      'bivalent',
-      'univalent',
-      'valence',
-    ],
-    text: `No deterministic consensus protocol can guarantee termination in an asynchronous system if even one server may crash. Play the scheduler and keep a real protocol from deciding.
+  flp: `No deterministic consensus protocol can guarantee termination in an asynchronous system if even one server may crash. Play the scheduler and keep a real protocol from deciding.
 ## You are the scheduler
 widget: flp-game
 ## Why every protocol has such a run
@@ -167,17 +89,7 @@ widget: flp-game
 - chandra-toueg/suspected-in-turn | A detector that is always wrong
 - chandra-toueg/growing-timeouts
 - challenge/duelling-proposers | Be the scheduler against Paxos`,
-  },
-  incidents: {
-    topics: [
-      'incidents',
-      'real incidents',
-      'postmortem',
-      'post-mortem',
-      'case study',
-      'real-world outage',
-    ],
-    text: `Replay seven published failures from GitHub, Cloudflare, Redis, MongoDB, Elasticsearch, Kafka and HBase, and predict what went wrong.
+  incidents: `Replay seven published failures from GitHub, Cloudflare, Redis, MongoDB, Elasticsearch, Kafka and HBase, and predict what went wrong.
 ## GitHub’s 43-second partition (2018)
 - primary-backup/github-2018
 ## Redis Sentinel’s lost writes (2013)
@@ -192,5 +104,4 @@ widget: flp-game
 - raft/cloudflare-2020
 ## HBase’s paused lock holder
 - leases/paused-holder`,
-  },
 };

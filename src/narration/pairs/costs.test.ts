@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { STORES } from '../../scenario/pairable.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { describeCost, differsInTime } from './costs.ts';
-import { STORES } from './designs.ts';
 import { listActions } from './rows.ts';
 
 const start = async (id: string, settings: Partial<Scenario>): Promise<Run> => {

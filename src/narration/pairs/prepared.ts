@@ -2,8 +2,14 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { decodeLink, type LinkPosition } from '../../scenario/links/link.ts';
 import { linkNotices } from '../../scenario/links/link-notices.ts';
 import { type LinkFailure, linkFailure } from '../../scenario/links/link-problem.ts';
-import { loadPartner, type Partner, withoutPartner } from '../../scenario/links/partner-link.ts';
+import {
+  findNamedPartner,
+  loadPartner,
+  type Partner,
+  withoutPartner,
+} from '../../scenario/links/partner-link.ts';
 import { type ResolvedLink, resolveLink } from '../../scenario/links/resolve-link.ts';
+import { canPair } from '../../scenario/pairable.ts';
 import { findPreparedPair, type PreparedPair } from '../../scenario/prepared-pairs.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -11,7 +17,8 @@ import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { type Design, MODES } from './designs.ts';
+import { findCommonSetup } from './common-setup.ts';
+import { type Design, MODES, usualParametersOf } from './designs.ts';
 import { createPartner, setupOfDesign } from './partner.ts';
 
 interface Plan {
@@ -140,14 +147,30 @@ const setUp = (prepared: PreparedPair, protocol: Protocol, other: Protocol): Par
   return { ...partner, prepared, originals: [partner.basis, partner.scenario] };
 };
 
+/** Sets up two protocols as Compare with… does in a fresh free play. */
+const setUpFresh = (first: ResolvedRun, other: Protocol): Partner => {
+  const second = setupOfDesign(first, other, { parameters: usualParametersOf(other.id) });
+  return createPartner({ ...first, scenario: findCommonSetup(first, second) }, second);
+};
+
+/** Sets up a second cluster that the link names only by its protocol. */
 const prepare = async (
-  prepared: PreparedPair,
-  { protocol }: ResolvedRun,
+  id: string,
+  first: ResolvedRun,
   loadProtocol: LoadProtocol,
+  prepared?: PreparedPair,
 ): ReturnType<typeof loadPartner> => {
-  const other = await resolveLink(decodeLink(`#/${prepared.protocols[1]}/free-play`), loadProtocol);
+  const other = await resolveLink(decodeLink(`#/${id}/free-play`), loadProtocol);
   if (other.kind !== 'scenario') return other.kind === 'problem' ? other : NO_FIRST;
-  return { kind: 'partner', partner: setUp(prepared, protocol, other.protocol), notices: [] };
+  if (!prepared && !canPair(first.protocol.id, other.protocol.id))
+    return linkFailure(
+      'invalid',
+      `${first.protocol.title} cannot be paired with ${other.protocol.title}. Choose two different stores or two different commit protocols.`,
+    );
+  const partner = prepared
+    ? setUp(prepared, first.protocol, other.protocol)
+    : setUpFresh(first, other.protocol);
+  return { kind: 'partner', partner, notices: [] };
 };
 
 /** A link only names the pair that it began as, so the originals are set up again. */
@@ -172,8 +195,9 @@ export const loadPair = async (
   const link = decodeLink(address);
   const first = await resolveLink(link, loadProtocol);
   if (first.kind !== 'scenario') return first.kind === 'problem' ? first : NO_FIRST;
-  const second = await (prepared
-    ? prepare(prepared, first, loadProtocol)
+  const named = prepared?.protocols[1] ?? findNamedPartner(hash);
+  const second = await (named
+    ? prepare(named, first, loadProtocol, prepared)
     : loadPartner(hash, first.scenario, loadProtocol));
   if (second.kind === 'problem') return second;
   const partner = withOriginals(first.protocol, second.partner);

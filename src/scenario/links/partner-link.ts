@@ -50,6 +50,10 @@ export const withPartner = (
 export const withoutPartner = (hash: string): string =>
   hash.replace(/(?<=[?&])(?:opposite|pair|with)=[^&]*&?/g, '').replace(/[?&]$/, '');
 
+/** Returns the second protocol of a link that only names two, such as `#/raft/free-play?with=dynamo`. */
+export const findNamedPartner = (hash: string): string | undefined =>
+  /^#\/[\w-]+\/free-play\?(?!.*opposite=)(?:.*&)?with=([\w-]+)(?:&|$)/.exec(hash)?.[1];
+
 interface LinkedPartner {
   readonly kind: 'partner';
   readonly partner: Partner;

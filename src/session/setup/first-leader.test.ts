@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { STORES } from '../../narration/pairs/designs.ts';
+import { STORES } from '../../narration/pairs.ts';
 import {
   firstLeaderOf,
   leaderRegionOf,

@@ -13,6 +13,8 @@ import {
   loadEvaluation,
 } from '../../../compare/table/contender.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
+import { findPairAddress } from '../../../scenario/pairable.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 import { milliseconds } from '../../../sim/data/time.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
@@ -234,6 +236,12 @@ export const Chooser = ({ onClose, shown }: ChooserProps) => {
     setMistake(null);
     setForm({ ...form, order: { ...order, ...changes } });
   };
+  // A pair starts from each protocol's free play, so it would drop chosen settings and rules.
+  const pair =
+    order.contenders.every(
+      ({ parameters = {}, rulesOff = [] }) =>
+        Object.keys(parameters).length + rulesOff.length === 0,
+    ) && findPairAddress(order.contenders.map(({ protocol }) => protocol));
   const open = (): void =>
     action.open(
       () => validateComparison(order, loadProtocol),
@@ -255,6 +263,11 @@ export const Chooser = ({ onClose, shown }: ChooserProps) => {
           <Button large onClick={onClose}>
             Cancel
           </Button>
+          {pair && (
+            <Button large onClick={() => goTo(pair)}>
+              Open as a pair
+            </Button>
+          )}
           <Button large look="accent" onClick={open}>
             Show side by side
           </Button>

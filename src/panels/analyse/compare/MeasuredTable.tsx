@@ -1,4 +1,4 @@
-import { memo, useDeferredValue } from 'react';
+import { memo, type ReactNode, useDeferredValue } from 'react';
 import { compare } from '../../../compare/compare.ts';
 import { type ComparisonView, comparisonHash } from '../../../compare/table/address.ts';
 import type { Comparison, ComparisonSpec } from '../../../compare/table/comparison.ts';
@@ -20,14 +20,17 @@ const measuring = createMeasuringJob<ComparisonSpec, Comparison>((order, service
   compare(order, services),
 );
 
-/** Runs the comparison in workers and shows its progress and results. */
-export const MeasuredTable = ({
-  isPresenting,
-  shown,
-}: {
+interface MeasuredTableProps {
   readonly shown: ComparisonView;
   readonly isPresenting: boolean;
-}) => {
+  /** By default, other seeds open at their own address. */
+  readonly onSeeds?: ((seeds: ComparisonSpec['seeds']) => void) | undefined;
+  /** Further choices for the heading. */
+  readonly children?: ReactNode;
+}
+
+/** Runs the comparison in workers and shows its progress and results. */
+export const MeasuredTable = ({ children, isPresenting, onSeeds, shown }: MeasuredTableProps) => {
   const {
     status,
     input,
@@ -44,7 +47,8 @@ export const MeasuredTable = ({
     <section className={styles['measured']} aria-label="Results" data-presenting={isPresenting}>
       <div className={styles['head']}>
         <h2 className={styles['title']}>Results for</h2>
-        <SeedChoice shown={shown} />
+        {children}
+        <SeedChoice shown={shown} onSeeds={onSeeds} />
         <Progress comparison={comparison} isRunning={isRunning} />
         {isRunning ? (
           <Button onClick={cancel}>Stop</Button>
@@ -67,7 +71,7 @@ export const MeasuredTable = ({
 
 const seedCounts = [20, 50, 200, 1_000] as const;
 
-const SeedChoice = ({ shown }: { readonly shown: ComparisonView }) => {
+const SeedChoice = ({ onSeeds, shown }: Pick<MeasuredTableProps, 'onSeeds' | 'shown'>) => {
   const { order } = shown;
   const { first, last } = order.seeds;
   const counts = [...new Set([last - first + 1, ...seedCounts])].sort((one, other) => one - other);
@@ -81,7 +85,8 @@ const SeedChoice = ({ shown }: { readonly shown: ComparisonView }) => {
       value={String(last - first + 1)}
       onChange={(count) => {
         const seeds = { first, last: first + Number(count) - 1 };
-        location.hash = comparisonHash({ ...shown, order: { ...order, seeds } });
+        if (onSeeds) onSeeds(seeds);
+        else location.hash = comparisonHash({ ...shown, order: { ...order, seeds } });
       }}
     />
   );

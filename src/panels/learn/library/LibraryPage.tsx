@@ -27,7 +27,9 @@ export const LibraryPage = ({ route }: { readonly route: LibraryRoute }) => {
   const [typed, setTyped] = useState({ route, query: route.query });
   const { query } = typed.route === route ? typed : route;
   const protocol = catalogue.find(({ id }) => id === route.page);
-  const shared = (['systems', 'matrix', 'glossary'] as const).find((id) => id === route.page);
+  const shared = (['systems', 'comparisons', 'matrix', 'glossary'] as const).find(
+    (id) => id === route.page,
+  );
   useEffect(() => {
     document.title = 'Library · Quorate';
   }, []);

@@ -6,6 +6,8 @@ import { lessons } from '../../../course/lessons/library.ts';
 import { loadLesson } from '../../../course/lessons/load-lesson.ts';
 import { outlines } from '../../../course/lessons/outlines.ts';
 import { BLANK_LAB, LABS } from '../../../labs/catalogue.ts';
+import { slugOf } from '../../../text/slug.ts';
+import { sectionTopicsOf } from './section-topics.ts';
 
 /** The Markdown of the chapters, by path. */
 export const chapterTexts = import.meta.glob<string>('../../../course/chapters/texts/*.md', {
@@ -48,13 +50,13 @@ export const listActivities = () => [
       body: [],
     };
   }),
-  ...lessons.map(({ id, title }) => ({
+  ...lessons.map(({ chapter, id, sections, title }) => ({
     href: `#/lesson/${id}`,
     title,
     summary: loadLesson(id).description,
     category: 'Chapter section',
-    topics: outlines[id].topics,
-    body: [outlines[id].text],
+    topics: sections.flatMap((each) => sectionTopicsOf(chapter, slugOf(each))),
+    body: [outlines[id]],
   })),
   ...checks.map(({ id, title, unitNumber }) => ({
     href: `#/${CHECK_PREFIX}${id}`,

@@ -1,4 +1,5 @@
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
+import { findPairAddress } from '../../../scenario/pairable.ts';
 import { REAL_SYSTEMS } from '../../../scenario/real-systems.ts';
 import { comparisonIn } from '../../../session/routing/page-links.ts';
 import { contentWords, phraseKey, stem } from './query-words.ts';
@@ -86,18 +87,20 @@ export const matchProtocol = (
   };
 };
 
-/** Returns the comparison of the protocols that a query names, if at least two can be compared. */
+/** Returns the comparison of the protocols that a query names, if at least two can be compared. Two open as a pair if they can. */
 export const compareProtocols = (named: readonly ProtocolName[]): readonly SearchDocument[] => {
   const protocols = [...new Set(named.map(({ protocol }) => protocol))]
     .filter(({ matrix }) => matrix)
     .slice(0, MOST_COMPARED);
   if (protocols.length < 2) return [];
+  const ids = protocols.map(({ id }) => id);
+  const pair = findPairAddress(ids);
   return [
     {
-      href: comparisonIn('leader-dies', protocols.map(({ id }) => id).join(',')),
+      href: pair ?? comparisonIn('leader-dies', ids.join(',')),
       title: protocols.map(({ title }) => title).join(' versus '),
       summary: protocols.map(({ summary, title }) => `${title}: ${summary}`).join(' '),
-      category: 'Comparison',
+      category: pair ? 'Two clusters' : 'Comparison',
       topics: [],
       body: [],
     },

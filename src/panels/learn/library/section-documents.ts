@@ -3,6 +3,7 @@ import { headingAnchor, pageName } from '../help/markdown.ts';
 import { helpPages } from '../help/pages.ts';
 import { chapterTexts } from './activity-documents.ts';
 import type { Passage, SearchDocument } from './search-documents.ts';
+import { sectionTopicsOf } from './section-topics.ts';
 
 /** A passing mention in the manual ranks below a run or a chapter on the same topic. */
 const HELP_WEIGHT = 0.7;
@@ -76,7 +77,14 @@ const listChapter = (id: string, markdown: string): readonly SearchDocument[] =>
     );
     const title = plainText(section.title);
     return [
-      { ...shared, href, title, category: `Chapter · ${chapter.title}`, passages },
+      {
+        ...shared,
+        href,
+        title,
+        topics: sectionTopicsOf(id, section.anchor),
+        category: `Chapter · ${chapter.title}`,
+        passages,
+      },
       ...questions,
     ];
   });

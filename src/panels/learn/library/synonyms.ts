@@ -8,6 +8,11 @@ export const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   ],
   'primary-backup/asynchronous': ['lazy replication'],
   'primary-backup/synchronous': ['eager replication'],
+  'primary-backup/free-play?try=wait-for-none-a-majority-or-all': [
+    'world map',
+    'geo-replication',
+    'multi-region',
+  ],
   'primary-backup/backup-down': ['catch-up'],
   'pbft/checkpoint-and-catch-up': ['catch-up'],
   'multi-master/first-visit': ['multi-leader', 'active-active', 'optimistic replication'],

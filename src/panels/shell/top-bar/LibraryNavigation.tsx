@@ -12,6 +12,7 @@ const SECTIONS = [
   {
     label: 'Comparisons',
     pages: [
+      { id: 'comparisons', label: 'Pairs', href: libraryAddress('comparisons') },
       { id: 'compare', label: 'Side by side', href: '#/compare' },
       { id: 'sweep', label: 'Sweep a setting', href: sweepsAddress },
       { id: 'matrix', label: 'Fault tolerance matrix', href: libraryAddress('matrix') },
