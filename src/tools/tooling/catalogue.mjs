@@ -5,7 +5,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtInChallenges } from '../../course/challenges/entries.ts';
 import { LABS } from '../../labs/catalogue.ts';
-import { indexGlossary } from '../../scenario/glossary-entries.ts';
+import { indexGlossary, listEntries } from '../../scenario/glossary-entries.ts';
 import { generatedFolderOf } from './generated.mjs';
 import { readJson, root } from './process.mjs';
 
@@ -58,16 +58,18 @@ const toExpression = (value) => `JSON.parse(${JSON.stringify(JSON.stringify(valu
 export const catalogue = () => ({
   name: 'quorate:catalogue',
   resolveId: {
-    filter: { id: /^virtual:(catalogue|glossary-index|story-index)$/ },
+    filter: { id: /^virtual:(catalogue|glossary|glossary-index|story-index)$/ },
     handler: (id) => `\0${id}`,
   },
   load: {
-    filter: { id: /^\0virtual:(catalogue|glossary-index|story-index)$/ },
+    filter: { id: /^\0virtual:(catalogue|glossary|glossary-index|story-index)$/ },
     handler(id) {
       const entries = readEntries((file) => {
         this.addWatchFile(file);
         return readJson(file);
       });
+      if (id.endsWith('glossary'))
+        return `export const glossary = ${toExpression(listEntries(entries))};`;
       if (id.endsWith('glossary-index'))
         return `export const glossaryIndex = ${toExpression(indexGlossary(entries))};`;
       if (id.endsWith('story-index'))

@@ -1,8 +1,9 @@
+import { glossary } from 'virtual:glossary';
 import { type RefObject, useMemo } from 'react';
+import { readCustomSite } from '../../../custom/site.ts';
 import { listEntries } from '../../../scenario/glossary-entries.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { Popover } from '../../../ui/Popover.tsx';
-import { catalogue } from '../../common/catalogue.ts';
 import { Definition } from './Definition.tsx';
 
 interface TermPopoverProps {
@@ -11,10 +12,14 @@ interface TermPopoverProps {
   readonly onClose: () => void;
 }
 
+/** A custom protocol's term replaces a built-in one with its ID. */
+const findEntry = (id: string) =>
+  [...listEntries(readCustomSite()?.catalogue ?? []), ...glossary].find((each) => each.id === id);
+
 /** The definition of an underlined term. */
 export const TermPopover = ({ anchor, id, onClose }: TermPopoverProps) => {
   const isPresenting = usePageLayout((state) => state.isPresenting);
-  const entry = useMemo(() => listEntries(catalogue).find((each) => each.id === id), [id]);
+  const entry = useMemo(() => findEntry(id), [id]);
   return (
     entry && (
       <Popover
