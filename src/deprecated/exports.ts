@@ -24,6 +24,9 @@ export {
   /** @deprecated */ rejectValue,
 } from '../kit/initial-state/disk.ts';
 export {
+  /** @deprecated */ readCommand,
+} from '../kit/initial-state/read-command.ts';
+export {
   /** @deprecated */ Connectivity,
 } from '../kit/liveness/connectivity.ts';
 export {
@@ -69,7 +72,6 @@ export {
   /** @deprecated */ execute,
   /** @deprecated */ isStaleRequest,
   /** @deprecated */ type KeyValueOperation,
-  /** @deprecated */ readCommand,
   /** @deprecated */ type Store,
 } from '../kit/replica/key-value.ts';
 export {

@@ -1,4 +1,6 @@
 // A released import path.
+
+export { readCommand, readOperation } from './initial-state/read-command.ts';
 export {
   type Answer,
   answerFromSession,
@@ -11,8 +13,6 @@ export {
   isSameRequest,
   isStaleRequest,
   type KeyValueOperation,
-  readCommand,
-  readOperation,
   type Session,
   type Store,
 } from './replica/key-value.ts';

@@ -12,6 +12,7 @@ export { delayOf } from './cluster/delay.ts';
 export { descriptionOf } from './cluster/descriptions.ts';
 export { keysInPlay } from './cluster/keys-in-play.ts';
 export { currentLeader, currentReader, type LeadingNode } from './cluster/leader.ts';
+export { linksAcross, planLinkChanges, withLinks, withoutLinks } from './cluster/link-changes.ts';
 export {
   arrangeOperations,
   namedOperationsOf,
@@ -34,14 +35,10 @@ export {
   type LinkKey,
   linkCount,
   linkKey,
-  linksAcross,
   linksOf,
   type Members,
   membersOf,
   type NetworkComponent,
-  planLinkChanges,
-  withLinks,
-  withoutLinks,
 } from './cluster/partitions.ts';
 export { quietCutsOf } from './cluster/quiet-cuts.ts';
 export { roleIdOf } from './cluster/role-id.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { withLinks } from '../narration/cluster/link-changes.ts';
 import {
   connectedComponents,
   linksOf,
   type NetworkComponent,
-  withLinks,
 } from '../narration/cluster/partitions.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import { isRegistered } from '../protocols/testing/every-folder/selected.ts';

@@ -7,7 +7,7 @@ it('links static imports once, and leaves dynamic ones for later', () => {
   const link = createLinker(
     {
       'a.js': withoutPreloads(
-        'const __vite__mapDeps=(i,d=["./c-1.js"])=>i.map(i=>d[i]);import{b}from"./b.js";import"./b.js";load(()=>import(`./c-1.js`),__vite__mapDeps([0,12]))',
+        'import{b}from"./b.js";import"./b.js";load(()=>import(`./c-1.js`),__vite__mapDeps([0,12]))\nfunction __vite__mapDeps(e){return e.map(e=>[`./c-1.js`][e])}',
       ),
       'b.js': 'export const b="$&"',
     },

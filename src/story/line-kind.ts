@@ -1,7 +1,8 @@
 import { actionVerbs } from './action-words.ts';
 import { isChangeText } from './change-text.ts';
-import { closestName, findName, findProtocolId, foldName } from './names.ts';
+import { closestName, findName, foldName } from './names.ts';
 import { operationKinds } from './operation-words.ts';
+import { findProtocolId } from './protocol-names.ts';
 import { settingNames } from './settings.ts';
 import type { Vocabulary } from './vocabulary.ts';
 

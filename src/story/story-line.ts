@@ -9,8 +9,9 @@ import { CHANGE_HINT, endsLikeProse, findChangeMistake, readChange } from './cha
 import { type ExpectationItem, readExpectation } from './expectation-text.ts';
 import { readBoundary } from './heading.ts';
 import { type ClassifiedLine, classifyLine, endsSentence, lineWords } from './line-kind.ts';
-import { closestName, excerpt, findName, findProtocolId, findVariant } from './names.ts';
+import { closestName, excerpt, findName } from './names.ts';
 import { isLinkNext, isListedNodeNext, isNodeNext, peekNode } from './node-names.ts';
+import { findProtocolId, findVariant } from './protocol-names.ts';
 import { type ChallengeKeyword, challengeReaders, challengeWords } from './read-challenge.ts';
 import { normalizeSettings, readSetting } from './read-settings.ts';
 import { type EmptyPart, mergeSettings, startingSettings, withEmptyPart } from './settings.ts';

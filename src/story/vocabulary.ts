@@ -3,7 +3,7 @@ import { COMMON_PROPERTIES } from '../sim/protocol/criteria.ts';
 import type { ParameterSpecification } from '../sim/protocol/paper.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { StorySettings, StoryWords } from '../sim/protocol/story-words.ts';
-import type { ProtocolName } from './names.ts';
+import type { ProtocolName } from './protocol-names.ts';
 
 /** The protocol-specific names that a story may use. */
 export interface Vocabulary

@@ -1,4 +1,4 @@
-import { domAnimation, LazyMotion, m } from 'framer-motion';
+import { domMin, LazyMotion, m } from 'framer-motion';
 import type { ReactNode } from 'react';
 import { useReducedMotion } from './use-reduced-motion.ts';
 
@@ -13,7 +13,7 @@ export const SlideIn = ({
   readonly className?: string | undefined;
   readonly children: ReactNode;
 }) => (
-  <LazyMotion features={domAnimation}>
+  <LazyMotion features={domMin}>
     <m.div
       className={className}
       initial={useReducedMotion() ? false : { y: -8 }}

@@ -2,7 +2,7 @@ import { Command } from 'commander';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
 import { unknownProtocolText } from '../../scenario/files/read-file.ts';
 import type { Blank } from '../../sim/changes/blank.ts';
-import { findProtocolId } from '../../story/names.ts';
+import { findProtocolId } from '../../story/protocol-names.ts';
 import { requireBlanks } from '../changes.ts';
 import { defineCommand, parseArguments, UsageError } from '../command.ts';
 

@@ -25,7 +25,8 @@ import { timeoutNotices } from '../../scenario/timeout-notices.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findName, findProtocolId, unknownName } from '../../story/names.ts';
+import { findName, unknownName } from '../../story/names.ts';
+import { findProtocolId } from '../../story/protocol-names.ts';
 import { cleanText } from '../../text/clean-text.ts';
 import { packageRoot } from '../package-info.ts';
 

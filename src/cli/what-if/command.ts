@@ -26,7 +26,7 @@ import { loadProtocol, protocols } from '../../protocols/index.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
 import type { Tables } from '../../sim/protocol/tables.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
-import { findProtocolId } from '../../story/names.ts';
+import { findProtocolId } from '../../story/protocol-names.ts';
 import { slugOf } from '../../text/slug.ts';
 import { applyChanges, type ChangeOption, changeOption } from '../changes.ts';
 import {

@@ -4,7 +4,7 @@ import { formatSeconds, parseSeconds } from '../../scenario/links/seconds.ts';
 import { quoted } from '../../scenario/wording.ts';
 import { type Micros, milliseconds } from '../../sim/data/time.ts';
 import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
-import { findProtocolId } from '../../story/names.ts';
+import { findProtocolId } from '../../story/protocol-names.ts';
 import { decodeUserActions, encodeUserActions, type UserActions } from '../runs/user-actions.ts';
 import { defaultWorkload, type StoryWorkload } from '../runs/workload.ts';
 import type { ComparisonSpec, Seeds } from './comparison.ts';

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { DiskOwner } from '../../sim/protocol/parts/cluster.ts';
-import { type KeyValueOperation, readOperation } from '../replica/key-value.ts';
+import type { KeyValueOperation } from '../replica/key-value.ts';
 import {
   type DiskParser,
   parseArray,
@@ -10,6 +10,7 @@ import {
   rejectValue,
 } from './disk.ts';
 import { readWrite } from './log-text.ts';
+import { readOperation } from './read-command.ts';
 
 /* The notation that the protocols' initial states share (docs/story-reference.md). */
 

@@ -1,21 +1,12 @@
 import type { Operation, OperationResult } from '../../sim/clients/operation.ts';
 import type { NodeId, RequestId } from '../../sim/data/identifiers.ts';
 import { SharedMap } from '../../sim/data/shared-map.ts';
-import {
-  type DiskParser,
-  parseArray,
-  parseInteger,
-  parseNullable,
-  parseObject,
-  parseString,
-  rejectValue,
-} from '../initial-state/disk.ts';
 import { withEntry } from './maps.ts';
 import {
   executeRead,
   executeWrite,
   isReadOperation,
-  keyValueOperations,
+  type keyValueOperations,
   withChanges,
 } from './writes.ts';
 
@@ -99,51 +90,6 @@ export const applyToStore = (
     store: { values, sessions: withEntry(store.sessions, request.client, session) },
     answer: { request, result },
   };
-};
-
-/** Parses a key-value operation, and ignores unknown fields. */
-export const readOperation: DiskParser<KeyValueOperation> = (json, place) => {
-  const { kind } = parseObject({ kind: (it) => it })(json, place);
-  switch (kind) {
-    case 'put':
-    case 'append':
-      return { kind, ...parseObject({ key: parseString, value: parseString })(json, place) };
-    case 'get':
-    case 'delete':
-      return { kind, ...parseObject({ key: parseString })(json, place) };
-    case 'getAll':
-      return { kind, ...parseObject({ keys: parseArray('keys', parseString) })(json, place) };
-    case 'insertAt':
-      return {
-        kind,
-        ...parseObject({ key: parseString, index: parseInteger(0), value: parseString })(
-          json,
-          place,
-        ),
-      };
-    case 'deleteAt':
-      return { kind, ...parseObject({ key: parseString, index: parseInteger(0) })(json, place) };
-    case 'cas':
-      return {
-        kind,
-        ...parseObject({
-          key: parseString,
-          expected: parseNullable(parseString),
-          value: parseString,
-        })(json, place),
-      };
-    default:
-      return rejectValue(`${place}.kind`, `one of ${keyValueOperations.join(', ')}`, kind);
-  }
-};
-
-/** Parses a log entry's `operation` and `request` from a scenario's disk; null if it has no operation. */
-export const readCommand: DiskParser<Command | null> = (json, place) => {
-  const { operation, request } = parseObject({
-    operation: parseNullable(readOperation),
-    request: parseNullable(parseObject({ client: parseString, sequence: parseInteger(1) })),
-  })(json, place);
-  return operation === null ? null : { operation, request };
 };
 
 /** @deprecated Use the names on the left. */

@@ -4,6 +4,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { withoutRoutine } from './routine-messages.ts';
 
 /** Returns a server's messages that are on their way to other servers. */
 export const outgoingMessages = (world: WorldView, sender: NodeId): readonly MessageInFlight[] =>
@@ -17,18 +18,6 @@ export const outgoingMessages = (world: WorldView, sender: NodeId): readonly Mes
 /** Returns the receivers of some messages, in order. */
 export const receiversOf = (messages: readonly MessageInFlight[]): readonly NodeId[] =>
   inNodeOrder([...new Set(messages.map(({ to }) => to))]);
-
-/** Leaves out heartbeats and other routine messages that serve no request. */
-export const withoutRoutine = (
-  protocol: Protocol,
-  messages: readonly MessageInFlight[],
-): readonly MessageInFlight[] =>
-  messages.filter(({ message, operation }) => {
-    const { family, isRoutine = family === 'heartbeat' } = protocol.describeMessage(message);
-    // The kit's reliable channel acknowledges every message with `received`.
-    if (message.type === 'received') return false;
-    return !isRoutine || (operation !== null && family !== 'heartbeat');
-  });
 
 /** Returns the name of the latest of some messages without its payload, preferring one that is not routine: `COMMIT`. */
 export const broadcastName = (protocol: Protocol, messages: readonly MessageInFlight[]): string => {

@@ -2,17 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
-import {
-  type Cuts,
-  connectedComponents,
-  type LinkKey,
-  linkKey,
-  linksAcross,
-  linksOf,
-  planLinkChanges,
-  withLinks,
-  withoutLinks,
-} from './partitions.ts';
+import { linksAcross, planLinkChanges, withLinks, withoutLinks } from './link-changes.ts';
+import { type Cuts, connectedComponents, type LinkKey, linkKey, linksOf } from './partitions.ts';
 
 const members = { servers: ['n1', 'n2', 'n3', 'n4', 'n5'], clients: ['c1', 'c2'] };
 const none: Cuts = new Set();

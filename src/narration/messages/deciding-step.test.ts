@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatDecidingStep } from './deciding-step.ts';
+import { formatDecidingStep } from './deciding-formulas.ts';
 
 it.each([
   [

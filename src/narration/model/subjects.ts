@@ -5,7 +5,7 @@ import type { NoteEffect } from '../../sim/machine/effect.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { type Intervention, namedIn } from '../../sim/scenario/intervention.ts';
-import { withoutRoutine } from '../cluster/broadcast.ts';
+import { withoutRoutine } from '../cluster/routine-messages.ts';
 import type { Claim } from './claim.ts';
 import type { Evidence } from './evidence.ts';
 

@@ -3,7 +3,7 @@ import { protocols, revisionOf } from '../../protocols/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findProtocolId } from '../../story/names.ts';
+import { findProtocolId } from '../../story/protocol-names.ts';
 import { ENGINE_REVISION, keepFormerEngine } from '../engine-revision.ts';
 import { findUnsafeValue } from '../schema/plain.ts';
 import type { ScenarioReport } from '../schema/report.ts';

@@ -3,7 +3,7 @@ import { session } from '../store.ts';
 import { loadAnswers } from '../story/answers.ts';
 import { storyPositionOf } from '../story/story-state.ts';
 import { useCourseContext } from './context.ts';
-import { indexOfStory } from './position.ts';
+import { indexOfStory } from './story-position.ts';
 
 /** Returns the first question of an assigned story that the run has passed while it could still earn a point. */
 const skippedStop = (): StoryStop | undefined => {

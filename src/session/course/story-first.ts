@@ -2,7 +2,8 @@ import type { LoadedChallenge } from '../../course/challenges/library.ts';
 import { loadAnswers } from '../story/answers.ts';
 import { openQuestions } from '../story/lock-questions.ts';
 import { useCourseContext } from './context.ts';
-import { indexOfStory, itemAddress } from './position.ts';
+import { itemAddress } from './position.ts';
+import { indexOfStory } from './story-position.ts';
 
 /** Returns the address of the course's story whose unanswered questions this challenge would give away, or null. */
 export const storyToAnswerFirst = (challenge: LoadedChallenge): string | null => {

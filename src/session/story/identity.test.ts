@@ -10,7 +10,7 @@ import formerTitles from '../../scenario/stories/former-titles.json' with { type
 import { renameStory } from '../../scenario/stories/story-titles.ts';
 import { withLoadedMembers } from '../../sim/protocol/released-members.ts';
 import { findStory, withoutStoryId } from '../../sim/scenario/origin.ts';
-import { indexOfStory } from '../course/position.ts';
+import { indexOfStory } from '../course/story-position.ts';
 
 const entry = raft.scenarios.find(({ id }) => id === 'first-visit');
 const changed = { ...entry.scenario, seed: 77 };

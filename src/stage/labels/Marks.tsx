@@ -1,8 +1,8 @@
 import { type Lane, type Point, pathThrough } from '../layout/geometry.ts';
 import { lanePath } from '../links/lanes.ts';
 import styles from './Marks.module.css';
+import { pillBox } from './pill-box.ts';
 import { CALLOUT_LINE_PIXELS, type PlacedCallout } from './place-callout.ts';
-import { pillBox } from './place-labels.ts';
 
 /** A short text in the current colour, which hides the lines behind it. */
 export const Pill = ({ centre, text }: { readonly centre: Point; readonly text: string }) => {

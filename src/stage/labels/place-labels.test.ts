@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { boxesOverlap } from '../layout/geometry.ts';
-import { pillBox, placeLabels } from './place-labels.ts';
+import { pillBox } from './pill-box.ts';
+import { placeLabels } from './place-labels.ts';
 
 const stage = { width: 400, height: 400 };
 const request = (from, text, y = 200) => ({

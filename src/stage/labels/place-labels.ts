@@ -8,10 +8,7 @@ import {
   type Size,
 } from '../layout/geometry.ts';
 import { laneX, laneY } from '../links/lanes.ts';
-import { textWidth } from './text-fit.ts';
-
-const PILL_HEIGHT = 22;
-const PILL_PADDING = 7;
+import { PILL_HEIGHT, pillBox } from './pill-box.ts';
 
 /** Positions to try along a lane, and then beside it, best first. A label near the far end would seem to be the receiver's. */
 const FRACTIONS: readonly number[] = [0.5, 0.42, 0.34, 0.58, 0.26, 0.66, 0.18, 0.74, 0.82];
@@ -32,12 +29,6 @@ const OFFSETS: readonly (readonly [widths: number, heights: number])[] = [
   [0.85, 0],
   [-0.85, 0],
 ];
-
-/** Returns the box of a pill, with its width estimated for the stage's small bold type. */
-export const pillBox = ({ x, y }: Point, text: string): Box => {
-  const half = textWidth(text) / 2 + PILL_PADDING;
-  return { left: x - half, right: x + half, top: y - PILL_HEIGHT / 2, bottom: y + PILL_HEIGHT / 2 };
-};
 
 /** A message that needs a label. */
 export interface LabelRequest {

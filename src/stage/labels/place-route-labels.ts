@@ -14,7 +14,7 @@ import {
 } from '../layout/geometry.ts';
 import { laneX, laneY } from '../links/lanes.ts';
 import type { Boundary } from '../partitions/boundaries.ts';
-import { pillBox } from './place-labels.ts';
+import { pillBox } from './pill-box.ts';
 
 /** An arrow of a route, and the point that its label should be near, if not its middle. */
 export interface RouteArrow {

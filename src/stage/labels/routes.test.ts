@@ -7,7 +7,7 @@ import { swim } from '../../protocols/swim/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import { pillBox } from './place-labels.ts';
+import { pillBox } from './pill-box.ts';
 import { placeRouteLabels } from './place-route-labels.ts';
 
 /** Returns the first route after some actions whose reply has reached the node that started it. */

@@ -1,10 +1,10 @@
-import { domAnimation, LazyMotion, m } from 'framer-motion';
+import { domMin, LazyMotion, m } from 'framer-motion';
 import { useReducedMotion } from '../../ui/use-reduced-motion.ts';
 
 /** An outline that grows from the given box and fades, once, when it is mounted. */
 export const Ripple = (box: Readonly<Record<'x' | 'y' | 'width' | 'height' | 'rx', number>>) =>
   useReducedMotion() ? null : (
-    <LazyMotion features={domAnimation}>
+    <LazyMotion features={domMin}>
       <m.g
         data-ripple=""
         pointerEvents="none"

@@ -1,10 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  type Cuts,
-  connectedComponents,
-  planLinkChanges,
-} from '../../narration/cluster/partitions.ts';
+import { planLinkChanges } from '../../narration/cluster/link-changes.ts';
+import { type Cuts, connectedComponents } from '../../narration/cluster/partitions.ts';
 import { cutsAfterPartition } from '../../session/network/create-partition.ts';
 import { insidePolygon, type Point, type Size } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { RingTopology } from '../../sim/protocol/topology.ts';
-import { pillBox } from '../labels/place-labels.ts';
+import { pillBox } from '../labels/pill-box.ts';
 import {
   type Box,
   boxesOverlap,

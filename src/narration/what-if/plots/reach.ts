@@ -3,12 +3,8 @@ import type { Micros } from '../../../sim/data/time.ts';
 import type { Phases } from '../../../sim/protocol/phases.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import {
-  dropOutgoing,
-  outgoingMessages,
-  receiversOf,
-  withoutRoutine,
-} from '../../cluster/broadcast.ts';
+import { dropOutgoing, outgoingMessages, receiversOf } from '../../cluster/broadcast.ts';
+import { withoutRoutine } from '../../cluster/routine-messages.ts';
 import { createEpisodeSource } from '../../episodes/episodes.ts';
 import type { FaultPlan } from '../cases.ts';
 import { APART_MICROS, SLOW_MICROS } from './timing.ts';
