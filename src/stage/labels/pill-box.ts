@@ -1,6 +1,7 @@
 import type { Box, Point } from '../layout/geometry.ts';
 import { textWidth } from './text-fit.ts';
 
+/** The height of a label's pill, in the stage's units. */
 export const PILL_HEIGHT = 22;
 const PILL_PADDING = 7;
 
