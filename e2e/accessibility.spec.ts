@@ -205,11 +205,11 @@ test('at 400% zoom Present shows a long caption whole, and Next can be reached',
   }).toPass({ timeout: 30_000 });
 });
 
-test('a challenge speaks its goal and the latest event as whole sentences', async ({ page }) => {
+test('a challenge speaks its goal and its captions as whole sentences', async ({ page }) => {
   await page.goto('./#/challenge/lost-write');
-  await expect(speechOf(page)).toContainText(/\w\. 0\.100 s c1 asks n1 to write x=1\.$/);
-  await activate(button(page, 'Next event'));
-  await expect(speechOf(page)).toHaveText(/^0\.110 s n1 executes x=1[^.]*\.$/);
+  await expect(speechOf(page)).toContainText('Lose an acknowledged write with one crash.');
+  await activate(button(page, 'Next'));
+  await expect(speechOf(page)).toHaveText(/^The primary n1 executes x=1 .*\.$/);
 });
 
 test('single-key shortcuts can be switched off for good', async ({ page }) => {

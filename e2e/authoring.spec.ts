@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { seriousAxeViolations } from './axe.ts';
 import { choose, openLink, stageOf } from './cluster.ts';
+import { crashInChallenge } from './course-steps.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1440, height: 900 } });
@@ -113,15 +114,9 @@ test('a goal is set, solved and shared without its solution', async ({ page }) =
   await expect(page.getByRole('alert')).toContainText('reached without any moves');
   expect(await seriousAxeViolations(page)).toEqual([]);
   await field(page, 'Required value').fill('2');
-  for (const name of [
-    'Save',
-    'Play challenge',
-    'Crash n3',
-    'Wait 1 s',
-    'Save as solution',
-    'Share',
-  ])
-    await press(page, name);
+  for (const name of ['Save', 'Play challenge']) await press(page, name);
+  await crashInChallenge(page, 'n3');
+  for (const name of ['Wait 1 s', 'Save as solution', 'Share']) await press(page, name);
   await page.goto(await field(page, 'Link to the challenge').inputValue());
   await expect(page.getByText('0 moves (par 1)')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Show solution' })).toHaveCount(0);

@@ -1,73 +1,62 @@
-import type { Locator, Page } from '@playwright/test';
-import { builtInChallenges } from '../src/course/challenges/entries.ts';
-import { replay, storedSolution } from '../src/course/challenges/judge.ts';
-import { readChallenge } from '../src/course/challenges/testing/read-challenge.ts';
-import { isSoak } from '../src/sim/testing/soak.ts';
+import type { Page } from '@playwright/test';
 import { seriousAxeViolations } from './axe.ts';
+import { activate, button } from './course-steps.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const button = (page: Page, name: string): Locator =>
-  page.getByRole('button', { name, exact: true });
-
-const play = async (page: Page, move: string): Promise<void> => {
-  const [verb, ...nodes] = move.split(' ');
-  if (verb !== 'partition') return page.locator(`button[value=${JSON.stringify(move)}]`).click();
-  for (const name of nodes) await page.getByRole('checkbox', { name }).check();
-  await button(page, 'Isolate selected').click();
+const chooseOnStage = async (page: Page, node: string, move: string): Promise<void> => {
+  await page.locator(`[data-node="${node}"] [role="button"]`).first().press('Enter');
+  await button(page, move).click();
 };
 
-const tabToAndPress = async (page: Page, name: string): Promise<void> => {
-  const target = button(page, name);
-  for (
-    let count = 0;
-    count < 60 && !(await target.evaluate((each) => each.matches(':focus')));
-    count++
-  )
-    await page.keyboard.press('Tab');
-  await expect(target).toBeFocused();
-  await page.keyboard.press('Enter');
-};
-
-/** Mounted tests play every solution; the layout is the same for all. */
-const challenges = builtInChallenges.filter((_, index) => isSoak || index % 8 === 0);
-
-test('a stored solution wins through the controls on a phone', async ({ page }) => {
-  test.setTimeout(120_000 + challenges.length * 15_000);
+test('a challenge is won on a phone’s stage', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const { id, goal, par, text } of challenges) {
-    await test.step(id, async () => {
-      const { protocol, scenario } = await readChallenge(text);
-      await page.goto(`./#/challenge/${id}`);
-      await expect(page.getByRole('heading', { name: goal })).toBeVisible();
-      for (const move of replay(protocol, scenario, storedSolution(scenario)).game.moves)
-        await play(page, move);
-      await expect(page.getByRole('heading', { name: `Solved in ${par} move` })).toBeInViewport();
-    });
+  await page.goto('./#/challenge/stale-read');
+  for (const [node, move] of [
+    ['n1', 'Isolate n1'],
+    ['n2', 'c1 → n2: put x=2'],
+    ['c2', 'c2 → n1: get x'],
+  ] as const) {
+    await chooseOnStage(page, node, move);
+    await button(page, 'Wait 1 s').click();
   }
-  await page.getByRole('link', { name: 'Challenges', exact: true }).click();
-  await expect(page.getByText('Solved', { exact: true })).toHaveCount(challenges.length);
+  await expect(page.getByRole('heading', { name: 'Solved in 3 moves' })).toBeInViewport();
   expect(await seriousAxeViolations(page)).toEqual([]);
+  await page.getByRole('link', { name: 'Challenges', exact: true }).click();
+  await expect(page.getByText('Solved', { exact: true })).toHaveCount(1);
+});
+
+test('Play stops at the goal, and counts as one free wait', async ({ page }) => {
+  await page.goto('./#/challenge/split-decision');
+  for (let count = 0; count < 3; count++) await button(page, 'Next').click();
+  await chooseOnStage(page, 'n3', 'Isolate n3');
+  await button(page, 'Play').click();
+  await expect(page.getByRole('heading', { name: 'Solved in 1 move' })).toBeVisible({
+    timeout: 90_000,
+  });
+  await expect(button(page, /^wait /)).toHaveCount(1);
 });
 
 test('a challenge is lost, undone, won, replayed and shared by keyboard', async ({ page }) => {
   await page.goto('./#/challenge/lost-write');
-  await tabToAndPress(page, 'Run to end');
+  await activate(button(page, 'Run to end'));
   await expect(page.getByRole('heading', { name: 'Goal not reached' })).toBeVisible();
-  await expect(page.getByText(/^Missed: /).first()).toBeVisible();
+  await expect(page.getByRole('list', { name: 'Requirements' })).toContainText('c2 read 1.');
   await page.keyboard.press('Control+z');
+  await expect(page.getByRole('heading', { name: 'Goal not reached' })).toBeHidden();
+  await page.keyboard.press('ArrowRight');
   await page.locator('[data-node="n1"] [role="button"]').first().press('Enter');
-  await tabToAndPress(page, 'Pause');
-  await expect(page.getByRole('alert')).toContainText('does not allow that move');
+  const menu = page.getByRole('toolbar', { name: 'Actions for n1' });
+  await expect(menu.getByRole('button')).toHaveText(['Crash n1']);
   expect(await seriousAxeViolations(page)).toEqual([]);
-  for (const name of ['Next event', 'Crash n1', 'Run to end', 'Replay with protection'])
-    await tabToAndPress(page, name);
+  for (const name of ['Crash n1', 'Run to end', 'Replay with protection'])
+    await activate(button(page, name));
   await expect(
     page.getByRole('heading', { name: 'The protection stops your attack' }),
   ).toBeVisible();
-  await tabToAndPress(page, 'Back to your solution');
-  await tabToAndPress(page, 'Copy solution link');
+  await activate(button(page, 'Back to your solution'));
+  await activate(button(page, 'Copy solution link'));
   await page.evaluate(() => localStorage.clear());
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Solved in 1 move' })).toBeVisible();

@@ -7,6 +7,12 @@ export const button = (page: Page | FrameLocator, name: string | RegExp): Locato
 export const link = (page: Page | FrameLocator, name: string | RegExp): Locator =>
   page.getByRole('link', { name, exact: true });
 
+/** Crashes a server from a challenge's list of moves. */
+export const crashInChallenge = async (page: Page | FrameLocator, node: string): Promise<void> => {
+  await button(page, 'Crash 1 left').click();
+  await page.getByRole('menuitem', { name: `Crash ${node}` }).click();
+};
+
 /** Returns the file that an action downloads, in the form that a file input takes. */
 export const download = async (page: Page, action: () => Promise<void>) => {
   const [file] = await Promise.all([page.waitForEvent('download'), action()]);

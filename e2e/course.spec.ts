@@ -14,7 +14,7 @@ import {
 } from '../src/course/testing/homework.ts';
 import { seriousAxeViolations } from './axe.ts';
 import { choose, navigateTo, openDockTab, openLink } from './cluster.ts';
-import { activate, button, download, link, upload } from './course-steps.ts';
+import { activate, button, crashInChallenge, download, link, upload } from './course-steps.ts';
 import { expect, test } from './fixtures.ts';
 import { dragOver, pressUntil } from './settled.ts';
 import { speechOf } from './speech.ts';
@@ -61,7 +61,9 @@ test('a new question is assigned, solved on a phone by keyboard, handed in and m
   // The point is shown only once the story has moved on and the answer can no longer change.
   await expect(button(page, /Yes/)).toBeHidden();
   await activate(link(page, 'Next item'));
-  for (const name of ['Next event', 'Crash n1', 'Run to end']) await activate(button(page, name));
+  for (const name of ['Next', 'Crash 1 left']) await activate(button(page, name));
+  await page.getByRole('menuitem', { name: 'Crash n1' }).press('Enter');
+  await activate(button(page, 'Run to end'));
   await activate(link(page, 'Finish'));
   await expect(page.getByText('2 of 2 done · 2 of 2 points')).toBeVisible();
   await expect(field('Your name')).toBeVisible();
@@ -329,7 +331,7 @@ test('a lecturer’s own challenge is updated, gives no answers away and is mark
   await expect(page.getByText('The script is hidden')).toBeVisible();
   await page.keyboard.press('1');
   await link(page, 'Next item').click();
-  await button(page, 'Crash n3').click();
+  await crashInChallenge(page, 'n3');
   await link(page, 'Challenges').click();
   for (const name of ['Return to item 2', 'Finish']) await link(page, name).click();
   await expect(page.getByText('2 of 2 done · 2 of 2 points')).toBeVisible();

@@ -6,7 +6,7 @@ import { createScormPackage } from '../src/course/export/scorm-package.ts';
 import { loadCourse } from '../src/course/load-course.ts';
 import { OWN_STORY, storyLink } from '../src/course/testing/homework.ts';
 import { moodleActivity } from '../src/course/testing/moodle.ts';
-import { button, download, link } from './course-steps.ts';
+import { button, crashInChallenge, download, link } from './course-steps.ts';
 import { expect } from './fixtures.ts';
 import { test } from './host.ts';
 import { excludeSpeech } from './speech.ts';
@@ -16,7 +16,9 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block' 
 const frameHtml = (src) => `<iframe src="${src}" width="1100" height="680"></iframe>`;
 
 const winChallenge = async (frame) => {
-  for (const name of ['Next event', 'Crash n1', 'Run to end']) await button(frame, name).click();
+  await button(frame, 'Next').click();
+  await crashInChallenge(frame, 'n1');
+  await button(frame, 'Run to end').click();
 };
 
 const finishAttempt = async (frame) => {

@@ -45,9 +45,13 @@ it.each(['n1', 'n2 n3'])('cannot split PBFT with only %s', async (traitors) => {
 });
 
 it.each([
-  ['lost-write', [], ['It is 1.']],
+  ['lost-write', [], ['c2 read 1.']],
   ['attack-alone', [], ['The property held in this run.']],
-  ['blocked-commit', ['crash n2'], ['n2 is down.', expect.stringMatching(/^It is /)]],
+  [
+    'blocked-commit',
+    ['crash n2'],
+    ['n2 is down.', expect.stringMatching(/^n3’s role is \w+ instead\.$/)],
+  ],
 ])('says what happened instead in %s after %j', async (id, moves, observed) => {
   expect(await missedAfter(id, moves)).toEqual(observed);
 });

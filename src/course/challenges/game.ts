@@ -22,12 +22,18 @@ interface Turn {
   readonly text: string;
   /** The index of the allowance that it used, or null if it was free. */
   readonly allowance: number | null;
+  /** The number of events before it. */
+  readonly fromEvent: number;
+  /** The time at which it ended. */
+  readonly toMicros: Micros;
 }
 
 /** One attempt at a challenge. It only moves forward; undoing replays the earlier moves in a new game. */
 export class Game {
   readonly challenge: Challenge;
   readonly run: Run;
+  /** The time at which the player takes over. */
+  readonly startMicros: Micros;
   readonly deadlineMicros: Micros;
   readonly #turns: Turn[] = [];
   #conditions: readonly ConditionResult[];
@@ -52,6 +58,7 @@ export class Game {
     this.run = Run.start(protocol, setup);
     advanceTo(this.run, challenge.fromMicros ?? 0);
     settle(this.run);
+    this.startMicros = this.run.nowMicros;
     this.#conditions = checkConditions(this.run, challenge.conditions);
   }
 
@@ -81,10 +88,24 @@ export class Game {
     return this.run.nowMicros >= this.deadlineMicros || this.#turns.length >= limits.moves - 1;
   }
 
-  /** Returns how often an allowance can still be used. */
-  remaining(index: number): number {
+  /** Returns how often an allowance can still be used, by default after all the moves. */
+  remaining(index: number, position = this.#turns.length): number {
     const limit = this.challenge.allowances[index]?.limit ?? Number.POSITIVE_INFINITY;
-    return limit - this.#turns.filter(({ allowance }) => allowance === index).length;
+    return limit - this.#turns.slice(0, position).filter((turn) => turn.allowance === index).length;
+  }
+
+  /** Returns the number of moves that had ended by a time. */
+  positionAt(micros: Micros): number {
+    return this.#turns.filter(({ toMicros }) => toMicros <= micros).length;
+  }
+
+  /** Returns the first event of the move that led to a time. Past the last move, that is the next one. */
+  firstEventOfMoveAt(micros: Micros): number {
+    if (micros < this.startMicros) return 0;
+    if (micros > this.run.nowMicros) return this.run.eventCount;
+    const position = this.positionAt(micros);
+    const last = this.#turns[position - 1];
+    return (last?.toMicros === micros ? last : this.#turns[position])?.fromEvent ?? 0;
   }
 
   /** Makes a move and returns null, or returns why it is refused. Throws a ScenarioError if the run fails. */
@@ -112,21 +133,24 @@ export class Game {
     if (allowance === undefined) return 'No moves of that kind are left.';
     if (!isApplicable(world, action)) return 'That move is not possible now.';
     const text = formatMove(world, action);
+    const fromEvent = this.run.eventCount;
     this.run.intervene(action);
     settle(this.run);
-    this.#turns.push({ text, allowance });
+    this.#turns.push({ text, allowance, fromEvent, toMicros: this.run.nowMicros });
     return null;
   }
 
   #passTime(move: Exclude<Move, Intervention>): string | null {
     const { run, deadlineMicros } = this;
+    const fromEvent = run.eventCount;
     if (move.kind === 'finish') {
       if (run.world.isHolding) run.intervene({ kind: 'release' });
       advanceTo(run, run.scenario.untilMicros);
     } else if (run.world.isHolding) return 'Messages are held, so choose the next one to deliver.';
     else if (move.kind === 'step') stepToNextEvent(run, deadlineMicros);
     else advanceTo(run, Math.min(deadlineMicros, run.nowMicros + move.forMicros));
-    this.#turns.push({ text: formatMove(run.world, move), allowance: null });
+    const text = formatMove(run.world, move);
+    this.#turns.push({ text, allowance: null, fromEvent, toMicros: run.nowMicros });
     return null;
   }
 }

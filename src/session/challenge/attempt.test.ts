@@ -1,7 +1,9 @@
 import { assert, expect, it, vi } from 'vitest';
 import { loadChallenge } from '../../course/challenges/library.ts';
+import { captionOf, loadGuide, stopsOf } from '../../narration/index.ts';
 import { cardOperations, sendFrom } from '../actions/client-requests.ts';
 import { createAttempt } from './attempt.ts';
+import { captionSince } from './caption.ts';
 import { createAttemptView } from './view.ts';
 
 const challenge = await loadChallenge('split-decision');
@@ -66,10 +68,87 @@ it('sends the allowed request from a client’s card, as often as it is allowed'
 it('offers a request on a card only while the challenge allows it', async () => {
   const attempt = createAttempt(await loadChallenge('longest-log'), [], vi.fn());
   const view = createAttemptView(attempt, false);
-  const writers = () => ['c1', 'c2'].filter((id) => view.allowsRequest(id, 'put'));
+  const writers = () => ['c1', 'c2'].filter((id) => view.limits.allowsRequest(id, 'put'));
   expect(writers()).toEqual(['c2']);
   attempt.play('c2 put x=b to n3');
   expect(writers()).toEqual([]);
   attempt.undo();
   expect(writers()).toEqual(['c2']);
+});
+
+const open = async (id, moves = []) => {
+  const loaded = await loadChallenge(id);
+  await loadGuide(loaded.protocol);
+  const attempt = createAttempt(loaded, moves, vi.fn());
+  return { get: attempt.store.getState, view: createAttemptView(attempt, false) };
+};
+
+const playFrames = (view, count = 20_000) => {
+  view.toggle();
+  for (let frame = 0; frame < count && view.store.getState().mode === 'playing'; frame++)
+    view.frame(100);
+};
+
+it('records Play as one wait, which ends at the moment shown', async () => {
+  const { get, view } = await open('lost-write');
+  playFrames(view, 7);
+  view.toggle();
+  expect(get().moves).toEqual([expect.stringMatching(/^wait /)]);
+  expect(get().game.run.fingerprint()).toBe(view.playback.theRun().fingerprint());
+  expect(get().game.run.nowMicros).toBe(view.playback.theRun().nowMicros);
+});
+
+it('goes on playing after a move, which it makes at the moment shown', async () => {
+  const { get, view } = await open('lost-write');
+  playFrames(view, 7);
+  view.intervene({ kind: 'kill', node: 'n2' });
+  expect(get().moves).toEqual([expect.stringMatching(/^wait /), 'crash n2']);
+  expect(view.store.getState().mode).toBe('playing');
+});
+
+it('stops Play at the goal, and at the deadline', async () => {
+  const winner = await open('lost-write', ['step', 'step', 'crash n1']);
+  playFrames(winner.view);
+  expect(winner.get().game.status).toBe('won');
+  expect(winner.get().game.run.nowMicros).toBeLessThan(6_000_000);
+  const idle = await open('blocked-commit');
+  playFrames(idle.view);
+  expect(idle.get().game.run.nowMicros).toBe(2_000_000);
+  idle.view.next();
+  expect(idle.get().game.status).toBe('lost');
+});
+
+it('neither plays nor steps while messages are held', async () => {
+  const { get, view } = await open('two-leaders');
+  view.toggle();
+  view.next();
+  expect(view.store.getState().mode).toBe('paused');
+  expect(get()).toMatchObject({ moves: [], error: expect.stringContaining('held') });
+});
+
+it('seeks only into the past, where a move replaces the later ones', async () => {
+  const { get, view } = await open('lost-write', ['wait 100 ms', 'crash n2', 'wait 1 s']);
+  view.seekTo(5_000_000);
+  expect(view.playback.theRun().nowMicros).toBe(get().game.run.nowMicros);
+  view.seekTo(150_000);
+  expect(view.remaining(0)).toBe(1);
+  view.intervene({ kind: 'kill', node: 'n1' });
+  expect(get().moves).toEqual(['wait 50 ms', 'crash n1']);
+});
+
+it('offers only the allowed moves in a server’s menu', async () => {
+  const { view } = await open('stale-read');
+  expect(view.limits.actionsAt('n1').map(({ label }) => label)).toEqual([
+    'Isolate n1',
+    'c1 → n1: put x=2',
+    'c2 → n1: get x',
+  ]);
+});
+
+it('keeps the ending out of the caption while moves can still be made', async () => {
+  const { view } = await open('lost-write', ['wait 5 s']);
+  const run = view.playback.theRun();
+  const ending = stopsOf(run).findLast((stop) => stop.ending);
+  expect(captionSince(run, 0, false)).not.toBe(captionOf(ending, run));
+  expect(captionSince(run, 0, true)).toBe(captionOf(ending, run));
 });

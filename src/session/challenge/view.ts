@@ -1,15 +1,16 @@
-import type { Game } from '../../course/challenges/game.ts';
-import { listActions } from '../../course/challenges/moves.ts';
+import { sameData } from '../../scenario/schema/same-data.ts';
 import type { OperationKind } from '../../sim/clients/operation.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
-import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { printMove } from '../../story/print-challenge.ts';
 import { createSession, type Session } from '../store.ts';
 import type { Attempt } from './attempt.ts';
+import { createAttemptClock } from './clock.ts';
+import { concerns, labelOf, listOptions } from './move-menu.ts';
 
-const ANIMATION_MILLIS = 500;
-const USE_THE_LIST = 'Choose that move from the list of moves.';
+const USE_THE_LIST = 'Choose a move from the list below the stage.';
+/** A menu needs an item, to take the focus and to be closed by. */
+const NO_MOVES = [{ label: 'No moves here', perform: (): void => {} }];
 
 /** A line drawn on the stage also separates clients, which a challenge's partition leaves connected. */
 const withoutClients = (action: Intervention): Intervention =>
@@ -22,77 +23,65 @@ const withoutClients = (action: Intervention): Intervention =>
       }
     : action;
 
-const allowedRequests = (game: Game, client: NodeId, kind: OperationKind) =>
-  game.challenge.allowances
-    .flatMap((each, index) => (game.remaining(index) > 0 ? listActions(game.run.world, each) : []))
-    .filter((each) => each.kind === 'operation')
-    .filter((each) => each.client === client && each.operation.kind === kind);
-
-/** The stage chooses a request's data itself, so it stands for the closest request of its kind that the challenge allows that client. */
-const asAllowed = (game: Game, action: Intervention): Intervention => {
-  if (action.kind !== 'operation') return action;
-  const allowed = allowedRequests(game, action.client, action.operation.kind);
-  return (
-    allowed.find((each) => isSameValue(each, action)) ??
-    allowed.find(({ to }) => to === action.to) ??
-    allowed[0] ??
-    action
-  );
-};
-
-/** Creates the session that draws an attempt. Actions on its stage become moves, under the challenge's limits. */
-export const createAttemptView = (attempt: Attempt, isAnimated: boolean): Session => {
+/** Creates the session that draws an attempt. Its stage offers only the allowed moves, and its actions become moves. */
+export const createAttemptView = (attempt: Attempt, isAnimated: boolean) => {
   const view = createSession();
-  let animation = { fromMicros: 0, toMicros: 0, progress: 1 };
+  const clock = createAttemptClock(attempt, view, isAnimated);
+  const get = attempt.store.getState;
 
-  const show = (isForward: boolean): void => {
-    const { protocol, scenario, nowMicros } = attempt.store.getState().game.run;
-    const shown = view.store.getState().run;
-    const fromMicros = isAnimated && isForward ? (shown?.nowMicros ?? nowMicros) : nowMicros;
-    const positions = { ...scenario.positions, ...shown?.scenario.positions };
-    view.open(
-      protocol,
-      shown?.scenario.nodes === scenario.nodes ? { ...scenario, positions } : scenario,
-      fromMicros,
-      { remember: false, isEdit: true },
-    );
-    animation = { fromMicros, toMicros: nowMicros, progress: fromMicros < nowMicros ? 0 : 1 };
+  /** Returns how often an allowance can be used from the moment shown. */
+  const remaining = (index: number): number =>
+    get().game.remaining(index, get().game.positionAt(clock.runNow().nowMicros));
+
+  /** Lists an allowance's moves that are possible at the moment shown. */
+  const optionsOf = (index: number): readonly Intervention[] => {
+    const allowance = get().game.challenge.allowances[index];
+    return allowance && clock.canMove() && remaining(index) > 0
+      ? listOptions(clock.runNow(), allowance)
+      : [];
   };
-  show(false);
-  attempt.store.subscribe((state, before) => {
-    if (state.game !== before.game)
-      show(state.attack === before.attack && state.position === before.position + 1);
-  });
+  const allOptions = () => get().game.challenge.allowances.flatMap((_, index) => optionsOf(index));
+
+  const requestsOf = (client: NodeId, kind: OperationKind) =>
+    allOptions()
+      .filter((each) => each.kind === 'operation')
+      .filter((each) => each.client === client && each.operation.kind === kind);
+
+  /** A card chooses a request's data itself, so it stands for the closest request of its kind that its client is allowed. */
+  const asAllowed = (action: Intervention): Intervention => {
+    if (action.kind !== 'operation') return withoutClients(action);
+    const allowed = requestsOf(action.client, action.operation.kind);
+    return allowed.find(({ to }) => to === action.to) ?? allowed[0] ?? action;
+  };
+
+  const perform = (action: Intervention): boolean => clock.move(printMove(action), false);
 
   const interveneAll = ([action, ...others]: readonly Intervention[]): boolean => {
-    if (action !== undefined && others.length === 0)
-      return attempt.play(
-        printMove(asAllowed(attempt.store.getState().game, withoutClients(action))),
-      );
+    if (action !== undefined && others.length === 0) return perform(asAllowed(action));
     attempt.refuse(USE_THE_LIST);
     return false;
   };
 
-  return {
+  const session: Session = {
     ...view,
     interveneAll,
     intervene: (action) => interveneAll([action]),
-    allowsRequest(client, kind) {
-      const { attack, game } = attempt.store.getState();
-      return (
-        attack === null &&
-        game.status === 'playing' &&
-        allowedRequests(game, client, kind).length > 0
-      );
+    draft(_kind, { client, server }, operation) {
+      if (client === null || operation === undefined) attempt.refuse(USE_THE_LIST);
+      else interveneAll([{ kind: 'operation', client, operation, ...(server && { to: server }) }]);
     },
-    draft: () => attempt.refuse(USE_THE_LIST),
-    frame(elapsedMillis, strain) {
-      const { fromMicros, toMicros, progress } = animation;
-      if (progress < 1) {
-        animation.progress = Math.min(1, progress + elapsedMillis / ANIMATION_MILLIS);
-        view.seekTo(fromMicros + (toMicros - fromMicros) * animation.progress);
-      }
-      view.frame(elapsedMillis, strain);
+    limits: {
+      allows: (action) => allOptions().some((each) => sameData(each, action)),
+      allowsRequest: (client, kind) => requestsOf(client, kind).length > 0,
+      actionsAt(node, other) {
+        const actions = allOptions()
+          .filter((each) => concerns(each, node, other))
+          .map((each) => ({ label: labelOf(clock.runNow(), each), perform: () => perform(each) }));
+        return actions.length > 0 ? actions : NO_MOVES;
+      },
     },
   };
+  return { ...session, ...clock, optionsOf, perform, remaining };
 };
+
+export type AttemptView = ReturnType<typeof createAttemptView>;

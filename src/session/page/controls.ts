@@ -15,7 +15,8 @@ export type Command =
   | 'crash'
   | 'restart'
   | 'heal'
-  | 'undo';
+  | 'undo'
+  | 'redo';
 
 /** The commands that a view offers at the moment. */
 export type Commands = { readonly [command in Command]?: (() => void) | undefined };

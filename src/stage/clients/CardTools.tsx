@@ -19,7 +19,9 @@ export const CardTools = memo(({ client }: { readonly client: NodeId }) => {
     [protocol, scenario, object],
   );
   const tools = useSession(
-    useShallow(() => offered.filter(({ named }) => own.allowsRequest(client, named.kind))),
+    useShallow(() =>
+      offered.filter(({ named }) => own.limits?.allowsRequest(client, named.kind) ?? true),
+    ),
   );
   const [first] = tools;
   if (first === undefined) return null;

@@ -195,10 +195,16 @@ export const NodeMenu = ({ id, ...props }: Placement & Behaviour & { readonly id
   const object = useSession(chosenObjectOf);
   const summary = useStageView((view) => describeServer(view, id));
   const anchor = props.layout.points.get(id);
+  const { limits } = useOwnSession();
   if (anchor === undefined || !run?.world.nodeIds.includes(id)) return null;
   if (props.layout.clients.has(id))
     return (
-      <Menu {...props} subject={id} anchor={anchor} actions={clientActions(run, id, object)} />
+      <Menu
+        {...props}
+        subject={id}
+        anchor={anchor}
+        actions={limits?.actionsAt(id) ?? clientActions(run, id, object)}
+      />
     );
   return (
     <Menu
@@ -207,7 +213,7 @@ export const NodeMenu = ({ id, ...props }: Placement & Behaviour & { readonly id
       sender={id}
       summary={summary}
       anchor={anchor}
-      actions={serverActions(run, id, object)}
+      actions={limits?.actionsAt(id) ?? serverActions(run, id, object)}
     />
   );
 };
@@ -215,6 +221,7 @@ export const NodeMenu = ({ id, ...props }: Placement & Behaviour & { readonly id
 /** The menu of actions for the selected link. */
 export const LinkMenu = (props: Placement) => {
   const run = useSession((state) => state.run);
+  const { limits } = useOwnSession();
   const [closed, setClosed] = useState<Selection | null>(null);
   const link = useSession(({ selection }) =>
     selection?.kind === 'link' && selection !== closed ? selection : null,
@@ -228,7 +235,7 @@ export const LinkMenu = (props: Placement) => {
       {...props}
       subject={`the link ${link.from} – ${link.to}`}
       anchor={interpolate(start, end, 0.5)}
-      actions={linkActions(run, link.from, link.to)}
+      actions={limits?.actionsAt(link.from, link.to) ?? linkActions(run, link.from, link.to)}
       takesFocus={false}
       onClose={() => setClosed(link)}
     />

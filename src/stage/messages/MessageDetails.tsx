@@ -141,7 +141,9 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
       {explanation && (
         <div className={styles['actions']}>
           {ACTIONS.filter(
-            ({ intervention }) => !(run && crossesCut(run.world, intervention(id), message)),
+            ({ intervention }) =>
+              !(run && crossesCut(run.world, intervention(id), message)) &&
+              (session.limits?.allows(intervention(id)) ?? true),
           ).map(({ intervention, label, shortcut }) => (
             <Button
               key={label}

@@ -7,7 +7,7 @@ with by-hand, chain 4, firstNeeds 2, secondNeeds 2
 goal "Make one general attack alone by dropping one message."
 win not both-or-none
 allow 1 drop
-hint "Use Next event to follow the exchange. If you drop an early message, neither general attacks."
+hint "Use Next to follow the exchange. If you drop an early message, neither general attacks."
 hint "The sender of the last message never learns whether it arrived."
 par 1
 explanation "The sender of the last message acts the same whether it arrives or not, but its receiver depends on it. Another acknowledgement would only create a new last message. No finite protocol guarantees agreement over a link that can lose messages."

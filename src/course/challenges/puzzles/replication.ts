@@ -8,7 +8,7 @@ with by-hand, acknowledge none, failover order, shipDelay 100 ms
 goal "Lose an acknowledged write with one crash." from 100 ms
 win c1 result is ok, c2 result is nothing
 allow 1 crash
-hint "Use Next event and watch which comes first: the reply to c1 or the update to the backups."
+hint "Use Next and watch which comes first: the reply to c1 or the update to the backups."
 hint "Crash the primary after it replies but before it replicates the write. Then run to the end."
 par 1
 explanation "The primary acknowledged a write that only it had stored, so the new primary has never seen it. If the primary waits for a majority before it replies, and its successor has the most complete log of a majority, every acknowledged write survives."

@@ -4,13 +4,13 @@ import { serversOf } from '../../../course/challenges/moves.ts';
 import { nextRead, nextWrite } from '../../../narration/cluster.ts';
 import { propertyIds } from '../../../scenario/files/find-problems.ts';
 import { capitalised } from '../../../scenario/wording.ts';
+import { moveKindLabels } from '../../../session/challenge/move-menu.ts';
 import { operationText } from '../../../sim/clients/operation.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import { behaviourNames } from '../../../sim/protocol/parts/byzantine.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { type Allowance, moveKinds, type WinCondition } from '../../../sim/scenario/challenge.ts';
 import { printAllowance } from '../../../story/print-challenge.ts';
-import { moveKindLabels } from '../../learn/challenge/move-menu.ts';
 
 /** Identifies a condition, apart from the value that a field must have. */
 export const conditionKey = (condition: WinCondition): string =>

@@ -1,19 +1,17 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { challengeAddress, type LinkedChallenge } from '../../../course/challenges/address.ts';
 import { storyToAnswerFirst } from '../../../session/course/story-first.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { useArrangement } from '../../common/use-arrangement.ts';
 import { TopBar } from '../../shell/top-bar/TopBar.tsx';
+import layout from '../design/Design.module.css';
 import styles from './Challenge.module.css';
-import { ChallengePlayer } from './ChallengePlayer.tsx';
-
-interface ChallengePageProps {
-  readonly challenge: LinkedChallenge;
-  readonly stage: ReactNode;
-  readonly figure: ReactNode;
-}
+import { ChallengePlayer, type ChallengeProps } from './ChallengePlayer.tsx';
 
 /** The page of one challenge. */
-export const ChallengePage = ({ challenge, stage, figure }: ChallengePageProps) => {
+export const ChallengePage = (props: ChallengeProps) => {
+  const { challenge, isPresenting } = props;
+  const isWide = useArrangement() === 'wide';
   const title = challenge.scenario.title ?? 'Challenge';
   useEffect(() => {
     document.title = `${title} · Quorate`;
@@ -21,12 +19,18 @@ export const ChallengePage = ({ challenge, stage, figure }: ChallengePageProps) 
   const [confirmed, confirm] = useState<LinkedChallenge | null>(null);
   const storyAddress = challenge !== confirmed ? storyToAnswerFirst(challenge) : null;
   return (
-    <div className={styles['page']}>
-      <TopBar helpPage="course/challenges" actions={<a href="#/challenges">Challenges</a>}>
-        <h1>
-          {title} <small>{challenge.protocol.title}</small>
-        </h1>
-      </TopBar>
+    <div
+      className={layout['page']}
+      data-wide={isWide}
+      data-mode={isPresenting ? 'presenting' : 'full'}
+    >
+      {!isPresenting && (
+        <TopBar helpPage="course/challenges" actions={<a href="#/challenges">Challenges</a>}>
+          <h1 className={styles['title']}>
+            {title} <small>{challenge.protocol.title}</small>
+          </h1>
+        </TopBar>
+      )}
       {storyAddress !== null && (
         <main className={styles['warning']}>
           <p>
@@ -42,9 +46,7 @@ export const ChallengePage = ({ challenge, stage, figure }: ChallengePageProps) 
       {storyAddress === null && (
         <ChallengePlayer
           key={challengeAddress(challenge.id ?? challenge.scenario, challenge.moves)}
-          challenge={challenge}
-          stage={stage}
-          figure={figure}
+          {...props}
         />
       )}
     </div>

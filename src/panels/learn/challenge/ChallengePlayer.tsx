@@ -1,31 +1,50 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useId, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { challengeAddress, type LinkedChallenge } from '../../../course/challenges/address.ts';
-import { builtInChallenges } from '../../../course/challenges/entries.ts';
+import type { LinkedChallenge } from '../../../course/challenges/address.ts';
+import type { Game } from '../../../course/challenges/game.ts';
 import { challengeKey } from '../../../course/work.ts';
+import { awaitsGuide, isForecasting } from '../../../narration/index.ts';
+import { healAll, restartLastCrashed, toggleCrash } from '../../../session/actions/commands.ts';
 import { type Attempt, createAttempt } from '../../../session/challenge/attempt.ts';
-import { createAttemptView } from '../../../session/challenge/view.ts';
-import { useCourseContext } from '../../../session/course/context.ts';
+import { captionSince } from '../../../session/challenge/caption.ts';
+import { type AttemptView, createAttemptView } from '../../../session/challenge/view.ts';
 import { loadResult, recordChallenge } from '../../../session/course/results.ts';
-import { SessionProvider } from '../../../session/store.ts';
+import type { Commands } from '../../../session/page/controls.ts';
+import { viewExit } from '../../../session/page/stepping.ts';
+import { SessionProvider, useSession } from '../../../session/store.ts';
 import { useAuthoring } from '../../../session/story/authoring.ts';
 import { lockQuestions } from '../../../session/story/lock-questions.ts';
 import { isChanged } from '../../../sim/changes/changes.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { Chip } from '../../../ui/Chip.tsx';
+import { Main } from '../../../ui/Main.tsx';
+import { usePending } from '../../../ui/pending.ts';
+import { TabList, tabId } from '../../../ui/TabList.tsx';
 import { useReducedMotion } from '../../../ui/use-reduced-motion.ts';
 import { ChangedLine } from '../../common/ChangedLine.tsx';
-import { CopyLink } from '../../common/CopyLink.tsx';
-import { openRun } from '../../common/open-run.ts';
 import { useArrangement } from '../../common/use-arrangement.ts';
-import { briefingOf, describeMove, recentEvents, scoreText } from './attempt-text.ts';
+import { useCommands } from '../../common/use-commands.ts';
+import { LinkedText } from '../../run/caption/LinkedText.tsx';
+import { PresentButtons } from '../../run/playback/Presentation.tsx';
+import { Clock, PlayButton } from '../../run/playback/playback-controls.tsx';
+import { fitCaption } from '../../run/story/fit-caption.ts';
+import band from '../../run/story/StoryBand.module.css';
+import { Tool } from '../../run/tools/Tool.tsx';
+import layout from '../design/Design.module.css';
+import { briefingOf, scoreText } from './attempt-text.ts';
 import styles from './Challenge.module.css';
+import { ChallengeGoal } from './ChallengeGoal.tsx';
 import { ChangedListing } from './ChangedListing.tsx';
-import { editChallenge } from './edit-challenge.ts';
-import { Hints } from './Hints.tsx';
-import { MoveControls } from './MoveControls.tsx';
-import { Outcome } from './Outcome.tsx';
-import { useAttemptKeyboard } from './use-attempt-keyboard.ts';
+import { MoveList } from './MoveList.tsx';
+
+/** A phone shows one of these at a time. A wide window always shows the cluster, beside one of the others. */
+const TABS = [
+  { id: 'cluster', label: 'Cluster' },
+  { id: 'goal', label: 'Goal' },
+  { id: 'figure', label: 'Figures' },
+  { id: 'algorithm', label: 'Algorithm' },
+] as const;
+
+type Tab = (typeof TABS)[number]['id'];
 
 const resumeAttempt = (challenge: LinkedChallenge): Attempt => {
   const source = challenge.id ?? challenge.scenario;
@@ -37,169 +56,193 @@ const resumeAttempt = (challenge: LinkedChallenge): Attempt => {
   );
 };
 
-const History = ({ attempt }: { readonly attempt: Attempt }) => {
-  const { game, moves, position, skipped } = useStore(attempt.store);
-  const labels = moves.map((move) => describeMove(game.run, move));
-  const events = recentEvents(game.run);
+/** In a lecture, a remote's buttons lead to the neighbouring items. */
+const commandsOf = (attempt: Attempt, view: AttemptView): Commands => ({
+  next: () => (viewExit() ?? view.next)('next'),
+  back: () => (viewExit() ?? view.undo)('back'),
+  toggle: view.toggle,
+  undo: view.undo,
+  redo: attempt.redo,
+  crash: () => toggleCrash(view),
+  restart: () => restartLastCrashed(view),
+  heal: () => healAll(view),
+});
+
+interface CaptionProps {
+  readonly view: AttemptView;
+  readonly game: Game;
+  readonly briefing: string;
+  readonly children: ReactNode;
+}
+
+const Caption = ({ briefing, children, game, view }: CaptionProps) => {
+  const isBusy = useSession(
+    ({ run }) => view.isGliding() || (run !== null && (awaitsGuide(run) || isForecasting(run))),
+  );
+  usePending(isBusy);
+  const text = useSession(({ mode, run }) => {
+    if (
+      run === null ||
+      (run.nowMicros === game.startMicros && game.positionAt(run.nowMicros) === 0)
+    )
+      return briefing || 'Make a move on the stage, or press Next to let time pass.';
+    // While time moves, the last caption stays until there is news.
+    const isMoving = mode !== 'paused' || view.isGliding();
+    const fromEvent = isMoving ? 0 : game.firstEventOfMoveAt(run.nowMicros);
+    return captionSince(run, fromEvent, game.status !== 'playing');
+  });
   return (
-    <>
-      {moves.length > 0 && <h2>Moves</h2>}
-      <ol className={styles['moves']}>
-        {labels.map((move, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the same move can be made twice
-          <li key={index} data-undone={index >= position}>
-            <button
-              type="button"
-              aria-current={index === position - 1}
-              onClick={() => attempt.goTo(index + 1)}
-            >
-              {skipped.includes(index) ? (
-                <s>
-                  {move}
-                  <span className="unseen"> (skipped)</span>
-                </s>
-              ) : (
-                move
-              )}
-            </button>
-          </li>
-        ))}
-      </ol>
-      {events.length > 0 && <h2>Latest events</h2>}
-      <ol className={styles['events']}>
-        {events.map(({ index, text, time }) => (
-          <li key={index} data-spoken={index === events[0]?.index || undefined}>
-            <time translate="no">{time}</time> {text}
-          </li>
-        ))}
-      </ol>
-    </>
+    <section className={band['band']} aria-label="Story" data-spoken>
+      <div className={band['lines']}>
+        <p ref={fitCaption} className={band['text']}>
+          <span aria-busy={isBusy}>
+            <LinkedText text={text} />
+          </span>
+        </p>
+      </div>
+      {children}
+    </section>
   );
 };
 
-interface ChallengePlayerProps {
+/** A challenge, and the parts of the simulator, which draw whichever session they are in. */
+export interface ChallengeProps {
   readonly challenge: LinkedChallenge;
+  readonly isPresenting: boolean;
   readonly stage: ReactNode;
   readonly figure: ReactNode;
+  readonly timeline: ReactNode;
 }
 
-/** A challenge in play: its goal, stage, figure and moves. */
-export const ChallengePlayer = ({ challenge, stage, figure }: ChallengePlayerProps) => {
+/** A challenge in play: free play's caption, stage and timeline, with a goal and only the allowed moves. */
+export const ChallengePlayer = ({
+  challenge,
+  figure,
+  isPresenting,
+  stage,
+  timeline,
+}: ChallengeProps) => {
   const isAnimated = !useReducedMotion();
   const [attempt] = useState(() => resumeAttempt(challenge));
   const [view] = useState(() => createAttemptView(attempt, isAnimated));
   const { attack, error, game, moves, position } = useStore(attempt.store);
-  const controls = useAttemptKeyboard(attempt);
+  const hasNext = useStore(view.store, view.hasNext);
   const isAuthoring = useAuthoring((state) => state.isAuthoring);
-  const isHomework = useCourseContext(({ scope }) => scope !== '');
-  const nextInCourse = useCourseContext((context) => context.next);
   const isWide = useArrangement() === 'wide';
+  const [chosen, setTab] = useState<Tab>('cluster');
+  const tab = isWide && chosen === 'cluster' ? 'goal' : chosen;
+  const panelId = useId();
+  const { protocol, scenario } = challenge;
+  const isOver = game.status !== 'playing' || attack !== null;
+  useEffect(() => setTab(isOver ? 'goal' : 'cluster'), [isOver]);
+  useCommands(useMemo(() => commandsOf(attempt, view), [attempt, view]));
   // A challenge continues its story's run, so it shows the outcomes.
   useEffect(() => {
     if (!isAuthoring) lockQuestions(challenge);
   }, [challenge, isAuthoring]);
-  const { id, protocol, scenario } = challenge;
-  const next = builtInChallenges.find((_, index) => builtInChallenges[index - 1]?.id === id);
-  const figurePane = <div className={styles['figure']}>{figure}</div>;
-  const listingPane = isChanged(scenario) && (
-    <div className={styles['figure']}>
-      <ChangedListing protocol={protocol} scenario={game.run.scenario} />
+
+  const steps = (
+    <div className={layout['steps']} data-unspoken>
+      <Button
+        large
+        tip="Undo the last move"
+        shortcut="Ctrl+Z"
+        aria-disabled={position === 0}
+        onClick={view.undo}
+      >
+        Undo
+      </Button>
+      <Button
+        large
+        look="accent"
+        tip="Go on to the next event"
+        shortcut="→"
+        data-main-action
+        aria-disabled={!hasNext}
+        onClick={view.next}
+      >
+        Next
+      </Button>
     </div>
   );
+  const tabs = (
+    <div className={layout['tabs']}>
+      <TabList<Tab>
+        label="Views"
+        tabs={TABS.filter(({ id }) =>
+          id === 'algorithm' ? isChanged(scenario) : id !== 'cluster' || !isWide,
+        )}
+        active={tab}
+        panelId={panelId}
+        onChange={setTab}
+      />
+    </div>
+  );
+  const panel = { id: panelId, role: 'tabpanel', 'aria-labelledby': tabId(panelId, tab) };
   return (
     <SessionProvider value={view}>
-      <main className={styles['player']} data-wide={isWide}>
-        <section className={styles['goal']} aria-label="Goal">
-          <h2 data-spoken>{game.challenge.goal}</h2>
-          <div className={styles['row']}>
-            {game.challenge.isJudgedAtEnd && <small>At the end of the run:</small>}
-            {game.conditions.map(({ isMet, text }) => (
-              <Chip
-                key={text}
-                tone={isMet ? 'good' : 'plain'}
-                mark={isMet ? '✓' : '○'}
-                label={`${text}: ${isMet ? 'met' : 'not met'}`}
-              >
-                {text}
-              </Chip>
-            ))}
-          </div>
-        </section>
-        <div className={styles['pictures']}>
-          <div className={styles['stage']}>{stage}</div>
-          {isWide && (listingPane || figurePane)}
-        </div>
-        <section className={styles['panel']} aria-label="Your moves">
-          <ChangedLine />
-          <p>{briefingOf(scenario)}</p>
-          <div ref={controls} className={styles['controls']} tabIndex={-1}>
-            {game.status === 'playing' && attack === null ? (
-              <MoveControls game={game} onPlay={attempt.play} />
-            ) : (
-              <Outcome attempt={attempt} challenge={challenge}>
-                <CopyLink
-                  large
-                  words="Copy solution link"
-                  hashNow={() => challengeAddress(id ?? scenario, game.moves, protocol.revision)}
-                />
-                {isAuthoring && (
-                  <Button large onClick={() => editChallenge(challenge, game)}>
-                    Save as solution
-                  </Button>
-                )}
-                {nextInCourse && <a href={nextInCourse.address}>Continue: {nextInCourse.title}</a>}
-                {next && !nextInCourse && !isHomework && (
-                  <a href={challengeAddress(next.id)}>Next challenge: {next.title}</a>
-                )}
-              </Outcome>
-            )}
-          </div>
-          <Hints challenge={game.challenge} onShowSolution={attempt.showSolution} />
-          {!isWide && listingPane}
-          {(!isWide || listingPane) && figurePane}
-          <History attempt={attempt} />
-          <div className={styles['row']}>
-            <Button
-              onClick={() =>
-                openRun(protocol, { scenario: game.run.scenario, atMicros: game.run.nowMicros })
-              }
-            >
-              Open in simulator
-            </Button>
-            {!isHomework && (
-              <Button onClick={() => editChallenge(challenge)}>Edit challenge</Button>
-            )}
-          </div>
-        </section>
-        <div className={`${styles['row']} ${styles['undo']}`}>
-          {error !== null && <p role="alert">{error}</p>}
-          <Button
-            large
-            tip="Undo the last move"
-            shortcut="Ctrl+Z"
-            disabled={position === 0}
-            onClick={attempt.undo}
+      <Main className={layout['main']}>
+        <Caption {...{ game, view }} briefing={briefingOf(scenario)}>
+          {isWide && steps}
+        </Caption>
+        {!isWide && tabs}
+        <div className={layout['body']}>
+          <div
+            className={layout['workspace']}
+            hidden={!isWide && tab !== 'cluster'}
+            {...(tab === 'cluster' && panel)}
           >
-            Undo
-          </Button>
-          <Button
-            large
+            <div className={styles['task']}>
+              <h2 data-spoken>{game.challenge.goal}</h2>
+              <ChangedLine isBadge />
+              <small data-spoken="on-change">
+                {game.status !== 'playing' && <span className="unseen">{game.status}: </span>}
+                {scoreText(game)}
+              </small>
+            </div>
+            <div className={layout['stage']}>
+              {stage}
+              {error !== null && (
+                <p className={styles['error']} role="alert">
+                  {error}
+                </p>
+              )}
+            </div>
+            <MoveList {...{ game, view }} />
+          </div>
+          <div className={layout['side']} hidden={tab === 'cluster'}>
+            {isWide && tabs}
+            <div className={layout['panel']} {...(tab !== 'cluster' && panel)}>
+              <div className={layout['panel']} hidden={tab !== 'goal'}>
+                <ChallengeGoal {...{ attempt, challenge }} />
+              </div>
+              {tab === 'figure' && figure}
+              {tab === 'algorithm' && (
+                <ChangedListing protocol={protocol} scenario={game.run.scenario} />
+              )}
+            </div>
+          </div>
+        </div>
+        <section className={`${layout['foot']} ${styles['time']}`} aria-label="Time">
+          <PlayButton />
+          <Clock />
+          <div className={layout['timeline']}>{isWide && timeline}</div>
+          <Tool
+            look="bare"
             tip="Redo the next move"
             shortcut="Ctrl+Shift+Z"
             disabled={position === moves.length}
             onClick={attempt.redo}
           >
             Redo
-          </Button>
-          <Button large disabled={position === 0} onClick={() => attempt.goTo(0)}>
+          </Tool>
+          <Tool look="bare" disabled={position === 0} onClick={() => attempt.goTo(0)}>
             Start again
-          </Button>
-          <small data-spoken="on-change">
-            {game.status !== 'playing' && <span className="unseen">{game.status}: </span>}
-            {scoreText(game)}
-          </small>
-        </div>
-      </main>
+          </Tool>
+          {isPresenting && <PresentButtons />}
+        </section>
+        {!isWide && steps}
+      </Main>
     </SessionProvider>
   );
 };

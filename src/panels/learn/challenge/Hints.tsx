@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useCourseContext } from '../../../session/course/context.ts';
 import type { Challenge } from '../../../sim/scenario/challenge.ts';
 import { Button } from '../../../ui/Button.tsx';
-import styles from './Challenge.module.css';
+import styles from '../design/Goal.module.css';
 
 interface HintsProps {
   readonly challenge: Challenge;
@@ -19,18 +19,24 @@ export const Hints = ({ challenge: { hints = [], solution }, onShowSolution }: H
     if (!hasMore) onShowSolution();
   };
   return (
-    <div className={styles['hints']}>
-      <ol aria-label="Hints" aria-live="polite">
-        {hints.slice(0, count).map((hint) => (
-          <li key={hint}>{hint}</li>
-        ))}
-        {count > hints.length && <li>Press Redo to follow the solution move by move.</li>}
-      </ol>
-      {(hasMore || (solution !== undefined && !isHomework)) && (
-        <Button large onClick={reveal}>
-          {hasMore ? `Show hint ${count + 1} of ${hints.length}` : 'Show solution'}
-        </Button>
+    <>
+      {hints.slice(0, count).map((hint, index) => (
+        <p key={hint} className={styles['hint']} data-spoken>
+          <b>Hint {index + 1}.</b> {hint}
+        </p>
+      ))}
+      {count > hints.length && (
+        <p className={styles['hint']} data-spoken>
+          Press Redo to follow the solution move by move.
+        </p>
       )}
-    </div>
+      {(hasMore || (solution !== undefined && !isHomework)) && (
+        <div className={styles['buttons']}>
+          <Button large onClick={reveal}>
+            {hasMore ? `Show hint ${count + 1} of ${hints.length}` : 'Show solution'}
+          </Button>
+        </div>
+      )}
+    </>
   );
 };

@@ -1,16 +1,11 @@
-import { isNotable } from '../../../course/challenges/advance.ts';
 import type { Game } from '../../../course/challenges/game.ts';
 import type { LoadedChallenge } from '../../../course/challenges/library.ts';
 import { parseMove } from '../../../course/challenges/moves.ts';
 import { formatCount, formatDuration } from '../../../kit/presentation/words.ts';
-import { describeEvent, interventionText } from '../../../narration/text.ts';
+import { interventionText } from '../../../narration/text.ts';
 import { stopIndexAt, stopsOf } from '../../../scenario/stories/story-stops.ts';
-import { momentText, toSentence } from '../../../session/text/format.ts';
-import type { EventRecord } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-
-const MAX_EVENTS_LISTED = 30;
 
 /** Returns the caption in force when the player takes over, unless it only repeats a question. */
 export const briefingOf = ({ captions, challenge }: Scenario): string => {
@@ -18,30 +13,6 @@ export const briefingOf = ({ captions, challenge }: Scenario): string => {
   const stop = stops[stopIndexAt(stops, challenge?.fromMicros ?? 0)];
   return stop === undefined || stop.text === stop.ask?.question ? '' : stop.text;
 };
-
-/** These events only hand on a message or a request, which is narrated anyway. */
-const isDelivery = (record: EventRecord): boolean =>
-  record.kind === 'diskDone' ||
-  (record.kind === 'intervention' &&
-    record.skipped === undefined &&
-    ['deliverNow', 'operation'].includes(record.entry.intervention.kind));
-
-const subjectOf = ({ kind, node }: EventRecord): string =>
-  kind === 'intervention' || node === null ? '' : `${node} `;
-
-/** Narrates the latest notable events, newest first. */
-export const recentEvents = (
-  run: Run,
-): readonly { readonly index: number; readonly time: string; readonly text: string }[] =>
-  [...run.records]
-    .filter((record) => isNotable(run, record) && !isDelivery(record))
-    .slice(-MAX_EVENTS_LISTED)
-    .reverse()
-    .map((record) => ({
-      index: record.index,
-      time: momentText(record.atMicros),
-      text: toSentence(`${subjectOf(record)}${describeEvent(run.protocol, record).text}`),
-    }));
 
 /** Formats the move count with the par. */
 export const scoreText = ({ challenge: { par }, moveCount }: Game): string =>

@@ -17,6 +17,7 @@ const STATUSES = {
   met: { name: 'Met', mark: 'm2.5 8.5 3.8 3.8 7.2-8.3' },
   unmet: { name: 'Not met', mark: 'm3.5 3.5 9 9m0-9-9 9' },
   pending: { name: 'Not judged yet', mark: 'M8 2.5A5.5 5.5 0 1 1 2.5 8' },
+  open: { name: 'Not met yet', mark: 'M8 2.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11' },
   unknown: { name: 'Not judged', mark: 'M8 8h0' },
   dropped: { name: 'Dropped', mark: 'M3.5 8h9' },
 } as const;

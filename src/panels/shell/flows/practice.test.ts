@@ -1,28 +1,49 @@
 // @vitest-environment happy-dom
 import { expect, it } from 'vitest';
 import { builtInChallenges } from '../../../course/challenges/entries.ts';
+import { Game } from '../../../course/challenges/game.ts';
 import { replay, storedSolution } from '../../../course/challenges/judge.ts';
+import {
+  isIntervention,
+  parseMove,
+  permits,
+  resolveMessage,
+} from '../../../course/challenges/moves.ts';
 import { readChallenge } from '../../../course/challenges/testing/read-challenge.ts';
 import { drawReleasedPaper } from '../../../course/checks/released-paper.ts';
 import { readChapter } from '../../../course/testing/chapters.ts';
+import { sameData } from '../../../scenario/schema/same-data.ts';
+import { capitalised } from '../../../scenario/wording.ts';
+import { labelOf, listOptions } from '../../../session/challenge/move-menu.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
-const play = async (page, move) => {
-  const [verb, ...nodes] = move.split(' ');
-  if (verb === 'partition') {
-    for (const name of nodes) await page.click('checkbox', name);
-    return page.press('Isolate selected');
-  }
-  const button = () => [...document.querySelectorAll('button')].find(({ value }) => value === move);
-  await eventually(() => button()?.disabled).toBe(false);
-  await page.user.click(button());
+const TIME_BUTTONS = { step: 'Next', finish: 'Run to end' };
+
+/** Makes a move with the button for time, or in the menu of its allowance. */
+const play = async (page, { challenge, run }, text) => {
+  const move = parseMove(run.protocol, text);
+  if (!isIntervention(move)) return page.press(TIME_BUTTONS[text] ?? capitalised(text));
+  const action = resolveMessage(run.world, move);
+  const index = challenge.allowances.findIndex((each) => permits(run.world, each, action));
+  const toolbar = await find('toolbar', 'Allowed moves');
+  await page.user.click(all('button', undefined, toolbar)[index]);
+  const twins = listOptions(run, challenge.allowances[index]).filter(
+    (each) => labelOf(run, each) === labelOf(run, action),
+  );
+  await find('menuitem', labelOf(run, action));
+  await page.user.click(
+    all('menuitem', labelOf(run, action))[twins.findIndex((each) => sameData(each, action))],
+  );
 };
 
 it.each(builtInChallenges)('wins $id through the controls', async ({ id, par, text }) => {
   const { protocol, scenario } = await readChallenge(text);
   const page = await openPage(`#/challenge/${id}`);
-  for (const move of replay(protocol, scenario, storedSolution(scenario)).game.moves)
-    await play(page, move);
+  const game = new Game(protocol, scenario);
+  for (const move of replay(protocol, scenario, storedSolution(scenario)).game.moves) {
+    await play(page, game, move);
+    game.play(move);
+  }
   await expectText('heading', /^Solved/).toContain(`Solved in ${par} move`);
 });
 

@@ -1,0 +1,122 @@
+import { useRef, useState } from 'react';
+import type { Game } from '../../../course/challenges/game.ts';
+import { serversOf } from '../../../course/challenges/moves.ts';
+import {
+  labelOf,
+  MAX_SERVERS_WITH_LISTED_SIDES,
+  titleOf,
+} from '../../../session/challenge/move-menu.ts';
+import type { AttemptView } from '../../../session/challenge/view.ts';
+import { useSession } from '../../../session/store.ts';
+import type { Allowance } from '../../../sim/scenario/challenge.ts';
+import { Checklist } from '../../../ui/Checklist.tsx';
+import { MenuButton } from '../../../ui/MenuButton.tsx';
+import { Popover } from '../../../ui/Popover.tsx';
+import { Tool } from '../../run/tools/Tool.tsx';
+import styles from './Challenge.module.css';
+
+interface AllowanceToolProps {
+  readonly view: AttemptView;
+  readonly allowance: Allowance;
+  readonly index: number;
+}
+
+const AllowanceTool = ({ allowance, index, view }: AllowanceToolProps) => {
+  const button = useRef<HTMLButtonElement>(null);
+  const [sideAnchor, setSideAnchor] = useState<HTMLElement | null>(null);
+  const remaining = useSession(() => view.remaining(index));
+  const isPossible = useSession(() => view.optionsOf(index).length > 0);
+  const servers = serversOf(view.runNow().world);
+  const hasUnlistedSides =
+    allowance.moves.includes('partition') && servers.length > MAX_SERVERS_WITH_LISTED_SIDES;
+  const closeSides = (): void => {
+    sideAnchor?.focus();
+    setSideAnchor(null);
+  };
+  const label = (
+    <>
+      {titleOf(allowance)} {Number.isFinite(remaining) && <small>{remaining} left</small>}
+    </>
+  );
+  if (!isPossible)
+    return (
+      <Tool
+        disabled
+        tip={remaining > 0 ? 'Not possible now' : 'Undo a move to get it back'}
+        onClick={view.pause}
+      >
+        {label}
+      </Tool>
+    );
+  return (
+    <>
+      <MenuButton
+        ref={button}
+        side="top"
+        // Messages and timers would come and go under the pointer.
+        onClickCapture={view.pause}
+        groups={() => [
+          view.optionsOf(index).map((action) => ({
+            label: labelOf(view.runNow(), action),
+            onSelect: () => view.perform(action),
+          })),
+          [
+            hasUnlistedSides && {
+              label: 'Choose a side…',
+              onSelect: () => setSideAnchor(button.current),
+            },
+          ],
+        ]}
+      >
+        {label}
+      </MenuButton>
+      {sideAnchor && (
+        <Popover title="Partition" anchor={sideAnchor} side="top" onClose={closeSides}>
+          <Checklist
+            question="Which servers are on one side?"
+            options={servers}
+            submitLabel="Isolate"
+            onSubmit={(side) => {
+              closeSides();
+              if (side.length > 0) view.perform({ kind: 'partition', groups: [side] });
+            }}
+          />
+        </Popover>
+      )}
+    </>
+  );
+};
+
+/** The allowed moves with what is left of each, and the free ways to let time pass. It takes the toolbar's place. */
+export const MoveList = ({ game, view }: { readonly game: Game; readonly view: AttemptView }) => {
+  const canWait = useSession(() => view.canMove() && !view.runNow().world.isHolding);
+  const canFinish = useSession(view.isOpen);
+  return (
+    <div className={styles['tools']} role="toolbar" aria-label="Allowed moves">
+      {game.challenge.allowances.map((allowance, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the game knows an allowance by its index
+        <AllowanceTool key={index} {...{ allowance, index, view }} />
+      ))}
+      <span className={styles['waits']}>
+        {['100 ms', '1 s'].map((time) => (
+          <Tool
+            key={time}
+            look="bare"
+            disabled={!canWait}
+            onClick={() => view.move(`wait ${time}`)}
+          >
+            Wait {time}
+          </Tool>
+        ))}
+        <Tool
+          look="bare"
+          tip="Deliver any held messages, and let the run finish"
+          disabled={!canFinish}
+          onClick={() => view.move('finish')}
+        >
+          Run to end
+        </Tool>
+      </span>
+    </div>
+  );
+};

@@ -1,0 +1,38 @@
+import { isNotable } from '../../course/challenges/advance.ts';
+import { captionOf, hasHappened, stopsOf } from '../../narration/index.ts';
+import { describeEvent } from '../../narration/text.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { toSentence } from '../text/format.ts';
+
+/** The number of events searched for the latest notable one. */
+const EVENTS_LOOKED_BACK = 300;
+
+const narrate = ({ protocol }: Run, record: EventRecord): string => {
+  const subject = record.kind === 'intervention' || record.node === null ? '' : `${record.node} `;
+  return toSentence(subject + describeEvent(protocol, record).text);
+};
+
+/**
+ * Returns the caption of what has happened since an event: free play's latest stop or a later reply, or else the latest
+ * notable event. An ending says that nothing more will change, so it is left out until the attempt `isOver`.
+ */
+export const captionSince = (run: Run, fromEvent: number, isOver: boolean): string => {
+  const stops = stopsOf(run)
+    .flatMap((stop) => (stop.ending && !isOver ? (stop.lastStep ?? []) : stop))
+    .filter((stop) => hasHappened(stop, run) && stop.event >= fromEvent);
+  const stop =
+    (isOver ? stops.findLast(({ ending, kind }) => ending || kind === 'violated') : undefined) ??
+    stops.findLast(({ isRoutine }) => !isRoutine) ??
+    stops.at(-1);
+  if (stop?.ending || stop?.kind === 'violated') return captionOf(stop, run);
+  const first = Math.max(stop ? stop.event + 1 : fromEvent, run.eventCount - EVENTS_LOOKED_BACK);
+  const records = [...run.records.between(Math.min(first, run.eventCount), run.eventCount)];
+  const reply = records.findLast(({ index }) =>
+    run.operations.some(({ completedByEvent }) => completedByEvent === index),
+  );
+  if (reply) return narrate(run, reply);
+  if (stop) return captionOf(stop, run);
+  const record = records.findLast((each) => each.kind !== 'diskDone' && isNotable(run, each));
+  return record ? narrate(run, record) : 'Time passes, and nothing new happens.';
+};

@@ -1,0 +1,194 @@
+import { checkConditions } from '../../course/challenges/conditions.ts';
+import { hasAccount } from '../../narration/index.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { printMove } from '../../story/print-challenge.ts';
+import type { Session } from '../store.ts';
+import type { Attempt } from './attempt.ts';
+
+const ANIMATION_MILLIS = 500;
+/** The real time between two checks of the goal during Play. */
+const CHECK_MILLIS = 250;
+const HELD = 'Messages are held. Deliver one, or run to the end.';
+
+/**
+ * Keeps a session's time and an attempt's together. Play runs ahead of the game, and becomes one `wait` when it stops.
+ * The timeline only looks back, and a move made there replaces the later ones.
+ */
+export const createAttemptClock = (attempt: Attempt, view: Session, isAnimated: boolean) => {
+  const get = attempt.store.getState;
+  const { theRun } = view.playback;
+  let animation = { fromMicros: 0, toMicros: 0, progress: 1 };
+  let checked = { eventCount: 0, agoMillis: 0 };
+  /** Set while one side is brought to the other's time, so that the other does not follow in turn. */
+  let isSyncing = false;
+
+  const sync = (change: () => void): void => {
+    isSyncing = true;
+    try {
+      change();
+    } finally {
+      isSyncing = false;
+    }
+  };
+
+  const show = (isForward: boolean): void => {
+    const { protocol, scenario, nowMicros } = get().game.run;
+    const shown = view.store.getState().run;
+    const fromMicros = Math.min(
+      nowMicros,
+      isAnimated && isForward && shown ? shown.nowMicros : nowMicros,
+    );
+    animation = { fromMicros, toMicros: nowMicros, progress: fromMicros < nowMicros ? 0 : 1 };
+    const drawn = {
+      ...scenario,
+      ...(shown?.scenario.nodes === scenario.nodes && {
+        positions: { ...scenario.positions, ...shown.scenario.positions },
+      }),
+      // The account of a changed algorithm is written with its end in mind.
+      ...(hasAccount({ scenario }) && { freePlay: {} }),
+    };
+    sync(() =>
+      view.open(protocol, drawn, fromMicros, { remember: false, isEdit: true, pausedBy: 'user' }),
+    );
+  };
+
+  const isGliding = (): boolean => animation.progress < 1;
+  /** Returns the run at the moment at which a move would be made. */
+  const runNow = (): Run => (isGliding() ? get().game.run : theRun());
+  const isInPast = (): boolean => runNow().nowMicros < get().game.run.nowMicros;
+  const isEarly = (): boolean => runNow().nowMicros < get().game.startMicros;
+  const isPlaying = (): boolean => view.store.getState().mode === 'playing';
+  /** Whether the player can still act at the moment shown, if only by running to the end. */
+  const isOpen = (): boolean =>
+    get().attack === null && !isEarly() && (isInPast() || get().game.status === 'playing');
+  const canMove = (): boolean =>
+    isOpen() &&
+    runNow().nowMicros < get().game.deadlineMicros &&
+    (isInPast() || !get().game.isOutOfTime);
+  const hasNext = (): boolean => {
+    const { attack, game, moves, position } = get();
+    if (isInPast()) return true;
+    if (attack !== null) return position < moves.length;
+    return game.status === 'playing' && (game.isOutOfTime || !game.run.world.isHolding);
+  };
+
+  const recordWait = (): void => {
+    const { run } = get().game;
+    const forMicros = runNow().nowMicros - run.nowMicros;
+    if (forMicros <= 0 || run.world.isHolding) return;
+    sync(() => attempt.play(printMove({ kind: 'wait', forMicros })));
+    // The tools depend on the game, but subscribe to the session.
+    view.store.setState(({ revision }) => ({ revision: revision + 1 }));
+  };
+
+  const seekTo = (micros: Micros): void => {
+    animation.progress = 1;
+    view.seekTo(Math.min(micros, get().game.run.nowMicros));
+  };
+
+  const playUntil = (atMicros: Micros): void => {
+    view.playback.stopAt({ atMicros, eventCount: null });
+    view.play();
+  };
+
+  /** Makes a move at the moment shown. Play goes on after it, unless it `pauses`. */
+  const move = (text: string, pauses = true): boolean => {
+    const resumes = isPlaying() && !pauses;
+    view.pause();
+    if (isEarly()) {
+      attempt.refuse('The challenge has not begun at this moment. Press Next to return to it.');
+      return false;
+    }
+    const rewinds = isInPast() && get().attack === null;
+    if (rewinds) {
+      sync(() => attempt.goTo(get().game.positionAt(theRun().nowMicros)));
+      recordWait();
+    }
+    const isMade = attempt.play(text);
+    if (!isMade && rewinds) show(false);
+    if (resumes && canMove() && !get().game.run.world.isHolding) toggle();
+    return isMade;
+  };
+
+  const toggle = (): void => {
+    const { attack, game } = get();
+    if (isGliding()) seekTo(game.run.nowMicros);
+    if (isPlaying()) view.pause();
+    else if (isInPast()) playUntil(game.run.nowMicros);
+    else if (attack !== null || game.status !== 'playing') {
+      seekTo(game.startMicros);
+      if (isInPast()) playUntil(game.run.nowMicros);
+    } else if (game.isOutOfTime) move('finish');
+    else if (game.run.world.isHolding) attempt.refuse(HELD);
+    else playUntil(game.deadlineMicros);
+  };
+
+  const next = (): void => {
+    view.pause();
+    const { attack, game } = get();
+    if (isInPast()) seekTo(game.run.nowMicros);
+    else if (attack !== null) attempt.redo();
+    else if (game.status !== 'playing') return;
+    else if (game.isOutOfTime) move('finish');
+    else if (game.run.world.isHolding) attempt.refuse(HELD);
+    else move('step');
+  };
+
+  /** The game judges only after a move, so Play stops where the goal has been reached. */
+  const pauseAtGoal = (elapsedMillis: number): void => {
+    const { challenge, status } = get().game;
+    const run = theRun();
+    checked.agoMillis += elapsedMillis;
+    if (isInPast()) return;
+    if (status !== 'playing') view.pause();
+    else if (checked.agoMillis >= CHECK_MILLIS && checked.eventCount !== run.eventCount) {
+      checked = { eventCount: run.eventCount, agoMillis: 0 };
+      const isMet = () => checkConditions(run, challenge.conditions).every((each) => each.isMet);
+      if (!challenge.isJudgedAtEnd && isMet()) view.pause();
+    }
+  };
+
+  show(false);
+  attempt.store.subscribe((state, before) => {
+    if (state.game !== before.game && !isSyncing)
+      show(state.attack === before.attack && state.position === before.position + 1);
+  });
+  view.store.subscribe(({ mode }, before) => {
+    if (
+      before.mode === 'playing' &&
+      mode !== 'playing' &&
+      !isSyncing &&
+      get().game.status === 'playing'
+    )
+      recordWait();
+  });
+
+  const controls: Pick<Session, 'beginScrub' | 'frame' | 'scrubTo' | 'seekTo' | 'toggle'> = {
+    toggle,
+    seekTo,
+    beginScrub(): void {
+      view.pause();
+      view.beginScrub();
+    },
+    scrubTo(micros): void {
+      if (isPlaying()) view.pause();
+      animation.progress = 1;
+      view.scrubTo(Math.min(micros, get().game.run.nowMicros));
+    },
+    frame(elapsedMillis, strain): void {
+      const { fromMicros, toMicros, progress } = animation;
+      if (progress < 1) {
+        animation.progress = Math.min(1, progress + elapsedMillis / ANIMATION_MILLIS);
+        view.seekTo(fromMicros + (toMicros - fromMicros) * animation.progress);
+      }
+      view.frame(elapsedMillis, strain);
+      if (isPlaying()) pauseAtGoal(elapsedMillis);
+    },
+  };
+  const undo = (): void => {
+    view.pause();
+    attempt.undo();
+  };
+  return { ...controls, canMove, hasNext, isGliding, isOpen, move, next, runNow, undo };
+};
