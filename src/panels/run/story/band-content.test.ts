@@ -76,7 +76,11 @@ describe('the band above the stage', () => {
       untilMicros: 1_000,
     };
     session.open(raft, scenario, 1_000);
-    expect(bandContentOf(session.store.getState())).toMatchObject({ kind: 'end', next: title });
+    expect(bandContentOf(session.store.getState())).toMatchObject({
+      kind: 'end',
+      text: `The end. Start. Open “${title}”.`,
+      next: title,
+    });
     story.next();
     expect(run()?.scenario.title).toBe(title);
   });
