@@ -1,7 +1,8 @@
-import type { Figures } from '../../../kit/internal.ts';
+import type { Figure, FigureInput, Figures } from '../../../kit/internal.ts';
 import { formatUpdate } from '../algorithm/database.ts';
 import { gossipNode } from '../algorithm/gossip.ts';
 import { EpidemicLog } from '../properties/measures.ts';
+import { merkleFigures } from './merkle-figure.ts';
 
 const TITLE = 'Infection curve';
 /** The time axis grows in steps of this many cycles. */
@@ -15,12 +16,18 @@ const SERIES = [
 const createLog = (): EpidemicLog => new EpidemicLog();
 
 /** The numbers of susceptible, infective and removed sites since the latest update of a key on the stage. */
-export const figures: Figures = ({ nodes, nowMicros, observe, shownKeys }) => {
+const infectionCurve = ({ nodes, nowMicros, observe, shownKeys }: FigureInput): Figure[] => {
   const log = observe(createLog);
   if (log === null)
     return [{ id: 'infection-curve', title: TITLE, diagrams: [], notes: ['Reading the run…'] }];
   const epidemic =
     log.epidemics.findLast(({ update }) => shownKeys?.includes(update.key)) ?? log.epidemics.at(-1);
+  const hasEntries = nodes.some(({ state }) => gossipNode.read(state)?.database.entries.size);
+  if (epidemic === undefined && hasEntries) {
+    const note =
+      'These entries were on the sites’ disks at the start. Write a value to see it spread.';
+    return [{ id: 'infection-curve', title: TITLE, diagrams: [], notes: [note] }];
+  }
   const cycleMicros = gossipNode.read(nodes[0]?.state ?? null)?.self.parameters.cycleLength ?? 1;
   const cyclesAt = (micros: number): number =>
     (micros - (epidemic?.injectedAtMicros ?? nowMicros)) / cycleMicros;
@@ -64,3 +71,6 @@ export const figures: Figures = ({ nodes, nowMicros, observe, shownKeys }) => {
     },
   ];
 };
+
+/** The Merkle tree, if the sites compare one, and the infection curve. */
+export const figures: Figures = (input) => [...merkleFigures(input), ...infectionCurve(input)];

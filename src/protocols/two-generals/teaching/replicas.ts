@@ -1,4 +1,5 @@
 import {
+  type Copy,
   decisionData,
   decisionHoldings,
   defineCopies,
@@ -12,6 +13,16 @@ export const replicaData = defineReplica(twoGeneralsNode, ({ begunAt, decision, 
   decisionData('the plan', role === 'preparing' ? null : decision, begunAt ?? 0),
 );
 
+/** A general in camp may have missed a later order, so his last decision must not look current. */
+const earlierDecision = (decision: 'attack' | 'stay'): Copy => {
+  const verb = decision === 'attack' ? 'attacked' : 'stayed';
+  return valueCopy(decision, 'applied', {
+    label: `${verb} earlier`,
+    shortLabel: 'earlier',
+    colour: 'neutral',
+  });
+};
+
 /** A general who knows the plan holds it until dawn, and then shows what it did. */
 export const copyPresentation = defineCopies(twoGeneralsNode, {
   requestCopies: ({ kind }) => (kind === 'put' ? [valueCopy('attack', 'held')] : []),
@@ -23,6 +34,8 @@ export const copyPresentation = defineCopies(twoGeneralsNode, {
             note: `received ${messagesReceived({ heard })}/${messagesNeeded(self)}`,
           }),
         )
-      : decisionHoldings(decision, null),
+      : role === 'camp' && decision !== null
+        ? decisionHoldings(null, earlierDecision(decision))
+        : decisionHoldings(decision, null),
   carried: ({ place }) => (place === 1 ? valueCopy('attack', 'held') : null),
 });
