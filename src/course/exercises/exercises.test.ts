@@ -59,6 +59,16 @@ it.each([43, 257])('waits for the long commit wait of seed %d', async (seed) => 
   expect(markExercise(exercise, solve('commit-wait', exercise))).toBe(1);
 });
 
+it('draws each write’s wait as long as its answer says', async () => {
+  for (let seed = 0; seed < seedCount; seed++) {
+    const { fields } = await generateExercise('replication-latency', seed);
+    for (const { answer, wait } of fields.slice(0, 3)) {
+      expect(wait.micros / 1_000).toBe(Number(answer.split(',').at(-1)));
+      expect(wait.steps.at(-1).toMicros).toBe(wait.micros);
+    }
+  }
+});
+
 it('has a kind for every title', () => {
   expect(exerciseKinds.map(({ id }) => id).sort()).toEqual([...exerciseTitles.keys()].sort());
 });

@@ -1,5 +1,6 @@
 import { formatCount } from '../../../kit/presentation/words.ts';
 import { ascending, distinctIntegers, type Generator, numeric, tableOf } from '../generator.ts';
+import { writeWait } from './write-wait.ts';
 
 const formatBackups = (count: number): string => (count === 1 ? 'one backup' : `${count} backups`);
 
@@ -70,16 +71,19 @@ export const replicationLatency: Generator = async (random) => {
         quantities: ['Asynchronous', 'Synchronous'],
         ...numeric(local, local + Math.max(...trips)),
         explanation: `An asynchronous primary replies after its own ${local} ms. A synchronous one also waits ${Math.max(...trips)} ms for the slowest backup.`,
+        wait: writeWait(local, trips, trips.length),
       },
       {
         label: `How long does a write take if n1 waits for ${policy}?`,
         ...numeric(local + usual),
         explanation: `The round trips run in parallel, and acknowledgement number ${awaited} arrives after ${local} + ${usual} ms.`,
+        wait: writeWait(local, trips, awaited),
       },
       {
         label: `How long does it take if n1 waits for ${policy} and ${down} is down?`,
         ...numeric(local + degraded),
         explanation: `The next fastest backup takes the place of ${down}: ${local} + ${degraded} ms. A synchronous primary would block.`,
+        wait: writeWait(local, trips, awaited, down),
       },
       {
         label: `At most how many backups can be down while n1 still gets ${formatCount(awaited, 'acknowledgement')}?`,

@@ -1,9 +1,12 @@
 import { useId } from 'react';
 import { type ExerciseField, isCorrect } from '../../../../course/exercises/exercise.ts';
 import { joinBoxes, splitBoxes } from '../../../../course/exercises/notation.ts';
+import { lazyComponent } from '../../../../ui/lazy-component.tsx';
 import frame from '../Frame.module.css';
 import styles from './Exercise.module.css';
 import { TaskFeedback } from './TaskFeedback.tsx';
+
+const AnswerWait = lazyComponent(async () => (await import('./AnswerWait.tsx')).AnswerWait);
 
 interface InputProps {
   readonly field: ExerciseField;
@@ -94,6 +97,7 @@ export const Field = ({ isMarked, problem, proofLink, ...input }: FieldProps) =>
           {field.explanation} {proofLink !== undefined && <a href={proofLink}>Open the run</a>}
         </p>
       )}
+      {isMarked && field.wait && <AnswerWait wait={field.wait} />}
     </fieldset>
   );
 };

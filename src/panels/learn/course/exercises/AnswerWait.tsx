@@ -1,0 +1,10 @@
+import { useMemo } from 'react';
+import type { RequestWait } from '../../../../narration/waits.ts';
+import { WaitDiagram } from '../../../inspect/wait/WaitDiagram.tsx';
+import { waitAxisOf } from '../../../inspect/wait/wait-axis.ts';
+
+/** The diagram of the wait that an answer describes. */
+export const AnswerWait = ({ wait }: { readonly wait: RequestWait }) => {
+  const axis = useMemo(() => waitAxisOf([wait]), [wait]);
+  return <WaitDiagram wait={wait} axis={axis} zoom={1} />;
+};
