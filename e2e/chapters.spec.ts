@@ -116,6 +116,9 @@ test('the course starts with its first chapter', async ({ page }) => {
   await page.goto('./#/course');
   await page.getByRole('link', { name: /^Start/ }).click();
   await expect(page).toHaveURL(/chapter\/system-models/);
+  await expect(
+    page.getByRole('figure').first().getByText('the reply', { exact: true }),
+  ).toBeInViewport();
 });
 
 test('a chapter leads to its own unit, and a released link to a unit keeps its meaning', async ({

@@ -9,6 +9,7 @@ import {
   defaultLinkSettings,
   type Scenario,
 } from '../../sim/scenario/scenario.ts';
+import { listedPlacement } from '../../sim/scenario/world-regions.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { findName, unknownName } from '../../story/names.ts';
 import { printStory, storyOfScenario } from '../../story/print-story.ts';
@@ -44,13 +45,20 @@ const settingsOf = ({
   ...settings
 }: Scenario): Scenario => ({ ...settings, script: [] });
 
+/** Returns whether a line places a node that the story has placed already. */
+const movesNode = ({ regions }: Scenario, line: string): boolean =>
+  /\bworld\b/i.test(line) &&
+  (line.match(/\b[nc]\d+\b/g) ?? []).some((id) => id in listedPlacement(regions));
+
 /** Applies story lines to a figure's settings. The result's script has only the lines' own actions. */
 const readLines = async (
   { played, protocol }: FigureRun,
   lines: readonly string[],
 ): Promise<Scenario> => {
+  const { regions: _regions, ...unplaced } = played;
+  const base = lines.some((line) => movesNode(played, line)) ? unplaced : played;
   const head = printStory(
-    storyOfScenario(withRevision(protocol, settingsOf(played))),
+    storyOfScenario(withRevision(protocol, settingsOf(base))),
     fileVocabulary(protocol),
   );
   const read = await readRunnableFile(`${head}${lines.join('\n')}`, loadProtocol);

@@ -39,6 +39,8 @@ export interface FigureControls {
   readonly results: readonly ControlResult[];
   /** The picture in which a change is shown, if the author chose one. */
   readonly view: { readonly isStage: boolean; readonly tab: string } | null;
+  /** The positions in which the figure opens, beside its story; empty for the story alone. */
+  readonly opening: readonly string[];
   /** The end of a changed run, if the author gave one. */
   readonly untilMicros: Micros | null;
 }
@@ -48,6 +50,7 @@ export const NO_CONTROLS: FigureControls = {
   facts: [],
   results: [],
   view: null,
+  opening: [],
   untilMicros: null,
 };
 
@@ -59,6 +62,7 @@ const WHEN = /^\s*(?:\/\/\s*)?when ([^:]+):\s*(.+?) is (.+)$/i;
 const RESULT =
   /^\s*(?:\/\/\s*)?when ([^:]+):\s*(?:(?:at )?(\d[^"“„«]{0,15}))?["“„«](.+)["”“»]\s*$/i;
 const SHOW = /^\s*(?:\/\/\s*)?control\s*:\s*show (?:(stage)|diagram(?: "([^"]+)")?)\s*$/i;
+const OPENING = /^\s*(?:\/\/\s*)?control\s*:\s*open beside (.+)$/i;
 const EXAMPLES = {
   rule: 'control: rule up-to-date-check',
   switch: 'control: switch "Crash n2": 150 ms crash n2',
@@ -141,11 +145,15 @@ const addControl = (found: FigureControls, row: string): FigureControls => {
   return { ...found, controls: [...found.controls, parseControl(kind, text)] };
 };
 
-const parsePositions = (found: FigureControls, list: string): readonly string[] => {
+const parsePositions = (
+  found: FigureControls,
+  list: string,
+  keyword = 'when',
+): readonly string[] => {
   const positions = splitList(list, ',');
   if (positions.length !== found.controls.length)
     throw new CourseError(
-      `After "when", give one position for each control above it (${found.controls.length}), with commas between them.`,
+      `After "${keyword}", give one position for each control above it (${found.controls.length}), with commas between them.`,
     );
   return positions;
 };
@@ -176,10 +184,16 @@ const addView = (found: FigureControls, row: string): FigureControls => {
   return { ...found, view: { isStage: stage !== undefined, tab } };
 };
 
+const addOpening = (found: FigureControls, row: string): FigureControls => ({
+  ...found,
+  opening: parsePositions(found, OPENING.exec(row)?.[1] ?? '', 'open beside'),
+});
+
 /** Returns the function that reads a row, or null if the row is not about the controls. */
 const readerOf = ({ controls }: FigureControls, row: string): typeof addControl | null => {
   if (controls.length > 0 && RESULT.test(row)) return addResult;
   if (controls.length > 0 && WHEN.test(row)) return addFact;
+  if (controls.length > 0 && OPENING.test(row)) return addOpening;
   if (SHOW.test(straightenQuotes(row))) return addView;
   return isControlLine(row) ? addControl : null;
 };

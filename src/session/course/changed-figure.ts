@@ -154,9 +154,14 @@ export const compareFigure = async (
     ],
     stopsOf(stops),
   );
+  // A figure that opens as a pair has not shown its story alone, so "Original" would mean nothing.
+  const originalLabel =
+    part.whatIf.opening.length === 0
+      ? 'Original'
+      : controls.map((each) => `${each.label}: ${each.positions[each.initial]?.label}`).join('; ');
   return createComparisonPlayer({
     sides: [
-      openSide('Original', original),
+      openSide(originalLabel, original),
       openSide(describeChange(controls, positions), changed.run),
     ],
     ...stepped,

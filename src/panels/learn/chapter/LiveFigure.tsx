@@ -56,9 +56,7 @@ const Player = ({
   part,
   pictures,
 }: LiveFigureProps & { readonly figure: LoadedFigure }) => {
-  const [positions, setPositions] = useState<readonly number[]>(
-    figure.controls.map(({ initial }) => initial),
-  );
+  const [positions, setPositions] = useState(figure.opening);
   const { latest, isStale, error } = useAsync(
     useCallback(() => openFigure(figure, part, positions), [figure, part, positions]),
   );

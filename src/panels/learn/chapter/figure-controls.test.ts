@@ -83,7 +83,15 @@ describe('a lecturer’s control', () => {
     expect(script.map(({ atMicros }) => atMicros)).toEqual([10_000, 20_000, 50_000]);
   });
 
+  it('opens beside a changed run, and then names both runs by their positions', async () => {
+    const [part] = parseChapter(chapterOf(PARTITION, 'control: open beside off')).parts;
+    const figure = await loadFigure(part);
+    const { sides } = (await openFigure(figure, part, figure.opening)).player;
+    expect(sides.map(({ label }) => label)).toEqual(['Partition: on', 'Partition: off']);
+  });
+
   it.each([
+    [`${PARTITION}\ncontrol: open beside of`, /Unknown position "of"/],
     ['control: swich "A": 1 ms crash n1', /^Line 11: .*Did you mean "switch"/],
     ['control: toggle "A": 1 ms crash n1', /^Line 11: Unknown control "toggle"/],
     ['control: switch 1 ms crash n1', /^Line 11: .*label in quotes/],

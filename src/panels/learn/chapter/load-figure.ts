@@ -31,6 +31,8 @@ export interface LoadedFigure extends ControlledFigure {
   readonly tab: SideView;
   /** The tab in which a change is shown. */
   readonly comparedTab: SideView;
+  /** The positions in which its controls start. */
+  readonly opening: readonly number[];
 }
 
 const findTab = async ({ run, stops }: ShownFigure, name: string): Promise<SideView> => {
@@ -69,6 +71,7 @@ export const loadFigure = async (part: FigurePart): Promise<LoadedFigure> => {
   return {
     ...figure,
     controls,
+    opening: findPositions(controls, part.whatIf.opening),
     tab,
     comparedTab: view?.tab ? await findTab(figure, view.tab) : tab,
   };
