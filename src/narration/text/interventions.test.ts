@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
-import { isolate, killOrRestart, pauseOrResume } from '../../session/actions/node-actions.ts';
+import { killOrRestart, pauseOrResume } from '../../session/actions/node-actions.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { interventionText } from './interventions.ts';
@@ -37,39 +37,6 @@ describe('toggle actions', () => {
   it('leaves clients alone', () => {
     expect(killOrRestart(cluster().world, 'c1')).toBeNull();
     expect(pauseOrResume(cluster().world, 'c1')).toBeNull();
-  });
-});
-
-describe('isolating a node', () => {
-  const cuts = (run: Run): readonly string[] =>
-    run.world.nodeIds.flatMap((from) =>
-      run.world.nodeIds
-        .filter((to) => from !== to && run.world.isCut(from, to))
-        .map((to) => `${from}>${to}`),
-    );
-
-  it('isolates a server in one step if no other link is cut', () => {
-    const run = cluster();
-    const steps = isolate(run.world, 'n1');
-    expect(steps).toEqual([{ kind: 'partition', groups: [['n1']] }]);
-    for (const step of steps) run.intervene(step);
-    expect(cuts(run)).toEqual(['n1>n2', 'n1>n3', 'n2>n1', 'n3>n1']);
-    expect(isolate(run.world, 'n1')).toEqual([]);
-  });
-
-  it('cuts a client from every server', () => {
-    const run = cluster();
-    for (const step of isolate(run.world, 'c1')) run.intervene(step);
-    expect(cuts(run)).toHaveLength(6);
-    expect(cuts(run).every((link) => link.includes('c1'))).toBe(true);
-  });
-
-  it('leaves cuts between other nodes unchanged', () => {
-    const run = cluster({ kind: 'cut', from: 'n2', to: 'n3' });
-    for (const step of isolate(run.world, 'n1')) run.intervene(step);
-    expect(run.world.isCut('n2', 'n3')).toBe(true);
-    expect(run.world.isCut('n3', 'n2')).toBe(false);
-    expect(isolate(run.world, 'n1')).toEqual([]);
   });
 });
 

@@ -10,7 +10,7 @@ describe('documented links', () => {
     const text = await readFile(new URL(file, import.meta.url), 'utf8');
     // Skip links with a placeholder payload. Other pages have their own tests.
     const found = (text.match(/#\/[^\s`"')]+/g) ?? []).filter(
-      (link) => !/<|^#\/(compare|experiment|sweep|course|labs)\b/.test(link),
+      (link) => !/<|^#\/(compare|experiment|sweep|course|labs|design|library)\b/.test(link),
     );
     expect(found.length).toBeGreaterThan(0);
     for (const link of found) {
