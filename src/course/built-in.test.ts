@@ -117,13 +117,24 @@ test.each(LABS)('lab $id is in the unit that teaches it', ({ id, unit }) => {
   expect(itemsOfUnit(course, index).map(({ key }) => key)).toContain(`lab/${id}`);
 });
 
+/** The headings of the figures that chapters show in place of these widgets. */
+const REPLACED_WIDGETS = {
+  'crash-or-partition': '# Crash or partition',
+  'replica-placement': '# Five replicas lose a region',
+};
+
+const showsWidget = (part, name) =>
+  name in REPLACED_WIDGETS
+    ? part.source?.text?.startsWith(REPLACED_WIDGETS[name])
+    : part.name === name;
+
 test.each(lessons)(
   'the sections of lesson $id have its widgets, starting with the first',
   async ({ chapter, id, sections }) => {
     const { parts } = await readChapter(chapter);
     const sectionOf = ({ name }) =>
       parts
-        .slice(0, parts.findIndex((part) => part.name === name) + 1)
+        .slice(0, parts.findIndex((part) => showsWidget(part, name)) + 1)
         .findLast(({ kind }) => kind === 'section')?.title;
     const found = loadLesson(id).units.flatMap(({ blocks }) =>
       blocks.filter(({ kind }) => kind === 'widget').map(sectionOf),
