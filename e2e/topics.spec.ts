@@ -8,6 +8,11 @@ test('the search in Help leads to lessons whose widgets work by keyboard', async
   const button = (name: string) => page.getByRole('button', { name });
   const expectStatus = (hasText: string) =>
     expect(page.getByRole('status').filter({ hasText })).toBeVisible();
+  const figureAfter = async (text: string) => {
+    const figure = page.getByText(text).locator('xpath=following::figure[1]');
+    await figure.scrollIntoViewIfNeeded();
+    return figure;
+  };
   const openTopic = async (name: string) => {
     await page.goto('#/help/topics');
     await choose(page, 'Menu', 'Search');
@@ -20,9 +25,7 @@ test('the search in Help leads to lessons whose widgets work by keyboard', async
   };
 
   await openTopic('failure models');
-  await expectStatus('events at n2 are identical');
-  await page.getByLabel('Heal the partition').press('Space');
-  await expectStatus('The runs differ at n2');
+  await expect(await figureAfter('compare what n2 observes')).toContainText('two primaries');
   await page.getByLabel('Disk corruption').press('Space');
   await button('108').press('Enter');
   await button('Watch this run').press('Enter');
@@ -44,8 +47,9 @@ test('the search in Help leads to lessons whose widgets work by keyboard', async
   await expect(page.getByRole('group', { name: 'Logical timestamps' })).toBeVisible();
 
   await openTopic('geo-replication');
-  await page.getByLabel('2 + 2 + 1').press('Space');
-  await expectStatus('survives the loss of any one region');
+  const placements = await figureAfter('survives the loss of Virginia');
+  await placements.getByRole('button', { name: '2 + 2 + 1' }).press('Space');
+  await expect(placements).toContainText('Dublin and Tokyo have a majority');
   await page.getByLabel('Delay between regions').press('End');
   await expectStatus('loses 8 of 24');
   expect(await seriousAxeViolations(page)).toEqual([]);
