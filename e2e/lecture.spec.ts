@@ -5,7 +5,7 @@ import { Script } from 'node:vm';
 import type { Locator, Page } from '@playwright/test';
 import { protocols } from '../src/protocols/index.ts';
 import { COMPARISONS, CUSTOM, type Manifest, SLIDE_BLOCKS } from '../src/standalone/format.ts';
-import { createLinker, toClassicScript } from '../src/standalone/link-modules.ts';
+import { createLinker, toClassicScript, withoutPreloads } from '../src/standalone/link-modules.ts';
 import { root } from '../src/tools/tooling/process.mjs';
 import { seriousAxeViolations } from './axe.ts';
 import { choose, openLink, toldOf, waitForRun } from './cluster.ts';
@@ -138,7 +138,9 @@ test('every protocol’s file has all the modules that they import, without cycl
     ]) {
       expect(parts[id], id).not.toHaveLength(0);
       const names = [...shared, ...parts[id]].filter((name) => name.endsWith('.js'));
-      const modules = Object.fromEntries(names.map((name) => [name, read(`assets/${name}`)]));
+      const modules = Object.fromEntries(
+        names.map((name) => [name, withoutPreloads(read(`assets/${name}`))]),
+      );
       const link = createLinker(modules, (code) => {
         if (/(from|import\(?)["`]\.\/[\w-]+\.js/.test(code))
           throw new Error('An import is not linked.');
