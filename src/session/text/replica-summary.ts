@@ -14,8 +14,8 @@ export const summariseReplicas = ({ claim, standings }: ReplicaComparison): stri
   if (claim.kind === 'equal') return 'No running replica is behind or in conflict.';
   if (standings.size > 0 && [...standings.values()].every((each) => each === 'current'))
     return claim.kind === 'behind' && claim.lacks === 'uncommitted item'
-      ? 'The running replicas differ only in updates that are uncommitted or on their way.'
-      : 'The running replicas differ only in updates that are on their way.';
+      ? 'The running replicas differ only in updates that are uncommitted or have not arrived.'
+      : 'The running replicas differ only in updates that have not arrived.';
   const having = (standing: ReplicaStanding, label: string): readonly string[] => {
     const nodes = [...standings.keys()].filter((id) => standings.get(id) === standing);
     return nodes.length === 0 ? [] : [`${label}: ${formatNames(nodes)}.`];
