@@ -26,12 +26,12 @@ test('a placed store opens on its failures, and a cell’s run ends on its claim
   await nextUntil(page, /^Virginia is destroyed/);
   await expect(toldOf(page, 'n1')).toHaveAccessibleName(/destroyed/);
   await expect(buttonOf(page, 'Heal')).toBeDisabled();
-  await nextUntil(page, /^tea was saved in \d+ ms, and is lost/);
+  await nextUntil(page, /^A write of tea was saved in \d+ ms, and is lost/);
   await expect(buttonOf(page, 'Watch again')).toBeVisible();
 
   await page.reload();
   await waitForRun(page);
-  await expect(captionOf(page)).toContainText(/^tea was saved/);
+  await expect(captionOf(page)).toContainText(/^A write of tea was saved/);
   await expect(cell).toHaveAttribute('aria-current', 'true', { timeout: 30_000 });
   const download = page.waitForEvent('download');
   await choose(page, 'Save table', 'Download as SVG');

@@ -104,7 +104,7 @@ export const PROBLEMS: readonly PreparedProblem[] = [
     id: 'prices',
     title: 'Prices',
     task: 'Show prices to shoppers in Virginia and Dublin.',
-    difficulty: 'Prices seldom change, but nobody may see an old one.',
+    difficulty: 'Prices seldom change, but a saved price must show everywhere at once.',
     users: USERS,
     requirements: [
       { kind: 'service', requests: ['write'], users: USERS, failures: [] },
