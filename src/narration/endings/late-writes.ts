@@ -18,7 +18,7 @@ const USUAL_DELAYS = 8;
 /** Says of each write that took effect only after a heal whether a retry got it acknowledged. */
 export type LateWrites = ReadonlyMap<OperationId, { readonly isByRetry: boolean }>;
 
-/** A client may also retry in vain, while its first attempt is still under way. */
+/** A client may also retry needlessly, while its first attempt is still under way. */
 const succeedsByRetry = (
   { answeredBy, client, completedByEvent, id, invokedAtMicros }: OperationRecord,
   before: RequestResult | undefined,

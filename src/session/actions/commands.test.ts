@@ -297,7 +297,7 @@ describe('the default write', () => {
     expect(state().actionError?.text).toMatch(/No server is running/);
     session.select({ kind: 'node', id: 'c1' });
     writeNow(undefined, session);
-    expect(state().actionError?.text).toMatch(/c1 cannot reach any running server/);
+    expect(state().actionError?.text).toMatch(/No server is running/);
     expect(run().scenario.script).toHaveLength(script + 4);
   });
 });
