@@ -48,11 +48,13 @@ const someNode = fc.oneof(
       'busiest',
       'majority side',
       'minority side',
-      'region eu',
+      'region nowhere',
     ),
     weight: 1,
   },
 );
+/** The engine accepts a region only in a partition's group. Elsewhere, a story replaces one that exists by its servers. */
+const groupMember = fc.oneof({ arbitrary: someNode, weight: 9 }, fc.constant('region eu'));
 const message = fc
   .tuple(node, node, whole(1_000_000, 1), fc.constantFrom('', '', '+1', '+1+2'))
   .map(([from, to, number, copies]) => `${from}>${to}#${number}${copies}`);
@@ -183,7 +185,7 @@ const interventions: {
   mend: fc.record({ kind: fc.constant('mend'), from: someNode, to: someNode }),
   partition: fc.record({
     kind: fc.constant('partition'),
-    groups: fc.array(fc.array(someNode, { maxLength: 5 }), { maxLength: 4 }),
+    groups: fc.array(fc.array(groupMember, { maxLength: 5 }), { maxLength: 4 }),
   }),
   heal: fc.record({ kind: fc.constant('heal') }),
   setLink: fc.record(
