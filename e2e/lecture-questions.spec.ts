@@ -18,7 +18,7 @@ const ITEMS = [
   ['No: two of five', ['is committed', 'crashes', 'no leader', 'c2 asks', /took \d+ ms/]],
 ] as const;
 
-test('an exported lecture asks, marks and runs the questions on regions by Page Down', async ({
+test('an exported lecture asks, runs and marks the questions on regions by Page Down', async ({
   page,
 }, info) => {
   test.slow();
@@ -31,15 +31,16 @@ test('an exported lecture asks, marks and runs the questions on regions by Page 
   for (const [index, [option, captions]] of ITEMS.entries()) {
     await expect(region('Question')).toBeVisible();
     await expect(page.locator('[data-heading]')).toHaveCount(0);
-    await page.keyboard.press('PageDown');
-    await expect(region('Answer').locator('[data-correct="true"]')).toContainText(option);
-    if (index === 0) expect(await seriousAxeViolations(page)).toEqual([]);
-    await region('Answer').getByRole('button').click();
-    await expect(page.getByRole('toolbar', { name: 'Tools' })).toBeVisible();
+    const marked = region('Answer').locator('[data-correct="true"]');
     for (const text of captions) {
+      await expect(marked).toHaveCount(0);
       await page.keyboard.press('PageDown');
       await expect(region('Story').locator('[aria-busy="false"]')).toContainText(text);
     }
+    await expect(marked).toContainText(option);
+    if (index === 0) expect(await seriousAxeViolations(page)).toEqual([]);
+    await region('Answer').getByRole('button').click();
+    await expect(page.getByRole('toolbar', { name: 'Tools' })).toBeVisible();
     await page.keyboard.press('PageDown');
   }
 });

@@ -16,6 +16,7 @@ export {
   formatQuorum,
   listWaitSteps,
   stepName,
+  summarizeWait,
 } from './waits/describe-wait.ts';
 export type { RequestWait, WaitKind, WaitMessage } from './waits/request-wait.ts';
 export { type RoundedStep, roundSteps } from './waits/round-steps.ts';

@@ -191,6 +191,27 @@ export const formatQuorum = ({ counts }: WaitQuorum): string =>
 export const describeQuorum = (quorum: WaitQuorum): string =>
   `${quorum.node} has ${quorum.counts.every(({ have, total }) => have === total) ? 'every answer' : 'a quorum'} (${formatQuorum(quorum)}): ${formatServers(quorum.members)}`;
 
+const describeLastQuorum = ({ quorums }: RequestWait): string | undefined => {
+  const last = quorums.at(-1);
+  const others = last?.members.filter((id) => id !== last.node) ?? [];
+  if (last === undefined || others.length === 0) return undefined;
+  const isAll = last.counts.every(({ have, total }) => have === total);
+  const lead = quorums.length > 1 ? `In the last of ${quorums.length} rounds, ` : '';
+  const reason = isAll
+    ? 'because it needed every answer'
+    : `to make a quorum of ${formatQuorum(last)}`;
+  return `${lead}${last.node} waited for ${formatServers(others)}, ${reason}.`;
+};
+
+/** Says in a caption how long a client waited for its reply, and for what. */
+export const summarizeWait = (wait: RequestWait): string => {
+  const { client, operation } = wait.request;
+  const isDelayed = wait.parts.some(({ kind }) => kind === 'timer' || kind === 'other');
+  const { division, remarks } = describeWait(wait);
+  const cause = isDelayed ? remarks[0] : (describeLastQuorum(wait) ?? describeLocalReply(wait));
+  return `${client} waited ${formatWait(wait.micros)} to ${taskText(operation)}. ${cause ?? division}`.trim();
+};
+
 const ROLES = {
   critical: '',
   counted: ', counted by the quorum',

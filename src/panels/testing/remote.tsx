@@ -5,18 +5,27 @@ import { findDecidingStep } from '../../narration/what-if/deciding-step.ts';
 import { fillTable } from '../../narration/what-if/fill-table.ts';
 import { useCourseContext } from '../../session/course/context.ts';
 import { isSlideRequested, shownSlide } from '../../session/lecture/slides.ts';
-import { session } from '../../session/store.ts';
-import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import { session, useSession } from '../../session/store.ts';
+import { useIsAsking, useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import { shownQuorums } from '../../stage/quorums/shown-quorums.ts';
 import { useStageView } from '../../stage/use-stage.ts';
 import { stubWorkers } from './mount.tsx';
 import { find, openPage } from './open-page.tsx';
 
 /** Stands in for the stage, whose layout would take most of a test's time. */
-const SideHeadings = () => {
+const StageText = () => {
+  const isAsking = useIsAsking();
+  const counts = useSession((state) =>
+    shownQuorums(state, isAsking)
+      .filter(({ counts }) => counts.length > 0)
+      .map(({ lines, title }) => `${title}: ${lines.join('; ')}`)
+      .join(' / '),
+  );
   const sides = useStageView(({ outlooks }) => outlooks) ?? [];
   const isShown = !useIsNearQuestion() && sides.length > 1;
   return (
     <div data-node>
+      <p data-count-label>{counts}</p>
       {isShown &&
         sides.map(({ part: { clients, servers }, sentence }) => (
           <p key={servers[0] ?? clients[0]} data-heading>
@@ -45,6 +54,7 @@ const PARTS = {
   Question: '[aria-label="Question"] h2',
   Options: '[aria-label="Question"] li span',
   Sides: '[data-heading]',
+  Count: '[data-count-label]',
   Table: 'section[aria-label="What happened"] tr',
   Cases: '[aria-label="What if"] tbody th',
   Reason: '[aria-label="Reason"] p',
@@ -103,7 +113,7 @@ export const presentLecture = async (address: string): Promise<void> => {
     findDecidingStep: (request) => findDecidingStep(protocol(), request),
     judge: () => new Promise(() => {}),
   });
-  const page = await openPage(address, {}, () => <SideHeadings />);
+  const page = await openPage(address, {}, () => <StageText />);
   await page.press('Present');
   await find('navigation', 'Lecture');
 };

@@ -1,23 +1,33 @@
 import type { Run } from '../../sim/run/run.ts';
 import { type ItemQuestion, useCourseContext } from '../course/context.ts';
-import type { Direction } from '../page/controls.ts';
 import { usePageLayout } from '../page/layout.ts';
 import { useSession } from '../store.ts';
-import { isStory } from '../story/story-state.ts';
 import { shownSlide } from './slides.ts';
-import { runKeyOf } from './span.ts';
+import { isAsSaved } from './span.ts';
 
-/** Returns the question of a lecture's item, if the run is at it and has the setup that it asks about. */
-export const itemQuestionAt = (run: Run | null): ItemQuestion | undefined => {
+/** An item's question is open until the run moves, pending until its result, and then marked. */
+export type QuestionStatus = 'open' | 'pending' | 'marked';
+
+/** Returns the status of the question of a lecture's item. Another setup or action may have another answer, so it then has none. */
+export const itemQuestionStatus = (run: Run | null): QuestionStatus | undefined => {
   const { span } = useCourseContext.getState();
-  if (!run || span?.question?.atMicros !== run.nowMicros || !shownSlide()) return undefined;
-  const { eventCount, interventions, scenario } = run;
+  if (!run || !span?.question || !shownSlide() || !isAsSaved(run.scenario, span)) return undefined;
+  const { eventCount, interventions, nowMicros } = run;
+  const { atMicros, resultMicros } = span.question;
+  if (nowMicros < atMicros) return undefined;
   // An experiment's first turn can share the question's instant.
-  const isPast =
-    !isStory(scenario) && (interventions[span.actionCount]?.index ?? eventCount) < eventCount;
-  const saved = { ...scenario, script: scenario.script.slice(0, span.actionCount) };
-  return !isPast && runKeyOf(saved) === span.runKey ? span.question : undefined;
+  if (
+    nowMicros === atMicros &&
+    (interventions[span.actionCount]?.index ?? eventCount) >= eventCount
+  )
+    return 'open';
+  const hasTakenTurns = interventions.length >= span.actionCount + (span.turns?.length ?? 0);
+  return nowMicros >= resultMicros && hasTakenTurns ? 'marked' : 'pending';
 };
+
+/** Returns the question of a lecture's item while it is open. */
+export const itemQuestionAt = (run: Run | null): ItemQuestion | undefined =>
+  itemQuestionStatus(run) === 'open' ? useCourseContext.getState().span?.question : undefined;
 
 /** Returns the question of a lecture's item, wherever its run is. */
 export const useItemQuestion = (): ItemQuestion | undefined => {
@@ -30,14 +40,4 @@ export const useItemQuestion = (): ItemQuestion | undefined => {
 export const useShownItemQuestion = (): ItemQuestion | undefined => {
   const question = useItemQuestion();
   return useSession(({ run }) => question && itemQuestionAt(run));
-};
-
-/** Marks the right option, or takes the mark back. Returns false if there is nothing to do. */
-export const stepAnswer = (direction: Direction, run: Run): boolean => {
-  const question = itemQuestionAt(run);
-  const { span } = useCourseContext.getState();
-  const isMarked = direction === 'next';
-  if (!span || !question?.ask || question.isMarked === isMarked) return false;
-  useCourseContext.setState({ span: { ...span, question: { ...question, isMarked } } });
-  return true;
 };

@@ -1,3 +1,4 @@
+import { isSameValue } from '../../sim/data/same-value.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Span, useCourseContext } from '../course/context.ts';
@@ -18,6 +19,12 @@ export const runKeyOf = (scenario: Scenario): string => {
     ? ''
     : hashOf([nodes, parameters, rulesOff, changes, seed, script.map(({ atMicros }) => atMicros)]);
 };
+
+/** Returns whether a run has an item's setup, and no actions but those that the remote takes. */
+export const isAsSaved = (scenario: Scenario, { actionCount, runKey, turns }: Span): boolean =>
+  runKeyOf({ ...scenario, script: scenario.script.slice(0, actionCount) }) === runKey &&
+  (isStory(scenario) ||
+    scenario.script.slice(actionCount).every((each, index) => isSameValue(each, turns?.[index])));
 
 /** Returns the part of the page's run that the lecture plays, if one is being given. */
 export const shownSpan = (scenario: Scenario): Span | undefined => {

@@ -50,7 +50,7 @@ export const predictionsAt = (
 };
 
 /**
- * Returns the question whose right option an audience sees: from the press that leaves it, and through the next stop.
+ * Returns the question that an audience sees in place of the toolbar: from the press that leaves it, and through the next stop.
  * One before `startMicros` was never asked.
  */
 export const markedQuestionAt = (

@@ -1,5 +1,9 @@
 import type { Prediction } from '../../sim/scenario/scenario.ts';
-import { useItemQuestion, useShownItemQuestion } from '../lecture/item-question.ts';
+import {
+  itemQuestionStatus,
+  useItemQuestion,
+  useShownItemQuestion,
+} from '../lecture/item-question.ts';
 import { useSlideIndex } from '../lecture/slides.ts';
 import { shownSpan } from '../lecture/span.ts';
 import { usePageLayout } from '../page/layout.ts';
@@ -12,25 +16,33 @@ export const useIsAsking = (): boolean => {
   const question = useShownItemQuestion();
   return useSession(({ companion, run }) => {
     if (companion) return companion.isAsking();
-    if (question) return !question.isMarked;
+    if (question) return true;
     const place = run === null ? null : storyPositionOf(run);
     return place !== null && predictionsAt(place, {}).asked !== null;
   });
 };
 
-/** Returns the question whose right option is marked for an audience. One that was answered at this device gets feedback instead. */
+/** Returns the question that an audience has just left. One that was answered at this device gets feedback instead. */
 export const useMarkedQuestion = (): Prediction | null => {
-  const question = useShownItemQuestion();
+  const question = useItemQuestion();
   const isPresenting = usePageLayout((layout) => layout.isPresenting);
   const hasAudience = useSlideIndex() !== null || isPresenting;
   return useSession(({ answers, run }) => {
-    if (question?.isMarked) return question.ask ?? null;
+    if (question)
+      return (itemQuestionStatus(run) ?? 'open') === 'open' ? null : (question.ask ?? null);
     const position = run && hasAudience ? storyPositionOf(run) : null;
     const ask =
       run && position && markedQuestionAt(position, shownSpan(run.scenario)?.start.atMicros);
     return ask && answers[ask.question] === undefined ? ask : null;
   });
 };
+
+/** Returns whether the run has reached the result that answers that question. Only then is its right option marked. */
+export const useHasResult = (): boolean =>
+  useSession(({ run }) => {
+    const position = run && storyPositionOf(run);
+    return position ? position.isAtStop || position.isOver : itemQuestionStatus(run) === 'marked';
+  });
 
 /** Returns whether a question, feedback on an answer or the story's score is shown. */
 export const useShowsQuestions = (): boolean => {
@@ -63,7 +75,7 @@ export const useIsNearQuestion = (): boolean => {
   const question = useShownItemQuestion();
   return useSession(({ companion, run }) => {
     if (companion) return companion.isAsking();
-    if (question) return !question.isMarked;
+    if (question) return true;
     const position = run === null ? null : storyPositionOf(run);
     if (run === null || position === null || position.isOver) return false;
     const endMicros = shownSpan(run.scenario)?.end?.atMicros ?? run.scenario.untilMicros;

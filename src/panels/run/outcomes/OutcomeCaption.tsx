@@ -1,9 +1,17 @@
 import { awaitsGuide, captionOf, currentOutcome, isForecasting } from '../../../narration/index.ts';
+import { usePageLayout } from '../../../session/page/layout.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
+import { isWaitTab } from '../../../session/view/wait-tab.ts';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { usePending } from '../../../ui/pending.ts';
 import { useShownRun } from '../../common/use-shown-run.ts';
 import { LinkedText } from '../caption/LinkedText.tsx';
+
+const WaitCaption = lazyComponent<{ readonly text: string }>(
+  async () => (await import('../../inspect/wait/WaitCaption.tsx')).WaitCaption,
+  LinkedText,
+);
 
 /** The caption outside a story: Play's sentence, or else the latest outcome, or `fallback` until there is one. */
 export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }) => {
@@ -18,9 +26,11 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   usePending(isComputing);
   const caption = playCaption ?? (outcome && run ? captionOf(outcome, run) : fallback);
   const text = useSession((state) => addressViewer(caption, outcome, state));
+  const isPresenting = usePageLayout((layout) => layout.isPresenting);
+  const showsWait = useSession(({ sideView }) => isPresenting && isWaitTab(sideView));
   return (
     <span data-outcome={outcome?.kind} aria-busy={isSeeking || isMoving || isComputing}>
-      <LinkedText text={text} />
+      {showsWait ? <WaitCaption text={text} /> : <LinkedText text={text} />}
     </span>
   );
 };

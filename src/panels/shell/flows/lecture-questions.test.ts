@@ -9,13 +9,16 @@ import { pageThrough, presentLecture } from '../../testing/remote.tsx';
 
 afterEach(() => useCourseContext.setState(NO_COURSE));
 
+// Next lets an action's messages travel a little way and Back does not, so their counts may differ.
+const withoutCounts = (screens) => screens.map((each) => each.replace(/ \| Count: [^|]*[^| ]/, ''));
+
 /** Gives a lecture of one item forwards and then backwards, and returns the item's screens. */
 const give = async (link) => {
   await presentLecture(
     courseAddress(parseCourse(`# Course: Week 7\n- ${link} | Spoiler\n\n## The end\nThank you.`)),
   );
   const screens = await pageThrough('PageDown');
-  expect((await pageThrough('PageUp')).toReversed()).toEqual(screens);
+  expect(withoutCounts(await pageThrough('PageUp')).toReversed()).toEqual(withoutCounts(screens));
   expect([...readTable('answers'), ...readTable('predictions')]).toEqual([]);
   expect(screens.join()).not.toMatch(/\bYour /);
   for (const screen of screens.filter((each) => each.includes('Question:')))
@@ -44,14 +47,18 @@ it.each([
     /survives.* \d+ ms.* followers in California and Virginia\./,
   ],
   ['zab', 'read-in-tokyo', 'The old value', /took \d ms and was stale/],
-])('asks, marks and runs %s’s question %s', async (protocol, id, option, result) => {
-  const screens = await give(`${protocol}/free-play?try=${id}`);
-  expect(screens[0]).toContain('Options:');
-  expect(screens[1]).toContain(`Answer: ${option}`);
-  expect(screens.at(-1)).toMatch(result);
-});
+])(
+  'asks and runs %s’s question %s, and marks it at the result',
+  async (protocol, id, option, result) => {
+    const screens = await give(`${protocol}/free-play?try=${id}`);
+    expect(screens[0]).toContain('Options:');
+    expect(screens.filter((each) => each.includes('Answer:'))).toEqual([screens.at(-1)]);
+    expect(screens.at(-1)).toContain(`Answer: ${option}`);
+    expect(screens.at(-1)).toMatch(result);
+  },
+);
 
-it('marks the answer to a question on which an excerpt ends, and to none before its start', async () => {
+it('plays on to the answer if an excerpt ends on a question, and marks none before its start', async () => {
   const { scenario } = (await loadProtocol('abd')).scenarios.find(({ id }) => id === 'first-visit');
   const [first, second] = scenario.captions.filter(({ ask }) => ask);
   const start = scenario.captions.find(({ atMicros }) => atMicros > first.atMicros);
@@ -59,5 +66,15 @@ it('marks the answer to a question on which an excerpt ends, and to none before 
     `abd/first-visit?t=${start.atMicros / 1e6}&tab=figure&end=${second.atMicros / 1e6}`,
   );
   expect(screens.at(-2)).toContain(second.ask.question);
+  expect(screens.at(-1)).toContain(scenario.captions[scenario.captions.indexOf(second) + 1].text);
   expect(screens.filter((each) => each.includes('Answer:'))).toEqual([screens.at(-1)]);
+});
+
+it('says at each write’s ending how long its client waited, and for whom', async () => {
+  const screens = await give('raft/free-play?try=fail-over-around-the-world&tab=wait:latest');
+  expect(screens[1]).toMatch(
+    /c1 waited \d+ ms to write x=tea\. n3 waited for n\d and n\d, to make a quorum of 3 of 5\./,
+  );
+  expect(screens.join()).not.toContain('have applied it');
+  expect(screens.at(-1)).toMatch(/The last took \d+ ms/);
 });

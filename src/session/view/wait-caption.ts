@@ -1,0 +1,23 @@
+import { currentOutcome, shownEpisode } from '../../narration/index.ts';
+import { formatWait, worstClaim } from '../../narration/results.ts';
+import { describeWait, summarizeWait } from '../../narration/waits.ts';
+import { hasStopAfter } from '../page/run-edges.ts';
+import type { SessionState } from '../state.ts';
+import { shownWaitOf } from './shown-wait.ts';
+
+/**
+ * Returns the caption above a request's wait. The request's ending, and the run's last stop, say how long the client
+ * waited. An ending that only lists the copies gives way, since it suggests that the client waited for them all.
+ */
+export const withWaitCaption = (caption: string, state: SessionState): string => {
+  const { playCaption, run } = state;
+  const wait = playCaption === null ? shownWaitOf(state) : null;
+  if (!run || !wait || wait.status === 'waiting') return caption;
+  const { ending, question } = currentOutcome(run) ?? {};
+  const isOwn = wait.request.invokedAtMicros >= (shownEpisode(run)?.firstAction?.atMicros ?? 0);
+  const isDue = (ending && isOwn) || (state.mode === 'paused' && !hasStopAfter(run));
+  if (!isDue || caption.includes(` ${formatWait(wait.micros)}`)) return caption;
+  const isPlain =
+    isOwn && wait.status === 'answered' && !question && worstClaim(ending?.claims ?? []) === null;
+  return isPlain ? summarizeWait(wait) : `${caption} ${describeWait(wait).title}.`;
+};
