@@ -22,7 +22,7 @@ test('a lecture made with the mouse plays offline with a remote alone', async ({
     await expect(page.getByText('This link opens only on this computer.')).toBeVisible();
     await page.getByRole('radio', { name: 'From the start' }).check();
     await choose(page, 'Add to', number === 1 ? 'New lecture' : 'Lecture “');
-    await expect(page.getByRole('dialog')).toContainText(`as item ${number}.`);
+    await expect(page.getByRole('dialog')).toContainText(`as slide ${number}.`);
   };
   const save = async (name: string, start: () => Promise<void>): Promise<string> => {
     const [download] = await Promise.all([page.waitForEvent('download'), start()]);
@@ -106,10 +106,10 @@ test('a lecture made with the mouse plays offline with a remote alone', async ({
   await page.reload();
   await expect(hiddenCells).toHaveCount(count - 1, { timeout: 90_000 });
   expect(await seriousAxeViolations(page)).toEqual([]);
-  await reach('PageDown', 'Item 3');
+  await reach('PageDown', 'Slide 3');
   await expect(caption).toContainText(WORDS);
   await reach('PageDown', 'Replica crash');
   await pressUntil(page, 'PageDown', page.getByRole('rowheader', { name: /lost/i }));
-  for (const item of ['Item 3', 'Item 2', 'Item 1']) await reach('PageUp', item);
+  for (const item of ['Slide 3', 'Slide 2', 'Slide 1']) await reach('PageUp', item);
   await expect(caption).toContainText('x=1');
 });

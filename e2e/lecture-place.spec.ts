@@ -10,7 +10,7 @@ const button = (page: Page, name: string | RegExp) =>
 const add = async (page: Page, number: number): Promise<void> => {
   await button(page, 'Share').click();
   await choose(page, 'Add to', number === 1 ? 'New lecture' : 'Lecture “');
-  await expect(page.getByRole('dialog')).toContainText(`as item ${number}.`);
+  await expect(page.getByRole('dialog')).toContainText(`as slide ${number}.`);
 };
 
 const present = async (page: Page): Promise<void> => {
@@ -34,14 +34,14 @@ test('a continued run starts at its new action, and a detour leads back to its p
   }
   await present(page);
   await expect(caption).toContainText('x=1');
-  await choose(page, 'Item 1 of 2', '2. ');
+  await choose(page, 'Slide 1 of 2', '2. ');
   await expect(caption).toContainText('crash');
   const start = page.url();
   await page.keyboard.press('PageDown');
   await expect(caption).toContainText('election');
   await expect(page).not.toHaveURL(start);
   const left = await caption.textContent();
-  const back = button(page, 'Back to item 2');
+  const back = button(page, 'Back to slide 2');
   for (const [hash, goBack] of [
     ['#/paxos/free-play?t=1.5', () => page.goBack()],
     ['#/help', () => back.click()],
@@ -51,7 +51,7 @@ test('a continued run starts at its new action, and a detour leads back to its p
     await expect(back).toBeVisible();
     await goBack();
     await expect(back).toBeHidden();
-    await expect(bar).toContainText('Item 2 of 2');
+    await expect(bar).toContainText('Slide 2 of 2');
     await expect(caption).toHaveText(left);
   }
 });
@@ -90,8 +90,8 @@ test('a run that opens without a link is a detour too', async ({ page }) => {
   await present(page);
   for (const name of [/^Reason/, 'Play without this rule']) await button(page, name).click();
   await expect(page).not.toHaveTitle(/^Free play/);
-  await button(page, 'Back to item 1').click();
+  await button(page, 'Back to slide 1').click();
   await expect(page).toHaveTitle(/^Free play/);
   await expect(page.getByRole('tab', { name: 'Algorithm', selected: true })).toBeVisible();
-  await expect(button(page, 'Back to item 1')).toBeHidden();
+  await expect(button(page, 'Back to slide 1')).toBeHidden();
 });

@@ -27,7 +27,7 @@ with nodes 3, seed 1
 type Slide = readonly [item: number, selector: string, text: string];
 
 const expectSlide = async (page: Page, [item, selector, text]: Slide): Promise<void> => {
-  await expect(page.locator('nav[aria-label="Lecture"]')).toContainText(`Item ${item} of`);
+  await expect(page.locator('nav[aria-label="Lecture"]')).toContainText(`Slide ${item} of`);
   await expect(page.locator(OUTGOING_PAGE)).toHaveCount(0);
   await expect(page.locator(selector).first()).toHaveText(text, { timeout: 90_000 });
 };
@@ -85,7 +85,7 @@ test(
       if (hasShare) await button(page, 'Share').click();
       await choose(page, 'Add to', item === 2 ? 'New lecture' : 'Lecture “');
       // The heading is added later.
-      await expect(page.getByRole('dialog')).toContainText(`as item ${item++ - 1}.`);
+      await expect(page.getByRole('dialog')).toContainText(`as slide ${item++ - 1}.`);
     };
 
     await test.step('an opening picture', async () => {

@@ -37,7 +37,7 @@ test('the views and stored lecture of release 6459bfdf open whole', async ({ pag
   }, stored);
   const oldest = parseCourse(JSON.parse(stored['quorate.courses']).at(-1).text);
   await page.goto(`./${courseAddress(oldest, 'edit')}`);
-  await expect(page.getByRole('region', { name: /newer version/ })).toContainText('has 14 items');
+  await expect(page.getByRole('region', { name: /newer version/ })).toContainText('has 14 slides');
   for (const [name, line, texts] of [
     ['hidden-table-link.txt', 1, ['Undecided', 'Blocked']],
     ['compare-link.txt', 0, ['0.915', '0.890']],

@@ -46,7 +46,7 @@ test('an exported file shows slides with their figures, and their HTML as text',
   await expect(slide.getByRole('row')).toHaveCount(3);
   await expect(slide).toContainText('<img src=x onerror=alert(1)>');
   await expect(slide.locator('a, b, img')).toHaveCount(0);
-  await button(page, 'Item 3 of 8').click();
+  await button(page, 'Slide 3 of 8').click();
   await page.getByRole('menuitem', { name: '8. A counterexample' }).click();
   await expect(slide.getByRole('img')).toBeVisible();
   await turnTo(page, 'A split vote', 'PageUp');

@@ -1,6 +1,6 @@
 import type { Scenario } from '../sim/scenario/scenario.ts';
 
-/** An item of a lecture. */
+/** A slide of a lecture: a heading, a text or an item. */
 export interface Slide {
   readonly address: string;
   readonly title: string;
@@ -10,6 +10,8 @@ export interface Slide {
   readonly paragraphs?: readonly string[];
   /** The content of a slide block, which has no `paragraphs` of its own. */
   readonly markdown?: string;
+  /** Set for the first slide of a part, whose title is the part's. */
+  readonly opensPart?: true;
 }
 
 /** What an exported file opens with: a run or a lecture. */

@@ -6,6 +6,8 @@ export interface TextSlide {
   readonly paragraphs: readonly string[];
   /** The content of a slide block, which has no `paragraphs` of its own. */
   readonly markdown?: string;
+  /** Set for the first slide of a part, whose title is the part's. */
+  readonly opensPart?: true;
   /** The number of items that come before it. */
   readonly itemCount: number;
 }

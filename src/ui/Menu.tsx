@@ -8,6 +8,10 @@ export interface MenuItem {
   /** A few words that follow the label in softer type. */
   readonly detail?: string | undefined;
   readonly shortcut?: string | undefined;
+  /** Marks the present place in a list of places. The menu opens with the focus there. */
+  readonly isCurrent?: boolean;
+  /** Makes a group's first item its heading. */
+  readonly isHeading?: boolean;
   readonly onSelect: () => void;
 }
 
@@ -29,7 +33,10 @@ export const Menu = ({ groups, anchor, side, onClose }: MenuProps) => {
   const focusFirstItem = ({ currentTarget }: FocusEvent<HTMLElement>): void => {
     if (!isOpening.current) return;
     isOpening.current = false;
-    currentTarget.querySelector<HTMLElement>('[role="menuitem"]')?.focus();
+    const current = currentTarget.querySelector<HTMLElement>('[aria-current]');
+    (current ?? currentTarget.querySelector<HTMLElement>('[role="menuitem"]'))?.focus();
+    // The popup gets its height only once it has been positioned.
+    if (current) requestAnimationFrame(() => current.scrollIntoView({ block: 'center' }));
   };
   const close = (): void => {
     // A dialog that the command opens returns the focus to whatever has it now.
@@ -75,11 +82,17 @@ export const Menu = ({ groups, anchor, side, onClose }: MenuProps) => {
               .map((group) => group.filter((item) => item !== false))
               .filter(({ length }) => length > 0)
               .map((items) => (
-                <Base.Group key={items[0]?.label} className={styles['group']}>
-                  {items.map(({ label, detail, shortcut, onSelect }) => (
+                <Base.Group
+                  key={items[0]?.label}
+                  className={styles['group']}
+                  aria-label={items[0]?.isHeading ? items[0].label : undefined}
+                >
+                  {items.map(({ label, detail, isCurrent, isHeading, shortcut, onSelect }) => (
                     <Base.Item
                       key={label}
                       className={styles['item']}
+                      aria-current={isCurrent || undefined}
+                      data-heads={isHeading || undefined}
                       onClick={() => {
                         close();
                         onSelect();

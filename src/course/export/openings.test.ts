@@ -16,7 +16,7 @@ it('keeps several views of one run, and names the items that a file leaves out',
   ];
   const course = await load('Course', [...views, '#/lesson/quorums']);
   expect(openingOfLecture(course).slides.map(({ address }) => address)).toEqual(views);
-  expect(describeOmitted(course)).toContain(`item 5 (“${course.items[4].title}”)`);
+  expect(describeOmitted(course)).toContain(`slide 5 (“${course.items[4].title}”)`);
   expect(() => openingOfLecture({ ...course, items: course.items.slice(4) })).toThrow('has no run');
 });
 
@@ -54,7 +54,7 @@ it('makes slides of headings and text, and names everything else', async () => {
     ['Last', undefined],
   ]);
   expect(describeOmitted(course)).toContain(
-    'item 3 (“Read”), the widget “two-phase-commit-cases” and the objectives.',
+    'slide 3 (“Read”), the widget “two-phase-commit-cases” and the objectives.',
   );
 });
 

@@ -1,6 +1,6 @@
 import { formatList } from '../../kit/presentation/words.ts';
 import { slideIndexOfItem } from '../../standalone/slides.ts';
-import { type Course, slideBlocksOf } from '../course.ts';
+import { type Course, isLecture, slideBlocksOf } from '../course.ts';
 import type { Item } from '../items/item.ts';
 import type { LoadedCourse } from '../load-course.ts';
 import { textSlidesOf } from './text-slides.ts';
@@ -12,10 +12,16 @@ export const fitsInFile = ({ protocols }: Item): boolean => protocols !== undefi
 export const hasFileContent = (course: LoadedCourse): boolean =>
   course.items.some(fitsInFile) || slideBlocksOf(course).length > 0;
 
-const nameItems = (course: LoadedCourse, isKept: (item: Item) => boolean): readonly string[] => {
+const nounOf = (course: Course): string => (isLecture(course) ? 'slide' : 'item');
+
+const nameItems = (
+  course: LoadedCourse,
+  noun: string,
+  isKept: (item: Item) => boolean,
+): readonly string[] => {
   const texts = textSlidesOf(course);
   return course.items.flatMap((item, index) =>
-    isKept(item) ? [] : `item ${slideIndexOfItem(index, texts) + 1} (“${item.title}”)`,
+    isKept(item) ? [] : `${noun} ${slideIndexOfItem(index, texts) + 1} (“${item.title}”)`,
   );
 };
 
@@ -39,9 +45,9 @@ export const describeUnpresented = (course: Course): string | null =>
   leavesOut('Present', nameExtras(course));
 
 /** Names whatever an HTML file leaves out, or returns null. */
-export const describeOmitted = (course: LoadedCourse): string | null =>
+export const describeOmitted = (course: LoadedCourse, noun = nounOf(course)): string | null =>
   leavesOut('An HTML file holds only text, runs, tables and comparisons, so it', [
-    ...nameItems(course, fitsInFile),
+    ...nameItems(course, noun, fitsInFile),
     ...nameExtras(course),
   ]);
 
@@ -49,5 +55,9 @@ export const describeOmitted = (course: LoadedCourse): string | null =>
 export const describeUnprinted = (course: LoadedCourse): string | null =>
   leavesOut(
     'It holds only questions, so it',
-    nameItems(course, ({ print, questions }) => print !== undefined && questions.length > 0),
+    nameItems(
+      course,
+      nounOf(course),
+      ({ print, questions }) => print !== undefined && questions.length > 0,
+    ),
   );

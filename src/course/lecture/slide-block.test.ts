@@ -106,7 +106,9 @@ test('any slides survive a link, and no text beside them becomes a slide or an i
 test('a fence that an earlier release stored as text stays text', () => {
   expect(
     textSlidesOf(parseCourse('# Course: A\n## B\n\\```slide C\n\n\\- **d**\n\n\\```\n')),
-  ).toEqual([{ title: 'B', paragraphs: ['```slide C', '- **d**', '```'], itemCount: 0 }]);
+  ).toEqual([
+    { title: 'B', paragraphs: ['```slide C', '- **d**', '```'], itemCount: 0, opensPart: true },
+  ]);
 });
 
 test('slides survive a move and a new item', async () => {

@@ -48,7 +48,7 @@ export const addToLecture = async ({ link, title }: NewItem, id?: string): Promi
   const lecture = await change(id, (course) =>
     addItem(course, Math.max(0, course.units.length - 1), link, title),
   );
-  return `Added to “${lecture.title}” as item ${numberOf(lecture, itemBlocksOf(lecture).length - 1)}.`;
+  return `Added to “${lecture.title}” as slide ${numberOf(lecture, itemBlocksOf(lecture).length - 1)}.`;
 };
 
 /** Gives an item another link, and returns a confirmation. It keeps its place and any title that was typed for it. */
@@ -62,7 +62,7 @@ export const updateItem = async (
     const old = itemBlocksOf(course)[saved.index];
     if (old?.link !== saved.link)
       throw new CourseError(
-        `“${course.title}” has changed in another tab. Open Share again, and choose the item.`,
+        `“${course.title}” has changed in another tab. Open Share again, and choose the slide.`,
       );
     const units = course.units.map((unit) => ({
       ...unit,
@@ -70,7 +70,7 @@ export const updateItem = async (
     }));
     return { ...course, units };
   });
-  return `Updated item ${saved.number} of “${lecture.title}”.`;
+  return `Updated slide ${saved.number} of “${lecture.title}”.`;
 };
 
 /** Loads the run of the item before an index of a stored lecture, by default its last item. */

@@ -1,17 +1,14 @@
 import { type ReactNode, useState } from 'react';
 import { courseAddress } from '../../../course/address.ts';
-import { type Course, itemBlocksOf } from '../../../course/course.ts';
+import type { Course } from '../../../course/course.ts';
 import { listBuiltInLectures } from '../../../course/lecture/library.ts';
-import { textSlidesOf } from '../../../course/lecture/text-slides.ts';
+import { countSlides } from '../../../course/lecture/text-slides.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import { copyLecture, listLectures } from '../../../session/lecture/stored-lectures.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { LectureFileButton } from '../../author/share/LectureFileButton.tsx';
 import frame from './Frame.module.css';
 import { PresentButton } from './PresentButton.tsx';
-
-const countSlides = (course: Course): number =>
-  itemBlocksOf(course).length + textSlidesOf(course).length;
 
 const editCopy = (course: Course): void => {
   location.hash = courseAddress(copyLecture(course), 'edit');
@@ -37,8 +34,8 @@ export const BuiltInLectures = () => {
     <section className={frame['stack']} aria-label="Ready to give">
       <h2>Ready to give</h2>
       <p>
-        Each lecture is planned for 45 minutes, in four parts. Slides explain an idea, the class
-        predicts a run, and the run gives the answer.
+        Each lecture takes about 45 minutes up to its summary, and any parts after that are
+        optional. Slides explain an idea, the class predicts a run, and the run gives the answer.
       </p>
       <div className={frame['tiles']}>
         {lectures.map((course, index) => (

@@ -26,7 +26,7 @@ export const PresentButton = ({
       <Button
         large
         look={look}
-        tip="Page Down and Page Up go through every item"
+        tip="Page Down and Page Up go through every slide"
         onClick={() => open((signal) => openCourse(address, signal), present)}
       >
         Present

@@ -66,7 +66,7 @@ export const TextSlide = ({
         ) : (
           <>
             <a href={(slide && context.course?.address) ?? '#/course/teach'}>
-              {slide ? 'All items' : 'Teach'}
+              {slide ? 'All slides' : 'Teach'}
             </a>
             {slide && (
               <Button large look="accent" data-main-action onClick={() => pageLayout.present(true)}>

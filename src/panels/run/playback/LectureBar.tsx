@@ -4,8 +4,9 @@ import { openSlide, resumeSlide, slidesOf } from '../../../session/lecture/slide
 import { pageLayout } from '../../../session/page/layout.ts';
 import { useSession } from '../../../session/store.ts';
 import { useIsAsking } from '../../../session/story/use-is-asking.ts';
-import { standalone } from '../../../standalone/page.ts';
+import { type Slide, standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
+import type { MenuGroups } from '../../../ui/Menu.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import styles from './LectureBar.module.css';
 
@@ -15,7 +16,20 @@ interface LectureBarProps {
   readonly hasExit: boolean;
 }
 
-/** Names the item of a lecture that is on screen, and leads to the others. It must directly precede the page. */
+/** Lists the slides in one group for each part. */
+const menuOf = (slides: readonly Slide[], current: number): MenuGroups => {
+  const items = slides.map(({ opensPart, paragraphs, title, topic }, index) => ({
+    label: `${index + 1}. ${title || paragraphs?.[0]?.replace(/^(.{40}).+/u, '$1…')}`,
+    detail: topic,
+    isCurrent: index === current,
+    isHeading: opensPart === true,
+    onSelect: () => void openSlide(index),
+  }));
+  const starts = items.flatMap(({ isHeading }, index) => (isHeading || index === 0 ? index : []));
+  return starts.map((start, part) => items.slice(start, starts[part + 1]));
+};
+
+/** Names the slide of a lecture that is on screen, and leads to the others. It must directly precede the page. */
 export const LectureBar = ({ hasExit, index }: LectureBarProps) => {
   const context = useCourseContext();
   const slides = slidesOf(context);
@@ -43,20 +57,10 @@ export const LectureBar = ({ hasExit, index }: LectureBarProps) => {
         <span>{context.isDetour || title.includes(topic) ? '' : ` · ${topic}`}</span>
       </p>
       {context.isDetour && (
-        <Button look="strong" onClick={resumeSlide}>{`Back to item ${index + 1}`}</Button>
+        <Button look="strong" onClick={resumeSlide}>{`Back to slide ${index + 1}`}</Button>
       )}
-      <MenuButton
-        look="bare"
-        tip="Go to another item"
-        groups={() => [
-          slides.map((each, number) => ({
-            label: `${number + 1}. ${each.title || each.paragraphs?.[0]?.replace(/^(.{40}).+/u, '$1…')}`,
-            detail: each.topic,
-            onSelect: () => void openSlide(number),
-          })),
-        ]}
-      >
-        {`Item ${index + 1} of ${slides.length}`}
+      <MenuButton look="bare" tip="Go to another slide" groups={() => menuOf(slides, index)}>
+        {`Slide ${index + 1} of ${slides.length}`}
       </MenuButton>
       {hasExit && (
         <Button aria-label="Exit presentation" onClick={() => pageLayout.present(false)}>

@@ -32,7 +32,7 @@ it('offers the newer lecture at an old address, and then follows the stored one'
   const save = (course) => createDraftSaver()({ title: course.title, text: formatCourse(course) });
   versions.slice(0, 2).forEach(save);
   const page = await openPage(courseAddress(versions[0], 'edit'));
-  await expectText('region', 'There is a newer version').toContain('has 1 item that this page');
+  await expectText('region', 'There is a newer version').toContain('has 1 slide that this page');
   expect(listDrafts()[0].text).toBe(formatCourse(versions[1]));
   await page.press('Open newer version');
   await eventually(() => location.hash).toBe(courseAddress(versions[1], 'edit'));

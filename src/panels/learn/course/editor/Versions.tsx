@@ -1,5 +1,7 @@
 import { useStore } from 'zustand';
-import { itemBlocksOf } from '../../../../course/course.ts';
+import { type Course, isLecture, itemBlocksOf } from '../../../../course/course.ts';
+import { countSlides } from '../../../../course/lecture/text-slides.ts';
+import { formatCount } from '../../../../kit/presentation/words.ts';
 import type { CourseEditor } from '../../../../session/course/course-editor.ts';
 import { countMissing } from '../../../../session/course/other-version.ts';
 import { Button } from '../../../../ui/Button.tsx';
@@ -7,14 +9,21 @@ import { MenuButton } from '../../../../ui/MenuButton.tsx';
 import frame from '../Frame.module.css';
 import { Card } from '../Frame.tsx';
 
-const count = (items: number): string => (items === 1 ? '1 item' : `${items} items`);
+const nounOf = (course: Course): string => (isLecture(course) ? 'slide' : 'item');
 
-const describeVersion = (title: string, missing: number, extra: number): string => {
+const sizeOf = (course: Course): string =>
+  formatCount(
+    isLecture(course) ? countSlides(course) : itemBlocksOf(course).length,
+    nounOf(course),
+  );
+
+const describeVersion = (version: Course, missing: number, extra: number): string => {
+  const noun = nounOf(version);
   const differences = [
-    ...(missing > 0 ? [`has ${count(missing)} that this page does not show`] : []),
-    ...(extra > 0 ? [`lacks ${count(extra)} of this page`] : []),
+    ...(missing > 0 ? [`has ${formatCount(missing, noun)} that this page does not show`] : []),
+    ...(extra > 0 ? [`lacks ${formatCount(extra, noun)} of this page`] : []),
   ];
-  return `The version of “${title}” that is saved in this browser ${differences.join(', and ') || 'has the same items, with other wording or in another order'}.`;
+  return `The version of “${version.title}” that is saved in this browser ${differences.join(', and ') || `has the same ${noun}s, with other wording or in another order`}.`;
 };
 
 /** Offers a stored version of the course with work that the editor does not show. */
@@ -25,14 +34,14 @@ export const VersionOffer = ({ editor }: { readonly editor: CourseEditor }) => {
   const extra = countMissing(offer.course, course);
   return (
     <Card title={offer.isLatest ? 'There is a newer version' : 'There is another version'}>
-      <p data-spoken>{describeVersion(offer.course.title, missing, extra)}</p>
+      <p data-spoken>{describeVersion(offer.course, missing, extra)}</p>
       <div className={frame['row']}>
         <Button large look="accent" onClick={editor.openOffered}>
           {offer.isLatest ? 'Open newer version' : 'Open other version'}
         </Button>
         {missing > 0 && extra > 0 && (
           <Button large onClick={editor.mergeOffered}>
-            Keep the items of both
+            {`Keep the ${nounOf(course)}s of both`}
           </Button>
         )}
         <Button large onClick={editor.keepShown}>
@@ -48,7 +57,7 @@ export const EarlierVersions = ({ editor }: { readonly editor: CourseEditor }) =
   const hasEarlier = useStore(editor.store, editor.hasEarlier);
   const listItems = () =>
     editor.listEarlier().map((course, index) => ({
-      label: `${index + 1}. ${course.title}: ${count(itemBlocksOf(course).length)}`,
+      label: `${index + 1}. ${course.title}: ${sizeOf(course)}`,
       onSelect: () => editor.restore(course),
     }));
   return (
