@@ -40,6 +40,7 @@ export {
   isRenamedPlacement,
   layOut,
   placementOf,
+  placeReady,
   READY_PLACEMENTS,
   serverRegionsOf,
 } from './setup/placement.ts';

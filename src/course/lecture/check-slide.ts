@@ -1,6 +1,7 @@
 import { formatInteger } from '../../kit/presentation/words.ts';
 import { quoted } from '../../scenario/wording.ts';
 import { CourseError, courseLimits, type SlideBlock } from '../course.ts';
+import { FigureLineError } from './figures/figure-error.ts';
 import { splitSlide } from './slide-block.ts';
 import { findSlideMistake, parseSlide } from './slide-content.ts';
 import { loadSlidePicture } from './slide-figure.ts';
@@ -34,9 +35,11 @@ export const checkSlide = async ({
   const [figure] = content.figures;
   if (figure === undefined) return {};
   try {
-    return { protocol: (await loadSlidePicture(figure.value)).protocol.id };
+    const picture = await loadSlidePicture(figure.value);
+    return 'protocol' in picture && picture.protocol ? { protocol: picture.protocol.id } : {};
   } catch (error) {
-    if (error instanceof CourseError) return report(figure.line, error.message);
-    throw error;
+    if (!(error instanceof CourseError)) throw error;
+    const offset = error instanceof FigureLineError ? error.offset : 0;
+    return report(figure.line + offset, error.message);
   }
 };

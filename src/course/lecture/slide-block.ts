@@ -2,15 +2,21 @@ import { normalizeLineBreaks } from '../../text/characters.ts';
 import { CourseError, type SlideBlock } from '../course.ts';
 
 /** Every release has escaped text that starts with a fence, so no stored text has such a line. */
-const OPENING = /^(`{3,}|~{3,}) *slide(?:[: ]|$)(.*)/i;
+const OPENING = /^(`{3,}|~{3,})\s*slide(?:[:\s]|$)(.*)/i;
 
-/** Splits a text into lines without unusual or trailing spaces. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: a terminal's colour code starts with one
+const COLOUR_CODE = /\u001b(?:\[[\d;:]*[mK]|\(B)/g;
+/** Word, PowerPoint and Pages copy a line break inside a paragraph as one of these. */
+const SOFT_BREAK = /[\v\u2028\u2029]/g;
+
+/** Splits a text into lines without colour codes, and without unusual or trailing spaces. Tabs between words stay. */
 const tidyLines = (text: string): readonly string[] =>
   text.split('\n').map((line) =>
     line
+      .replace(COLOUR_CODE, '')
       .replace(/[\u200b\ufeff]/g, '')
       .replace(/^\s+/, (indent) => indent.replaceAll('\t', '    '))
-      .replace(/[\s\p{Cc}]/gu, ' ')
+      .replace(/(?!\t)[\s\p{Cc}]/gu, ' ')
       .trimEnd()
       .normalize(),
   );
@@ -19,12 +25,12 @@ const tidyLines = (text: string): readonly string[] =>
 export const splitSlide = (
   text: string,
 ): { readonly title: string; readonly markdown: string; readonly blankCount: number } => {
-  const [title = '', ...lines] = tidyLines(text);
+  const [title = '', ...lines] = tidyLines(text.replace(SOFT_BREAK, '\n'));
   const indent = Math.min(...lines.filter(Boolean).map((line) => line.search(/\S/)));
   const blankCount = Math.max(0, lines.findIndex(Boolean));
   const body = lines.slice(blankCount).map((line) => line.slice(indent));
   return {
-    title: title.trim().replace(/ +/g, ' '),
+    title: title.trim().replace(/\s+/g, ' '),
     markdown: body.join('\n').trimEnd(),
     blankCount,
   };
@@ -57,7 +63,7 @@ export const extractSlides = (
     if (fence === undefined) continue;
     const end = findClosingFence(lines, index, fence);
     const { blankCount, markdown, title } = splitSlide(
-      [heading, ...lines.slice(index + 1, end)].join('\n'),
+      [heading, ...rest.slice(index + 1, end)].join('\n'),
     );
     slides.set(index + 1, {
       kind: 'slide',

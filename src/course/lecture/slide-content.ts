@@ -1,9 +1,11 @@
-import { Lexer, type Token, walkTokens } from 'marked';
+import { type Token, walkTokens } from 'marked';
 import { formatCount } from '../../kit/presentation/words.ts';
 import type { BlockMistake } from '../../scenario/files/markdown-blocks.ts';
 import { findDeepNesting } from '../../text/nesting.ts';
+import { convertPastedText, type SlideLine } from './pasted-text.ts';
+import { lexProse } from './slide-markdown.ts';
 
-/** The value of a line such as `figure: states raft`. Lines count from 1. */
+/** The value of a line such as `figure: states raft`, with the lines of a history that is drawn below it. Lines count from 1. */
 interface Field {
   readonly line: number;
   readonly value: string;
@@ -13,27 +15,53 @@ interface Field {
 export interface SlideContent {
   /** The Markdown, with blank lines in place of fields and comments. */
   readonly prose: string;
+  /** For each line of the prose, the slide's line from which it comes. */
+  readonly proseLines: readonly number[];
   readonly figures: readonly Field[];
   readonly captions: readonly Field[];
 }
+
+const FIELD = /^ *(figure|caption)\s*:\s*(.*)/i;
+const HISTORY_HEADING = /^history[\s,:]*(?:(?:with\s+(?:the\s+)?)?answer[.:]?)?$/i;
+
+const withoutComment = (text: string): string => text.replace(/^ *\/\/.*/, '');
+
+/** Returns the index after the lines that draw a history, which end at a blank line or a field. */
+const endOfDrawing = (texts: readonly string[], start: number): number => {
+  const end = texts.findIndex((text, index) => index >= start && (text === '' || FIELD.test(text)));
+  return end < 0 ? texts.length : end;
+};
 
 /** Separates a slide's figure, caption and comments from its prose. */
 export const parseSlide = (markdown: string): SlideContent => {
   const figures: Field[] = [];
   const captions: Field[] = [];
+  const texts = markdown.split('\n');
   let openFence: string | undefined;
-  const lines = markdown.split('\n').map((text, index) => {
+  let fieldEnd = 0;
+  const typed = texts.map((text, index): SlideLine => {
+    const line = index + 1;
+    if (index < fieldEnd) return { line, text: '' };
     if (openFence !== undefined) {
       if (text.trim().startsWith(openFence)) openFence = undefined;
-      return text;
+      return { line, text, isCode: true };
     }
     openFence = /^ *(`{3,}|~{3,})[^`]*$/.exec(text)?.[1];
-    const [, name, value = ''] = /^ *(figure|caption) *: *(.*)/i.exec(text) ?? [];
-    if (name === undefined) return text.replace(/^ *\/\/.*/, '').replace(/^( *)[•◦–—] /, '$1- ');
-    (name.toLowerCase() === 'figure' ? figures : captions).push({ line: index + 1, value });
-    return '';
+    const [, name, value = ''] = FIELD.exec(text) ?? [];
+    if (name === undefined) return { line, text: withoutComment(text) };
+    const isFigure = name.toLowerCase() === 'figure';
+    fieldEnd = isFigure && HISTORY_HEADING.test(value) ? endOfDrawing(texts, line) : line;
+    const below = texts.slice(line, fieldEnd).map(withoutComment);
+    (isFigure ? figures : captions).push({ line, value: [value, ...below].join('\n') });
+    return { line, text: '' };
   });
-  return { prose: lines.join('\n'), figures, captions };
+  const lines = convertPastedText(typed);
+  return {
+    prose: lines.map(({ text }) => text).join('\n'),
+    proseLines: lines.map(({ line }) => line),
+    figures,
+    captions,
+  };
 };
 
 const countCells = (row: string): number =>
@@ -78,7 +106,7 @@ const findBadRow = ({
 const findTableMistake = (prose: string): BlockMistake | undefined => {
   const mistakes: BlockMistake[] = [];
   let start = 1;
-  for (const block of Lexer.lex(prose)) {
+  for (const block of lexProse(prose)) {
     const lines = block.raw.split('\n');
     walkTokens([block], (token) => {
       const bad = findBadRow(token);
@@ -96,6 +124,7 @@ export const findSlideMistake = ({
   captions,
   figures,
   prose,
+  proseLines,
 }: SlideContent): BlockMistake | undefined => {
   if (figures[1])
     return {
@@ -108,5 +137,6 @@ export const findSlideMistake = ({
       line: caption.line,
       message: 'This caption has no figure of its own. Remove "caption:" to show it as text.',
     };
-  return findDeepNesting(prose) ?? findTableMistake(prose);
+  const mistake = findDeepNesting(prose) ?? findTableMistake(prose);
+  return mistake && { ...mistake, line: proseLines[mistake.line - 1] ?? mistake.line };
 };

@@ -5,11 +5,14 @@ import type { Figure } from '../../sim/protocol/figure.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
-import { findName, unknownName } from '../../story/names.ts';
+import { closestName, findName, unknownName } from '../../story/names.ts';
 import { excerpt, normalizePunctuation } from '../../text/characters.ts';
 import { type FigureRun, loadFigureRun, requireProtocol } from '../chapters/embeds.ts';
 import { figureStops } from '../chapters/figure-stops.ts';
 import { CourseError } from '../course.ts';
+import { type HistoryFigure, loadHistoryFigure } from './figures/history-figure.ts';
+import { loadMapFigure, type MapFigure } from './figures/map-figure.ts';
+import { type QuorumFigure, readQuorumFigure } from './figures/quorum-figure.ts';
 
 /** A run at the last of these stops. */
 export interface RunPicture extends FigureRun {
@@ -22,8 +25,12 @@ export interface RunPicture extends FigureRun {
 /** The still picture that a slide's `figure:` line names. */
 export type SlidePicture =
   | RunPicture
+  | HistoryFigure
+  | MapFigure
+  | QuorumFigure
   | { readonly kind: 'chart'; readonly protocol: Protocol; readonly chart: Chart };
 
+const KEYWORD = /^(history|map|quorums?)(?:[ ,:]+|\.?$)(.*)/i;
 const CHART = /^states (\S+)(?: ["'](.+)["'])?$/i;
 const RUN =
   /^(without )?(\S+?)(?:,? stops? (\d{1,6}))?(?:,? (stage)|(?:,? diagram)?(?:,? ["'](.+)["'])?)$/i;
@@ -70,14 +77,27 @@ const loadDiagram = async (
 
 /** Loads the picture that the value of a `figure:` line names. Throws a `CourseError`. */
 export const loadSlidePicture = async (typed: string): Promise<SlidePicture> => {
-  const text = normalizePunctuation(typed).replace(/ +/g, ' ');
+  const [first = '', ...below] = typed.split('\n');
+  const text = normalizePunctuation(first).replace(/\s+/g, ' ').trim();
+  const [, keyword, rest = ''] = KEYWORD.exec(text) ?? [];
+  switch (keyword?.toLowerCase()) {
+    case 'history':
+      return loadHistoryFigure(rest, below);
+    case 'map':
+      return loadMapFigure(rest);
+    case 'quorum':
+    case 'quorums':
+      return readQuorumFigure(rest);
+  }
   const [, id, title] = CHART.exec(text) ?? [];
   if (id !== undefined) return loadChart(id, title);
   const [, without, target, stop, stage, tab] = RUN.exec(text) ?? [];
-  if (!target?.includes('/'))
+  if (!target?.includes('/')) {
+    const closest = closestName(text.split(' ')[0] ?? '', ['history', 'map', 'quorums']);
     throw new CourseError(
-      `Unknown figure ${excerpt(text)}. Name a state chart, as in "states raft", or a story, as in "raft/figure-8 stop 3", which "stage" or a tab in quotes may follow.`,
+      `Unknown figure ${excerpt(text)}. ${closest ? `Did you mean "${closest}"?` : 'Write "history", "map" or "quorums", a state chart, as in "states raft", or a story, as in "raft/figure-8 stop 3", which "stage" or a tab in quotes may follow.'}`,
     );
+  }
   const run = await loadFigureRun({
     source: without ? { kind: 'rule', rule: target } : { kind: 'link', link: target },
   });

@@ -75,6 +75,14 @@ export const layOut = (
   ),
 });
 
+/** Places some servers and one client, c1, as a ready placement does. n1 and c1 are in Virginia. */
+export const placeReady = (ready: ReadyPlacement, nodes: number): Placement => ({
+  ...Object.fromEntries(
+    spreadEvenly(ready, nodes).map((region, index) => [`n${index + 1}`, region]),
+  ),
+  c1: 'virginia',
+});
+
 /** Returns the region of each initial server and client. It is empty unless the cluster is placed. */
 export const placementOf = (scenario: Scenario): Placement =>
   Object.fromEntries(

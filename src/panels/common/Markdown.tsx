@@ -9,7 +9,8 @@ const each = <Item,>(items: readonly Item[], render: (item: Item) => ReactNode):
   // biome-ignore lint/suspicious/noArrayIndexKey: a text's tokens never change
   items.map((item, index) => <Fragment key={index}>{render(item)}</Fragment>);
 
-const renderAll = (tokens: readonly Token[]): ReactNode => each(tokens, renderToken);
+/** Renders parsed Markdown. */
+export const renderAll = (tokens: readonly Token[]): ReactNode => each(tokens, renderToken);
 
 const renderTable = ({ header, rows }: Tokens.Table): ReactNode => (
   // biome-ignore lint/a11y/noNoninteractiveTabindex: a table that scrolls must be reachable by keyboard
@@ -45,7 +46,11 @@ export const renderToken = (given: Token): ReactNode => {
       return <blockquote>{renderAll(token.tokens)}</blockquote>;
     case 'list': {
       const items = each(token.items, ({ tokens }) => <li>{renderAll(tokens)}</li>);
-      return token.ordered ? <ol start={token.start || 1}>{items}</ol> : <ul>{items}</ul>;
+      return token.ordered ? (
+        <ol start={token.start === '' ? 1 : token.start}>{items}</ol>
+      ) : (
+        <ul>{items}</ul>
+      );
     }
     case 'table':
       return renderTable(token);
@@ -83,9 +88,14 @@ export const renderToken = (given: Token): ReactNode => {
   }
 };
 
+interface BlocksProps {
+  readonly text: string;
+  readonly lex?: (text: string) => readonly Token[];
+}
+
 /** A text of Markdown blocks. */
-export const Blocks = ({ text }: { readonly text: string }) =>
-  findDeepNesting(text) ? <p>{text}</p> : renderAll(lexer(text));
+export const Blocks = ({ lex = lexer, text }: BlocksProps) =>
+  findDeepNesting(text) ? <p>{text}</p> : renderAll(lex(text));
 
 /** One line of Markdown. */
 export const Inline = ({ text }: { readonly text: string }) => renderAll(Lexer.lexInline(text));

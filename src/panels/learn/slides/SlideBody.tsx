@@ -1,6 +1,7 @@
 import { parseSlide } from '../../../course/lecture/slide-content.ts';
+import { lexCaption, lexProse } from '../../../course/lecture/slide-markdown.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { Blocks, Inline } from '../../common/Markdown.tsx';
+import { Blocks, renderAll } from '../../common/Markdown.tsx';
 import styles from './Slide.module.css';
 
 const SlideFigure = lazyComponent(async () => (await import('./SlideFigure.tsx')).SlideFigure);
@@ -20,7 +21,7 @@ export const SlideBody = ({ isFigureDeferred, isSpoken, markdown }: SlideBodyPro
     <div className={styles['body']}>
       {prose.trim() !== '' && (
         <div className={styles['prose']} dir="auto" data-spoken={isSpoken}>
-          <Blocks text={prose} />
+          <Blocks text={prose} lex={lexProse} />
         </div>
       )}
       {figures[0] && (
@@ -30,7 +31,7 @@ export const SlideBody = ({ isFigureDeferred, isSpoken, markdown }: SlideBodyPro
           </div>
           {captions[0] && (
             <figcaption dir="auto" data-spoken={isSpoken}>
-              <Inline text={captions[0].value} />
+              {renderAll(lexCaption(captions[0].value))}
             </figcaption>
           )}
         </figure>

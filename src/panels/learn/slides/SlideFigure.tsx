@@ -15,6 +15,10 @@ import { useContentSize } from '../../common/use-content-size.ts';
 import { FigureText } from '../../inspect/figure/FigureText.tsx';
 import { matchCopies } from '../../inspect/figure/match-copies.ts';
 import { paletteOf } from '../../run/caption/mention-colours.ts';
+import styles from './Still.module.css';
+import { StillHistory } from './StillHistory.tsx';
+import { StillMap } from './StillMap.tsx';
+import { StillQuorums } from './StillQuorums.tsx';
 import { StageContext } from './stage-context.ts';
 
 const StillChart = lazyComponent(
@@ -65,6 +69,13 @@ export const SlideFigure = ({ source }: { readonly source: string }) => {
       {error !== undefined && <ErrorMessage text={error} />}
       {hasRoom && value?.kind === 'chart' && <StillChart chart={value.chart} size={size} />}
       {hasRoom && value?.kind === 'run' && <StillRun picture={value} size={size} />}
+      {value && 'description' in value && (
+        <div className={styles['frame']} role="img" aria-label={value.description}>
+          {value.kind === 'history' && <StillHistory figure={value} />}
+          {value.kind === 'map' && <StillMap figure={value} />}
+          {value.kind === 'quorums' && <StillQuorums figure={value} />}
+        </div>
+      )}
     </div>
   );
 };

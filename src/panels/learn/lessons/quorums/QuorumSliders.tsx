@@ -14,6 +14,7 @@ import { Status } from '../../../../ui/Status.tsx';
 import { useAsync } from '../../../common/use-async.ts';
 import layout from '../Layout.module.css';
 import { WatchStory } from '../WatchStory.tsx';
+import { QuorumRow } from './QuorumRow.tsx';
 import styles from './Quorums.module.css';
 
 /** Kept outside the widget, so that the settings survive a visit to the stage. */
@@ -32,23 +33,20 @@ const LEGENDS = {
 /** Illustrates the explanation that follows it. */
 const Overlap = (cluster: Cluster) => {
   const { model, n, f } = cluster;
-  const bracket = (name: string, firstColumn: number) =>
-    model !== 'fail-stop' && (
-      <b className={styles['quorum']} style={{ gridColumn: `${firstColumn} / span ${n - f}` }}>
-        {name}
-      </b>
-    );
+  const size = n - f;
   return (
     <div className={styles['figure']} aria-hidden="true">
-      <div className={styles['servers']}>
-        {bracket('A', 1)}
-        {[...worstCase(cluster).entries()].map(([index, part]) => (
-          <b key={index} className={styles['server']} data-part={part}>
-            {SYMBOLS[part]}
-          </b>
-        ))}
-        {bracket('B', f + 1)}
-      </div>
+      <QuorumRow
+        servers={worstCase(cluster).map((part) => ({ part, label: SYMBOLS[part] }))}
+        quorums={
+          model === 'fail-stop'
+            ? undefined
+            : [
+                { label: 'A', size },
+                { label: 'B', size },
+              ]
+        }
+      />
       <p className={layout['note']}>{LEGENDS[model]}</p>
     </div>
   );
