@@ -2,14 +2,13 @@ import { readFile } from 'node:fs/promises';
 import type { CompareApi } from '../../compare/jobs/jobs.ts';
 import { runSweep, type SweepResult } from '../../compare/sweeps/run-sweep.ts';
 import { SweepError } from '../../compare/sweeps/sweep.ts';
-import { readSweepHash, SWEEP_PREFIX } from '../../compare/sweeps/sweep-address.ts';
+import { readSweepHash, SWEEP_PREFIX, sweepNotices } from '../../compare/sweeps/sweep-address.ts';
 import { readSweep } from '../../compare/sweeps/sweep-file.ts';
 import { findSweep, loadSweepGroups, type SweepGroup } from '../../compare/sweeps/sweeps.ts';
 import { trialsTable } from '../../compare/sweeps/trials-table.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { decodeText } from '../../scenario/files/decode-text.ts';
-import { unusedParameterNotices } from '../../scenario/links/link-query.ts';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
 import { csvTable, textTable } from '../../scenario/table.ts';
 import type { Sweep } from '../../sim/protocol/sweep.ts';
@@ -104,8 +103,9 @@ const loadSweep = async (
   const text = await readFile(name).then(decodeText, () => null);
   if (text === null && SWEEP_PREFIX.test(normalizeLink(name))) {
     const linked = await readSweepHash(name);
-    for (const notice of unusedParameterNotices(name, ['is'])) writeError(`${notice}\n`);
-    return typeof linked === 'string' ? linked : linked.sweep;
+    if (typeof linked === 'string') return linked;
+    for (const notice of await sweepNotices(name, linked)) writeError(`${notice}\n`);
+    return linked.sweep;
   }
   if (text === null)
     return `There is no file ${name}, and no sweep of that name; --help lists them.`;

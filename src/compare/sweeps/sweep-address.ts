@@ -1,8 +1,9 @@
+import { unusedParameterNotices } from '../../scenario/links/link-query.ts';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
 import { packText, unpackText } from '../../scenario/links/payload.ts';
 import { quoted } from '../../scenario/wording.ts';
 import type { Sweep } from '../../sim/protocol/sweep.ts';
-import { readSweep } from './sweep-file.ts';
+import { omitEngine, readSweep, stateEngine } from './sweep-file.ts';
 import { findSweep } from './sweeps.ts';
 
 /** The state of the sweep page. */
@@ -41,10 +42,17 @@ const loadOriginal = async (name: string): Promise<Sweep | null> => {
   return sweep;
 };
 
+/** A link's sweep keeps the former engine if it states none, and states none if it has the current one. */
+const restoreEngine = async (sweep: Sweep): Promise<Sweep> => {
+  if (sweep.engineRevision === undefined)
+    return (await import('./former-engine.ts')).keepSweepEngine(sweep);
+  return sweep.engineRevision === 1 ? sweep : omitEngine(sweep);
+};
+
 /** Returns the hash that opens a sweep. */
 export const sweepHash = ({ sweep, name, original }: SweepView): string => {
-  const text = JSON.stringify(sweep);
-  const isAsKept = text === JSON.stringify(original);
+  const text = JSON.stringify(stateEngine(sweep));
+  const isAsKept = original !== undefined && text === JSON.stringify(stateEngine(original));
   return `${sweepPath}${name}${isAsKept ? '' : `?is=${VERSION}.${packText(text)}`}`;
 };
 
@@ -65,7 +73,18 @@ export const readSweepHash = async (hash: string): Promise<SweepView | string> =
   if (unpacked.kind !== 'text') return 'This link is damaged: its sweep cannot be read.';
   const read = readSweep(unpacked.text);
   if (read.kind === 'problem') return `This link holds no sweep: ${read.sentence}`;
-  const { sweep } = read;
+  const sweep = await restoreEngine(read.sweep);
   const original = await loadOriginal(name);
   return original === null ? { name: CUSTOM_SWEEP_ID, sweep } : { name, sweep, original };
 };
+
+/** Returns the notices for a sweep link that opens: an earlier revision of the engine, and text that was ignored. */
+export const sweepNotices = async (
+  hash: string,
+  { sweep }: SweepView,
+): Promise<readonly string[]> => [
+  ...(sweep.engineRevision === 1
+    ? await (await import('./former-engine.ts')).sweepEngineNotices(sweep)
+    : []),
+  ...unusedParameterNotices(hash, ['is']),
+];

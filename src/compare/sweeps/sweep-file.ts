@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { ENGINE_REVISION } from '../../scenario/engine-revision.ts';
 import { detectFileKind, wrongKindMessages } from '../../scenario/files/file-kind.ts';
 import { findJsonError } from '../../scenario/files/json.ts';
 import { drawingForms, type Sweep } from '../../sim/protocol/sweep.ts';
@@ -60,6 +61,7 @@ const schema = v.strictObject({
   measures: some(text, 20),
   published: v.exactOptional(v.array(figure, 'a list')),
   drawn: v.exactOptional(drawn),
+  engineRevision: v.exactOptional(whole(ENGINE_REVISION)),
 });
 
 /** A parsed sweep, or an error message. */
@@ -95,6 +97,15 @@ const whatIsWrong = (issue: v.BaseIssue<unknown>): string => {
     ? `${place ?? 'The sweep'} must be an object.`
     : `The sweep lacks ${place}.`;
 };
+
+/** Returns a sweep as it is stored: with the revision of the engine that runs it. */
+export const stateEngine = (sweep: Sweep): Sweep => ({
+  ...sweep,
+  engineRevision: sweep.engineRevision ?? ENGINE_REVISION,
+});
+
+/** Returns a sweep that runs under the current engine. */
+export const omitEngine = ({ engineRevision: _, ...sweep }: Sweep): Sweep => sweep;
 
 /** Serialises a sweep as a JSON file. */
 export const formatSweep = (sweep: Sweep): string => `${JSON.stringify(sweep, null, 2)}\n`;

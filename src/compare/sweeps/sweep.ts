@@ -1,4 +1,5 @@
 import { CUSTOM_PROTOCOL_HINT } from '../../protocols/registry.ts';
+import { keepFormerEngine } from '../../scenario/engine-revision.ts';
 import { fileProblemText, readScenarioFile } from '../../scenario/files/read-file.ts';
 import { parseScenario } from '../../scenario/schema/schema.ts';
 import { draw, randomInRange, streamKey } from '../../sim/data/random.ts';
@@ -108,7 +109,7 @@ const scenarioOf = async (
  * limit is exceeded.
  */
 export const expandCombinations = async (
-  { scenario: source, trials, vary }: Sweep,
+  { engineRevision, scenario: source, trials, vary }: Sweep,
   loadProtocol: LoadProtocol,
 ): Promise<readonly Point[]> => {
   const tooLarge = checkSweepSize({ trials, vary });
@@ -122,7 +123,8 @@ export const expandCombinations = async (
       const at = levels.map(({ label }) => label).join(', ');
       throw new SweepError(`With ${at} the scenario cannot be read: ${changed.report.sentence}`);
     }
-    points.push({ levels, scenario: changed.scenario });
+    const { scenario } = changed;
+    points.push({ levels, scenario: engineRevision === 1 ? keepFormerEngine(scenario) : scenario });
   }
   const tooLong = checkSimulatedWork(
     points.map(({ scenario }) => scenario),

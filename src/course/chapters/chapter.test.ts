@@ -34,7 +34,7 @@ it.each([
 it('carries a lecturer’s chapter in a link, which a unit can name', () => {
   const address = ownChapterAddress(TEXT);
   const [, , version, payload] = address.split('/');
-  expect(readOwnChapter(version, payload)).toBe(TEXT);
+  expect(readOwnChapter(version, payload)).toEqual(parseChapter(TEXT));
   expect(() => readOwnChapter(version, payload.slice(0, -9))).toThrow('damaged or incomplete');
   const course = parseCourse(
     `# Course: C\n## One\nchapter: ${address}\n\nChapter: read it first.\n`,

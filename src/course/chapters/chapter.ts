@@ -19,6 +19,8 @@ export interface FigurePart {
     | { readonly kind: 'link'; readonly link: string }
     | { readonly kind: 'rule'; readonly rule: string }
     | { readonly kind: 'story'; readonly text: string };
+  /** The revision of the engine for a run that states none, if it is not the current one. */
+  readonly engineRevision?: number;
   /** The first and last stop, from 1. */
   readonly stops: readonly [first: number, last: number];
   readonly shows: 'stage' | 'diagram' | 'both';

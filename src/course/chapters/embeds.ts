@@ -62,8 +62,12 @@ const readSource = async (source: FigurePart['source']): Promise<Omit<FigureRun,
 };
 
 /** Loads a figure's scenario. Throws a `CourseError`. */
-export const loadFigureRun = async ({ source }: Pick<FigurePart, 'source'>): Promise<FigureRun> => {
-  const { protocol, scenario } = await readSource(source);
+export const loadFigureRun = async ({
+  engineRevision,
+  source,
+}: Pick<FigurePart, 'engineRevision' | 'source'>): Promise<FigureRun> => {
+  const { protocol, scenario: read } = await readSource(source);
+  const scenario = engineRevision === undefined ? read : { engineRevision, ...read };
   const awaits = scenario.captions?.some((caption) => caption.awaits !== undefined);
   const played = awaits
     ? withAwaitedActionsUntil(protocol, scenario, scenario.untilMicros)

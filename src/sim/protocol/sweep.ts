@@ -76,6 +76,8 @@ export interface Sweep {
   readonly measures: readonly string[];
   readonly published?: readonly PublishedFigure[];
   readonly drawn?: Drawn;
+  /** The revision of the engine that runs its trials. The default is the current one. */
+  readonly engineRevision?: number;
 }
 
 /** A sweep that can be opened by its ID. */

@@ -4,7 +4,12 @@ import {
   type SweepView,
   sweepHash,
 } from '../../../compare/sweeps/sweep-address.ts';
-import { formatSweep, readSweep } from '../../../compare/sweeps/sweep-file.ts';
+import {
+  formatSweep,
+  omitEngine,
+  readSweep,
+  stateEngine,
+} from '../../../compare/sweeps/sweep-file.ts';
 import { decodeText } from '../../../scenario/files/decode-text.ts';
 import { useTextDraft } from '../../../session/storage/drafts.ts';
 import { hashOf } from '../../../sim/run/fingerprint.ts';
@@ -34,8 +39,9 @@ interface FileDialogProps {
 }
 
 const FileDialog = ({ onClose, shown }: FileDialogProps) => {
-  const original = formatSweep(shown.sweep);
-  const [text, setText] = useTextDraft(`sweep.${hashOf(original)}`, original);
+  const original = formatSweep(stateEngine(shown.sweep));
+  const draftKey = `sweep.${hashOf(formatSweep(omitEngine(shown.sweep)))}`;
+  const [text, setText] = useTextDraft(draftKey, original);
   const [isOther, setOther] = useState(false);
   const chooser = useRef<HTMLInputElement>(null);
   const reading = useAction();
@@ -46,7 +52,7 @@ const FileDialog = ({ onClose, shown }: FileDialogProps) => {
     setText(original);
     onClose();
     if (isOther) location.hash = sweepHash({ name: CUSTOM_SWEEP_ID, sweep: read.sweep });
-    else changeSweep(shown, read.sweep);
+    else changeSweep({ ...shown, sweep: omitEngine(shown.sweep) }, read.sweep);
   };
   return (
     <Dialog

@@ -96,6 +96,9 @@ const Player = ({
                 Open in the simulator
               </Button>
             </StepControls>
+            {latest.notices.map((notice) => (
+              <p key={notice}>{notice}</p>
+            ))}
           </div>
         </Stale>
       )}

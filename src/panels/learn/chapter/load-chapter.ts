@@ -12,7 +12,7 @@ const texts = import.meta.glob<string>('../../../course/chapters/texts/*.md', {
 /** Loads the chapter at `#/chapter/ID`, or the one in a lecturer's link. Throws a `CourseError`. */
 export const loadChapter = async (address: string): Promise<Chapter> => {
   const [, , id = '', payload = ''] = address.split('/');
-  if (/^\d+$/.test(id)) return parseChapter(readOwnChapter(id, payload), 'link');
+  if (/^\d+$/.test(id)) return readOwnChapter(id, payload);
   const load = texts[`../../../course/chapters/texts/${id}.md`];
   if (load === undefined) throw new CourseError(unknownName('chapter', id, textIds));
   return parseChapter(await load());

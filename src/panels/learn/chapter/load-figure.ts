@@ -10,6 +10,7 @@ import { figureStops } from '../../../course/chapters/figure-stops.ts';
 import { CourseError } from '../../../course/course.ts';
 import { figureInput } from '../../../kit/figures/input.ts';
 import { formatDuration } from '../../../kit/presentation/words.ts';
+import { engineNotices } from '../../../scenario/engine-notices.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
 import { createComparisonPlayer } from '../../../session/comparison/player.ts';
 import {
@@ -89,13 +90,17 @@ export const openFigure = async (
     const sides = [{ label: '', session: createFigureSession(run, stops, 0, tab) }];
     return {
       change,
+      notices: engineNotices(run.protocol, run.scenario),
       player: createComparisonPlayer({ sides, steps: stopsOf(stops).map((stop) => [stop]) }),
     };
   }
   const player = await compareFigure(figure, part, positions);
   for (const { session } of player.sides) session.chooseSideView(comparedTab);
   player.playTo(player.steps.length - 1);
-  return { change, player };
+  const notices = player.sides.flatMap(({ session }) =>
+    engineNotices(run.protocol, session.currentPlace()?.scenario ?? run.scenario),
+  );
+  return { change, notices: [...new Set(notices)], player };
 };
 
 /** Loads the steps of a figure that are printed, and the results of the changes that its `when` lines name. */
