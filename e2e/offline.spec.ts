@@ -97,3 +97,25 @@ test('with Save-Data the copy is saved on request, and then kept whole unasked',
   await openMenu(page);
   await expect(lineOf(page)).toContainText('Available offline', SAVING);
 });
+
+test('a browser that saves data is only offered the copy, although a parent folder has a worker', async ({
+  page,
+  host,
+}) => {
+  await page.addInitScript(
+    `Object.defineProperty(navigator.connection, 'saveData', { value: true })`,
+  );
+  host.files.set('/parent.js', '');
+  await page.goto(`${host.url}notices.txt`);
+  await page.evaluate(async () => {
+    await navigator.serviceWorker.register('/parent.js');
+    await navigator.serviceWorker.ready;
+  });
+  await page.goto(`${host.url}#/course`);
+  await openMenu(page);
+  await expect(lineOf(page)).toContainText('Save for offline use');
+  const scopes = await page.evaluate(async () =>
+    (await navigator.serviceWorker.getRegistrations()).map(({ scope }) => new URL(scope).pathname),
+  );
+  expect(scopes).toEqual(['/']);
+});
