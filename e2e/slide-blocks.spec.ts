@@ -55,6 +55,33 @@ test('an exported file shows slides with their figures, and their HTML as text',
   await turnTo(page, 'A counterexample');
 });
 
+test('an exported file draws histories, quorums and maps whole, and describes them', async ({
+  page,
+}, info) => {
+  await openEditor(page, join(root, 'src/course/testing/slide-figures-version-1.txt'));
+  await openExport(page, info.outputPath('figures.html'));
+  await expectTitle(page, 'Pictures');
+  const figure = page.getByRole('main').getByRole('img');
+  for (const [title, description, text] of [
+    ['Is it linearizable?', /Afterwards, c3 read x = 0\.$/, 'wrote x = 1'],
+    ['Drawn with bars', /Linearizable, in the order/, '✓ Linearizable'],
+    ['A story’s history', /Not linearizable/, '✗ read x = nothing'],
+    ['R + W > N', /Read quorum: n2 and n3/, 'R = 2'],
+    ['Two majorities', /n3 to n5/, 'Another majority'],
+    ['An election', /Voted: n3 to n5/, 'Voted'],
+    ['Regions', /Round trips from Tokyo/, '265 ms'],
+    ['A ready placement', /Pune has n4/, 'n5'],
+    ['A typed placement', /n3 is the leader/, 'c1'],
+    ['A link’s placement', /Tokyo has n3 and c1/, 'c2'],
+  ] as const) {
+    await turnTo(page, title);
+    await expect(figure).toHaveAccessibleName(description);
+    await expect(figure.getByText(text, { exact: true })).toBeInViewport({ ratio: 0.99 });
+    if (title === 'R + W > N' || title === 'A ready placement')
+      expect(await seriousAxeViolations(page)).toEqual([]);
+  }
+});
+
 test('the editor keeps a slide with a mistake, and a long slide shrinks to fit', async ({
   page,
 }, info) => {

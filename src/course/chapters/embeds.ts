@@ -54,7 +54,10 @@ const readSource = async (source: FigurePart['source']): Promise<Omit<FigureRun,
       );
     return { protocol, scenario: counterexampleOf(protocol, story) };
   }
-  const resolved = await resolveLink(decodeLink(itemLink(source.link)), loadProtocol);
+  const link = itemLink(source.link);
+  if (link.startsWith('#/pair/'))
+    throw new CourseError('A figure shows one run, not a pair. Name a story, or link to one run.');
+  const resolved = await resolveLink(decodeLink(link), loadProtocol);
   if (resolved.kind === 'scenario') return resolved;
   throw new CourseError(
     resolved.kind === 'problem' ? resolved.problem.sentence : 'This link names no story.',

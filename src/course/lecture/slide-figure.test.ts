@@ -1,5 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { readCourse } from '../address.ts';
+import { slideBlocksOf } from '../course.ts';
+import { openingOfLecture } from '../export/openings.ts';
+import { loadCourse } from '../load-course.ts';
+// The file and its link stand for those that users already have. Never regenerate them.
+import FILE from '../testing/slide-figures-version-1.txt?raw';
+import LINK from '../testing/slide-figures-version-1-link.txt?raw';
 import { checkSlide } from './check-slide.ts';
 import { parseSlide } from './slide-content.ts';
 import { loadSlidePicture } from './slide-figure.ts';
@@ -14,6 +21,33 @@ const STALE_TEXT =
 const BARS = `c1: |------ write x=1 ------|
 c2:    |-- read x=0 --|
 c3:                            |-- read x=0 --|`;
+
+test.each([
+  ['file', FILE],
+  ['link', LINK],
+])('a stored %s has the same figures and rows, and exports their protocols', async (_, text) => {
+  const course = await loadCourse(readCourse(text));
+  expect(openingOfLecture(course).protocols).toEqual(['dynamo', 'raft']);
+  const slides = slideBlocksOf(course).map((block) => parseSlide(block.text));
+  const pictures = await Promise.all(
+    slides.flatMap(({ figures }) => figures).map(({ value }) => loadSlidePicture(value)),
+  );
+  expect(pictures.map(({ description }) => description)).toEqual(
+    [
+      /^(?!.*inearizable).*Afterwards, c3 read x = 0/,
+      /Linearizable, in the order “P2 R\(x\)0”, “P1 W\(x\)1”, “P3 R\(x\)1”/,
+      /Not linearizable: .*“c2 read x = 1” and “c3 read x = nothing”/,
+      /Write quorum: n1 and n2. Read quorum: n2 and n3/,
+      /One majority: n1 to n3. Another majority: n3 to n5/,
+      /Stored the entry: n1 to n3. Voted: n3 to n5/,
+      /regions. Round trips from Tokyo: California 110 ms/,
+      /Virginia has n1 and c1.*Pune has n4.*n1 is the leader/,
+      /Dublin has n3 and n4. n3 is the leader. Round trips from Dublin/,
+      /Tokyo has n3 and c1. n3 is the leader/,
+    ].map((pattern) => expect.stringMatching(pattern)),
+  );
+  expect(slides.at(-1).prose).toContain('- 3*f+1 servers\n  - 2*f+1 answer\n\n| Protocol | Round');
+});
 
 describe('a history', () => {
   test.each([
@@ -122,6 +156,22 @@ describe('quorums', () => {
   });
 });
 
+test('any words after a figure’s kind give a picture or a message', async () => {
+  const words =
+    'answer|leader|from|tokyo|n1|c1:|W(x)1|read x=0|[0,1]|N=3|R=2|"a"|"|;|,|{|\n|0|='.split('|');
+  await fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom('history', 'map', 'quorums'),
+      fc.array(fc.constantFrom(...words)),
+      async (kind, rest) => {
+        const { problem } = await checkSlide({ text: `A\nfigure: ${kind} ${rest.join(' ')}` });
+        expect(problem ?? 'Line 2: ').toMatch(/^Line \d+: (?!.*undefined)/);
+      },
+    ),
+    { seed: 1, numRuns: 200 },
+  );
+});
+
 test.each([
   ['histroy c1: W(x)1', 'Did you mean "history"'],
   ['history', 'Name a story'],
@@ -134,6 +184,7 @@ test.each([
   ['history abd/first-visit stop 99', 'has stops 1 to'],
   ['history abd/first-visit stage', 'Only a stop and "answer"'],
   ['history raft/free-play?t=3000', 'events|later stop'],
+  ['history pair/who-answers', 'not a pair'],
   ['map of Europe', 'around the world'],
   ['map arond the world', 'Did you mean "around the world"'],
   ['map from sidney', 'Did you mean "sydney"'],

@@ -12,6 +12,16 @@ const each = <Item,>(items: readonly Item[], render: (item: Item) => ReactNode):
 /** Renders parsed Markdown. */
 export const renderAll = (tokens: readonly Token[]): ReactNode => each(tokens, renderToken);
 
+/** Items keep their numbers, which may be years, unless each repeats the first for Markdown to count. */
+const renderList = ({ items, ordered, start }: Tokens.List): ReactNode => {
+  const numberOf = ({ raw }: Tokens.ListItem): number => Number.parseInt(raw, 10);
+  const isNumbered = ordered && items.some((item) => numberOf(item) !== start);
+  const children = each(items, (item) => (
+    <li value={isNumbered ? numberOf(item) : undefined}>{renderAll(item.tokens)}</li>
+  ));
+  return ordered ? <ol start={Number(start)}>{children}</ol> : <ul>{children}</ul>;
+};
+
 const renderTable = ({ header, rows }: Tokens.Table): ReactNode => (
   // biome-ignore lint/a11y/noNoninteractiveTabindex: a table that scrolls must be reachable by keyboard
   <table tabIndex={0}>
@@ -44,14 +54,8 @@ export const renderToken = (given: Token): ReactNode => {
       return <h3>{renderAll(token.tokens)}</h3>;
     case 'blockquote':
       return <blockquote>{renderAll(token.tokens)}</blockquote>;
-    case 'list': {
-      const items = each(token.items, ({ tokens }) => <li>{renderAll(tokens)}</li>);
-      return token.ordered ? (
-        <ol start={token.start === '' ? 1 : token.start}>{items}</ol>
-      ) : (
-        <ul>{items}</ul>
-      );
-    }
+    case 'list':
+      return renderList(token);
     case 'table':
       return renderTable(token);
     case 'code':

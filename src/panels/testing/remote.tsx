@@ -1,6 +1,8 @@
 /* Gives a lecture by its remote, and reads what the class sees. */
 import { fireEvent } from '@testing-library/react';
 import { vi } from 'vitest';
+import { parseSlide } from '../../course/lecture/slide-content.ts';
+import { loadSlidePicture } from '../../course/lecture/slide-figure.ts';
 import { findDecidingStep } from '../../narration/what-if/deciding-step.ts';
 import { fillTable } from '../../narration/what-if/fill-table.ts';
 import { useCourseContext } from '../../session/course/context.ts';
@@ -74,6 +76,14 @@ const describeScreen = (): string => {
   return [`[${read('[aria-label="Lecture"] b')}]`, ...parts].join(' | ');
 };
 
+/** Returns the text that a screen reader gets for a slide's history, map or quorums. */
+const describeFigure = async (): Promise<string> => {
+  const { markdown }: Record<string, unknown> = { ...shownSlide() };
+  const [figure] = typeof markdown === 'string' ? parseSlide(markdown).figures : [];
+  const picture = figure && (await loadSlidePicture(figure.value));
+  return picture && 'description' in picture ? ` | Figure: ${picture.description}` : '';
+};
+
 const isMoving = (): boolean => {
   const { mode, pendingSeek } = session.store.getState();
   return mode !== 'paused' || pendingSeek !== null;
@@ -102,7 +112,7 @@ const settle = async (): Promise<string> => {
     screen = describeScreen();
     quiet = isBusy() || screen !== before ? 0 : quiet + 1;
   }
-  return screen;
+  return screen + (await describeFigure());
 };
 
 /** Presents the lecture at an address until the test ends. */

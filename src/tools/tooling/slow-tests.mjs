@@ -36,6 +36,7 @@ export const SLOW_TESTS = [
   'src/course/export/openings.test.ts',
   'src/course/lecture/quoted-times.test.ts',
   'src/course/lecture/slide-block.test.ts',
+  'src/course/lecture/slide-figure.test.ts',
   'src/course/challenges/library.test.ts',
   'src/course/checks/checks.test.ts',
   'src/course/checks/released-papers.test.ts',

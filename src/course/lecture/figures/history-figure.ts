@@ -93,7 +93,10 @@ const readRows = (rows: readonly string[], isOneLine: boolean): WrittenHistory =
     );
   } catch (problem) {
     if (!(problem instanceof BadInput)) throw problem;
-    throw new FigureLineError(toSentence(problem.message), isOneLine ? 0 : problem.line);
+    const sentence = toSentence(problem.message);
+    throw isOneLine
+      ? new CourseError(`${sentence} A whole figure looks like ${EXAMPLE}.`)
+      : new FigureLineError(sentence, problem.line);
   }
 };
 

@@ -39,7 +39,8 @@ test.each(['- ', '*\t', '•\t', '•', '\t•\t', '· ', '·      ', '\uf0b7\t'
 test.each([
   ['•\tA\no\tB\n§\tC', '<ul><li>A<ul><li>B<ul><li>C</li></ul></li></ul></li></ul>'],
   ['•\tA\n\t◦\tB', '<ul><li>A<ul><li>B</li></ul></li></ul>'],
-  ['1.\tA\n2.\tB', '<ol><li>A</li><li>B</li></ol>'],
+  ['1.\tA\n1.\tB', '<ol><li>A</li><li>B</li></ol>'],
+  ['1. A\n2014. B', '<ol><li value="1">A</li><li value="2014">B</li></ol>'],
   ['0. A', '<ol start="0"><li>A</li></ol>'],
   ['a)\tA\nb)\tB', '<p>a)\tA<br/>b)\tB</p>'],
   ['§ 5.4\no is a letter', '<p>§ 5.4<br/>o is a letter</p>'],

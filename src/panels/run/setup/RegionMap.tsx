@@ -7,19 +7,13 @@ import styles from './RegionChooser.module.css';
 interface RegionMapProps extends ComponentProps<'div'> {
   /** Returns a region's name and nodes. */
   readonly renderSite: (region: WorldRegion) => ReactNode;
-  /** The pairs of regions that a line joins. */
-  readonly routes?: readonly (readonly [WorldRegion, WorldRegion])[];
 }
 
 /** The world, with something at each of the seven regions. It scales with its type. */
-export const RegionMap = ({ renderSite, routes = [], ...attributes }: RegionMapProps) => (
+export const RegionMap = ({ renderSite, ...attributes }: RegionMapProps) => (
   <div className={styles['map']} {...attributes}>
     <svg viewBox={`0 0 ${outline.width} ${outline.height}`} aria-hidden="true">
       <path d={outline.land} />
-      {routes.map(([from, to]) => {
-        const [{ x: x1, y: y1 }, { x: x2, y: y2 }] = [outline.sites[from], outline.sites[to]];
-        return <line key={from + to} {...{ x1, x2, y1, y2 }} />;
-      })}
     </svg>
     {SITES.map(({ isAbove, offsets, region }) => (
       <div
