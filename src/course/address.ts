@@ -10,15 +10,15 @@ import { loadLesson } from './lessons/load-lesson.ts';
 /** A character takes at most three bytes, which are four characters of base64. */
 const MAX_PAYLOAD_CHARACTERS = 4 * courseLimits.characters;
 
-/** Returns the address that opens a course for a student, in the editor, or for marking. */
-export const courseAddress = (course: Course, page?: 'edit' | 'mark'): string =>
+/** Returns the address that opens a course for a student, in the editor, for marking, or as a handout. */
+export const courseAddress = (course: Course, page?: 'edit' | 'mark' | 'read'): string =>
   `${COURSE_HOME}/${page === undefined ? '' : `${page}/`}${COURSE_VERSION}/${packText(formatCourse(course))}`;
 
 /** Returns the course in any link to a course, an assignment or a lesson. Throws a `CourseError`. */
 export const readCourseAddress = (link: string): Course => {
   const [path = ''] = normalizeLink(link).split('?');
   const [, route, version = '', payload = ''] = path
-    .replace(/^#\/course\/(edit|mark)/, COURSE_HOME)
+    .replace(/^#\/course\/(edit|mark|read)/, COURSE_HOME)
     .split('/');
   if (route === 'lesson') return loadLesson(version);
   if (route !== 'course' || !/^\d*$/.test(version))

@@ -15,8 +15,12 @@ const hasGivenRequest = ({ openedAtMicros, run, sharedRun }: SessionState): bool
 };
 
 /** Words a stop's caption for its viewer: a class takes no turns, and someone else's write is not “your write”. */
-export const addressViewer = (text: string, stop: Stop | null, state: SessionState): string => {
-  const isInLecture = shownSlide() !== undefined;
+export const addressViewer = (
+  text: string,
+  stop: Stop | null,
+  state: SessionState,
+  isInLecture = shownSlide() !== undefined,
+): string => {
   if (!isInLecture && !hasGivenRequest(state)) return text;
   const prompt = stop?.turn ? ` ${formatTurn(stop.turn)}` : '';
   const end = text.length - (text.endsWith(prompt) ? prompt.length : 0);

@@ -20,7 +20,11 @@ import { showConclusion } from './conclusion.ts';
 import { hasConclusion, nextPairMicros } from './steps.ts';
 
 /** Advances both runs as Next would, and returns the moment of their last stop. */
-const playToLastStop = (partner: Partner, runs: readonly [Run, Run], from: Moment): Moment => {
+export const playToLastStop = (
+  partner: Partner,
+  runs: readonly [Run, Run],
+  from: Moment,
+): Moment => {
   for (const run of runs) run.seekTo(from.atMicros);
   const atMicros = nextPairMicros(partner, runs) ?? 0;
   return atMicros > from.atMicros

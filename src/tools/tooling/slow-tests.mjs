@@ -37,6 +37,7 @@ export const SLOW_TESTS = [
   'src/course/lecture/quoted-times.test.ts',
   'src/course/lecture/slide-block.test.ts',
   'src/course/lecture/slide-figure.test.ts',
+  'src/session/lecture/last-picture.test.ts',
   'src/course/challenges/library.test.ts',
   'src/course/checks/checks.test.ts',
   'src/course/checks/released-papers.test.ts',

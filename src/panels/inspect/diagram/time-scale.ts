@@ -76,3 +76,9 @@ export const fitWindow = (knownUntilMicros: Micros): TimeWindow => {
 /** Returns the span to show while following: eight real seconds of playback, clamped to 0.6–30 s. */
 export const followSpanMicros = (speed: number): number =>
   clamp(speed * 8_000_000, 600_000, 30_000_000);
+
+/** Returns a window on a span of time, with margins that leave room for the first action's flag. */
+export const windowAround = ([from, to]: readonly [number, number]): TimeWindow => {
+  const margin = (to - from) / 6;
+  return { startMicros: from - margin, spanMicros: to - from + 2 * margin };
+};

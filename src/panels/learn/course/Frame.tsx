@@ -31,7 +31,7 @@ export const Frame = ({ title, help, navigation, actions, children }: FrameProps
         <TopBar helpPage={help} actions={actions} />
         {navigation}
       </div>
-      <main ref={focusHeading} tabIndex={-1}>
+      <main ref={focusHeading} tabIndex={-1} data-document>
         <div className={styles['content']}>{children}</div>
       </main>
     </div>

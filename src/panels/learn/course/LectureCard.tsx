@@ -1,3 +1,4 @@
+import { courseAddress } from '../../../course/address.ts';
 import { type Course, isLecture } from '../../../course/course.ts';
 import {
   describeOmitted,
@@ -25,6 +26,7 @@ export const LectureCard = ({ address, course, loaded }: LectureCardProps) => {
     <Card title="Lecture">
       <PresentButton address={address} look={isLecture(course) ? 'accent' : 'plain'} />
       {unpresented !== null && <p className={frame['note']}>{unpresented}</p>}
+      {isLecture(course) && <a href={courseAddress(course, 'read')}>Read or print</a>}
       {hasFileContent(loaded) && <LectureFileButton course={course} />}
       {omitted !== null && <p className={frame['note']}>{omitted}</p>}
     </Card>

@@ -37,7 +37,7 @@ export const BuiltInLectures = () => {
         Each lecture takes about 45 minutes up to its summary, and any parts after that are
         optional. Slides explain an idea, the class predicts a run, and the run gives the answer.
       </p>
-      <div className={frame['tiles']}>
+      <div className={`${frame['tiles']} ${frame['wideTiles']}`}>
         {lectures.map((course, index) => (
           <Tile key={course.title} course={course}>
             <PresentButton
@@ -48,6 +48,7 @@ export const BuiltInLectures = () => {
               Make a copy
             </Button>
             <LectureFileButton course={course} label="Download" />
+            <a href={courseAddress(course, 'read')}>Read or print</a>
           </Tile>
         ))}
       </div>
@@ -62,11 +63,14 @@ export const OwnLectures = () => {
     <section className={frame['stack']} aria-label="Your lectures">
       <h2>Your lectures</h2>
       {lectures.length > 0 && (
-        <div className={frame['tiles']}>
+        <div className={`${frame['tiles']} ${frame['wideTiles']}`}>
           {lectures.map(({ course, id }) => (
             <Tile key={id} course={course}>
               {countSlides(course) > 0 && (
-                <PresentButton address={courseAddress(course)} look="plain" />
+                <>
+                  <PresentButton address={courseAddress(course)} look="plain" />
+                  <a href={courseAddress(course, 'read')}>Read or print</a>
+                </>
               )}
               <a href={courseAddress(course, 'edit')}>Edit or download</a>
             </Tile>

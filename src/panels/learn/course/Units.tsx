@@ -1,5 +1,5 @@
 import { Fragment, useState } from 'react';
-import type { Block } from '../../../course/course.ts';
+import { type Block, isLecture } from '../../../course/course.ts';
 import { findNextStep, type UnitProgress } from '../../../course/unit-progress.ts';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
@@ -145,7 +145,9 @@ const FoldedUnit = ({ standing, view }: UnitProps) => {
   const number = titledUnitsOf(view).indexOf(standing) + 1;
   const current = view.focused ?? findNextStep(view.units);
   const [startsOpen] = useState(
-    view.course.kind === 'assignment' || [...chapter, ...items].some((step) => step === current),
+    view.course.kind === 'assignment' ||
+      isLecture(view.course) ||
+      [...chapter, ...items].some((step) => step === current),
   );
   return (
     <details id={unitId(number)} className={styles['unit']} open={startsOpen}>

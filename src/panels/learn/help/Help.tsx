@@ -24,7 +24,7 @@ export const Help = (address: HelpAddress) => {
   return (
     <div className={styles['page']}>
       <TopBar />
-      <main key={page} ref={focusHeading} tabIndex={-1}>
+      <main key={page} ref={focusHeading} tabIndex={-1} data-document>
         {/* biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the build's own Markdown */}
         <article onErrorCapture={removeMissingPicture} dangerouslySetInnerHTML={html} />
         <footer>

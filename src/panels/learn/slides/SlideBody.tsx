@@ -10,12 +10,10 @@ interface SlideBodyProps {
   readonly markdown: string;
   /** Whether a screen reader reads the text when it appears. */
   readonly isSpoken?: true;
-  /** Whether to reserve the figure's space without loading it. */
-  readonly isFigureDeferred?: boolean;
 }
 
 /** A slide's text beside its figure. */
-export const SlideBody = ({ isFigureDeferred, isSpoken, markdown }: SlideBodyProps) => {
+export const SlideBody = ({ isSpoken, markdown }: SlideBodyProps) => {
   const { captions, figures, prose } = parseSlide(markdown);
   return (
     <div className={styles['body']}>
@@ -27,7 +25,7 @@ export const SlideBody = ({ isFigureDeferred, isSpoken, markdown }: SlideBodyPro
       {figures[0] && (
         <figure>
           <div className={styles['picture']}>
-            {!isFigureDeferred && <SlideFigure source={figures[0].value} />}
+            <SlideFigure source={figures[0].value} />
           </div>
           {captions[0] && (
             <figcaption dir="auto" data-spoken={isSpoken}>

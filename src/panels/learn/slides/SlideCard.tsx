@@ -1,16 +1,14 @@
 import { splitSlide } from '../../../course/lecture/slide-block.ts';
-import { useInView } from '../../common/use-in-view.ts';
 import styles from './Slide.module.css';
 import { SlideBody } from './SlideBody.tsx';
 
 /** A slide block among the items on a course's page. */
 export const SlideCard = ({ text }: { readonly text: string }) => {
   const { markdown, title } = splitSlide(text);
-  const [, wasInView, ref] = useInView();
   return (
-    <section ref={ref} className={styles['card']}>
+    <section className={styles['card']}>
       {title !== '' && <h3 dir="auto">{title}</h3>}
-      <SlideBody markdown={markdown} isFigureDeferred={!wasInView} />
+      <SlideBody markdown={markdown} />
     </section>
   );
 };

@@ -1,5 +1,6 @@
 import type { Pictures } from '../../learn/chapter/LiveFigure.tsx';
 import { CoursePage } from '../../learn/course/CoursePage.tsx';
+import type { HandoutPictures } from '../../learn/handout/Stills.tsx';
 import { StageContext } from '../../learn/slides/stage-context.ts';
 import { lazyPage } from './lazy-page.tsx';
 
@@ -42,15 +43,22 @@ const TeachPage = lazyPage(
   async () => (await import('../../learn/course/TeachPage.tsx')).TeachPage,
 );
 
+const HandoutPage = lazyPage(
+  async () => (await import('../../learn/handout/HandoutPage.tsx')).HandoutPage,
+);
+
 const PRACTICE = /^#\/(course\/practice|labs|challenge|design|exercise\/?($|\?))/;
 
 /** Chooses the page for a list of practice, or an address under `#/course`, `#/chapter`, `#/lesson` or `#/exercise`. */
 export const CoursePages = ({
   hash,
   pictures,
+  seatedStage,
 }: {
   readonly hash: string;
   readonly pictures: Pictures;
+  /** The stage with its frame loop, and the servers in a given order. */
+  readonly seatedStage: HandoutPictures['stage'];
 }) => {
   if (hash.startsWith('#/chapter'))
     return <ChapterPage key={hash} hash={hash} pictures={pictures} />;
@@ -66,15 +74,12 @@ export const CoursePages = ({
   if (hash.startsWith('#/exercise/review')) return <ReviewPage />;
   if (hash.startsWith('#/exercise')) return <ExercisePage key={hash} hash={hash} />;
   return (
-    <StageContext
-      value={
-        <>
-          {pictures.stage}
-          {pictures.frameLoop}
-        </>
-      }
-    >
-      <CoursePage key={hash} hash={hash} />
+    <StageContext value={seatedStage()}>
+      {hash.startsWith('#/course/read/') ? (
+        <HandoutPage key={hash} hash={hash} pictures={{ ...pictures, stage: seatedStage }} />
+      ) : (
+        <CoursePage key={hash} hash={hash} />
+      )}
     </StageContext>
   );
 };

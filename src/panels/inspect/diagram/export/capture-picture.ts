@@ -1,7 +1,7 @@
-import { wholeHistoryOf } from '../../../../session/history/run-history.ts';
+import { type RunHistory, wholeHistoryOf } from '../../../../session/history/run-history.ts';
 import { listModifications } from '../../../../session/text/disabled-rules.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { annotationMarks } from '../annotations/marks.ts';
+import { type Annotations, annotationMarks } from '../annotations/marks.ts';
 import { collectFlags } from '../collect-flags.ts';
 import type { DiagramView } from '../diagram-view.ts';
 import { colourSampler, readPalette } from '../palette.ts';
@@ -21,42 +21,29 @@ const titleOf = ({ protocol, scenario }: Run): string => {
 /** The minimum image width, so that an export fits a slide whatever the window size. */
 const MIN_WIDTH = 888;
 
-/** Captures the visible part of the diagram. Rejects on abort. */
-export const capturePicture = async (
+/** Returns the picture of an area of a run's diagram, in the present theme's colours. */
+export const pictureOf = (
   run: Run,
-  view: DiagramView,
-  signal: AbortSignal,
-): Promise<Picture> => {
-  // The diagram has no time range until its first frame.
-  while (view.sheet === null) {
-    await new Promise(requestAnimationFrame);
-    signal.throwIfAborted();
-  }
-  const history = await wholeHistoryOf(run, signal);
+  history: RunHistory,
+  area: Pick<Picture, 'window' | 'width' | 'lanes'>,
+  annotations: Annotations | null,
+): Picture => {
   const root = document.documentElement;
   const { panel, track, soft, ink, bad, epochBytes, node } = readPalette(root);
   const bytesOf = colourSampler();
   const style = getComputedStyle(root);
   const colourOf = (property: string): string => style.getPropertyValue(property).trim();
   const { protocol, records, broken, knownUntilMicros } = run;
-  const area = {
-    window: view.window,
-    width: Math.max(MIN_WIDTH, view.width),
-    lanes: pictureLanes(view.lanes.ids),
-  };
   return {
     title: titleOf(run),
     ...area,
-    overlay:
-      view.annotations === null
-        ? ''
-        : marksToSvg(annotationMarks(view.annotations, area), colourOf),
+    overlay: annotations === null ? '' : marksToSvg(annotationMarks(annotations, area), colourOf),
     history,
     nowMicros: run.nowMicros,
     untilMicros: knownUntilMicros,
     flags: collectFlags(
       { protocol, scenario: run.scenario, records, broken, history },
-      view.window,
+      area.window,
     ),
     epochWord: protocol.epochWord,
     roleAfter: (event) => {
@@ -74,4 +61,24 @@ export const capturePicture = async (
       node: (look) => hex(bytesOf(node(look))),
     },
   };
+};
+
+/** Captures the visible part of the diagram. Rejects on abort. */
+export const capturePicture = async (
+  run: Run,
+  view: DiagramView,
+  signal: AbortSignal,
+): Promise<Picture> => {
+  // The diagram has no time range until its first frame.
+  while (view.sheet === null) {
+    await new Promise(requestAnimationFrame);
+    signal.throwIfAborted();
+  }
+  const history = await wholeHistoryOf(run, signal);
+  const area = {
+    window: view.window,
+    width: Math.max(MIN_WIDTH, view.width),
+    lanes: pictureLanes(view.lanes.ids),
+  };
+  return pictureOf(run, history, area, view.annotations);
 };

@@ -1,0 +1,32 @@
+import { useState } from 'react';
+import { compare } from '../../../compare/compare.ts';
+import { storyOf } from '../../../compare/runs/setup.ts';
+import type { Comparison, ComparisonSpec } from '../../../compare/table/comparison.ts';
+import { sceneOf } from '../../../compare/table/replication.ts';
+import { ComparisonTable } from '../../analyse/compare/ComparisonTable.tsx';
+import { createMeasuringJob } from '../../common/measuring-job.ts';
+import { useKeptJob } from '../../common/use-job.ts';
+import { Problem } from '../course/Frame.tsx';
+import styles from './Handout.module.css';
+
+/** The measured table on which a presented comparison ends, and its conclusion. */
+export const ComparisonStill = ({ spec }: { readonly spec: ComparisonSpec }) => {
+  const [job] = useState(() =>
+    createMeasuringJob<ComparisonSpec, Comparison>((order, services) => compare(order, services)),
+  );
+  const { error, progress, status } = useKeptJob(job, spec);
+  const story = storyOf(spec);
+  return (
+    <>
+      <p>{story?.sentence}</p>
+      <Problem text={error && `The runs ended early: ${error}`} />
+      {status === 'running' && <p data-loading>Measuring the protocols…</p>}
+      {status === 'done' && progress && (
+        <div className={styles['results']}>
+          <ComparisonTable comparison={progress} isPresenting />
+        </div>
+      )}
+      <p className={styles['caption']}>{(sceneOf(spec) ?? story)?.takeaway}</p>
+    </>
+  );
+};

@@ -1,0 +1,44 @@
+import type { LinkedProblem } from '../../../course/design/address.ts';
+import { describeDesign } from '../../../course/design/describe-design.ts';
+import { describeRequirement } from '../../../course/design/problem.ts';
+import { introduce } from '../../../session/design/goal-view.ts';
+import { listServers } from '../../../session/design/map-view.ts';
+import { Problem } from '../course/Frame.tsx';
+import { DesignMap } from '../design/DesignMap.tsx';
+import { useJudgement } from '../design/use-judgement.ts';
+import styles from './Handout.module.css';
+
+/** A design problem's task and requirements, and the map of the design with which its slide opens. */
+export const DesignStill = ({ attempt, problem }: LinkedProblem) => {
+  const { design, dropped } = attempt ?? { design: problem.start, dropped: [] };
+  const { built, error, report } = useJudgement({ problem, design, dropped, source: 'link' });
+  const { difficulty, task } = introduce(problem);
+  const shown = built?.design ?? design;
+  return (
+    <>
+      <p>
+        <b>{task}</b> {difficulty}
+      </p>
+      <ul className={styles['list']}>
+        {[...problem.requirements.entries()].map(([index, requirement]) => (
+          <li key={index}>
+            {describeRequirement(requirement)}
+            {dropped.includes(index) && ' (dropped)'}
+            {report?.verdicts[index]?.isMet === false && <b> (not met by this design)</b>}
+          </li>
+        ))}
+      </ul>
+      <Problem text={error} />
+      <div className={styles['map']} inert>
+        <DesignMap
+          design={shown}
+          servers={listServers(shown, built)}
+          users={problem.users}
+          healthy={report?.rows[0]?.cells}
+          onChange={() => {}}
+        />
+      </div>
+      <p className={styles['caption']}>{describeDesign(design)}.</p>
+    </>
+  );
+};

@@ -1,0 +1,60 @@
+import { useCallback } from 'react';
+import { wholeHistoryOf } from '../../../session/history/run-history.ts';
+import { CLOCK_KINDS } from '../../../session/page/layout.ts';
+import { useSession } from '../../../session/store.ts';
+import type { Micros } from '../../../sim/data/time.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import { useAsync } from '../../common/use-async.ts';
+import { useAnnotations } from '../../inspect/diagram/annotations/use-annotations.ts';
+import { pictureOf } from '../../inspect/diagram/export/capture-picture.ts';
+import { drawPicture } from '../../inspect/diagram/export/diagram-svg.ts';
+import { pictureLanes } from '../../inspect/diagram/export/picture.ts';
+import { windowAround } from '../../inspect/diagram/time-scale.ts';
+import { Problem } from '../course/Frame.tsx';
+import styles from './Handout.module.css';
+
+/** With its lanes' names and margins, the image is as wide as the page. */
+const PLOT_PIXELS = 612;
+
+/** An image holds its colours, so it takes those of paper whatever the theme. */
+const inLightTheme = <Value,>(draw: () => Value): Value => {
+  const { dataset } = document.documentElement;
+  const { theme } = dataset;
+  dataset['theme'] = 'light';
+  try {
+    return draw();
+  } finally {
+    if (theme === undefined) delete dataset['theme'];
+    else dataset['theme'] = theme;
+  }
+};
+
+interface DiagramStillProps {
+  readonly run: Run;
+  readonly times: readonly [fromMicros: Micros, toMicros: Micros];
+}
+
+/** The space-time diagram of a part of a run, as Export draws it. */
+export const DiagramStill = ({ run, times }: DiagramStillProps) => {
+  const clock = useSession(({ linkedDrawers }) =>
+    CLOCK_KINDS.find((kind) => linkedDrawers?.includes(kind)),
+  );
+  const { nodeIds } = run.world;
+  const annotations = useAnnotations(run, nodeIds, clock ?? null);
+  const { value: history, error } = useAsync(
+    useCallback((signal) => wholeHistoryOf(run, signal), [run]),
+  );
+  if (history === undefined) return <Problem text={error} />;
+  const area = { window: windowAround(times), width: PLOT_PIXELS, lanes: pictureLanes(nodeIds) };
+  const { height, svg, width } = inLightTheme(() =>
+    drawPicture({ ...pictureOf(run, history, area, annotations), title: 'Space-time diagram' }),
+  );
+  return (
+    <img
+      className={styles['diagram']}
+      src={`data:image/svg+xml,${encodeURIComponent(svg)}`}
+      alt="The space-time diagram of this run"
+      {...{ height, width }}
+    />
+  );
+};

@@ -1,0 +1,104 @@
+import { useCallback } from 'react';
+import { courseAddress, readCourseAddress } from '../../../course/address.ts';
+import { type Course, CourseError, isLecture, itemBlocksOf } from '../../../course/course.ts';
+import { textSlidesOf } from '../../../course/lecture/text-slides.ts';
+import { formatCount } from '../../../kit/presentation/words.ts';
+import type { Slide } from '../../../standalone/page.ts';
+import { mergeSlides } from '../../../standalone/slides.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { LoadListener } from '../../../ui/lazy-component.tsx';
+import { trackPending } from '../../../ui/pending.ts';
+import { useAsync } from '../../common/use-async.ts';
+import { isAtRest, usePrinting } from '../../common/use-printing.ts';
+import frame from '../course/Frame.module.css';
+import { Frame, Problem } from '../course/Frame.tsx';
+import { PresentButton } from '../course/PresentButton.tsx';
+import { SlideBody } from '../slides/SlideBody.tsx';
+import styles from './Handout.module.css';
+import { ItemSlide } from './ItemSlide.tsx';
+import { Sheet } from './Sheet.tsx';
+import type { HandoutPictures } from './Stills.tsx';
+
+const readLecture = (hash: string): Course => {
+  const course = readCourseAddress(hash);
+  if (isLecture(course)) return course;
+  throw new CourseError(
+    'Only a lecture has a handout. Open a course or an assignment by its own link, and print it there.',
+  );
+};
+
+/** An item is loaded by its own slide, so that one that fails leaves the others readable. */
+const listSlides = (course: Course): readonly Slide[] =>
+  mergeSlides(
+    itemBlocksOf(course).map(({ link, title }) => ({ address: link, title, topic: '' })),
+    textSlidesOf(course),
+  );
+
+const hasSettled = (): boolean =>
+  document.documentElement.dataset['pending'] === '0' && isAtRest(document.body);
+
+interface HandoutProps {
+  readonly course: Course;
+  readonly pictures: HandoutPictures;
+}
+
+const Handout = ({ course, pictures }: HandoutProps) => {
+  const [printing, startPrinting] = usePrinting(hasSettled);
+  const slides = listSlides(course);
+  // The title slide is the handout's own heading.
+  const firstIndex = course.description === '' ? 0 : 1;
+  return (
+    <article className={styles['handout']}>
+      <header>
+        <h1 dir="auto">{course.title}</h1>
+        {firstIndex > 0 && <p dir="auto">{course.description}</p>}
+        <p className={frame['note']}>
+          {formatCount(slides.length, 'slide')}. Each run is shown at its end, with its answers.
+        </p>
+        <div className={`${frame['row']} ${styles['tools']}`}>
+          <Button
+            large
+            look="accent"
+            aria-disabled={printing === 'drawing'}
+            onClick={startPrinting}
+          >
+            {printing === 'drawing' ? 'Drawing the pictures…' : 'Print or save as PDF'}
+          </Button>
+          {slides.length > 0 && <PresentButton address={courseAddress(course)} look="plain" />}
+        </div>
+      </header>
+      <LoadListener value={trackPending}>
+        {[...slides.entries()].slice(firstIndex).map(([index, slide]) => {
+          const { address, markdown, opensPart, paragraphs, title } = slide;
+          return paragraphs ? (
+            <Sheet key={index} number={index + 1} title={title} opensPart={opensPart}>
+              {[...paragraphs.entries()].map(([position, text]) => (
+                <p key={position} dir="auto">
+                  {text}
+                </p>
+              ))}
+              {markdown !== undefined && <SlideBody markdown={markdown} />}
+            </Sheet>
+          ) : (
+            <ItemSlide key={index} number={index + 1} link={address} {...{ pictures, title }} />
+          );
+        })}
+      </LoadListener>
+    </article>
+  );
+};
+
+/** A lecture on one page, to read or to print. */
+export const HandoutPage = ({
+  hash,
+  pictures,
+}: Pick<HandoutProps, 'pictures'> & { readonly hash: string }) => {
+  const { value: course, error } = useAsync(useCallback(async () => readLecture(hash), [hash]));
+  return (
+    <Frame title={course?.title ?? 'Handout'} help="teaching/handouts-and-slides">
+      {error !== undefined && <h1>This link cannot be opened</h1>}
+      <Problem text={error} />
+      {course && <Handout course={course} pictures={pictures} />}
+    </Frame>
+  );
+};

@@ -1,0 +1,96 @@
+import { useCallback } from 'react';
+import type { Item } from '../../../course/items/item.ts';
+import { loadItem } from '../../../course/load-course.ts';
+import { type LastPicture, loadLastPicture } from '../../../session/lecture/last-picture.ts';
+import { shareUrl, usePublicSite } from '../../../session/routing/public-site.ts';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
+import { useAsync } from '../../common/use-async.ts';
+import frame from '../course/Frame.module.css';
+import { Problem } from '../course/Frame.tsx';
+import { ExerciseStill } from './ExerciseStill.tsx';
+import styles from './Handout.module.css';
+import { Sheet } from './Sheet.tsx';
+import { ClustersStill, type HandoutPictures, RunStill } from './Stills.tsx';
+
+const ComparisonStill = lazyComponent(
+  async () => (await import('./ComparisonStill.tsx')).ComparisonStill,
+);
+const DesignStill = lazyComponent(async () => (await import('./DesignStill.tsx')).DesignStill);
+
+const INVITATIONS: Readonly<Record<Item['kind'], string>> = {
+  story: 'Open this in the simulator',
+  chapter: 'Read this chapter',
+  lesson: 'Read this section of a chapter',
+  exercise: 'Solve this exercise and check your answer',
+  check: 'Take this quiz',
+  challenge: 'Try this challenge',
+  design: 'Solve this design problem on the map',
+  lab: 'Write the code for this lab',
+  comparison: 'Step through this comparison',
+  sweep: 'Run this sweep to see its chart',
+};
+
+/** Nobody would type a longer address from paper. A PDF still has the link. */
+const MAX_PRINTED_CHARACTERS = 120;
+
+const ItemAddress = ({ address, kind, topic }: Item) => {
+  const url = shareUrl(address, usePublicSite().site);
+  return (
+    <p className={frame['note']}>
+      {topic !== '' && `${topic} · `}
+      <a href={url}>{INVITATIONS[kind]}</a>
+      {url.length <= MAX_PRINTED_CHARACTERS && <span className={styles['url']}>: {url}</span>}
+    </p>
+  );
+};
+
+const Picture = ({
+  last,
+  pictures,
+}: {
+  readonly last: LastPicture;
+  readonly pictures: HandoutPictures;
+}) => {
+  switch (last.kind) {
+    case 'run':
+      return <RunStill {...last} pictures={pictures} />;
+    case 'clusters':
+      return <ClustersStill {...last} pictures={pictures} />;
+    case 'comparison':
+      return <ComparisonStill spec={last.spec} />;
+    case 'design':
+      return <DesignStill {...last.linked} />;
+    case 'exercise':
+      return <ExerciseStill questions={last.questions} />;
+  }
+};
+
+interface ItemSlideProps {
+  readonly number: number;
+  readonly link: string;
+  readonly title: string;
+  readonly pictures: HandoutPictures;
+}
+
+/** An item of a handout: its last picture and caption, and its link. */
+export const ItemSlide = ({ link, number, pictures, title }: ItemSlideProps) => {
+  const { value: item, error } = useAsync(
+    useCallback(() => loadItem({ link, title }), [link, title]),
+  );
+  const last = useAsync(
+    useCallback(async (signal) => item && loadLastPicture(item, signal), [item]),
+  );
+  const problem = error ?? last.error;
+  return (
+    <Sheet number={number} title={item?.title ?? title}>
+      <Problem text={problem && `This slide cannot be shown. ${problem}`} />
+      {last.value === undefined && problem === undefined && (
+        <p className={`${frame['note']} ${styles['waiting']}`} data-loading>
+          Drawing the picture…
+        </p>
+      )}
+      {last.value && <Picture last={last.value} pictures={pictures} />}
+      {item && <ItemAddress {...item} />}
+    </Sheet>
+  );
+};

@@ -1,0 +1,16 @@
+/** A taller picture would not fit on one page with its title. */
+const MAX_PIXELS = 860;
+
+/** Makes a picture's box taller while its content scrolls, which paper cannot. Returns a function that stops this. */
+export const growToFit = (box: HTMLElement | null): (() => void) | undefined => {
+  if (box === null) return undefined;
+  const grow = (): void => {
+    const frame = box.querySelector('svg[role]')?.parentElement;
+    const hiddenPixels = frame ? frame.scrollHeight - frame.clientHeight : 0;
+    if (hiddenPixels > 1)
+      box.style.height = `${Math.min(MAX_PIXELS, box.offsetHeight + hiddenPixels)}px`;
+  };
+  const observer = new MutationObserver(grow);
+  observer.observe(box, { childList: true, subtree: true });
+  return () => observer.disconnect();
+};

@@ -1,0 +1,55 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { itemBlocksOf } from '../../course/course.ts';
+import { listBuiltInLectures } from '../../course/lecture/library.ts';
+import { loadItem } from '../../course/load-course.ts';
+import { slugOf } from '../../text/slug.ts';
+import { session } from '../store.ts';
+import { loadLastPicture } from './last-picture.ts';
+
+const lastPictureOf = async (link: string) =>
+  loadLastPicture(await loadItem({ link, title: '' }), new AbortController().signal);
+
+it.each(listBuiltInLectures())(
+  'ends each run of $title on a caption with which the remote leaves it',
+  { timeout: 300_000 },
+  async (lecture) => {
+    const path = `../../course/lecture/transcripts/${slugOf(lecture.title)}.txt`;
+    const screens = readFileSync(new URL(path, import.meta.url), 'utf8').split('\n');
+    const captions = [];
+    for (const { link } of itemBlocksOf(lecture))
+      captions.push((await lastPictureOf(link))?.caption);
+    expect(captions.filter(Boolean).length).toBeGreaterThan(0);
+    // The next screen is a text slide, or has the title of another run.
+    const titleOf = (screen = '') => screen.split(' | ')[0];
+    const lastScreens = screens.filter(
+      (screen, index) => titleOf(screen) !== titleOf(screens[index + 1]),
+    );
+    for (const caption of captions.filter(Boolean))
+      expect
+        .soft(
+          lastScreens.some((screen) => screen.includes(caption)),
+          caption,
+        )
+        .toBe(true);
+  },
+);
+
+it('stops at an item’s end with its view, and leaves the page’s own session alone', async () => {
+  const { view } = await lastPictureOf('#/raft/split-vote?t=0.1&tab=states&end=0.293');
+  expect(view.store.getState()).toMatchObject({ mode: 'paused', sideView: 'states' });
+  expect(view.playback.theRun().nowMicros).toBe(293_000);
+  expect(session.store.getState().run).toBeNull();
+});
+
+it('takes a prepared pair’s repair, unless its item ends earlier', async () => {
+  const whole = await lastPictureOf('#/pair/who-answers');
+  const excerpt = await lastPictureOf('#/pair/who-answers?end=2');
+  expect(whole.rows.at(-1).action.kind).toBe('heal');
+  expect(excerpt.rows.map(({ action }) => action.kind)).not.toContain('heal');
+  expect(excerpt.caption).not.toBe(whole.caption);
+});
+
+it('has no picture of a chapter', async () => {
+  expect(await lastPictureOf('#/chapter/raft')).toBeNull();
+});

@@ -1,0 +1,46 @@
+import { readLastSlide } from '../../compare/table/address.ts';
+import type { ComparisonSpec } from '../../compare/table/comparison.ts';
+import { CourseError } from '../../course/course.ts';
+import { type LinkedProblem, readDesignAddress } from '../../course/design/address.ts';
+import type { Item, PrintedQuestion } from '../../course/items/item.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { hasPartner, isComparisonLink } from '../../scenario/links/view.ts';
+import { findPreparedPair } from '../../scenario/prepared-pairs.ts';
+import { type LastClusters, loadLastBranches, loadLastPair } from './last-clusters.ts';
+import { type LastRun, loadLastRun } from './last-run.ts';
+
+/** The content of a lecture's item when the class leaves it. */
+export type LastPicture =
+  | LastRun
+  | LastClusters
+  | { readonly kind: 'comparison'; readonly spec: ComparisonSpec }
+  | { readonly kind: 'design'; readonly linked: LinkedProblem }
+  | { readonly kind: 'exercise'; readonly questions: readonly PrintedQuestion[] };
+
+const orThrow = <Value>(read: Value | string): Value => {
+  if (typeof read === 'string') throw new CourseError(read);
+  return read;
+};
+
+/** Plays an item to its end, apart from the page's own run. Returns null for one that has no picture, such as a chapter. */
+export const loadLastPicture = async (
+  { address, kind, print }: Item,
+  signal: AbortSignal,
+): Promise<LastPicture | null> => {
+  switch (kind) {
+    case 'story':
+      if (hasPartner(address) || findPreparedPair(address)) return loadLastPair(address, signal);
+      return (isComparisonLink(address) ? loadLastBranches : loadLastRun)(address, signal);
+    case 'comparison': {
+      const { normaliseComparison } = await import('../../compare/runs/opening.ts');
+      const { order } = orThrow(readLastSlide(address));
+      return { kind, spec: await normaliseComparison(order, loadProtocol) };
+    }
+    case 'design':
+      return { kind, linked: orThrow(readDesignAddress(address)) };
+    case 'exercise':
+      return { kind, questions: (await print?.()) ?? [] };
+    default:
+      return null;
+  }
+};

@@ -1,0 +1,131 @@
+import { CourseError } from '../../course/course.ts';
+import {
+  captionOf,
+  currentOutcome,
+  episodeAt,
+  followsPhases,
+  loadGuide,
+} from '../../narration/index.ts';
+import { hasFreeActions, isFreePlay } from '../../protocols/free-play.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { decodeLink } from '../../scenario/links/link.ts';
+import { resolveLink } from '../../scenario/links/resolve-link.ts';
+import { isPresetLink, readView, type View } from '../../scenario/links/view.ts';
+import { runOptions } from '../../scenario/run-options.ts';
+import { parseSubject, type Subject } from '../../scenario/stories/subject.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import type { Span } from '../course/context.ts';
+import { loadPreset } from '../free-play/preset.ts';
+import { seekWithinBudget } from '../playback/seek.ts';
+import { RELEASED_QUESTION } from '../routing/shown-view.ts';
+import { createSession, type Session } from '../store.ts';
+import { accountStopsOf, cacheCommentary, closingOf } from '../story/added-stops.ts';
+import { afterwardsInRun, captionInRun } from '../story/changed-story.ts';
+import { computeCommentary } from '../story/commentary.ts';
+import { isStory, storyPositionOf } from '../story/story-state.ts';
+import { addressViewer } from '../text/address-viewer.ts';
+import { latestMoment } from '../text/announcements.ts';
+import { withWaitCaption } from '../view/wait-caption.ts';
+import { isWaitTab } from '../view/wait-tab.ts';
+import { type Entry, lastEntryOf } from './enter-item.ts';
+
+/** A paused session, and the sentence that goes with it. */
+export interface Still {
+  readonly view: Session;
+  readonly caption: string;
+  readonly subject: Subject | undefined;
+}
+
+/** A run at the end of its item. */
+export interface LastRun extends Still {
+  readonly kind: 'run';
+  /** The question of its experiment. */
+  readonly question: string | null;
+  /** The times of its space-time diagram, if that is open. */
+  readonly diagram: Span['diagram'];
+}
+
+const SLICE_MILLIS = 32;
+
+/** Opens a session that is paused at a moment. The page stays responsive meanwhile. */
+export const openStill = async (
+  protocol: Protocol,
+  { scenario, ...moment }: Entry,
+  view: View,
+  signal: AbortSignal,
+): Promise<Session> => {
+  const run = Run.start(protocol, scenario, runOptions);
+  do {
+    await new Promise((resolve) => setTimeout(resolve));
+    signal.throwIfAborted();
+  } while (!seekWithinBudget(run, moment, () => performance.now(), SLICE_MILLIS));
+  const still = createSession();
+  const { atMicros, eventCount } = moment;
+  still.open(protocol, scenario, atMicros, { run, eventCount, view, remember: false });
+  return still;
+};
+
+/** Returns the run in a link to one cluster. Throws a `CourseError`. */
+export const resolveRun = async (address: string) => {
+  const resolved = await resolveLink(decodeLink(address), loadProtocol);
+  if (resolved.kind === 'scenario') return resolved;
+  throw new CourseError(
+    resolved.kind === 'problem' ? resolved.problem.sentence : 'This link names no run.',
+  );
+};
+
+const loadStart = async (address: string): Promise<[Protocol, Entry, View]> => {
+  const view = readView(address);
+  if (!isPresetLink(address)) {
+    const { position, protocol, scenario } = await resolveRun(address);
+    return [protocol, { ...position, scenario }, view];
+  }
+  const preset = await loadPreset(address, loadProtocol);
+  if (typeof preset === 'string') throw new CourseError(preset);
+  const { atMicros, protocol, scenario } = preset;
+  const question = view.question ?? RELEASED_QUESTION;
+  return [protocol, { atMicros, eventCount: null, scenario }, { ...view, question }];
+};
+
+/** A lecture tells only a story's written stops, unless others explain a missing rule or a change. */
+const storyCaptionOf = (run: Run): Omit<Still, 'view'> => {
+  const { isOver, stops = [] } = storyPositionOf(run) ?? {};
+  const stop = (accountStopsOf(run, stops) ?? stops).findLast(
+    ({ atMicros }) => atMicros <= run.nowMicros,
+  );
+  const { subject, text = '' } =
+    (stop && stops.includes(stop) ? captionInRun(run, stop) : stop) ?? {};
+  if (!isOver) return { caption: text, subject };
+  const caption = [closingOf(run) ?? text, afterwardsInRun(run)].filter(Boolean).join(' ');
+  return { caption, subject: parseSubject(caption) };
+};
+
+const playCaptionOf = (view: Session): Omit<Still, 'view'> => {
+  const run = view.playback.theRun();
+  if (isFreePlay(run.scenario) && !hasFreeActions(run.scenario))
+    return { caption: '', subject: undefined };
+  const stop = currentOutcome(run);
+  const text = stop ? captionOf(stop, run) : (latestMoment(run, 0) ?? '');
+  const state = view.store.getState();
+  const caption = addressViewer(text, stop, state, true);
+  return {
+    caption: isWaitTab(state.sideView) ? withWaitCaption(caption, state) : caption,
+    subject: stop?.subject,
+  };
+};
+
+/** Plays an item's run to where the class leaves it, and opens it with the item's view. */
+export const loadLastRun = async (address: string, signal: AbortSignal): Promise<LastRun> => {
+  const [protocol, start, linked] = await loadStart(address);
+  const hasCaptions = isStory(start.scenario);
+  if (!hasCaptions) await loadGuide(protocol);
+  const { diagram, entry } = lastEntryOf(protocol, start, address);
+  if (hasCaptions)
+    await cacheCommentary(entry.scenario, () => computeCommentary(protocol, entry.scenario));
+  const view = await openStill(protocol, entry, linked, signal);
+  const run = view.playback.theRun();
+  const question = (followsPhases(run) && episodeAt(run)?.question) || null;
+  const told = hasCaptions ? storyCaptionOf(run) : playCaptionOf(view);
+  return { kind: 'run', view, question, diagram, ...told };
+};

@@ -1,0 +1,36 @@
+import { isSwitchedOff } from '../../kit/algorithm/format.ts';
+import { type Block, findLine, type Listing } from '../../kit/algorithm/listing.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { hasBlank } from '../algorithm/changed-listing.ts';
+import { listingFor } from '../algorithm/find-line.ts';
+import { startsOpen } from '../algorithm/folding.ts';
+import { shownStep } from '../algorithm/shown-step.ts';
+import type { SessionState } from '../state.ts';
+
+/**
+ * Lists the blocks of pseudocode that a slide is about: those that its author has opened, scrolled to or changed,
+ * and those of the run's step unless the listing is held at a line.
+ */
+export const listReadBlocks = (
+  listing: Listing,
+  run: Run,
+  { folds, topLine }: Pick<SessionState, 'folds' | 'topLine'>,
+): Listing => {
+  const { changes = {}, rulesOff = [] } = run.scenario;
+  const variant = listingFor(listing, run.protocol, run.scenario);
+  const top = topLine === null ? undefined : findLine(variant, topLine);
+  const step = shownStep(run, variant, null);
+  const isFollowed = (block: Block): boolean =>
+    top === undefined &&
+    (step ? step.blocks.includes(block) : startsOpen(variant, block, null, []));
+  return variant.filter(
+    (block) =>
+      folds['all'] ||
+      folds[block.heading.id] ||
+      isFollowed(block) ||
+      [block.heading, ...block.lines].some(
+        (line) =>
+          line === top || hasBlank(line, Object.keys(changes)) || isSwitchedOff(line, rulesOff),
+      ),
+  );
+};
