@@ -155,3 +155,52 @@ it('widens a step whose title would take a third line from the lifelines', () =>
   const texts = textsOf({ title: 'Phases', diagrams: [sequenceOf(steps)] }, 210);
   expect(texts.filter((text) => /reply|must|match/.test(text))).toHaveLength(2);
 });
+
+const logsOf = (text: string, term: number) => ({
+  notes: ['nextIndex for n4 is 3.'],
+  diagrams: [
+    {
+      kind: 'grid',
+      axis: 'index',
+      log: '',
+      columns: ['1', '2', '3'].map((label) => ({ label })),
+      rows: ['n1', 'n2', 'n3', 'n4', 'n5'].map((label) => ({
+        label,
+        cells: [{ text, details: [`term ${term}`] }],
+      })),
+      legend: { outlined: 'not committed' },
+    },
+  ],
+});
+
+const firstCellOf = (figure: Figure, height: number): readonly string[] =>
+  fitFigure(figure, { width: 437, height })
+    .layout.sections[0].shapes.find(({ kind }) => kind === 'box')
+    .lines.map(({ text }) => text);
+
+it('gives up a log’s notes, then its legend, and then its second line, but never its terms', () => {
+  const figure = logsOf('x=a', 2);
+  expect(textsOf(figure, 260)).toEqual(expect.arrayContaining(['not committed', ...figure.notes]));
+  expect(textsOf(figure, 230)).toContain('not committed');
+  expect(textsOf(figure, 230)).not.toContain(figure.notes[0]);
+  expect(textsOf(figure, 200)).not.toContain('not committed');
+  expect(firstCellOf(figure, 200)).toEqual(['x=a', 'term 2']);
+  expect(firstCellOf(figure, 150)).toEqual(['x=a t2']);
+  for (let height = 60; height < 400; height += 7)
+    expect(firstCellOf(logsOf('x=a value that is far too long', 123), height).at(-1)).toMatch(
+      /123$/,
+    );
+});
+
+it('wraps a legend that is wider than its figure', () => {
+  const [grid] = logsOf('a', 1).diagrams;
+  const legend = { outlined: 'on the preference list, but has no copy' };
+  const { layout } = fitFigure(
+    { diagrams: [{ ...grid, legend }] },
+    { width: 410, height: 500 },
+    true,
+  );
+  const lines = layout.sections[1].shapes.flatMap(({ text }) => text ?? []);
+  expect(lines).toHaveLength(2);
+  expect(lines.join(' ')).toBe(legend.outlined);
+});

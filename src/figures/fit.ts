@@ -1,6 +1,7 @@
 import { clamp } from '../sim/data/arithmetic.ts';
 import type { Figure } from '../sim/protocol/figure.ts';
 import { type FigureLayout, layoutFigure } from './layout.ts';
+import { termsWidth } from './log-cell.ts';
 import { mergeEqualRows } from './merge-rows.ts';
 import { roomySequenceHeight } from './sequence.ts';
 import type { Size } from './shapes.ts';
@@ -70,9 +71,22 @@ export const shortenedText = ({ sections }: FigureLayout): readonly string[] =>
 
 const hasShortenedValue = (layout: FigureLayout): boolean => shortenedText(layout).length > 0;
 
+/** A log's terms come first, so its notes and then its legend give way to them. */
+const layoutForTerms = (figure: Figure, space: Size): FigureLayout => {
+  const whole = layoutFigure(figure, space);
+  const [main, ...others] = figure.diagrams;
+  const fits = ({ height }: FigureLayout): boolean => height <= space.height + 0.5;
+  const isRoomy = (layout: FigureLayout): boolean => fits(layout) && !layout.sections[0]?.isCramped;
+  if (main?.kind !== 'grid' || termsWidth(main) === 0 || isRoomy(whole)) return whole;
+  const { legend: _, ...grid } = main;
+  const bare = layoutFigure({ ...figure, diagrams: [grid, ...others], notes: [] }, space);
+  const layouts = [whole, layoutFigure({ ...figure, notes: [] }, space), bare];
+  return layouts.find(isRoomy) ?? layouts.find(fits) ?? bare;
+};
+
 const layoutAt = (figure: Figure, { width, height }: Size, scale: number): FittedFigure => ({
   scale,
-  layout: layoutFigure(figure, { width: width / scale, height: height / scale }),
+  layout: layoutForTerms(figure, { width: width / scale, height: height / scale }),
 });
 
 const fitsIn = ({ layout, scale }: FittedFigure, space: Size): boolean =>
@@ -84,7 +98,7 @@ export const fitsInHall = (figure: Figure, space: Size, maxShortened = Infinity)
   return fitsIn(fitted, space) && shortenedText(fitted.layout).length <= maxShortened;
 };
 
-/** Returns the number of lines in a figure's cells with type of 20 px. Low cells drop their details, such as an entry's term. */
+/** Returns the number of lines in a figure's cells with type of 20 px. Outside a log, low cells drop their details. */
 export const countCellLinesInHall = (figure: Figure, space: Size): number =>
   layoutAt(figure, space, PRESENTED_SCALE)
     .layout.sections.flatMap(({ shapes }) => shapes)

@@ -1,8 +1,10 @@
 import { clamp } from '../sim/data/arithmetic.ts';
-import type { GridDiagram } from '../sim/protocol/figure.ts';
+import type { FigureBox, GridDiagram } from '../sim/protocol/figure.ts';
 import { cssColour } from '../ui/epoch.ts';
 import { type ColumnNeed, cellGap, columnNeed, columnWidths, totalOf } from './column-widths.ts';
+import { TWO_LINE_ROW_HEIGHT, termOf, termsWidth, withInlineTerm } from './log-cell.ts';
 import {
+  abbreviate,
   band,
   box,
   boxWidth,
@@ -66,14 +68,18 @@ const axisColumns = (grid: GridDiagram, available: number): Columns => {
   const left = Math.max(headingsWidth(rows, available), axisWidth(grid));
   const room = available - left - 2;
   // A log that fits from its first index is shown whole, even if that shortens its values.
-  const narrowest = canAbbreviate(grid) ? ABBREVIATED_CELL_WIDTH : MIN_CELL_WIDTH;
+  const least = termsWidth(grid);
+  const narrowest = Math.max(least, canAbbreviate(grid) ? ABBREVIATED_CELL_WIDTH : MIN_CELL_WIDTH);
   const fitsWhole = grid.columns[0]?.label === '1' && grid.columns.length * narrowest <= room;
   const minWidth = fitsWhole
     ? narrowest
-    : clamp(
-        Math.max(0, ...boxes.map(({ text }) => boxWidth({ text }))) - 10,
-        MIN_CELL_WIDTH + 10,
-        58,
+    : Math.max(
+        least,
+        clamp(
+          Math.max(0, ...boxes.map(({ text }) => boxWidth({ text }))) - 10,
+          MIN_CELL_WIDTH + 10,
+          58,
+        ),
       );
   const most = Math.min(grid.columns.length, clamp(Math.floor(room / minWidth), 1, MAX_COLUMNS));
   const lastUsed = Math.max(
@@ -188,13 +194,26 @@ export const layoutGrid = (grid: GridDiagram, space: Size): Layout => {
   const needsDetails = rows.some(
     (row) => row.detail && rows.some((other) => other !== row && other.label === row.label),
   );
-  const minHeight = needsDetails ? DETAILED_HEADING_HEIGHT : 22;
+  const contentOf = (cell: FigureBox, width: number): FigureBox =>
+    abbreviates && width < MIN_WHOLE_CELL_WIDTH && (cell.shortText || !termOf(grid, cell))
+      ? { text: cell.shortText ?? cell.text }
+      : cell;
+  const inlineTerms = rows.flatMap(({ cells }) =>
+    columns.flatMap(({ width }, index) => {
+      const cell = cells[first + index];
+      const term = cell && termOf(grid, contentOf(cell, width));
+      return term ? [withInlineTerm(cell, term, width)] : [];
+    }),
+  );
+  const usualMinHeight = needsDetails ? DETAILED_HEADING_HEIGHT : 22;
+  const minHeight = inlineTerms.includes(null) ? TWO_LINE_ROW_HEIGHT : usualMinHeight;
   const foot = columns.some(({ column }) => column.callout) ? CALLOUT_HEIGHT : 0;
   const height = clamp(
     (space.height - top - foot) / Math.max(1, rows.length),
     minHeight,
     MAX_ROW_HEIGHT,
   );
+  const isCramped = inlineTerms.length > 0 && height < TWO_LINE_ROW_HEIGHT;
   const bottom = top + rows.length * height;
   const right = left + totalOf(widths);
   const cellHeight = height - clamp((height - 30) / 2, 4, 14);
@@ -211,19 +230,31 @@ export const layoutGrid = (grid: GridDiagram, space: Size): Layout => {
       if (cell == null) return [];
       const bounds = { x, y, width: width - gap, height: cellHeight };
       const shape = box(cell, bounds);
-      const { lines } =
-        abbreviates && width < MIN_WHOLE_CELL_WIDTH
-          ? box({ text: cell.shortText ?? cell.text }, bounds)
-          : shape;
+      const shown = contentOf(cell, width);
+      const term = termOf(grid, shown);
+      const inline = isCramped && term ? withInlineTerm(cell, term, width) : null;
+      // That text has been fitted to the column, whatever its gap.
+      const { lines } = inline
+        ? box(inline, { ...bounds, width: width - 3 })
+        : shown === cell
+          ? shape
+          : box(shown, bounds);
       const nodes = cell.nodes ?? [row.node, column.node].filter((id) => id !== undefined);
       const entry = Number(column.label);
       // An overwritten entry gets a new ID, so that the old one visibly leaves.
       const content = cell.fraction === undefined ? `${cell.text} ${shape.colour}` : '';
       const start = x - bounds.width / 2;
       const textX = start + SLIVER_WIDTH + 3;
-      const isSliver = cell.isNoOp && textX + textWidth(cell.text, FONT.small) <= x + width / 2;
+      const fitsBeside = (text: string): boolean =>
+        textX + textWidth(text, FONT.small) <= x + width / 2;
+      const beside = inline
+        ? [inline.text]
+        : [shown.text, ...(term ? [fitsBeside(term) ? term : abbreviate(term)] : [])];
+      const isSliver = cell.isNoOp && fitsBeside(cell.text) && beside.every(fitsBeside);
       return [
-        ...(isSliver ? [label(cell.text, textX, y, { anchor: 'start' })] : []),
+        ...(isSliver ? beside : []).map((text, line, { length }) =>
+          label(text, textX, y + (line - (length - 1) / 2) * LINE_HEIGHT, { anchor: 'start' }),
+        ),
         {
           ...shape,
           lines,
@@ -249,6 +280,7 @@ export const layoutGrid = (grid: GridDiagram, space: Size): Layout => {
     rows.length < grid.rows.length || (axis === undefined && count < grid.columns.length);
   const notice = `Showing ${rows.length} of ${grid.rows.length} rows and ${count} of ${grid.columns.length} columns`;
   return {
+    ...(isCramped && { isCramped }),
     width: right,
     height: bottom + foot + (isCut ? 20 : 0),
     shapes: [

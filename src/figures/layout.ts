@@ -6,12 +6,23 @@ import { layoutGrid, preferredGridHeight } from './grid.ts';
 import { layoutRing } from './ring.ts';
 import { layoutSequence } from './sequence.ts';
 import { layoutSeries } from './series.ts';
-import { box, INK, type Layout, label, path, type Shape, type Size } from './shapes.ts';
+import {
+  box,
+  INK,
+  type Layout,
+  LINE_HEIGHT,
+  label,
+  path,
+  type Shape,
+  type Size,
+} from './shapes.ts';
 import { FONT, textWidth, wrapText } from './text.ts';
 import { layoutTimeline } from './timeline.ts';
 
 const GAP = 10;
 const ROW_HEIGHT = 19;
+/** Widths are estimates, and a legend that ended at the edge could lose its last letters. */
+const LEGEND_SLACK = 1.05;
 const LEGEND_ORDER = ['dashed', 'outlined', 'tinted', 'filled', 'marked'] as const;
 
 /** A figure after layout: its sections from top to bottom. */
@@ -65,14 +76,16 @@ const layoutLegend = (diagram: Diagram, width: number): Layout => {
     const meaning = diagram.legend?.[style];
     if (meaning === undefined || !used.has(style)) continue;
     const length = 24 + textWidth(meaning, FONT.small);
-    if (shapes.length > 0 && x + length > width) [x, y] = [4, y + ROW_HEIGHT];
+    if (shapes.length > 0 && x + length * LEGEND_SLACK > width) [x, y] = [4, y + ROW_HEIGHT];
+    const lines = wrapText(meaning, FONT.small, (width - 28) / LEGEND_SLACK);
     shapes.push(
       box(
         { text: '', ...(style === 'marked' ? { isMarked: true } : { style }) },
         { x: x + 8, y, width: 16, height: 11 },
       ),
-      label(meaning, x + 23, y, { anchor: 'start' }),
+      ...lines.map((line, row) => label(line, x + 23, y + row * LINE_HEIGHT, { anchor: 'start' })),
     );
+    y += (lines.length - 1) * LINE_HEIGHT;
     x += length + 12;
   }
   return { width, height: diagram.legend === undefined ? 0 : y + ROW_HEIGHT / 2, shapes };

@@ -72,6 +72,8 @@ export type Shape = TextShape | PathShape | BoxShape;
 /** A diagram after layout. It is larger than the space offered if it would not be legible otherwise. */
 export interface Layout extends Size {
   readonly shapes: readonly Shape[];
+  /** Set for a log whose rows are too low for a term on a line of its own. */
+  readonly isCramped?: true;
 }
 
 export const INK = 'var(--ink)';
@@ -131,6 +133,9 @@ export const boxWidth = ({ text, details = [] }: FigureBox): number =>
   12 +
   Math.max(textWidth(text, FONT.normal), ...details.map((each) => textWidth(each, FONT.small)));
 
+/** Shortens `term 3` to `t3`, because the number matters most. */
+export const abbreviate = (detail: string): string => detail.replace(/^(\w)\w+ (\d+)$/, '$1$2');
+
 /** Returns a box with as much of its text as fits, on more lines if necessary. Its tooltip has the full text. */
 export const box = (content: FigureBox, bounds: Point & Size): BoxShape => {
   const {
@@ -150,15 +155,14 @@ export const box = (content: FigureBox, bounds: Point & Size): BoxShape => {
     FONT.normal,
   ];
   const size = sizes.find((each) => textWidth(text, each) <= room - 4) ?? FONT.small;
-  // In a narrow cell `term 3` becomes `t3`, because the number matters most.
-  const abbreviate = (detail: string): string =>
-    textWidth(detail, FONT.small) > room ? detail.replace(/^(\w)\w+ (\d+)$/, '$1$2') : detail;
   const linesOf = (main: readonly string[], rest: readonly string[]): BoxShape['lines'] => [
     ...main.map((line) => ({ text: line, size })),
     ...rest.map((line) => ({ text: line, size: FONT.small, isDetail: true as const })),
   ];
   const maxLines = Math.max(1, Math.floor(bounds.height / LINE_HEIGHT));
-  const brief = details.map(abbreviate);
+  const brief = details.map((each) =>
+    textWidth(each, FONT.small) > room ? abbreviate(each) : each,
+  );
   const wrapped = linesOf(
     wrapText(text, size, room),
     brief.flatMap((each) => wrapText(each, FONT.small, room)),

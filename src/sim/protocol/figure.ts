@@ -62,7 +62,7 @@ export interface GridDiagram {
   readonly kind: 'grid';
   /** What the columns count: `index`, `slot`. A narrow grid with an axis omits its first columns. */
   readonly axis?: string;
-  /** Set if the columns are the indices of a log in `replicas.data`, to its name or `''`. The page then marks conflicts. */
+  /** Set if the columns are the indices of a log in `replicas.data`, to its name or `''`. The page then marks conflicts, and always shows a cell's first detail. */
   readonly log?: string;
   readonly columns: readonly FigureHeading[];
   readonly rows: readonly (FigureHeading & { readonly cells: readonly (FigureBox | null)[] })[];
