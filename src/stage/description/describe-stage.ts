@@ -151,7 +151,8 @@ const describeWaiting = (
   );
   const quorums = undrawn.flatMap(({ id, quorums: meters }) =>
     meters
-      .filter(({ have, needed }) => have.length < needed)
+      // With a note, the number of replies is not what is needed.
+      .filter(({ have, needed, note }) => have.length < needed && note === undefined)
       .map(
         ({ have, label, needed, quorum }) =>
           `${id} has ${have.length} of the ${needed} needed for ${label}${quorum ? ` (${quorum})` : ''}.`,

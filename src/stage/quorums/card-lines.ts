@@ -24,9 +24,12 @@ const wrap = (text: string, width: number): readonly CardLine[] =>
 /** Returns a card's lines. A brief card keeps only what is counted, and the count. */
 export const cardLines = (meters: readonly QuorumMeter[], isBrief: boolean): readonly CardLine[] =>
   meters.flatMap((meter) => {
-    const { have, label, needed, note, noun = label, quorum = noun } = meter;
+    const { have, label, needed, note, noun = label, quorum = noun, total } = meter;
     if (isBrief)
-      return [...wrap(quorum, BRIEF_WIDTH), { slots: [], text: `${have.length} of ${needed}` }];
+      return [
+        ...wrap(quorum, BRIEF_WIDTH),
+        { slots: [], text: `${have.length} of ${note ? total : needed}` },
+      ];
     const slots = slotsOf(meter);
     return [
       { slots: [], text: meterTitle(meter) },

@@ -41,7 +41,7 @@ const measure = ({ pips, text, title }: Wording): number =>
   pipsWidth(pips) + textWidth(title) + textWidth(`: ${text}`, PLAIN_SIZE);
 
 const pipsOf = ({ counts: [count, ...others] }: QuorumPicture): readonly boolean[] =>
-  count === undefined || others.length > 0 || count.needed > MAX_PIPS
+  count === undefined || others.length > 0 || count.needed > MAX_PIPS || count.note
     ? []
     : Array.from({ length: count.needed }, (_, index) => index < count.have.length);
 

@@ -20,17 +20,19 @@ export const isComplete = ({ status }: Quorum): boolean =>
 /** Returns a line for each count, and any remark. `when` replaces the noun: `3 of 5, in term 1`. */
 export const countLines = (quorum: Quorum, when?: string): readonly string[] => {
   const { counts, node, noun, status } = quorum;
-  const fraction = ({ have: { length }, needed, total }: Count): string =>
-    isComplete(quorum) || length >= needed
+  const fraction = ({ have: { length }, needed, note, total }: Count): string =>
+    isComplete(quorum) || length >= needed || note !== undefined
       ? `${length} of ${total}`
       : `${length} of the ${needed} needed`;
   const lineOf = (count: Count): string => {
     if (counts.length > 1) return `${count.quorum}: ${fraction(count)}`;
+    // The note says what is needed, which no number of replies can replace.
+    if (count.note !== undefined && !isComplete(quorum)) return fraction(count);
     // A count of 1 would suggest that a reply has arrived.
     if (count.needed > 1 && count.have.length === 1 && count.have[0] === node)
       return `only ${node} itself; needs ${count.needed}`;
     // A full count in a dashed shape would seem to contradict it.
-    if (status === 'gathering' && count.have.length >= count.needed && count.note === undefined)
+    if (status === 'gathering' && count.have.length >= count.needed)
       return `${node} has ${fraction(count)}, but still waits`;
     if (!isComplete(quorum))
       return `${node} ${status === 'abandoned' ? 'got' : 'counts'} ${fraction(count)}`;
@@ -46,8 +48,9 @@ type Counted = Pick<Quorum, 'counts'> & { readonly lines: readonly string[] };
 /** Returns the counts without their remarks: `2 of the 3 needed`. */
 export const briefCount = ({ counts, lines }: Counted): string =>
   counts
-    .map(({ have: { length }, needed, quorum, total }) => {
-      const count = length > needed ? `${length} of ${total}` : `${length} of the ${needed} needed`;
+    .map(({ have: { length }, needed, note, quorum, total }) => {
+      const count =
+        length > needed || note ? `${length} of ${total}` : `${length} of the ${needed} needed`;
       return counts.length > 1 ? `${quorum}: ${count}` : count;
     })
     .join('; ') || lines.join('; ');
@@ -55,8 +58,8 @@ export const briefCount = ({ counts, lines }: Counted): string =>
 /** Returns the counts where room is shortest: `3 of 5`, or `2, needs 3`. */
 export const shortestCount = ({ counts, lines }: Counted): string =>
   counts
-    .map(({ have: { length }, needed, total }) =>
-      length < needed ? `${length}, needs ${needed}` : `${length} of ${total}`,
+    .map(({ have: { length }, needed, note, total }) =>
+      length < needed && !note ? `${length}, needs ${needed}` : `${length} of ${total}`,
     )
     .join('; ') || lines.join('; ');
 
