@@ -33,7 +33,12 @@ interface Controls {
   readonly view: { readonly commands: Commands; readonly isDialog: boolean } | null;
   readonly deck: Deck | null;
   /** The What if table on screen. Its number of cells is infinite until its rows are known. */
-  readonly table: { readonly title: string; readonly cellCount: number } | null;
+  readonly table: {
+    readonly title: string;
+    readonly cellCount: number;
+    /** The cells that a remote reveals together with the one before. */
+    readonly repeats: readonly number[];
+  } | null;
   /** Where the last press of a remote found the run. */
   readonly lastPress: string;
 }

@@ -23,7 +23,7 @@ interface WaitDiagramProps {
   readonly colour?: string;
   /** Whether the text form replaces the drawing. Otherwise only screen readers find it. */
   readonly isText?: boolean;
-  /** A fixed magnification, for diagrams of different heights that share an axis. */
+  /** The greatest magnification of diagrams that share an axis. They divide their room by their lanes, and so shrink alike. */
   readonly zoom?: number;
   readonly handlers?: SubjectHandlers;
 }
@@ -43,7 +43,7 @@ export const WaitDiagram = ({
   );
   const { least, most } = waitHeightsOf(wait);
   const widest = zoom ?? clamp((size?.width ?? 0) / baseWidth, 1, PRESENTED_SCALE);
-  const scale = zoom ?? clamp((size?.height ?? 0) / least, 1, widest);
+  const scale = clamp((size?.height ?? 0) / least, 1, widest);
   const layout = useMemo(
     () =>
       size &&
@@ -58,7 +58,11 @@ export const WaitDiagram = ({
         <div
           ref={observe}
           className={styles['diagram']}
-          style={{ height: most * widest, minHeight: least * (zoom ?? 1) }}
+          style={
+            zoom && zoom > 1
+              ? { flex: `${least} 0 0px`, minHeight: least, maxHeight: most * zoom }
+              : { height: most * widest, minHeight: least }
+          }
         >
           {layout && (
             <svg

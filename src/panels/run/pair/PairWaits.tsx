@@ -16,7 +16,7 @@ import { waitAxisOf } from '../../inspect/wait/wait-axis.ts';
 import { paletteOf } from '../caption/mention-colours.ts';
 import styles from './PairWaits.module.css';
 
-/** At this magnification, two diagrams of five servers fit a slide. */
+/** The greatest magnification on a slide. Both diagrams take less if only that shows them whole. */
 const PRESENTED_ZOOM = 1.35;
 
 interface PairWaitsProps {
@@ -68,42 +68,44 @@ export const PairWaits = ({
         onClose();
       }}
     >
-      <div className={styles['head']}>
-        <b>
-          <Prose text={row.title} />
-        </b>
-        <Button look="link" tip="Go back to this action" onClick={onGoBack}>
-          Rewind
-        </Button>
-        <IconButton look="bare" label="Back to the table" onClick={onClose}>
-          <CrossIcon />
-        </IconButton>
-      </div>
-      {sides.map(({ cell, colour, cost, side, wait }) => (
-        <div
-          key={side}
-          className={styles['cluster']}
-          role="group"
-          aria-label={`The wait in ${titles[side]}`}
-        >
-          <div className={styles['name']}>
-            <b>
-              {titles[side]}: {formatWait(wait.micros)}
-            </b>
-            <Button
-              look="link"
-              tip="With Why? and the algorithm. Undo brings back the pair"
-              onClick={() => onOpenAlone(side, cell)}
-            >
-              Open alone
-            </Button>
-          </div>
-          <p className={styles['note']}>
-            {[cost.delays, cost.messages].filter(Boolean).join('. ')}.
-          </p>
-          <WaitDiagram wait={wait} axis={axis} colour={colour} zoom={zoom} />
+      <div className={styles['diagrams']} data-fills={zoom > 1}>
+        <div className={styles['head']}>
+          <b>
+            <Prose text={row.title} />
+          </b>
+          <Button look="link" tip="Go back to this action" onClick={onGoBack}>
+            Rewind
+          </Button>
+          <IconButton look="bare" label="Back to the table" onClick={onClose}>
+            <CrossIcon />
+          </IconButton>
         </div>
-      ))}
+        {sides.map(({ cell, colour, cost, side, wait }) => (
+          <div
+            key={side}
+            className={styles['cluster']}
+            role="group"
+            aria-label={`The wait in ${titles[side]}`}
+          >
+            <div className={styles['name']}>
+              <b>
+                {titles[side]}: {formatWait(wait.micros)}
+              </b>
+              <p className={styles['note']}>
+                {[cost.delays, cost.messages].filter(Boolean).join('. ')}.
+              </p>
+              <Button
+                look="link"
+                tip="With Why? and the algorithm. Undo brings back the pair"
+                onClick={() => onOpenAlone(side, cell)}
+              >
+                Open alone
+              </Button>
+            </div>
+            <WaitDiagram wait={wait} axis={axis} colour={colour} zoom={zoom} />
+          </div>
+        ))}
+      </div>
       <p className={styles['note']}>
         {sides.length < sessions.length && 'The other cluster has not received this request. '}
         The counts leave out heartbeats and other messages that a timer starts.

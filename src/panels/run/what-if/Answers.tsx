@@ -8,6 +8,7 @@ import {
   failureScopeOf,
   formatMark,
   linkToTrial,
+  listRepeats,
   scenarioOf,
 } from '../../../narration/what-if.ts';
 import { chooseCase } from '../../../session/free-play/play-case.ts';
@@ -26,6 +27,15 @@ export interface AnswersProps extends Omit<GridProps, 'chosen' | 'onChoose'> {
 const NO_CHOICE = 'The reason for the case that you choose appears here.';
 const MUST_LEGEND =
   'A result marked “must” follows from the algorithm; the others are what these runs happened to do.';
+
+/** Returns how many cells before the last revealed one came with it, because they have its reason. */
+const countRepeats = (table: CaseTable, revealed: readonly number[]): number => {
+  const repeats = listRepeats(table);
+  const first = revealed.findLastIndex(
+    (cell, index) => !repeats.includes(cell) || revealed[index - 1] !== cell - 1,
+  );
+  return revealed.length - 1 - first;
+};
 
 /** A table's results, and the reason for the chosen one. */
 export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
@@ -79,6 +89,7 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
         {chosen ? (
           <CaseReason
             {...chosen}
+            repeatCount={countRepeats(table, revealed ?? [])}
             link={onPlay ? null : linkToTrial(protocol, table, chosen.trial)}
           />
         ) : (

@@ -18,9 +18,10 @@ const findStep: Work<StepRequest, never, string | null> = (request, { startWorke
 export const CaseReason = ({
   cell: { name, reason },
   link,
+  repeatCount = 0,
   result,
   trial,
-}: ChosenCase & { readonly link: string | null }) => {
+}: ChosenCase & { readonly link: string | null; readonly repeatCount?: number }) => {
   const job = useMemo(() => createJob(findStep), []);
   const hasClaim = trial.scenario.freePlay?.claim !== undefined;
   const { error, result: step } = useKeptJob(
@@ -32,6 +33,8 @@ export const CaseReason = ({
     <div role="note" aria-label="Reason" className={styles['reason']}>
       <p className={styles['name']}>
         {name}: {formatSummary(result)}
+        {repeatCount > 0 &&
+          `, like the ${repeatCount === 1 ? 'case' : `${repeatCount} cases`} before it`}
       </p>
       {reason !== null && (
         <p data-spoken>

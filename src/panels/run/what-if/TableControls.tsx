@@ -1,5 +1,5 @@
-import { useLayoutEffect } from 'react';
-import { type CaseTable, cellsOf } from '../../../narration/what-if.ts';
+import { useLayoutEffect, useMemo } from 'react';
+import { type CaseTable, cellsOf, listRepeats } from '../../../narration/what-if.ts';
 import { controls } from '../../../session/page/controls.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
@@ -29,10 +29,11 @@ export const TableControls = (props: TableControlsProps) => {
   const isPresenting = usePageLayout((layout) => layout.isPresenting);
   const title = table?.title ?? '';
   const cellCount = table ? cellsOf(table).length : table === null ? 0 : Number.POSITIVE_INFINITY;
+  const repeats = useMemo(() => (table ? listRepeats(table) : []), [table]);
   useLayoutEffect(() => {
-    controls.setState({ table: { title, cellCount } });
+    controls.setState({ table: { title, cellCount, repeats } });
     return () => controls.setState({ table: null });
-  }, [title, cellCount]);
+  }, [title, cellCount, repeats]);
   if (isPresenting || cellCount === 0) return null;
   return (
     <div>

@@ -5,6 +5,8 @@ import { parseCourse } from '../../../course/course-text.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { readTable } from '../../../session/course/storage.ts';
+import { session } from '../../../session/store.ts';
+import { all, eventually, find } from '../../testing/open-page.tsx';
 import { pageThrough, presentLecture } from '../../testing/remote.tsx';
 
 afterEach(() => useCourseContext.setState(NO_COURSE));
@@ -77,4 +79,37 @@ it('says at each write’s ending how long its client waited, and for whom', asy
   );
   expect(screens.join()).not.toContain('have applied it');
   expect(screens.at(-1)).toMatch(/The last took \d+ ms/);
+});
+
+it('reveals neighbouring cases with one reason together', async () => {
+  await presentLecture(
+    courseAddress(parseCourse('# Course: Week 7\n- raft/free-play?tab=what-if&answers=hidden')),
+  );
+  const screens = await pageThrough('PageDown');
+  expect((await pageThrough('PageUp')).toReversed()).toEqual(screens);
+  expect(screens.filter((each) => each.includes('Leader Completeness'))).toEqual([
+    expect.stringContaining('like the 3 cases before it'),
+  ]);
+});
+
+it('hides free play’s aids until the lecturer acts', async () => {
+  await presentLecture(
+    courseAddress(parseCourse('# Course: Week 7\n- raft/free-play?try=crash-the-leader')),
+  );
+  await pageThrough('PageDown');
+  const listAids = () => [
+    ...all('button', /^(Summary|Step through|Result|Compare with…)$/),
+    ...all('tab', 'Try this'),
+    ...all('region', 'What happened'),
+  ];
+  expect(listAids()).toEqual([]);
+  session.intervene({ kind: 'kill', node: 'n1' });
+  await find('button', 'Summary');
+  await eventually(() => listAids().length).toBeGreaterThanOrEqual(5);
+});
+
+it('ends a pair that shows a request’s waits on a caption about them', async () => {
+  const screens = await give('pair/who-was-told?tab=wait:c1-1');
+  expect(screens.at(-1)).toMatch(/c1’s write x=tea/);
+  expect(screens.at(-1)).not.toContain('Table:');
 });
