@@ -11,7 +11,7 @@ class SlideTokenizer extends Tokenizer {
 
   /** The asterisks in `3*f+1`, `2**f` and `x^*` start no emphasis. */
   override emStrong(text: string, masked: string, previous = '') {
-    const isOperator = /^(?:[a-z)^]\*(?!\*)|[\d*]\*)/i.test(previous + text.slice(0, 2));
+    const isOperator = /^(?:[a-z)^]\*(?!\*)|[\d*]\*)/i.test((previous || ' ') + text.slice(0, 2));
     return isOperator ? undefined : super.emStrong(text, masked, previous);
   }
 

@@ -74,6 +74,14 @@ test.each([
   expect(show(body).replace(/<\/?a[^>]*>/g, '')).toBe(`<p>${body}</p>`),
 );
 
+test.each([
+  '**Term** a',
+  '> **Term** a',
+  '- **Term** a',
+  'a\n**Term** b',
+  '| a |\n|---|\n| **Term** |',
+])('%j begins a line or a cell in bold', (body) => expect(show(body)).toMatch(/<(b|strong)>Term</));
+
 test('a task list keeps its boxes', () =>
   expect(show('- [x] Done')).toBe('<ul><li>[x] Done</li></ul>'));
 
