@@ -9,23 +9,28 @@ const COLOUR_CODE = /\u001b(?:\[[\d;:]*[mK]|\(B)/g;
 /** Word, PowerPoint and Pages copy a line break inside a paragraph as one of these. */
 const SOFT_BREAK = /[\v\u2028\u2029]/g;
 
-/** Splits a text into lines without colour codes, and without unusual or trailing spaces. Tabs between words stay. */
+/** Splits a text into lines without colour codes, and without unusual or trailing spaces. Tabs and soft breaks between words stay. */
 const tidyLines = (text: string): readonly string[] =>
   text.split('\n').map((line) =>
     line
       .replace(COLOUR_CODE, '')
       .replace(/[\u200b\ufeff]/g, '')
       .replace(/^\s+/, (indent) => indent.replaceAll('\t', '    '))
-      .replace(/(?!\t)[\s\p{Cc}]/gu, ' ')
+      .replace(SOFT_BREAK, '\v')
+      .replace(/(?![\t\v])[\s\p{Cc}]/gu, ' ')
       .trimEnd()
       .normalize(),
   );
 
-/** Returns a slide's title, its Markdown without a common indentation, and the number of blank lines between them. */
-export const splitSlide = (
-  text: string,
-): { readonly title: string; readonly markdown: string; readonly blankCount: number } => {
-  const [title = '', ...lines] = tidyLines(text.replace(SOFT_BREAK, '\n'));
+interface SlideParts {
+  readonly title: string;
+  readonly markdown: string;
+  readonly blankCount: number;
+}
+
+/** A stored slide keeps its soft breaks, so that its course keeps the checksum that hand-ins state. */
+const splitStoredSlide = (text: string): SlideParts => {
+  const [title = '', ...lines] = tidyLines(text);
   const indent = Math.min(...lines.filter(Boolean).map((line) => line.search(/\S/)));
   const blankCount = Math.max(0, lines.findIndex(Boolean));
   const body = lines.slice(blankCount).map((line) => line.slice(indent));
@@ -35,6 +40,10 @@ export const splitSlide = (
     blankCount,
   };
 };
+
+/** Returns a slide's title, its Markdown without a common indentation, and the number of blank lines between them. */
+export const splitSlide = (text: string): SlideParts =>
+  splitStoredSlide(text.replace(SOFT_BREAK, '\n'));
 
 const findClosingFence = (lines: readonly string[], start: number, fence: string): number => {
   const end = lines.findIndex((line, index) => index > start && line.trim().startsWith(fence));
@@ -62,7 +71,7 @@ export const extractSlides = (
     const [, fence, heading] = OPENING.exec(lines[index]?.trim() ?? '') ?? [];
     if (fence === undefined) continue;
     const end = findClosingFence(lines, index, fence);
-    const { blankCount, markdown, title } = splitSlide(
+    const { blankCount, markdown, title } = splitStoredSlide(
       [heading, ...rest.slice(index + 1, end)].join('\n'),
     );
     slides.set(index + 1, {
@@ -79,7 +88,7 @@ export const extractSlides = (
 
 /** Formats a slide as lines of a course file, in a fence that nothing in its text can close. */
 export const formatSlide = ({ text }: SlideBlock): readonly string[] => {
-  const { markdown, title } = splitSlide(text);
+  const { markdown, title } = splitStoredSlide(text);
   const lengths = markdown.match(/`{3,}/g)?.map(({ length }) => length + 1) ?? [];
   const fence = '`'.repeat(Math.max(3, ...lengths));
   return [`${fence}slide ${title}`.trimEnd(), markdown, fence];

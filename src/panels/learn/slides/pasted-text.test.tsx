@@ -57,8 +57,10 @@ test('a spreadsheet’s rows become a table, with its empty cells and bars', asy
   );
 });
 
-test('a slide’s tabs leave the checksum that stored hand-ins have', () =>
-  expect(checksumOf(inFile('a\tb\nc\td'))).toBe(checksumOf(inFile('a b\nc d'))));
+test.each(['\t', '\v', '\u2028'])(
+  'a slide’s %j leaves the checksum that stored hand-ins have',
+  (gap) => expect(checksumOf(inFile(`a${gap}b\nc${gap}d`))).toBe(checksumOf(inFile('a b\nc d'))),
+);
 
 test.each([
   '3*f+1 servers, of which 2*f+1 answer',
