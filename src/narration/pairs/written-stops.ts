@@ -54,7 +54,7 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
     ],
     repair: { ...HEAL, atMillis: 4_300 },
     conclusion:
-      'In a partition, Raft stays consistent but cannot answer the minority. Multi-master answers both sides, at the cost of a stale read and a lost write.',
+      'In a partition, Raft stays consistent but cannot answer the minority. Multi-master answers both sides, at the cost of a stale read and a discarded write.',
   },
   'who-was-told': {
     stops: [
@@ -90,7 +90,7 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
     asking: [1_790, 2_390],
     repair: { ...RESTART, atMillis: 3_200 },
     conclusion:
-      'Asynchronous replication replies sooner, but a crash can lose an acknowledged write. Synchronous replication loses none, but stops while a backup is down.',
+      'Asynchronous replication replies sooner, but a crash can lose an acknowledged write. Waiting for every backup loses none, but stops while one of them is down.',
   },
   'what-is-kept': {
     stops: [
