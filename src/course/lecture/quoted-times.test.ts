@@ -3,9 +3,10 @@ import { loadExperiments, parseActions, setUpExperiment } from '../../narration/
 import { loadProtocol } from '../../protocols/index.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
-import { roundTripMicros } from '../../sim/scenario/world-regions.ts';
+import { roundTripMicros, WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
+import { PROBLEMS } from '../design/problems.ts';
 import { loadItem } from '../load-course.ts';
-import lecture from './texts/replication.txt?raw';
+import lecture from './texts/choosing-a-design.txt?raw';
 
 /** Plays one of the lecture's experiments with all its turns and then any further actions. Returns its requests. */
 const play = async (protocolId, experimentId, parameters = {}, ...actions) => {
@@ -30,17 +31,20 @@ const formatRoundTrip = (from, to) =>
 
 const expectRow = (...cells) => expect(lecture).toContain(`| ${cells.join(' | ')} |`);
 
-it('quotes the round trips that the runs use', () => {
-  for (const [from, ...regions] of [
-    ['Virginia', 'California', 'Dublin', 'Tokyo', 'Pune'],
-    ['Tokyo', 'California', 'Pune', 'Virginia', 'Dublin'],
-  ]) {
-    expectRow('Round trip', ...regions);
-    expectRow(`From ${from}`, ...regions.map((to) => formatRoundTrip(from, to)));
+it('quotes the round trip from Virginia to the nearest region', () => {
+  const others = WORLD_REGIONS.filter((region) => region !== 'virginia');
+  const nearest = `${Math.min(...others.map((to) => roundTripMicros('virginia', to))) / 1_000} ms`;
+  expect(lecture).toContain(`The nearest is a round trip of ${nearest} away`);
+  expect(lecture).toContain(`waits for one round trip of ${nearest}`);
+});
+
+it('states the time limit of each design problem', () => {
+  const ids = [...lecture.matchAll(/^- design\/(\S+)/gm)].map(([, id]) => id);
+  expect(ids).toHaveLength(2);
+  for (const { requirements, title } of PROBLEMS.filter(({ id }) => ids.includes(id))) {
+    const { limitMillis } = requirements.find(({ kind }) => kind === 'time');
+    expect(lecture).toMatch(new RegExp(`Problem \\d: ${title}[^\`]+may take at most ${limitMillis} ms`));
   }
-  expect(lecture).toContain(
-    `California, a round trip of ${formatRoundTrip('Dublin', 'California')}`,
-  );
 });
 
 it.each([
@@ -64,7 +68,7 @@ it.each([
 });
 
 it('quotes the latency of the write whose diagram it shows', async () => {
-  const [, link] = /^- (\S+tab=wait\S+)/m.exec(lecture);
+  const [, link] = /^- (\S+tab=wait:c1-1)/m.exec(lecture);
   const { protocol, scenario } = (await loadItem({ link: `#/${link}`, title: 'A write' })).story;
   const run = Run.start(protocol, scenario);
   run.advanceTo(scenario.script.at(-1).atMicros + seconds(1));
@@ -92,4 +96,10 @@ it.each([
 ])('quotes the cost and the result of a read: %s', async (label, syncBeforeRead) => {
   const [, read] = await play('zab', 'read-in-tokyo', { syncBeforeRead });
   expectRow(label, formatLatency(read), read.result.value === 'tea' ? 'Fresh' : 'Stale');
+});
+
+it('shows the wait in every question about distances', () => {
+  const links = lecture.match(/^- \S+\?try=\S+/gm);
+  expect(links).toHaveLength(5);
+  for (const link of links) expect(link).toContain('&tab=wait:');
 });

@@ -2,8 +2,10 @@
 
 import { afterEach, expect, it } from 'vitest';
 import { formatCourse } from '../../../course/course-text.ts';
+import { PROBLEMS } from '../../../course/design/problems.ts';
 import { listBuiltInLectures } from '../../../course/lecture/library.ts';
-import { describeOmitted } from '../../../course/lecture/omitted.ts';
+import { fitsInFile } from '../../../course/lecture/omitted.ts';
+import { textSlidesOf } from '../../../course/lecture/text-slides.ts';
 import { loadCourse } from '../../../course/load-course.ts';
 import { tourOf } from '../../../narration/pairs.ts';
 import { readView } from '../../../scenario/links/view.ts';
@@ -13,7 +15,9 @@ import { isSlideRequested, openSlide, slidesOf } from '../../../session/lecture/
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
 import { session } from '../../../session/store.ts';
 import { lockQuestions } from '../../../session/story/lock-questions.ts';
+import released from '../../../tools/compatibility/released/files-9a1875c5.json';
 import { all, eventually, find, openPage } from '../../testing/open-page.tsx';
+import { presentLecture } from '../../testing/remote.tsx';
 
 const lectures = listBuiltInLectures();
 const state = session.store.getState;
@@ -51,7 +55,7 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
   await present(lecture);
   const slides = slidesOf(useCourseContext.getState());
   for (const [index, { address, paragraphs, title }] of slides.entries()) {
-    if (paragraphs) continue;
+    if (paragraphs || address.startsWith('#/design/')) continue;
     await show(index);
     expect(state().notices, title).toEqual([]);
     const { end, tab } = readView(address);
@@ -79,12 +83,28 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
       state().run.broken.filter(({ atEvent }) => atEvent < state().run.eventCount),
       title,
     ).toEqual([]);
+    if (!title.startsWith('Over to the class')) continue;
+    await eventually(() => textOf('[aria-label="Story"] p')).toMatch(/^Over to the class/);
+    expect(state().run.scenario.script).toEqual([]);
+    await find('button', /^Partition/);
   }
-  // The last run is a cluster in which nothing has been done yet.
-  await eventually(() => textOf('[aria-label="Story"] p')).toMatch(/^Over to the class/);
-  expect(state().run.scenario.script).toEqual([]);
-  await find('button', /^Partition/);
-  expect(describeOmitted(await loadCourse(lecture))).toBeNull();
+  expect(
+    slides.some(({ address, title }) =>
+      /^(Over to the class|#\/design\/)/m.test(`${title}\n${address}`),
+    ),
+  ).toBe(true);
+});
+
+it.each(lectures)('downloads $title whole, with each design problem as slides', async (lecture) => {
+  const { items } = await loadCourse(lecture);
+  const texts = textSlidesOf(lecture);
+  for (const [index, item] of items.entries()) {
+    if (fitsInFile(item)) continue;
+    const { title } = PROBLEMS.find(({ id }) => item.address === `#/design/${id}`);
+    expect(texts.findLast(({ itemCount }) => itemCount === index).title).toContain(title);
+    expect(texts.find(({ itemCount }) => itemCount === index + 1).title).toContain(title);
+  }
+  expect(items.filter((item) => !fitsInFile(item)).length).toBeLessThanOrEqual(2);
 });
 
 it('asks the class afresh after a rehearsal', async () => {
@@ -117,4 +137,23 @@ it('keeps each copy as a lecture of its own', async () => {
     await page.go('#/course/teach');
   }
   expect(listLectures()).toHaveLength(2);
+});
+
+it('presents a released link with the slides that it had', async () => {
+  await presentLecture(released['copied-lecture-link.txt'].trim());
+  const slides = slidesOf(useCourseContext.getState());
+  expect(slides).toHaveLength(44);
+  expect(slides[6]).toMatchObject({ address: '#/slide/7', title: 'Two RPCs' });
+  expect(slides[9].address).toContain('#/raft/split-vote');
+});
+
+it('keeps a released copy beside a copy of the current lecture', async () => {
+  const stored = JSON.parse(released['local-storage-copied-lecture.json'])['quorate.courses'];
+  localStorage.setItem('quorate.courses', stored);
+  const [{ text, title }] = JSON.parse(stored);
+  const page = await openPage('#/course/teach');
+  const [ready] = all('region', title, await find('region', 'Ready to give'));
+  await page.click('button', 'Make a copy', ready);
+  expect((await find('textbox', 'Title')).value).toBe(`${title} (2)`);
+  expect(formatCourse(listLectures()[1].course)).toBe(text);
 });
