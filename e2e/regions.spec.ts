@@ -33,7 +33,7 @@ test('the map moves a client by keyboard and by dragging, and its write is timed
   await expect(buttonOf(page, 'Heal')).toBeEnabled();
 });
 
-test('the README’s write around the world keeps its times, diagram and map in Present and an embed', async ({
+test('the guide’s write around the world keeps its times, diagram and map in Present and an embed', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -6,18 +6,21 @@ import { resolveLink } from '../links/resolve-link.ts';
 import { findPreparedPair } from '../prepared-pairs.ts';
 
 describe('documented links', () => {
-  it.each(['../../../README.md', '../../docs/teaching.md'])('in %s open', async (file) => {
-    const text = await readFile(new URL(file, import.meta.url), 'utf8');
-    // Skip links with a placeholder payload. Other pages have their own tests.
-    const found = (text.match(/#\/[^\s`"')]+/g) ?? []).filter(
-      (link) => !/<|^#\/(compare|experiment|sweep|course|labs|design|library)\b/.test(link),
-    );
-    expect(found.length).toBeGreaterThan(0);
-    for (const link of found) {
-      if (findPreparedPair(link)) continue;
-      expect(await resolveLink(decodeLink(link), loadProtocol), link).toMatchObject({
-        kind: 'scenario',
-      });
-    }
-  });
+  it.each(['../../../README.md', '../../docs/teaching.md', '../../docs/using-the-page.md'])(
+    'in %s open',
+    async (file) => {
+      const text = await readFile(new URL(file, import.meta.url), 'utf8');
+      // Skip links with a placeholder payload. Other pages have their own tests.
+      const found = (text.match(/#\/[^\s`"')]+/g) ?? []).filter(
+        (link) => !/<|^#\/(compare|experiment|sweep|course|labs|design|library)\b/.test(link),
+      );
+      expect(found.length).toBeGreaterThan(0);
+      for (const link of found) {
+        if (findPreparedPair(link)) continue;
+        expect(await resolveLink(decodeLink(link), loadProtocol), link).toMatchObject({
+          kind: 'scenario',
+        });
+      }
+    },
+  );
 });

@@ -1,0 +1,70 @@
+/* Follows the README's three things to try, from the links that it prints. */
+import { readFileSync } from 'node:fs';
+import { choose, nodeOf, openLink, stageOf } from './cluster.ts';
+import { expect, test } from './fixtures.ts';
+import { buttonOf, nextUntil } from './phases.ts';
+
+// With reduced motion, the README says to press Next.
+test.use({ viewport: { width: 1366, height: 657 }, contextOptions: { reducedMotion: 'reduce' } });
+
+const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+
+const linkOf = (title: string): string => {
+  const link = new RegExp(`\\*\\*${title}\\.\\*\\* Open \`(#[^\`]+)\``).exec(readme)?.[1];
+  if (link === undefined) throw new Error(`The README has no link after "${title}".`);
+  return link;
+};
+
+test('two candidates compete, and the last two servers elect no leader', async ({ page }) => {
+  await openLink(page, linkOf('Hold an election'));
+  await buttonOf(page, 'Crash leader').click();
+  await nextUntil(page, /vote for n\d in term 2/);
+  await expect(stageOf(page).getByText(/^Candidate: \d vote/)).toHaveCount(2);
+  await nextUntil(page, /leads term 2/);
+  await buttonOf(page, 'Crash leader').click();
+  await nextUntil(page, /leads term/);
+  await buttonOf(page, 'Crash leader').click();
+  await buttonOf(page, 'Result').click();
+  await expect(stageOf(page)).toContainText('2 of 5: cannot elect or commit');
+  await expect(page.getByRole('table', { name: 'What happened' })).toContainText('Election failed');
+});
+
+test('a partition has two leaders, and only the majority’s word survives', async ({ page }) => {
+  const write = async (client: string, word: string): Promise<void> => {
+    await page.getByRole('textbox', { name: 'Data to send' }).fill(word);
+    await nodeOf(page, client).locator('[data-tool~=write]').click();
+    await buttonOf(page, 'Result').click();
+  };
+  await openLink(page, linkOf('Split the network'));
+  await choose(page, 'Partition', 'Put the leader in a minority');
+  await nextUntil(page, /leads term 2/);
+  await expect(stageOf(page).getByRole('button', { name: /^n\d, [^,]*leader/ })).toHaveCount(2);
+  await write('c1', 'cocoa');
+  await expect(nodeOf(page, 'c1')).toContainText('saved');
+  await write('c2', 'milk');
+  await expect(nodeOf(page, 'c2')).toContainText('gave up');
+  await buttonOf(page, 'Heal').click();
+  await nextUntil(page, /x=milk was never acknowledged, and is discarded.*x=cocoa is kept/);
+});
+
+test('the orders need a third region, which slows a write', async ({ page }) => {
+  test.slow();
+  const expectStatus = (text: string): Promise<void> =>
+    expect(page.getByRole('region', { name: 'Task' })).toContainText(text, { timeout: 90_000 });
+  const drag = (from: string, to: string): Promise<void> =>
+    buttonOf(page, new RegExp(`^n\\d in ${from}`))
+      .first()
+      .dragTo(page.getByRole('group', { name: to }));
+  const requirements = page.getByRole('list', { name: 'Requirements' });
+  await page.goto(`./${linkOf('Design a system')}`);
+  await expectStatus('meets 2 of 4');
+  await expect(requirements).toContainText('It takes 3 ms.');
+  await buttonOf(page, 'Watch it fail').click();
+  await expect(stageOf(page)).toContainText('2 of 5: cannot elect or commit');
+  await buttonOf(page, 'Back to my design').click();
+  await drag('Virginia', 'Dublin');
+  await expectStatus('meets 3 of 4');
+  await expect(requirements).toContainText('It takes 76 ms.');
+  await drag('Dublin', 'California');
+  await expectStatus('meets all 4');
+});
