@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
@@ -7,11 +7,13 @@ import { captionOf, choose, fieldOf, open, press, writeFrom } from './controls.t
 
 const FRAME_MILLIS = 100;
 const READING_MILLIS = 3_000;
-const MAX_FRAMES_PER_ACTION = 120;
+const MAX_FRAMES_PER_ACTION = 200;
 /** Chips and quorums are still moving when their caption appears. */
 const SETTLING_FRAMES = 6;
 /** All frames at once would exceed ImageMagick's default memory limit. */
 const FRAMES_PER_PART = 12;
+/** Stores only each frame's changes. The last frame must stay on screen, since the next part draws over it. */
+const OPTIMIZE = '+dither -layers Optimize ( +clone -set dispose None ) -delete -2'.split(' ');
 
 /** Advances the browser's own animations, which ignore the page's clock. Runs in the page. */
 const advanceAnimations = (millis: number): void => {
@@ -24,7 +26,7 @@ const advanceAnimations = (millis: number): void => {
   }
 };
 
-/** Records a partition of Raft, and a write on each side, as a GIF. Needs ImageMagick. */
+/** Records the README's election and partition as a GIF. Needs ImageMagick. */
 export const recordAnimation = async (page: Page, file: string): Promise<void> => {
   const magick = ['magick', 'convert'].find((name) => spawnSync(name, ['-version']).status === 0);
   if (magick === undefined) throw new Error('The animation needs ImageMagick. Install it first.');
@@ -41,25 +43,33 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
   const parts: string[] = [];
   const writePart = (): void => {
     const name = `${parts.length}.gif`;
-    convert(...frames.splice(0).flat(), '+dither', '-layers', 'Optimize', name);
+    const last = `${frames.length - 1}.png`;
+    // A part stores only what differs from the end of the previous one, which it then leaves out.
+    const [before, after] = parts.length === 0 ? [[], []] : [['previous.png'], ['-delete', '0']];
+    convert(...before, ...frames.splice(0).flat(), ...OPTIMIZE, ...after, name);
+    renameSync(join(folder, last), join(folder, 'previous.png'));
     parts.push(name);
+  };
+  const advance = async (): Promise<void> => {
+    await page.clock.runFor(FRAME_MILLIS);
+    await page.evaluate(advanceAnimations, FRAME_MILLIS);
   };
   const capture = async (shownMillis: number): Promise<void> => {
     if (frames.length === FRAMES_PER_PART) writePart();
     const name = `${frames.length}.png`;
-    await page.clock.runFor(FRAME_MILLIS);
-    await page.evaluate(advanceAnimations, FRAME_MILLIS);
+    await advance();
     await page.screenshot({ path: join(folder, name) });
     frames.push(['-delay', String(shownMillis / 10), name]);
   };
-  const playUntil = async (caption: RegExp): Promise<void> => {
+  const playUntil = async (caption: RegExp, { isRecorded = true } = {}): Promise<void> => {
+    const step = isRecorded ? () => capture(FRAME_MILLIS) : advance;
     await page.evaluate('document.activeElement.blur()');
     for (let count = 0; await captionOf(page).filter({ hasText: caption }).isHidden(); count++) {
       if (count === MAX_FRAMES_PER_ACTION)
         throw new Error(`"${await captionOf(page).textContent()}" does not match ${caption}.`);
-      await capture(FRAME_MILLIS);
+      await step();
     }
-    for (let count = 0; count < SETTLING_FRAMES; count++) await capture(FRAME_MILLIS);
+    for (let count = 0; count < SETTLING_FRAMES; count++) await step();
     await capture(READING_MILLIS);
   };
   const write = async (client: string, word: string): Promise<void> => {
@@ -72,11 +82,18 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
   };
   try {
     await capture(10 * FRAME_MILLIS);
+    await press(page, 'Crash leader');
+    await playUntil(/wins term/);
+
+    await page.evaluate("location.hash = '#/raft/free-play?t=1.5'");
+    await playUntil(/^An elected leader/, { isRecorded: false });
     await press(page, /^Partition/);
     await capture(FRAME_MILLIS);
     await capture(10 * FRAME_MILLIS);
     await choose(page, /^Put the leader in a minority/);
-    await playUntil(/(wins|leads) term/);
+    await playUntil(/^A partition separates/);
+    // One election is enough to watch.
+    await playUntil(/wins term/, { isRecorded: false });
     await write('c1', 'cocoa');
     await playUntil(/is committed|succeeds/);
     await write('c2', 'milk');

@@ -29,7 +29,7 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.locator('[data-token=n2]').waitFor();
   },
   async sides(page) {
-    await open(page, '#/raft/free-play?t=1');
+    await open(page, '#/raft/free-play?t=1.5');
     await press(page, /^Partition/);
     await choose(page, /^Put the leader in a minority/);
     await step(page, 'Result', /leads term/);
@@ -86,6 +86,10 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   async course(page) {
     await open(page, '#/course');
     await page.getByRole('heading', { level: 1 }).waitFor();
+  },
+  async design(page) {
+    await open(page, '#/design/orders');
+    await page.getByText('meets 2 of 4').waitFor();
   },
   async lab(page) {
     await open(page, '#/labs/unique-ids');
