@@ -52,7 +52,7 @@ export const createGuaranteeJudge = (run: GuaranteedRun) => {
             outcome.assumption,
             brokenAssumption(
               protocol,
-              { deeds: script, parameters, scenario, unreachable },
+              { script, parameters, scenario, unreachable },
               guarantor,
               outcome.atMicros ?? nowMicros,
             ),

@@ -13,7 +13,7 @@ export interface ProductSetting {
   readonly examples?: readonly string[];
   /** Whether Setup always shows it, with the product's words in place of the protocol's. */
   readonly isMain?: boolean;
-  /** How the parameter differs from the real setting. */
+  /** The difference between the parameter and the real setting. */
   readonly approximation?: string;
 }
 

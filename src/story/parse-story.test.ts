@@ -40,8 +40,8 @@ const storyOf = (text: string): Story => {
 };
 const scenarioOf = (...lines: readonly string[]): Scenario =>
   storyOf(['# Some title (ends 2 s)', ...lines].join('\n')).scenario;
-const actionsOf = (deeds: string): readonly Intervention[] =>
-  scenarioOf(`5 ms ${deeds}`).script.map(({ intervention }) => intervention);
+const actionsOf = (actions: string): readonly Intervention[] =>
+  scenarioOf(`5 ms ${actions}`).script.map(({ intervention }) => intervention);
 const problemsOf = (...lines: readonly string[]): readonly string[] => {
   const parsed = parseStories(lines.join('\n'), vocabulary);
   return parsed.kind === 'problems'
@@ -157,8 +157,8 @@ expect safe
   });
 
   it('has client operations', () => {
-    const operationsOf = (deeds: string) =>
-      actionsOf(deeds).map((action) => (action.kind === 'operation' ? action.operation : null));
+    const operationsOf = (actions: string) =>
+      actionsOf(actions).map((action) => (action.kind === 'operation' ? action.operation : null));
     expect(
       operationsOf(
         'c1 cas x none -> 2, c1 cas x "none" → 2 to n1, c1 transaction a=1 b=2 to n1, c2 put "a key"="1, 2", c1 add x -3, c1 sample x now',

@@ -95,7 +95,7 @@ const protocol = {
   parameters: defineParameters(parameters),
 };
 
-type Script = readonly { readonly ms: number; readonly deed: Intervention }[];
+type Script = readonly { readonly ms: number; readonly action: Intervention }[];
 
 const play = (script: Script, scenario: Partial<Scenario> = {}) => {
   const world = new World(protocol, {
@@ -103,7 +103,7 @@ const play = (script: Script, scenario: Partial<Scenario> = {}) => {
     seed: 1,
     nodes: 3,
     clients: [],
-    script: script.map(({ ms, deed }) => ({ atMicros: milliseconds(ms), intervention: deed })),
+    script: script.map(({ ms, action }) => ({ atMicros: milliseconds(ms), intervention: action })),
     untilMicros: seconds(60),
     ...scenario,
   });
@@ -140,15 +140,15 @@ describe('over a link that loses, duplicates and reorders messages', () => {
         const script = faults
           .flatMap(
             ({ lasts, ms, node }): Script => [
-              { ms, deed: { kind: 'kill', node } },
-              { ms: ms + lasts, deed: { kind: 'restart', node } },
+              { ms, action: { kind: 'kill', node } },
+              { ms: ms + lasts, action: { kind: 'restart', node } },
             ],
           )
           .toSorted((a, b) => a.ms - b.ms);
         const isPossible = (node: NodeId) =>
           script
-            .filter(({ deed }) => 'node' in deed && deed.node === node)
-            .every(({ deed }, place) => deed.kind === (place % 2 === 0 ? 'kill' : 'restart'));
+            .filter(({ action }) => 'node' in action && action.node === node)
+            .every(({ action }, place) => action.kind === (place % 2 === 0 ? 'kill' : 'restart'));
         fc.pre(isPossible('n1') && isPossible('n2'));
         const knows = play(script, { seed, network: wild });
         const { incarnation } = knows('n1').self;
@@ -169,8 +169,8 @@ describe('over a link that loses, duplicates and reorders messages', () => {
 
 describe('a node that restarts', () => {
   const restart: Script = [
-    { ms: 100, deed: { kind: 'kill', node: 'n2' } },
-    { ms: 150, deed: { kind: 'restart', node: 'n2' } },
+    { ms: 100, action: { kind: 'kill', node: 'n2' } },
+    { ms: 150, action: { kind: 'restart', node: 'n2' } },
   ];
 
   it('receives the unacknowledged messages and no others', () => {

@@ -30,7 +30,7 @@ const asPartition = (members: Members, cuts: Cuts): Intervention | null => {
   const links = linksOf(members);
   const groups = connected([...members.servers, ...members.clients], links, cuts);
   if (groups.length < 2) return null;
-  const groupOf = new Map(groups.flatMap((group, place) => group.map((id) => [id, place])));
+  const groupOf = new Map(groups.flatMap((group, index) => group.map((id) => [id, index])));
   const between = links.filter(([from, to]) => groupOf.get(from) !== groupOf.get(to));
   if (!sameCuts(bothWays(between), cuts)) return null;
   const serversIn = (group: readonly NodeId[]): number =>

@@ -31,7 +31,7 @@ export interface Drill {
   readonly tripMicros: Micros;
   /** The servers' longest timeout or interval, and at least four round trips between them. */
   readonly stepMicros: Micros;
-  /** How long a client keeps trying before it has no service: enough for every server to try to take over. */
+  /** The time after which a client counts as having no service. Every server can try to take over in it. */
   readonly patienceMicros: Micros;
 }
 

@@ -54,7 +54,7 @@ export const FAILURE_QUESTIONS = { region: 'region-fails', server: SERVER_FAILUR
 
 export const FAILURE_SCOPES: readonly FailureScope[] = ['region', 'server'];
 
-/** What happens in each case of a table of failures. */
+/** The description of the cases in a table of failures. */
 export const FAILURES_SCENE =
   'Each failure comes at a bad moment, and outages follow from the scaled timeouts: they grow with the distances, and are no real system’s.';
 

@@ -18,8 +18,8 @@ const saidOf = async (
   return run.broken.find(({ monitor }) => monitor.id === id)?.violation.sentence ?? null;
 };
 
-const at = (millis: number, ...deeds: readonly Intervention[]) =>
-  deeds.map((intervention) => ({ atMicros: milliseconds(millis), intervention }));
+const at = (millis: number, ...interventions: readonly Intervention[]) =>
+  interventions.map((intervention) => ({ atMicros: milliseconds(millis), intervention }));
 
 const cutBetween = (a: string, b: string): readonly Intervention[] => [
   { kind: 'cut', from: a, to: b },

@@ -2,7 +2,7 @@ import type { OperationKind } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 
-/** What a challenge lets the stage offer at the moment shown. */
+/** The moves that a challenge lets the stage offer at the moment shown. */
 export interface Limits {
   readonly allows: (action: Intervention) => boolean;
   readonly allowsRequest: (client: NodeId, kind: OperationKind) => boolean;

@@ -6,14 +6,14 @@ import type { Guarantee } from './parts/properties.ts';
 
 const broken = (
   about: ReturnType<typeof protocol>,
-  deeds: readonly ScriptEntry[],
+  script: readonly ScriptEntry[],
   verdict: string,
   atMicros: number,
   settings: Pick<Scenario, 'diskSettings' | 'network'> = {},
 ) =>
   brokenAssumption(
     about,
-    { deeds, scenario: { nodes: 4, ...settings }, parameters: { mode: 'fast' } },
+    { script, scenario: { nodes: 4, ...settings }, parameters: { mode: 'fast' } },
     verdict,
     atMicros,
   );

@@ -6,7 +6,7 @@ import type { NodeState } from '../run/record.ts';
 export interface Candidacy {
   /** `Candidate`, `Proposer`. */
   readonly role: string;
-  /** What it counts, in the singular: `vote`, `promise`. */
+  /** The unit of its count, in the singular: `vote`, `promise`. */
   readonly noun: string;
 }
 
@@ -26,7 +26,7 @@ export interface Refusal {
   readonly compared?: { readonly candidate: LogEnd; readonly own: LogEnd };
 }
 
-/** How the stage shows an election, a view change or a contest of proposers. Only the display reads this. */
+/** Describes an election, a view change or a contest of proposers to the stage. No run depends on it. */
 export interface Election {
   /** The words before the candidate's name at a server that supports it: `Voted for`. */
   readonly supportWords: string;

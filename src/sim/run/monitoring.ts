@@ -96,7 +96,7 @@ export class Monitoring {
     const setup = monitorSetupOf(protocol, scenario);
     this.#protocol = protocol;
     this.#sofar = {
-      deeds: this.#interventions,
+      script: this.#interventions,
       parameters: setup.parameters,
       scenario,
       unreachable: unreachableReason(protocol, scenario),

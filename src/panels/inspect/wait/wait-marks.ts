@@ -30,7 +30,7 @@ interface Mark {
 }
 
 const BAND_HEIGHT = 8;
-/** How far along its lane a note may move to avoid the arrows. */
+/** The offsets along its lane at which a note can avoid the arrows. */
 const LANE_SHIFTS = Array.from({ length: 16 }, (_, index) => 10 * index);
 
 const notesAlong = (

@@ -28,7 +28,7 @@ interface DesignMapProps {
   readonly design: Design;
   readonly servers: readonly PlacedServer[];
   readonly users: readonly WorldRegion[];
-  /** What each region's users get while nothing fails, once it is known. */
+  /** The service of each region's users while nothing fails, once it is measured. */
   readonly healthy: readonly FailureCell[] | undefined;
   readonly onChange: (design: Design) => void;
 }

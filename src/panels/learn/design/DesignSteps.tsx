@@ -12,7 +12,7 @@ interface DesignStepsProps {
   readonly hintCount: number;
   readonly onHint: () => void;
   readonly onShowSolution: (solution: Solution) => void;
-  /** Given if the solved state is out of sight. */
+  /** Opens the requirements and the solution. Missing while they are already shown. */
   readonly onReview: (() => void) | undefined;
   /** Missing while no requirement is known to be unmet. */
   readonly onWatch: (() => void) | undefined;

@@ -20,7 +20,7 @@ interface SolvedProps {
 
 const NO_COST = 'Nothing that these runs show, beyond the cost of its servers.';
 
-/** What a solved problem teaches, what the design gave up, and another way to solve it. */
+/** Shows a solved problem's lesson, the design's trade-offs and another solution. */
 export const Solved = ({ draft, onShow, report }: SolvedProps) => {
   const { design, dropped, problem, source } = draft;
   const prepared = 'id' in problem ? problem : undefined;

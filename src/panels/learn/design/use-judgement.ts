@@ -10,7 +10,7 @@ import { createJob } from '../../../workers/job.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { useKeptJob } from '../../common/use-job.ts';
 
-/** What is known of a draft. Nothing in it ever belongs to an earlier one. */
+/** The progress of judging a draft. It never holds an earlier draft's results. */
 export interface Judgement {
   /** Missing while the protocol loads, and if the design cannot run. */
   readonly built?: BuiltDesign & { readonly protocol: Protocol };

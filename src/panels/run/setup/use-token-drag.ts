@@ -3,7 +3,7 @@ import { type DOMAttributes, useRef } from 'react';
 /** A press that moves less than this is a click. */
 const DRAG_PIXELS = 6;
 
-/** What a token on the map does. Points are in the window. */
+/** The callbacks of a token on the map. Points are in window coordinates. */
 export interface TokenActions {
   readonly onPress: (token: HTMLElement) => void;
   /** Is given no point once the drag is over, however it ended. */

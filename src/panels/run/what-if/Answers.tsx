@@ -44,7 +44,7 @@ export const Answers = ({ onPlay, scenario, ...props }: AnswersProps) => {
   const frame = useRef<HTMLDivElement>(null);
   const lastRevealed = revealed?.at(-1);
   const isShown = cellsOf(table)[lastRevealed ?? -1]?.results[0] !== undefined;
-  // A remote can reveal a cell that is out of sight. One that the user has chosen has the focus, and stays still.
+  // A remote can reveal a cell that is scrolled out of view. One that the user has chosen has the focus, and stays still.
   useEffect(() => {
     if (lastRevealed === undefined || !isShown) return;
     const cell = frame.current?.querySelectorAll('tbody td')[lastRevealed];

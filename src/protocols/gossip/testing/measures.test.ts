@@ -8,13 +8,13 @@ import { EpidemicLog } from '../properties/measures.ts';
 import { figures } from '../teaching/figure.ts';
 
 /** A ring of four. x spreads by rumour alone from n1 to its neighbours, and then to n3. */
-const ring = (settings = '', deeds = '20 ms c1 put x=1 to n1') =>
+const ring = (settings = '', actions = '20 ms c1 put x=1 to n1') =>
   storyRun(
     gossip,
     `# (ends 1 s)
     with nodes 4, clients 1, latency 10 ms, topology ring
     with rumours push, k 1, fanOut 2, antiEntropy none ${settings}
-    ${deeds}`,
+    ${actions}`,
   );
 
 const measuresOf = ({ records }: Run) => {

@@ -60,7 +60,7 @@ it.each([
   [1.06, true],
 ])('blames a clock rate of %d for two holders: %s', (rate, isBlamed) => {
   const run = {
-    deeds: [{ atMicros: 0, intervention: { kind: 'setClock', node: 'n1', rate } }],
+    script: [{ atMicros: 0, intervention: { kind: 'setClock', node: 'n1', rate } }],
     parameters: { driftPercent: 5 },
     scenario: { nodes: 4 },
   } as const;

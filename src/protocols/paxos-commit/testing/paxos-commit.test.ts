@@ -262,14 +262,14 @@ describe.each([
 it('losing an acknowledged disk write violates atomicity', () => {
   // From 51 to 52 ms, n2 stores that all RMs are prepared. n1 commits on that basis, and only c1
   // learns of it.
-  const isConsistent = (deed: string): boolean =>
+  const isConsistent = (action: string): boolean =>
     verdictOf(
       storyRun(
         paxosCommit,
         `# (ends 900 ms)
         with by-hand
         20 ms c1 transaction c=1 d=1 to n1
-        51.5 ms ${deed}
+        51.5 ms ${action}
         60 ms cut n1>n3 n1>n4
         70 ms kill n1 n2
         100 ms restart n2`,

@@ -18,7 +18,7 @@ interface From {
 interface InEpoch {
   readonly epoch: number;
 }
-/** How a new entry reaches which backups. It is `awaited` if their fetches are open. */
+/** The transfer of a new entry to some backups. It is `awaited` if their fetches are open. */
 export interface Transfer {
   readonly backups: readonly NodeId[];
   readonly transfer: 'now' | 'batched' | 'pulled' | 'awaited';

@@ -180,9 +180,9 @@ it('a disk that loses acknowledged writes can lose a committed entry', () => {
   // n3 stores x=1 from 150 ms to 170 ms, then acknowledges it, and crashes after that.
   const lie = { atMicros: 160_000, intervention: { kind: 'loseUnsynced', node: 'n3' } } as const;
   const crash = { atMicros: 200_000, intervention: { kind: 'kill', node: 'n3' } } as const;
-  const verdictWith = (...deeds: readonly (typeof lie | typeof crash)[]): boolean => {
+  const verdictWith = (...interventions: readonly (typeof lie | typeof crash)[]): boolean => {
     const others = scenario.script.filter(({ atMicros }) => atMicros !== 145_000);
-    const script = [...others, ...deeds].toSorted((a, b) => a.atMicros - b.atMicros);
+    const script = [...others, ...interventions].toSorted((a, b) => a.atMicros - b.atMicros);
     return verdictOf(runOf(raft, { ...scenario, script }), id);
   };
   expect(verdictWith(lie, crash)).toBe(false);
