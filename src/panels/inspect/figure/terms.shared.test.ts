@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { figureInput } from '../kit/figures/input.ts';
-import { markReplicas, replicaMarksOf } from '../panels/inspect/figure/mark-replicas.ts';
-import { matchCopies } from '../panels/inspect/figure/match-copies.ts';
-import { randomRun } from '../protocols/testing/every-folder/folders.ts';
-import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.ts';
-import { clusterSummaryOf } from '../session/view/cluster-summary.ts';
-import type { Protocol } from '../sim/protocol/protocol.ts';
-import { fitFigure } from './fit.ts';
-import { paginateFigure } from './pages.ts';
+import { fitFigure } from '../../../figures/fit.ts';
+import { paginateFigure } from '../../../figures/pages.ts';
+import { figureInput } from '../../../kit/figures/input.ts';
+import { randomRun } from '../../../protocols/testing/every-folder/folders.ts';
+import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
+import { clusterSummaryOf } from '../../../session/view/cluster-summary.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { markReplicas, replicaMarksOf } from './mark-replicas.ts';
+import { matchCopies } from './match-copies.ts';
 
 /** Present with and without a question, a laptop above What happened, a phone and an embed. */
 const SPACES = [
