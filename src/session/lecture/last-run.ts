@@ -110,7 +110,7 @@ const playCaptionOf = (view: Session): Omit<Still, 'view'> => {
   const state = view.store.getState();
   const caption = addressViewer(text, stop, state, true);
   return {
-    caption: isWaitTab(state.sideView) ? withWaitCaption(caption, state) : caption,
+    caption: isWaitTab(state.sideView) ? withWaitCaption(caption, state, true) : caption,
     subject: stop?.subject,
   };
 };

@@ -8,14 +8,15 @@ import { shownWaitOf } from './shown-wait.ts';
 /**
  * Returns the caption above a request's wait. The request's ending, and the run's last stop, say how long the client
  * waited. An ending that only lists the copies gives way, since it suggests that the client waited for them all.
+ * A run that is not the page's own must say that it `isLast`, because only the page knows its later stops.
  */
-export const withWaitCaption = (caption: string, state: SessionState): string => {
+export const withWaitCaption = (caption: string, state: SessionState, isLast = false): string => {
   const { playCaption, run } = state;
   const wait = playCaption === null ? shownWaitOf(state) : null;
   if (!run || !wait || wait.status === 'waiting') return caption;
   const { ending, question } = currentOutcome(run) ?? {};
   const isOwn = wait.request.invokedAtMicros >= (shownEpisode(run)?.firstAction?.atMicros ?? 0);
-  const isDue = (ending && isOwn) || (state.mode === 'paused' && !hasStopAfter(run));
+  const isDue = isLast || (ending && isOwn) || (state.mode === 'paused' && !hasStopAfter(run));
   if (!isDue || caption.includes(` ${formatWait(wait.micros)}`)) return caption;
   const isPlain =
     isOwn && wait.status === 'answered' && !question && worstClaim(ending?.claims ?? []) === null;

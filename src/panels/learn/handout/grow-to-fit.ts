@@ -5,8 +5,11 @@ const MAX_PIXELS = 860;
 export const growToFit = (box: HTMLElement | null): (() => void) | undefined => {
   if (box === null) return undefined;
   const grow = (): void => {
-    const frame = box.querySelector('svg[role]')?.parentElement;
-    const hiddenPixels = frame ? frame.scrollHeight - frame.clientHeight : 0;
+    const hiddenPixels = Math.max(
+      ...[...box.querySelectorAll('div')]
+        .filter((each) => getComputedStyle(each).overflowY === 'auto')
+        .map((each) => each.scrollHeight - each.clientHeight),
+    );
     if (hiddenPixels > 1)
       box.style.height = `${Math.min(MAX_PIXELS, box.offsetHeight + hiddenPixels)}px`;
   };
