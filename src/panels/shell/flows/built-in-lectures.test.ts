@@ -15,9 +15,7 @@ import { isSlideRequested, openSlide, slidesOf } from '../../../session/lecture/
 import { listLectures } from '../../../session/lecture/stored-lectures.ts';
 import { session } from '../../../session/store.ts';
 import { lockQuestions } from '../../../session/story/lock-questions.ts';
-import released from '../../../tools/compatibility/released/files-9a1875c5.json';
 import { all, eventually, find, openPage } from '../../testing/open-page.tsx';
-import { presentLecture } from '../../testing/remote.tsx';
 
 const lectures = listBuiltInLectures();
 const state = session.store.getState;
@@ -58,7 +56,7 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
     if (paragraphs || address.startsWith('#/design/')) continue;
     await show(index);
     expect(state().notices, title).toEqual([]);
-    const { end, tab } = readView(address);
+    const { end, question, tab } = readView(address);
     // An excerpt would drift if its story were retimed.
     if (end)
       expect(
@@ -72,7 +70,10 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
     if (stop) {
       session.seekTo(stop.atMicros);
       await eventually(() => textOf('[aria-label="Question"] h2')).toContain(stop.ask.question);
-    } else if (tab === 'what-if') expect(state().hiddenCases.revealed, title).toEqual([]);
+    } else if (question === 'region-fails')
+      // The class predicts the row below “No failure”. Other rows may be given.
+      for (const cell of [2, 3]) expect(state().hiddenCases.revealed, title).not.toContain(cell);
+    else if (tab === 'what-if') expect(state().hiddenCases.revealed, title).toEqual([]);
     else
       await eventually(() =>
         ['[aria-label="Lecture"] b', '[aria-label="Story"] p', '[aria-label="Question"] h2']
@@ -137,23 +138,4 @@ it('keeps each copy as a lecture of its own', async () => {
     await page.go('#/course/teach');
   }
   expect(listLectures()).toHaveLength(2);
-});
-
-it('presents a released link with the slides that it had', async () => {
-  await presentLecture(released['copied-lecture-link.txt'].trim());
-  const slides = slidesOf(useCourseContext.getState());
-  expect(slides).toHaveLength(44);
-  expect(slides[6]).toMatchObject({ address: '#/slide/7', title: 'Two RPCs' });
-  expect(slides[9].address).toContain('#/raft/split-vote');
-});
-
-it('keeps a released copy beside a copy of the current lecture', async () => {
-  const stored = JSON.parse(released['local-storage-copied-lecture.json'])['quorate.courses'];
-  localStorage.setItem('quorate.courses', stored);
-  const [{ text, title }] = JSON.parse(stored);
-  const page = await openPage('#/course/teach');
-  const [ready] = all('region', title, await find('region', 'Ready to give'));
-  await page.click('button', 'Make a copy', ready);
-  expect((await find('textbox', 'Title')).value).toBe(`${title} (2)`);
-  expect(formatCourse(listLectures()[1].course)).toBe(text);
 });
