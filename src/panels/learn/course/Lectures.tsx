@@ -34,8 +34,8 @@ export const BuiltInLectures = () => {
     <section className={frame['stack']} aria-label="Ready to give">
       <h2>Ready to give</h2>
       <p>
-        Each lecture takes about 45 minutes up to its summary, and any parts after that are
-        optional. Slides explain an idea, the class predicts a run, and the run gives the answer.
+        Each lecture takes about 45 minutes, without the parts that are marked optional. Slides
+        explain an idea, the class predicts a run, and the run gives the answer.
       </p>
       <div className={`${frame['tiles']} ${frame['wideTiles']}`}>
         {lectures.map((course, index) => (
