@@ -43,7 +43,9 @@ it('states the time limit of each design problem', () => {
   expect(ids).toHaveLength(2);
   for (const { requirements, title } of PROBLEMS.filter(({ id }) => ids.includes(id))) {
     const { limitMillis } = requirements.find(({ kind }) => kind === 'time');
-    expect(lecture).toMatch(new RegExp(`Problem \\d: ${title}[^\`]+may take at most ${limitMillis} ms`));
+    expect(lecture).toMatch(
+      new RegExp(`Problem \\d: ${title}[^\`]+may take at most ${limitMillis} ms`),
+    );
   }
 });
 
