@@ -21,6 +21,9 @@ test('a design fails on the stage, is repaired on the map, and counts as solved'
   await page.goto('./');
   await page.getByRole('link', { name: /^Design a system/ }).click();
   await expectStatus(page, 'meets 2 of 3');
+  await expect(page.getByRole('button', { name: /^Watch it fail: / })).toHaveAccessibleDescription(
+    /^Not met\. .* destroyed/,
+  );
   await button(page, 'Watch it fail').click();
   await expect(page.getByRole('region', { name: 'Story' })).toContainText('is destroyed');
   await expect(page.locator('[data-node="n2"]')).toBeVisible();

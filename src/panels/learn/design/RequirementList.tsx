@@ -56,6 +56,7 @@ export const RequirementList = ({ isCompact, onWatch, rows, watched }: Requireme
             type="button"
             className={styles['watch']}
             aria-label={`${status === 'unmet' ? 'Watch it fail' : 'Watch a run'}: ${text}${condition}`}
+            aria-description={`${STATUSES[status].name}. ${detail}`}
             disabled={!hasRun}
             onClick={() => onWatch(index)}
           >
