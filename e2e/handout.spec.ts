@@ -36,6 +36,8 @@ test('a handout prints every kind of slide in light colours, despite one that is
     ['A cluster', 'figure svg'],
     ['An excerpt', 'svg[aria-label="Messages"]'],
     ['A whole story', '[data-node]'],
+    ['A whole story', '[data-question] li'],
+    ['A whole story', '[data-answer]'],
     ['A diagram', 'img'],
     ['A wait', '[aria-label="What the client waited for"] svg'],
     ['Pseudocode', '[data-line]'],
@@ -53,6 +55,27 @@ test('a handout prints every kind of slide in light colours, despite one that is
   expect(await countPages(page)).toBeGreaterThan(8);
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'light');
+});
+
+test('no card covers another card’s tag on a pair’s small stages', async ({ page }) => {
+  const lecture = '# Course: Pairs\n- pair/who-was-told\n- pair/who-answers';
+  await page.goto(`./#/course/read/1/${packText(lecture)}`);
+  for (const sheet of [0, 1])
+    await page.locator('article > section').nth(sheet).locator('[data-tag]').first().waitFor();
+  const covered = await page.locator('[data-tag]').evaluateAll(
+    (tags) =>
+      tags.filter((tag) => {
+        const box = tag.getBoundingClientRect();
+        return [...document.querySelectorAll('[data-mark="card"] > rect')]
+          .filter((card) => card.parentElement !== tag.parentElement)
+          .map((card) => card.getBoundingClientRect())
+          .some(
+            ({ bottom, left, right, top }) =>
+              left < box.right && box.left < right && top < box.bottom && box.top < bottom,
+          );
+      }).length,
+  );
+  expect(covered).toBe(0);
 });
 
 test('Teach, the handout and Present count the same slides, and the menu opens at the current one', async ({

@@ -33,7 +33,7 @@ describe('a design problem as homework', () => {
   it('judges the design again, whatever score is claimed', async () => {
     const { notes, response, score } = await mark('#/design/blog', start);
     expect(score).toBe(0);
-    expect(response).toMatch(/^Raft in Virginia and Virginia .* Not met: Users in/);
+    expect(response).toMatch(/^Raft with two servers in Virginia .* Not met: Users in/);
     expect(notes.join()).toContain('Claims a score');
   });
 

@@ -1,5 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { loadExperiments, setUpExperiment } from '../../narration/setup.ts';
+import { experimentId } from '../../scenario/experiment-id.ts';
+import { systemSetupOf } from '../../scenario/real-systems.ts';
 import { readCourse } from '../address.ts';
 import { slideBlocksOf } from '../course.ts';
 import { openingOfLecture } from '../export/openings.ts';
@@ -195,6 +198,8 @@ test.each([
   ['map tokyo n1-n900', 'can draw 9 nodes'],
   ['map raft/figure-8', 'no servers on the map'],
   ['map raft/free-play?try=nothing', 'Unknown experiment'],
+  ['raft/free-play?try=nothing stage', 'Unknown experiment'],
+  ['history raft/free-play?system=etdc', 'Unknown system'],
   ['quorums', 'Give N once'],
   ['quorums N=3 W=2', 'both quorums'],
   ['quorums N=3 W=2 R=1.5', 'Unexpected'],
@@ -203,4 +208,15 @@ test.each([
 ])('reports the last line of case %#, with its fix', async (lines, message) => {
   const { problem } = await checkSlide({ text: `A\nText\nfigure: ${lines}` });
   expect(problem).toMatch(new RegExp(`^Line ${2 + lines.split('\n').length}: .*(?:${message})`));
+});
+
+test('draws the experiment or the real system that a link names', async () => {
+  const { played, protocol } = await load('raft/free-play?try=split-the-vote stage');
+  const experiment = (await loadExperiments(protocol)).find(
+    (each) => experimentId(each) === 'split-the-vote',
+  );
+  expect(played).toEqual(setUpExperiment(protocol, experiment).scenario);
+  const system = await load('raft/free-play?system=etcd stage');
+  expect(system.played).toEqual(systemSetupOf(protocol, 'etcd'));
+  expect([played, system.played]).not.toContainEqual((await load('raft/free-play stage')).played);
 });

@@ -7,12 +7,13 @@ import { Run } from '../../sim/run/run.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
 import { closestName, findName, unknownName } from '../../story/names.ts';
 import { excerpt, normalizePunctuation } from '../../text/characters.ts';
-import { type FigureRun, loadFigureRun, requireProtocol } from '../chapters/embeds.ts';
+import { type FigureRun, requireProtocol } from '../chapters/embeds.ts';
 import { figureStops } from '../chapters/figure-stops.ts';
 import { CourseError } from '../course.ts';
 import { type HistoryFigure, loadHistoryFigure } from './figures/history-figure.ts';
 import { loadMapFigure, type MapFigure } from './figures/map-figure.ts';
 import { type QuorumFigure, readQuorumFigure } from './figures/quorum-figure.ts';
+import { loadSlideRun } from './figures/slide-run.ts';
 
 /** A run at the last of these stops. */
 export interface RunPicture extends FigureRun {
@@ -98,9 +99,7 @@ export const loadSlidePicture = async (typed: string): Promise<SlidePicture> => 
       `Unknown figure ${excerpt(text)}. ${closest ? `Did you mean "${closest}"?` : 'Write "history", "map" or "quorums", a state chart, as in "states raft", or a story, as in "raft/figure-8 stop 3", which "stage" or a tab in quotes may follow.'}`,
     );
   }
-  const run = await loadFigureRun({
-    source: without ? { kind: 'rule', rule: target } : { kind: 'link', link: target },
-  });
+  const run = await loadSlideRun(target, without !== undefined);
   const stops = figureStops(run, { stops: [1, Number(stop ?? Number.POSITIVE_INFINITY)] });
   const figure = stage
     ? null

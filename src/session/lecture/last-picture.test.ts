@@ -53,3 +53,22 @@ it('takes a prepared pair’s repair, unless its item ends earlier', async () =>
 it('has no picture of a chapter', async () => {
   expect(await lastPictureOf('#/chapter/raft')).toBeNull();
 });
+
+it('has only the questions inside an item’s span, with their answers', async () => {
+  const whole = await lastPictureOf('#/raft/first-visit');
+  const { captions } = whole.view.playback.theRun().scenario;
+  const seconds = captions.filter(({ ask }) => ask).map(({ atMicros }) => atMicros / 1e6);
+  expect(whole.predictions).toHaveLength(seconds.length);
+  const excerpt = await lastPictureOf(
+    `#/raft/first-visit?t=${seconds[1]}&tab=figure&end=${seconds[1]}`,
+  );
+  expect(excerpt.predictions).toEqual([{ ...whole.predictions[1], number: 1 }]);
+});
+
+it('has an experiment’s prediction, unless its item ends before the result', async () => {
+  const link = '#/raft/free-play?try=lose-one-of-two-regions&tab=figure';
+  expect((await lastPictureOf(link)).predictions).toMatchObject([
+    { answer: 'A. No: two of five are not a majority' },
+  ]);
+  expect((await lastPictureOf(`${link}&end=0.1`)).predictions).toEqual([]);
+});

@@ -21,8 +21,9 @@ import { seekWithinBudget } from '../playback/seek.ts';
 import { RELEASED_QUESTION } from '../routing/shown-view.ts';
 import { createSession, type Session } from '../store.ts';
 import { accountStopsOf, cacheCommentary, closingOf } from '../story/added-stops.ts';
-import { afterwardsInRun, captionInRun } from '../story/changed-story.ts';
+import { afterwardsInRun, captionInRun, shownStopsOf } from '../story/changed-story.ts';
 import { computeCommentary } from '../story/commentary.ts';
+import { type PrintedQuestion, printedQuestion } from '../story/printed-story.ts';
 import { isStory, storyPositionOf } from '../story/story-state.ts';
 import { addressViewer } from '../text/address-viewer.ts';
 import { latestMoment } from '../text/announcements.ts';
@@ -37,11 +38,18 @@ export interface Still {
   readonly subject: Subject | undefined;
 }
 
+/** A multiple-choice question of an item. */
+export interface PrintedPrediction extends PrintedQuestion {
+  /** The caption that leads up to it; may be empty. */
+  readonly situation: string;
+}
+
 /** A run at the end of its item. */
 export interface LastRun extends Still {
   readonly kind: 'run';
   /** The question of its experiment. */
   readonly question: string | null;
+  readonly predictions: readonly PrintedPrediction[];
   /** The times of its space-time diagram, if that is open. */
   readonly diagram: Span['diagram'];
 }
@@ -115,17 +123,38 @@ const playCaptionOf = (view: Session): Omit<Still, 'view'> => {
   };
 };
 
+/** Lists the questions that a story asks between two moments. */
+const predictionsBetween = (
+  protocol: Protocol,
+  { atMicros: fromMicros, scenario }: Entry,
+  { atMicros: toMicros }: Entry,
+): readonly PrintedPrediction[] => {
+  const stops = shownStopsOf(protocol, scenario);
+  return stops
+    .flatMap(({ ask, atMicros, text }, index) => {
+      if (ask === null || atMicros < fromMicros || atMicros > toMicros) return [];
+      return { ask, situation: text === ask.question ? (stops[index - 1]?.text ?? '') : text };
+    })
+    .map(({ ask, situation }, index) => ({
+      ...printedQuestion(protocol, scenario, ask, index + 1),
+      situation,
+    }));
+};
+
 /** Plays an item's run to where the class leaves it, and opens it with the item's view. */
 export const loadLastRun = async (address: string, signal: AbortSignal): Promise<LastRun> => {
   const [protocol, start, linked] = await loadStart(address);
   const hasCaptions = isStory(start.scenario);
   if (!hasCaptions) await loadGuide(protocol);
-  const { diagram, entry } = lastEntryOf(protocol, start, address);
+  const { ask, diagram, entry } = lastEntryOf(protocol, start, address);
   if (hasCaptions)
     await cacheCommentary(entry.scenario, () => computeCommentary(protocol, entry.scenario));
   const view = await openStill(protocol, entry, linked, signal);
   const run = view.playback.theRun();
   const question = (followsPhases(run) && episodeAt(run)?.question) || null;
   const told = hasCaptions ? storyCaptionOf(run) : playCaptionOf(view);
-  return { kind: 'run', view, question, diagram, ...told };
+  const predictions = ask
+    ? [{ ...printedQuestion(protocol, start.scenario, ask, 1), situation: '' }]
+    : predictionsBetween(protocol, start, entry);
+  return { kind: 'run', view, question, predictions, diagram, ...told };
 };

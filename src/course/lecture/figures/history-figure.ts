@@ -13,11 +13,11 @@ import type { Micros } from '../../../sim/data/time.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { excerpt } from '../../../text/characters.ts';
-import { loadFigureRun } from '../../chapters/embeds.ts';
 import { figureStops } from '../../chapters/figure-stops.ts';
 import { CourseError } from '../../course.ts';
 import { itemLink } from '../../course-text.ts';
 import { FigureLineError } from './figure-error.ts';
+import { loadSlideRun } from './slide-run.ts';
 
 /** The clients' operations as intervals. */
 export interface HistoryFigure {
@@ -53,9 +53,7 @@ const loadRunHistory = async (target: string, isRule: boolean, rest = ''): Promi
     throw new CourseError(
       `Unexpected ${excerpt(rest)} after the story. Only a stop and "answer" can follow, as in "history abd/first-visit stop 6 answer".`,
     );
-  const figureRun = await loadFigureRun({
-    source: isRule ? { kind: 'rule', rule: target } : { kind: 'link', link: target },
-  });
+  const figureRun = await loadSlideRun(target, isRule);
   const atMicros =
     (stop === undefined && !isRule ? linkMicrosOf(target) : undefined) ??
     figureStops(figureRun, { stops: [1, Number(stop ?? Number.POSITIVE_INFINITY)] }).at(-1)

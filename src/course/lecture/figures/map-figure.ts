@@ -1,17 +1,13 @@
 import { formatDuration, formatList } from '../../../kit/presentation/words.ts';
 import {
   firstLeaderOf,
-  loadExperiments,
   placementOf,
   placeReady,
   READY_PLACEMENTS,
-  setUpExperiment,
 } from '../../../narration/setup.ts';
-import { experimentId } from '../../../scenario/experiment-id.ts';
 import { isServerId, type NodeId } from '../../../sim/data/identifiers.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import {
   listedPlacement,
   type Placement,
@@ -23,9 +19,8 @@ import { closestName, findName, unknownName } from '../../../story/names.ts';
 import { Reader, StorySyntaxError, tokenize } from '../../../story/tokens.ts';
 import { peekWorldRegion, readWorld } from '../../../story/world-settings.ts';
 import { excerpt } from '../../../text/characters.ts';
-import { loadFigureRun } from '../../chapters/embeds.ts';
 import { CourseError } from '../../course.ts';
-import { itemLink } from '../../course-text.ts';
+import { loadSlideRun } from './slide-run.ts';
 
 /** The world's regions with their nodes, and the round trips from one of them. */
 export interface MapFigure {
@@ -52,23 +47,12 @@ const READY_SERVER_COUNT = 5;
 const LINK = /^(\S+\/\S*?)[,;]?(?: (.*))?$/;
 const OPTION = /(?:^|[ ,;])(?:(?:with|and) )?(leader|from)\b[ :=]*(?:(?:is|in) )*/i;
 
-const loadScenario = async (link: string): Promise<readonly [Protocol, Scenario]> => {
-  const { protocol, scenario } = await loadFigureRun({ source: { kind: 'link', link } });
-  const id = new URLSearchParams(itemLink(link).split('?')[1]).get('try');
-  if (id === null) return [protocol, scenario];
-  const experiments = await loadExperiments(protocol);
-  const experiment = experiments.find((each) => findName(id, [experimentId(each)]));
-  if (experiment === undefined)
-    throw new CourseError(unknownName('experiment', id, experiments.map(experimentId)));
-  return [protocol, setUpExperiment(protocol, experiment).scenario];
-};
-
 const loadLinkPlacement = async (link: string, rest = ''): Promise<Source> => {
   if (rest !== '')
     throw new CourseError(
       `Unexpected ${excerpt(rest)} after the link. Only "leader n1" and "from tokyo" can follow.`,
     );
-  const [protocol, scenario] = await loadScenario(link);
+  const { protocol, scenario } = await loadSlideRun(link);
   const placement = placementOf(scenario);
   if (Object.keys(placement).length === 0)
     throw new CourseError(

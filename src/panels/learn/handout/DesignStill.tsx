@@ -14,6 +14,7 @@ export const DesignStill = ({ attempt, problem }: LinkedProblem) => {
   const { built, error, report } = useJudgement({ problem, design, dropped, source: 'link' });
   const { difficulty, task } = introduce(problem);
   const shown = built?.design ?? design;
+  const name = attempt ? 'proposed design' : 'starting design';
   return (
     <>
       <p>
@@ -24,11 +25,14 @@ export const DesignStill = ({ attempt, problem }: LinkedProblem) => {
           <li key={index}>
             {describeRequirement(requirement)}
             {dropped.includes(index) && ' (dropped)'}
-            {report?.verdicts[index]?.isMet === false && <b> (not met by this design)</b>}
+            {report?.verdicts[index]?.isMet === false && <b> (not met by the {name})</b>}
           </li>
         ))}
       </ul>
       <Problem text={error} />
+      <p>
+        <b>The {name}:</b> {describeDesign(design)}.
+      </p>
       <div className={styles['map']} inert>
         <DesignMap
           design={shown}
@@ -38,7 +42,6 @@ export const DesignStill = ({ attempt, problem }: LinkedProblem) => {
           onChange={() => {}}
         />
       </div>
-      <p className={styles['caption']}>{describeDesign(design)}.</p>
     </>
   );
 };

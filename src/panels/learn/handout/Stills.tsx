@@ -14,6 +14,7 @@ import { ActionTable } from '../../run/pair/ActionTable.tsx';
 import frame from '../course/Frame.module.css';
 import { growToFit } from './grow-to-fit.ts';
 import styles from './Handout.module.css';
+import { Answers, Questions } from './Predictions.tsx';
 
 const CasesStill = lazyComponent(async () => (await import('./CasesStill.tsx')).CasesStill);
 const DiagramStill = lazyComponent(async () => (await import('./DiagramStill.tsx')).DiagramStill);
@@ -56,9 +57,9 @@ const OpenView = ({ diagram, pictures, view }: LastRun & PicturesProps) => {
   );
 };
 
-/** A run's cluster, its open view and its caption. A table without a played case stands alone. */
+/** A run's questions, cluster, open view, caption and answers. A table without a played case stands alone. */
 export const RunStill = (props: LastRun & PicturesProps) => {
-  const { caption, pictures, question, subject, view } = props;
+  const { caption, pictures, predictions, question, subject, view } = props;
   const { protocol, scenario } = view.playback.theRun();
   const hasTable =
     view.store.getState().sideView === 'what-if' && hasCases(protocol, scenario, true);
@@ -67,7 +68,8 @@ export const RunStill = (props: LastRun & PicturesProps) => {
     <SessionProvider value={view}>
       <FixedSubject subject={subject} />
       {modified && <p className={frame['note']}>{modified}</p>}
-      {question && <p>{question}</p>}
+      {question && predictions.length === 0 && <p>{question}</p>}
+      <Questions predictions={predictions} />
       {(!hasTable || hasFreeActions(scenario)) && (
         <div className={styles['stage']} inert>
           {pictures.stage()}
@@ -79,6 +81,7 @@ export const RunStill = (props: LastRun & PicturesProps) => {
           <LinkedText text={caption} isPlain />
         </p>
       )}
+      <Answers predictions={predictions} />
     </SessionProvider>
   );
 };

@@ -1,6 +1,6 @@
 import { assert, expect, it } from 'vitest';
-import { loadProtocol } from '../../../protocols/index.ts';
-import { pendingStopsBefore } from '../../../scenario/stories/pending-stops.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { pendingStopsBefore } from '../../scenario/stories/pending-stops.ts';
 import { optionLetter, printedStops } from './printed-story.ts';
 
 const raft = await loadProtocol('raft');

@@ -1,11 +1,11 @@
-import { runOptions } from '../../../scenario/run-options.ts';
-import { optionOrder } from '../../../scenario/stories/option-order.ts';
-import { withAwaitedActionsUntil } from '../../../scenario/stories/pending-stops.ts';
-import { solutionOf } from '../../../scenario/stories/run-question.ts';
-import type { StoryStop } from '../../../scenario/stories/story-stops.ts';
-import { questionContextOf, shownStopsOf } from '../../../session/story/changed-story.ts';
-import type { Protocol } from '../../../sim/protocol/protocol.ts';
-import type { Prediction, Scenario } from '../../../sim/scenario/scenario.ts';
+import { runOptions } from '../../scenario/run-options.ts';
+import { optionOrder } from '../../scenario/stories/option-order.ts';
+import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
+import { solutionOf } from '../../scenario/stories/run-question.ts';
+import type { StoryStop } from '../../scenario/stories/story-stops.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
+import { questionContextOf, shownStopsOf } from './changed-story.ts';
 
 /** A question with its options in the order in which the page shows them. */
 export interface PrintedQuestion {
@@ -29,7 +29,8 @@ export interface PrintedStop {
 /** Returns the letter of the option at a position. */
 export const optionLetter = (position: number): string => String.fromCharCode(65 + position);
 
-const printedQuestion = (
+/** Words and answers one question of a run. */
+export const printedQuestion = (
   protocol: Protocol,
   scenario: Scenario,
   ask: Prediction,
