@@ -45,13 +45,3 @@ it('carries a lecturer’s chapter in a link, which a unit can name', () => {
   });
   expect(parseCourse(formatCourse(course))).toEqual(course);
 });
-
-it.each(['try=split-the-vote', 'system=etcd'])(
-  'refuses a figure with %s in a file, but still opens its stored link',
-  (query) => {
-    const text = `# Chapter: Votes\n${fence(`figure raft/free-play?${query} stage`)}`;
-    expect(() => parseChapter(text)).toThrow(/^Line 2: .*choose Share/);
-    const [, , version, payload] = ownChapterAddress(text).split('/');
-    expect(readOwnChapter(version, payload).parts).toMatchObject([{ kind: 'figure' }]);
-  },
-);

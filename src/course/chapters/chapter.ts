@@ -91,17 +91,11 @@ const parseFigure = (
   words: readonly string[],
   body: string,
   { isControl, whatIf }: ReturnType<typeof parseControls>,
-  origin: Origin,
 ): FigurePart => {
   const rest = [...words];
   const isRule = name === 'figure' && rest[0] === 'without' && rest.shift() !== undefined;
   const target = name === 'figure' ? rest.shift() : '';
   if (target === undefined) throw new CourseError('Name a story, as in "figure raft/figure-8".');
-  // A stored link keeps the plain free play that its text was written about.
-  if (origin === 'file' && /\/free-play\?(?:.*&)?(?:try|system)=/i.test(target))
-    throw new CourseError(
-      'A figure cannot open an experiment or a real system by name. Open it in the simulator, choose Share, and paste the link to that run here.',
-    );
   const options =
     /^(?:stops? (\d+)(?: ?(?:[-–—]|to) ?(\d+))?)?,? ?(tall )?(stage|diagram|both)?,? ?(?:["“](.+)["”])?,? ?(?:print((?:,? \d+)+))?$/i.exec(
       rest.join(' '),
@@ -148,7 +142,7 @@ const parsePart = (token: Token, line: number, origin: Origin): Part => {
     case 'figure':
     case 'story':
       return {
-        ...parseFigure(name, words, body, readControls(body.split('\n'), line, origin), origin),
+        ...parseFigure(name, words, body, readControls(body.split('\n'), line, origin)),
         line,
       };
     case 'question':

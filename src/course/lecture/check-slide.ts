@@ -13,10 +13,10 @@ export interface SlideCheck {
 }
 
 /** Checks a slide and its figure. Parsing a course does not, so that a draft with a mistake is still saved. */
-export const checkSlide = async ({
-  line = 1,
-  text,
-}: Omit<SlideBlock, 'kind'>): Promise<SlideCheck> => {
+export const checkSlide = async (
+  { line = 1, text }: Omit<SlideBlock, 'kind'>,
+  isDraft = false,
+): Promise<SlideCheck> => {
   const { blankCount, markdown, title } = splitSlide(text);
   const { slideCharacters, titleCharacters } = courseLimits;
   if (title.length > titleCharacters)
@@ -35,7 +35,7 @@ export const checkSlide = async ({
   const [figure] = content.figures;
   if (figure === undefined) return {};
   try {
-    const picture = await loadSlidePicture(figure.value);
+    const picture = await loadSlidePicture(figure.value, isDraft);
     return 'protocol' in picture && picture.protocol ? { protocol: picture.protocol.id } : {};
   } catch (error) {
     if (!(error instanceof CourseError)) throw error;

@@ -206,7 +206,7 @@ test.each([
   ['quorums N=3 W=4 R=1', 'from 1 to 3'],
   ['quorums N=999999', '1 to 10 servers'],
 ])('reports the last line of case %#, with its fix', async (lines, message) => {
-  const { problem } = await checkSlide({ text: `A\nText\nfigure: ${lines}` });
+  const { problem } = await checkSlide({ text: `A\nText\nfigure: ${lines}` }, true);
   expect(problem).toMatch(new RegExp(`^Line ${2 + lines.split('\n').length}: .*(?:${message})`));
 });
 
@@ -219,4 +219,10 @@ test('draws the experiment or the real system that a link names', async () => {
   const system = await load('raft/free-play?system=etcd stage');
   expect(system.played).toEqual(systemSetupOf(protocol, 'etcd'));
   expect([played, system.played]).not.toContainEqual((await load('raft/free-play stage')).played);
+});
+
+test.each(['try=nothing', 'system=etdc'])('a stored slide with %s still opens', async (query) => {
+  const figure = `raft/free-play?${query} stage`;
+  expect(await checkSlide({ text: `A\nfigure: ${figure}` })).toEqual({ protocol: 'raft' });
+  expect((await load(figure)).played).toEqual((await load('raft/free-play stage')).played);
 });

@@ -7,7 +7,7 @@ import { Run } from '../../sim/run/run.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
 import { closestName, findName, unknownName } from '../../story/names.ts';
 import { excerpt, normalizePunctuation } from '../../text/characters.ts';
-import { type FigureRun, requireProtocol } from '../chapters/embeds.ts';
+import { type FigureRun, loadFigureRun, requireProtocol } from '../chapters/embeds.ts';
 import { figureStops } from '../chapters/figure-stops.ts';
 import { CourseError } from '../course.ts';
 import { type HistoryFigure, loadHistoryFigure } from './figures/history-figure.ts';
@@ -77,7 +77,7 @@ const loadDiagram = async (
 };
 
 /** Loads the picture that the value of a `figure:` line names. Throws a `CourseError`. */
-export const loadSlidePicture = async (typed: string): Promise<SlidePicture> => {
+export const loadSlidePicture = async (typed: string, isDraft = false): Promise<SlidePicture> => {
   const [first = '', ...below] = typed.split('\n');
   const text = normalizePunctuation(first).replace(/\s+/g, ' ').trim();
   const [, keyword, rest = ''] = KEYWORD.exec(text) ?? [];
@@ -99,10 +99,18 @@ export const loadSlidePicture = async (typed: string): Promise<SlidePicture> => 
       `Unknown figure ${excerpt(text)}. ${closest ? `Did you mean "${closest}"?` : 'Write "history", "map" or "quorums", a state chart, as in "states raft", or a story, as in "raft/figure-8 stop 3", which "stage" or a tab in quotes may follow.'}`,
     );
   }
-  const run = await loadSlideRun(target, without !== undefined);
-  const stops = figureStops(run, { stops: [1, Number(stop ?? Number.POSITIVE_INFINITY)] });
-  const figure = stage
-    ? null
-    : withoutNotes(await loadDiagram(run, stops.at(-1)?.atMicros ?? 0, tab));
-  return { ...run, kind: 'run', stops, figure };
+  const draw = async (run: FigureRun): Promise<RunPicture> => {
+    const stops = figureStops(run, { stops: [1, Number(stop ?? Number.POSITIVE_INFINITY)] });
+    const figure = stage
+      ? null
+      : withoutNotes(await loadDiagram(run, stops.at(-1)?.atMicros ?? 0, tab));
+    return { ...run, kind: 'run', stops, figure };
+  };
+  try {
+    return await draw(await loadSlideRun(target, without !== undefined));
+  } catch (error) {
+    if (isDraft || without !== undefined || !(error instanceof CourseError)) throw error;
+    // Stored slides were written while a link's experiment or system was ignored, and must still open.
+    return draw(await loadFigureRun({ source: { kind: 'link', link: target } }));
+  }
 };

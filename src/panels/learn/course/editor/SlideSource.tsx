@@ -15,7 +15,8 @@ interface SlideSourceProps {
 export const SlideSource = ({ onChange, text }: SlideSourceProps) => {
   const { latest, error } = useAsync(
     useCallback(
-      async () => (await import('../../../../course/lecture/check-slide.ts')).checkSlide({ text }),
+      async () =>
+        (await import('../../../../course/lecture/check-slide.ts')).checkSlide({ text }, true),
       [text],
     ),
   );
