@@ -8,6 +8,7 @@ export {
   electionName,
 } from './waits/describe-lanes.ts';
 export {
+  describeLatency,
   describeParts,
   describeQuorum,
   describeStep,

@@ -478,7 +478,7 @@ export const generalTerms: readonly GeneralTerm[] = [
     term: 'Stale read',
     synonyms: ['staleness'],
     definition:
-      'A read returns an old value although a newer write completed before the read began.',
+      'A read returns an old value although a newer one was acknowledged, or returned by another read, before the read began.',
     example: { protocol: 'primary-backup', story: 'stale-read', atMillis: 920 },
   },
   {

@@ -203,13 +203,16 @@ const describeLastQuorum = ({ quorums }: RequestWait): string | undefined => {
   return `${lead}${last.node} waited for ${formatServers(others)}, ${reason}.`;
 };
 
+/** Says how long a client waited for its reply: `c1 waited 77 ms to write x=tea.` */
+export const describeLatency = ({ micros, request: { client, operation } }: RequestWait): string =>
+  `${client} waited ${formatWait(micros)} to ${taskText(operation)}.`;
+
 /** Says in a caption how long a client waited for its reply, and for what. */
 export const summarizeWait = (wait: RequestWait): string => {
-  const { client, operation } = wait.request;
   const isDelayed = wait.parts.some(({ kind }) => kind === 'timer' || kind === 'other');
   const { division, remarks } = describeWait(wait);
   const cause = isDelayed ? remarks[0] : (describeLastQuorum(wait) ?? describeLocalReply(wait));
-  return `${client} waited ${formatWait(wait.micros)} to ${taskText(operation)}. ${cause ?? division}`.trim();
+  return `${describeLatency(wait)} ${cause ?? division}`.trim();
 };
 
 const ROLES = {

@@ -56,7 +56,7 @@ export const FAILURE_SCOPES: readonly FailureScope[] = ['region', 'server'];
 
 /** The description of the cases in a table of failures. */
 export const FAILURES_SCENE =
-  'Each failure comes at a bad moment, and outages follow from the scaled timeouts: they grow with the distances, and are no real system’s.';
+  'Each failure comes at a bad moment. Outage times depend on the simulator’s timeouts, which grow with distance, so a real system’s will differ.';
 
 /** Returns the question of what happens if a region or a server fails. */
 export const failureQuestion = (scope: FailureScope): Question => ({

@@ -1,6 +1,6 @@
 import { currentOutcome, shownEpisode } from '../../narration/index.ts';
 import { formatWait, worstClaim } from '../../narration/results.ts';
-import { describeWait, summarizeWait } from '../../narration/waits.ts';
+import { describeLatency, describeWait, summarizeWait } from '../../narration/waits.ts';
 import { hasStopAfter } from '../page/run-edges.ts';
 import type { SessionState } from '../state.ts';
 import { shownWaitOf } from './shown-wait.ts';
@@ -18,7 +18,7 @@ export const withWaitCaption = (caption: string, state: SessionState, isLast = f
   const isOwn = wait.request.invokedAtMicros >= (shownEpisode(run)?.firstAction?.atMicros ?? 0);
   const isDue = isLast || (ending && isOwn) || (state.mode === 'paused' && !hasStopAfter(run));
   if (!isDue || caption.includes(` ${formatWait(wait.micros)}`)) return caption;
-  const isPlain =
-    isOwn && wait.status === 'answered' && !question && worstClaim(ending?.claims ?? []) === null;
-  return isPlain ? summarizeWait(wait) : `${caption} ${describeWait(wait).title}.`;
+  if (wait.status !== 'answered') return `${caption} ${describeWait(wait).title}.`;
+  const isPlain = isOwn && !question && worstClaim(ending?.claims ?? []) === null;
+  return isPlain ? summarizeWait(wait) : `${caption} ${describeLatency(wait)}`;
 };

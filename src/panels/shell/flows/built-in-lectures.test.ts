@@ -57,14 +57,15 @@ it.each(lectures)('asks before it shows in every run of $title', async (lecture)
     await show(index);
     expect(state().notices, title).toEqual([]);
     const { end, question, tab } = readView(address);
-    // An excerpt would drift if its story were retimed.
+    const tour = tourOf(partnerOf(state().tree));
+    // An excerpt would drift if its story or pair were retimed.
     if (end)
       expect(
-        state().run.scenario.captions.map(({ atMicros }) => atMicros),
+        (tour?.stops ?? state().run.scenario.captions).map(({ atMicros }) => atMicros),
         title,
       ).toEqual(expect.arrayContaining([state().run.nowMicros, end.atMicros]));
     // A pair introduces its clusters before it asks.
-    const asking = tourOf(partnerOf(state().tree))?.stops.find(({ text }) => text.endsWith('?'));
+    const asking = tour?.stops.find(({ text }) => text.endsWith('?'));
     if (asking) session.seekTo(asking.atMicros);
     const stop = findQuestion();
     if (stop) {

@@ -48,7 +48,8 @@ const tallyOf = (
   return {
     phase,
     title: isComplete ? complete : gathering,
-    noun: 'replicas',
+    // A fallback holds a copy, but is not one of the key's replicas.
+    noun: remark ? 'copies' : 'replicas',
     counts: [
       {
         have,

@@ -131,7 +131,7 @@ export const library = defineStories(
   900 ms  heal                            "The partition heals. The two carts are concurrent versions, so the replicas will keep both."
   1.6 s   c3 get cart to n4               "c3 reads the cart, which now has two siblings to reconcile."
   highlight c3, n4
-  question "c3 merges the siblings without losing any added item. What is in the merged cart?" option 2
+  question "c3 merges the siblings, and knows only their contents. What is in the merged cart?" option 2
   - "The book and the cup, without the pen" -> "Not quite. c3 cannot tell whether one client removed the pen or the other added it."
   - "The book and the cup, with the pen" -> "Correct. The union keeps every item that is in either sibling, including the pen."
   1.7 s   c3 put cart=book+cup+pen to n4

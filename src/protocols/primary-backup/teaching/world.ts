@@ -43,7 +43,7 @@ export const worldExperiment: FreePlayExperiment<Server> = {
       kind: 'cost',
       value: effect,
       harm: effect === 'lost' ? 'damage' : null,
-      ...say`${{ write: commandText(first.operation) }} waited for ${waited}, took ${{ millis: millisOf(first) }} ms and ${result}. Tokyo’s write ${other}. Change “Writes wait for” to compare.`,
+      ...say`${{ write: commandText(first.operation) }} waited for ${waited}, took ${{ millis: millisOf(first) }} ms and ${result}. Tokyo’s write ${other}. All three results depend on how many backups a write waits for.`,
     };
   },
   expects: { stops: ['take-over'], answer: 'cost', replies: ['ok', 'ok'], copies: { 'x=tea': 5 } },

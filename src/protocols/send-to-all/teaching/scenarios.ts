@@ -30,7 +30,7 @@ export const library = defineStories(
   116 ms                                  "n1 has executed x=1. It relays the write to n2 and n3, and replies to c1 without waiting for them."
   highlight n1, n2, n3
   200 ms                                  "All replicas hold x=1. Deterministic replicas that execute the same sequence of writes reach the same state: this is state machine replication."
-  300 ms  c1 put x=2 to n1, c2 put x=3 to n3  "Two clients issue concurrent writes: c1 sends x=2 to n1, and c2 sends x=3 to n3."
+  300 ms  c1 put x=2 to n1, c2 put x=3 to n3  "Two clients issue concurrent writes, which overlap in time: c1 sends x=2 to n1, and c2 sends x=3 to n3."
   highlight c1, c2
   question "Will all replicas hold the same value once both writes have been delivered?" agree at 322 ms
   - "Yes, because each of them executes both writes" is yes -> "The writes do not commute. n1 and n3 execute them in opposite orders and end with different values."

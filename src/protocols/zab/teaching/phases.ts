@@ -117,7 +117,7 @@ export const phases: TypedPhases<Server> = {
       text: ({ data, node, server }: Step<{ zxid: Zxid }>) =>
         server.self.parameters.syncBeforeRead
           ? `${node} serves the read as of zxid ${formatZxid(data.zxid)}. The sync made it wait until it had delivered everything that the leader had proposed.`
-          : `${node} serves the read from its own copy, as of zxid ${formatZxid(data.zxid)}. No quorum is involved, so reads are fast but can be stale.`,
+          : `${node} serves the read from its own copy. No quorum is involved, so reads are fast but can be stale.`,
     },
   },
   commonStops: ['waiting', 'lost'],

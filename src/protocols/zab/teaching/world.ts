@@ -26,6 +26,9 @@ export const worldExperiment: FreePlayExperiment<Server> = {
     const server = `the server in ${locate(AROUND_THE_WORLD, read.answeredBy)}`;
     const isFresh = read.result.value === write.operation.value;
     const result = `The read took ${millisOf(read)} ms and was ${isFresh ? 'fresh' : 'stale'}`;
+    const delivered = servers.find(({ id }) => id === read.answeredBy)?.state.delivered ?? 0;
+    // The stage shows the end of the run, and no longer the copy that was read.
+    const hasCaughtUp = !isFresh && servers.every(({ state }) => state.delivered <= delivered);
     return servers.some(({ state }) => state.self.parameters.syncBeforeRead)
       ? {
           kind: 'synced-read',
@@ -36,7 +39,7 @@ export const worldExperiment: FreePlayExperiment<Server> = {
           kind: 'local-read',
           value: read.result.value,
           harm: isFresh ? null : 'damage',
-          text: `${result}: ${server} answered from its own copy${isFresh ? '' : ', before COMMIT arrived'}. Switch on “Sync before each read” to compare.`,
+          text: `${result}: ${server} answered from its own copy${isFresh ? '' : ', before COMMIT arrived'}.${hasCaughtUp ? ' It has caught up since.' : ''} A sync before each read trades speed for freshness.`,
         };
   },
   expects: { stops: ['serve-read'], answer: 'local-read', replies: ['ok', 'none'] },
