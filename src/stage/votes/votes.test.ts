@@ -3,11 +3,12 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
 import { writeNow } from '../../session/actions/commands.ts';
+import { loadPreset } from '../../session/free-play/preset.ts';
 import { type FreePlay, openFreePlay } from '../../session/testing/open-free-play.ts';
 import { describeStage } from '../description/describe-stage.ts';
 import { pillBox } from '../labels/pill-box.ts';
 import { fitLabels } from '../labels/place-labels.ts';
-import { boxesOverlap, growBox } from '../layout/geometry.ts';
+import { boxesOverlap, growBox, insideBox } from '../layout/geometry.ts';
 import { textBoxesOf } from '../layout/text-boxes.ts';
 import { laneBetween } from '../links/lanes.ts';
 import { shownQuorums } from '../quorums/shown-quorums.ts';
@@ -186,3 +187,24 @@ it.each(['raft', 'multi-paxos', 'viewstamped-replication'])(
     ]);
   },
 );
+
+it('keeps the region of a candidate or voter inside the stage, at every height', async () => {
+  const { scenario } = await loadPreset(
+    '#/raft/free-play?try=lose-one-of-two-regions',
+    loadProtocol,
+  );
+  const play = await open('raft', scenario, 4_000_000);
+  for (const node of ['n1', 'n2', 'n3']) play.session.intervene({ kind: 'kill', node });
+  playUntil(play, () => votesIn(play).supports.length > 0);
+  for (const screen of WINDOWS)
+    for (let height = 300; height <= 500; height += 50) {
+      const { layout } = compose(stateOf(play), {
+        ...screen,
+        pixels: { ...screen.pixels, height },
+      });
+      const { boxes } = placedVotesOf(stateOf(play), layout, false);
+      const stage = { left: 0, top: 0, right: layout.size.width, bottom: layout.size.height };
+      const outside = boxes.filter((box) => !insideBox(growBox(box, -3), stage));
+      expect(outside, `${screen.name} at ${height}`).toEqual([]);
+    }
+});
