@@ -30,7 +30,8 @@ it('prints a counterexample as a scenario file and its link, and exits 1', async
   if (file.kind === 'problem') throw new Error(file.problem.sentence);
   expect(file.scenario.rulesOff).toEqual(['two-phase-commit/no-unilateral-abort']);
   const link = decodeLink(/^#.*$/m.exec(out)?.[0] ?? '');
-  const { revision, ...scenario } = file.scenario;
+  const { engineRevision, revision, ...scenario } = file.scenario;
+  expect(engineRevision).toBe(2);
   expect(link).toMatchObject({ kind: 'scenario', scenario, revision });
 });
 

@@ -26,7 +26,8 @@ describe('npm run hunt', () => {
     if (file.kind === 'problem') throw new Error(file.problem.sentence);
     expect(file.scenario.rulesOff).toEqual(['raft/majority']);
     const link = decodeLink(/^#.*$/m.exec(out)?.[0] ?? '');
-    const { revision, ...scenario } = file.scenario;
+    const { engineRevision, revision, ...scenario } = file.scenario;
+    expect(engineRevision).toBe(2);
     expect(link).toMatchObject({ kind: 'scenario', scenario, revision });
   });
 

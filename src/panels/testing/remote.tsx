@@ -11,6 +11,7 @@ import { session, useSession } from '../../session/store.ts';
 import { useIsAsking, useIsNearQuestion } from '../../session/story/use-is-asking.ts';
 import { shownQuorums } from '../../stage/quorums/shown-quorums.ts';
 import { useStageView } from '../../stage/use-stage.ts';
+import { loadVoteCode, voteCodeOf } from '../../stage/votes/vote-code.ts';
 import { stubWorkers } from './mount.tsx';
 import { find, openPage } from './open-page.tsx';
 
@@ -96,6 +97,14 @@ const isBusy = (): boolean =>
   document.querySelector('[aria-busy="true"]') !== null ||
   read(PARTS.Reason).endsWith('…');
 
+/** The stage loads this when the browser is idle. Without it, a rival's count would depend on earlier tests. */
+const loadVotes = async (): Promise<void> => {
+  const { run } = session.store.getState();
+  if (!run?.protocol.loadElection || voteCodeOf({ run })) return;
+  await loadVoteCode(run.protocol);
+  session.store.setState(({ revision }) => ({ revision: revision + 1 }));
+};
+
 /** Low-priority renders have no signal, so the screen must stay the same for this many rounds of the event loop. */
 const QUIET_ROUNDS = 4;
 
@@ -105,6 +114,7 @@ const settle = async (): Promise<string> => {
     // React renders once for all of these frames.
     session.frame(100);
     for (let frame = 0; frame < 100 && isMoving(); frame++) session.frame(100);
+    await loadVotes();
     await vi.dynamicImportSettled();
     const { route } = session.store.getState();
     if (route.kind === 'problem') throw new Error(route.problem.sentence);

@@ -130,7 +130,8 @@ it('a rehearsed part has its introduction, but neither the repair nor the conclu
   await eventually(caption).toBe(texts[0]);
   await expectCaptions('next', texts.slice(1, -2));
   await press('next');
-  await eventually(caption).toMatch(/^The table lists/);
+  await eventually(showsTable).toBe(true);
+  expect(caption()).toBe(texts.at(-3));
   await leaveAndReturn();
 });
 
