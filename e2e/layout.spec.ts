@@ -145,7 +145,7 @@ for (const [width, height] of [
     const shapeOf = (id: string) =>
       stageOf(page).locator(`[data-counted-by="${id}"][data-earlier="false"]`);
     await openLink(page, '#/raft/figure-8?t=0.43');
-    await expect(labelOf('n1')).toContainText('ACKs');
+    await expect(labelOf('n1')).toContainText('Copies of a: 3 of 5; needs an entry from term 4');
     await expect(shapeOf('n1')).toHaveAttribute('data-members', 'n1 n2 n3');
     await expect(shapeOf('n1')).toHaveAttribute('data-complete', 'false');
     await openLink(page, parted);
