@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
@@ -31,8 +32,12 @@ export const tests: SharedTests = async (protocol) => {
       },
     );
 
-    randomSearch('claims only what is true in a walk', { count: 1, cost: 60 }, async (seeds) => {
-      for (const seed of seeds) await walkAtRandom(protocol, seed, check, false, setup);
-    });
+    randomSearch(
+      'claims only what is true in a walk',
+      { count: 1, cost: 60, regressions: regressionSeedsOf(protocol, 'systemWalks') },
+      async (seeds) => {
+        for (const seed of seeds) await walkAtRandom(protocol, seed, check, false, setup);
+      },
+    );
   });
 };

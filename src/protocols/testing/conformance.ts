@@ -23,6 +23,9 @@ export type SeededSearch =
   | 'identity'
   | 'must'
   | 'quorums'
+  | 'physics'
+  | 'moments'
+  | 'systemWalks'
   | 'setups';
 
 /** A protocol's adjustments to the shared tests. Its optional `conformance.testing.ts` exports them as `conformance`. */

@@ -28,6 +28,8 @@ const REPLIES = {
       sent.type === 'requestVoteResponse' && sent.voteGranted && sent.term === epoch,
     commit: (sent, { epoch }) =>
       /^(appendEntries|installSnapshot)Response$/.test(sent.type) && sent.term === epoch,
+    read: (sent, { epoch }) =>
+      /^(appendEntries|installSnapshot)Response$/.test(sent.type) && sent.term === epoch,
   },
   paxos: {
     promise: (sent, { epoch }) => sent.type === 'promise' && sent.number === epoch,

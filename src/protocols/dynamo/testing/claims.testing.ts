@@ -63,6 +63,25 @@ const stores = (server: Server, request: OperationRecord, claim: ShownClaim<Serv
 
 const holdHints = ({ each }: ShownClaim<Server>): boolean => each(({ hints }) => hints.size > 0);
 
+const holdsHintOf = (
+  server: Server,
+  request: OperationRecord,
+  claim: ShownClaim<Server>,
+): boolean =>
+  [...server.hints.values()].some(
+    ({ item, key }) =>
+      keysOf(request.operation).includes(key) &&
+      dotsOf(request, claim).some((dot) => includes(item.known, dot)),
+  );
+
+const spread = spreadFacts<Server>(
+  (server, key) =>
+    replicasOf(server, server.self.parameters, key).includes(server.self.id)
+      ? (clientValue(server.items.get(key) ?? emptyItem) ?? 'unset')
+      : null,
+  hasSeen,
+);
+
 type Event = StepEvent<Server, Message>;
 
 const quorumOf = ({ self: { parameters, peers } }: Server, name: 'R' | 'W'): number =>
@@ -235,13 +254,14 @@ export const checks: SentenceChecks<Server, Message> = {
       })),
   },
   endingFacts: {
-    ...spreadFacts<Server>(
-      (server, key) =>
-        replicasOf(server, server.self.parameters, key).includes(server.self.id)
-          ? (clientValue(server.items.get(key) ?? emptyItem) ?? 'unset')
-          : null,
-      hasSeen,
-    ),
+    ...spread,
+    unacknowledged(claim) {
+      const request = claimedRequest(claim);
+      if (claim.servers.some((id) => hasSeen(claim.state(id), request, claim)))
+        return spread['unacknowledged']?.(claim) ?? {};
+      const nodes = runningWhere(claim, (server) => holdsHintOf(server, request, claim));
+      return { states: { nodes }, saysIf: { 'not acknowledged': request.outcome !== 'ok' } };
+    },
     ...readFacts<Server>(({ answeredBy, id }, { run }) => {
       const ended = [...run.records.between(0, run.eventCount)]
         .flatMap(({ after, node }) => (node === answeredBy && dynamoNode.read(after)?.ended) || [])
@@ -302,6 +322,15 @@ export const checks: SentenceChecks<Server, Message> = {
           : null,
       hasSeen,
     ),
+    // Either the named replicas have the write, or no replica has it and the named nodes hold hints.
+    unacknowledged: (claim) => {
+      const request = claimedRequest(claim);
+      const isSeen = (server: Server): boolean => hasSeen(server, request, claim);
+      const isOnlyHinted =
+        claim.each((server) => holdsHintOf(server, request, claim)) &&
+        !claim.running.map(claim.state).some(isSeen);
+      return request.outcome !== 'ok' && (claim.each(isSeen) || isOnlyHinted);
+    },
     discarded: discardedCheck(stores),
     hinted: holdHints,
     'no-quorum': (claim) =>

@@ -9,7 +9,11 @@ const concurrentWrites = `# (ends 2 s)
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { hastyWalks: [470_347_626], results: [7_428] },
+  regressionSeeds: {
+    splits: [324_263_247],
+    hastyWalks: [470_347_626],
+    results: [7_428],
+  },
   witnesses: {
     'partial-replication/same-winner': (protocol) =>
       storyRun(lastArrivalWins(protocol, 'update'), concurrentWrites),

@@ -61,6 +61,7 @@ export const copyPresentation = defineCopies(pbftNode, {
     const holdings = replicaHoldings(replicaData(state));
     const ordered = logHoldings({
       length: holdings.logs?.[0]?.length ?? 0,
+      holes: holdings.logs?.[0]?.holes ?? 0,
       copyAt: (number) => {
         const copy = holdings.logs?.[0]?.copyAt(number);
         if (copy?.state !== 'held') return copy;

@@ -8,6 +8,7 @@ import type { Pbft } from '../algorithm/replica.ts';
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
+    moments: [324_263_245],
     copies: [277_769_370, 277_769_376],
     drawnWalks: [851_619_303],
     quorums: [781_685_183],

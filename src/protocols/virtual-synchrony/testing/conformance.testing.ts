@@ -5,7 +5,11 @@ import { libraryRun, storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { results: [7_400], drawnWalks: [7_420_004] },
+  regressionSeeds: {
+    physics: [324_263_256],
+    results: [7_400],
+    drawnWalks: [7_420_004],
+  },
   // `join` and `leave` return once the wish is recorded, even in a blocked group.
   answersWithoutProgress: true,
   // Restarts can leave a view without a survivor.
