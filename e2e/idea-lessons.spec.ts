@@ -73,7 +73,7 @@ test('the quorum sliders cross the bound and open the failing run', async ({ pag
   const watch = page.getByRole('button', { name: '2 of 4 equivocating' });
   await watch.tap();
   // The chapter's own figures have stages too, so a stage alone does not show that the run has opened.
-  await expect(watch).toBeHidden();
+  await expect(runs).toBeHidden();
   await expect(stageOf(page)).toBeVisible();
   await page.goBack();
   await expect(watch).toBeInViewport();
