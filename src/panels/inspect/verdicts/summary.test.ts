@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type Availability, availabilityLine, type SummaryLine, safetyLines } from './summary.ts';
+import {
+  type Availability,
+  arrangeLines,
+  availabilityLine,
+  type SummaryLine,
+  safetyLines,
+} from './summary.ts';
 import type { ShownVerdict } from './verdicts.ts';
 
 const verdict = (
@@ -115,5 +121,24 @@ describe('the summary of availability', () => {
     expect(line({ waits: [{ client: 'c2', waitedMicros: 400_000 }] })).toMatch(
       /^caution Waiting: c2 has/,
     );
+  });
+});
+
+describe('the two lines of verdicts', () => {
+  const waiting: SummaryLine = { tone: 'caution', headline: 'Waiting', text: '' };
+  const headlines = (...verdicts: ShownVerdict[]) =>
+    arrangeLines(safetyLines(verdicts, new Set()), [waiting]).map((lines) =>
+      lines.map(({ headline }) => headline),
+    );
+
+  it('have safety above availability', () => {
+    expect(headlines(holds)).toEqual([['Safe'], ['Waiting']]);
+  });
+
+  it('give a violation a whole line, and begin the other with its problem', () => {
+    expect(headlines(holds, allowed)).toEqual([
+      ['Allowed anomaly'],
+      ['Waiting', 'Guarantees hold'],
+    ]);
   });
 });

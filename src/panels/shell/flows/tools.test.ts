@@ -67,7 +67,7 @@ it('passes a message along with the first tool of logical clocks', async () => {
 
 it('offers Crash first in a failure detector, and no verdict until then', async () => {
   const page = await openPage('#/swim/free-play?t=1');
-  await expectText('region', 'Verdicts').toBe('Show all properties');
+  await expectText('region', 'Verdicts').toBe('');
   await page.user.click(all('button', undefined, await find('toolbar', 'Tools'))[0]);
   expect(actions()).toMatchObject([{ kind: 'kill' }]);
   await expectText('region', 'Verdicts').toMatch(/Available/);
