@@ -115,9 +115,11 @@ export const expandCombinations = async (
   const tooLarge = checkSweepSize({ trials, vary });
   if (tooLarge !== null) throw new SweepError(tooLarge);
   const points: Point[] = [];
+  // Reading a file can simulate it, to choose its revisions.
+  const fixed = isStoryBase(source) ? null : await scenarioOf(source, new Map(), loadProtocol);
   for (const levels of combinationsOf(vary)) {
     const parts = new Map(levels.flatMap(({ set }) => Object.entries(set)));
-    const base = await scenarioOf(source, parts, loadProtocol);
+    const base = fixed ?? (await scenarioOf(source, parts, loadProtocol));
     const changed = parseScenario(withParts(base, [...parts]));
     if (changed.kind === 'problem') {
       const at = levels.map(({ label }) => label).join(', ');

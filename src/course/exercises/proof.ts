@@ -1,5 +1,5 @@
 import { loadProtocol } from '../../protocols/index.ts';
-import { fileProblemText, readScenarioFile } from '../../scenario/files/read-file.ts';
+import { fileProblemText, parseFile } from '../../scenario/files/read-file.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { limits } from '../../scenario/schema/schema.ts';
 import { milliseconds } from '../../sim/data/time.ts';
@@ -11,7 +11,7 @@ import type { AnswerProof, ExerciseField } from './exercise.ts';
 const compile = async ({ story, atMillis, endMillis = atMillis }: AnswerProof, captions = '') => {
   const heading = `# solution: Solution to an exercise (ends ${endMillis + 100} ms)`;
   const text = [heading, story, captions].join('\n').replace(/\n\s*/g, '\n');
-  const read = await readScenarioFile(text, loadProtocol);
+  const read = await parseFile(text, loadProtocol);
   if (read.kind === 'problem') throw new InvariantError(fileProblemText(read.problem));
   return read;
 };

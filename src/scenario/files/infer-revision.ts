@@ -34,9 +34,15 @@ const fingerprintOf = (protocol: Protocol, scenario: Scenario): string => {
   return world.fingerprint();
 };
 
-/** Returns whether `sim` would accept a story's run. */
+/** Returns whether `sim` would accept a story's run. Without claims, only its script has to run. */
 const passes = (protocol: Protocol, scenario: Scenario): boolean => {
-  const { captions = [], expectedValues = [], untilMicros } = scenario;
+  const { captions = [], expectations, expectedValues = [], script, untilMicros } = scenario;
+  if (!expectations && expectedValues.length === 0 && !captions.some(({ ask }) => ask)) {
+    const lastMicros = script.reduce((last, { atMicros }) => Math.max(last, atMicros), 0);
+    const world = new World(protocol, scenario);
+    while (world.step(Math.min(lastMicros, untilMicros)));
+    return true;
+  }
   const run = Run.start(protocol, scenario);
   run.advanceTo(untilMicros);
   return (
@@ -53,14 +59,12 @@ interface Inferred {
   readonly notice: string;
 }
 
-/** Whether a file passes under a revision of its protocol that it leaves open. Without claims, it only has to run. */
+/** Whether a file passes under a revision of its protocol that it leaves open. */
 const canPass = (protocol: Protocol, scenario: Scenario): boolean => {
-  const { captions = [], expectations, expectedValues, parameters, revision } = scenario;
-  const hasClaims = (expectations ?? expectedValues) || captions.some(({ ask }) => ask);
-  const measure: typeof passes = hasClaims ? passes : (...run) => Boolean(fingerprintOf(...run));
+  const { parameters, revision } = scenario;
   const formers = revision === undefined ? Object.values(protocol.formerParameters ?? {}) : [];
   return [{}, ...formers].some((former) =>
-    evaluate(measure, protocol, { ...scenario, parameters: { ...former, ...parameters } }),
+    evaluate(passes, protocol, { ...scenario, parameters: { ...former, ...parameters } }),
   );
 };
 

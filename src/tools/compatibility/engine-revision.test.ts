@@ -4,7 +4,7 @@ import { decodeUserActions, encodeUserActions } from '../../compare/runs/user-ac
 import { loadProtocol } from '../../protocols/index.ts';
 import { withCurrentEngine } from '../../scenario/engine-revision.ts';
 import { formatScenario, formatWithRevision } from '../../scenario/files/file.ts';
-import { readRunnableFile } from '../../scenario/files/read-file.ts';
+import { readRunnableFile, readScenarioFile } from '../../scenario/files/read-file.ts';
 import { readEarlierRun, withEarlierRun } from '../../scenario/links/earlier-run.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { linkNotices } from '../../scenario/links/link-notices.ts';
@@ -12,6 +12,7 @@ import { packText } from '../../scenario/links/payload.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { endFingerprint } from '../../scenario/pins/fingerprints.ts';
 import links from './released/engine-9a1875c5.json';
+import savedFile from './released/saved-file-9a1875c5.json';
 
 const open = async (hash) => {
   const link = decodeLink(hash);
@@ -25,6 +26,8 @@ const share = ({ protocol, scenario }) =>
 
 const read = async (text) => {
   const { notices = [], protocol, scenario } = await readRunnableFile(text, loadProtocol);
+  const byProgram = await readScenarioFile(text, loadProtocol);
+  expect([byProgram.scenario, byProgram.notices ?? []]).toEqual([scenario, notices]);
   return {
     scenario,
     notices: notices.map(({ sentence }) => sentence).filter((each) => /engine/.test(each)),
@@ -108,4 +111,10 @@ it('keeps the engine of the actions in a comparison', async () => {
   expect(decodeUserActions(`2.${packText(JSON.stringify([{ clients, script }]))}`)).toEqual(former);
   for (const runs of [former, [{ clients, script }]])
     expect(decodeUserActions(encodeUserActions(runs))).toEqual(runs);
+});
+
+it('falls back to revision 1 for a saved run whose dropped message exists only there', async () => {
+  const { notices, scenario } = await read(JSON.stringify({ ...savedFile, untilMicros: 9e6 }));
+  expect(scenario.engineRevision).toBe(1);
+  expect(notices.join()).toMatch(/passes only under revision 1/);
 });
