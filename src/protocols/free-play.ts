@@ -52,8 +52,16 @@ export const libraryIdOf = ({ scenarios }: Source, scenario: Scenario): string |
 
 /** Derives free play from a protocol's first scenario, without its workloads, faults and captions. */
 const derive = (protocol: Source, first: LibraryScenario): LibraryScenario => {
-  const { afterwards, captions, challenge, expectations, expectedValues, rulesOff, ...given } =
-    withoutOrigin(first.scenario);
+  const {
+    afterwards,
+    captions,
+    challenge,
+    expectations,
+    expectedValues,
+    rulesOff,
+    rulesOffFromMicros,
+    ...given
+  } = withoutOrigin(first.scenario);
   const { nodes, regions, positions, script } = given;
   const count = Math.min(MOST_CLIENTS, given.clients.length || protocol.operations.length);
   const exists = (id: NodeId): boolean => isServerId(id) || Number(id.slice(1)) <= count;

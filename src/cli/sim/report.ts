@@ -51,6 +51,7 @@ export interface RunReport extends Judgement, Leadership, Answers {
   readonly clients: number;
   /** The rules that are switched off. If there are any, this is a modified protocol. */
   readonly rulesOff: readonly string[];
+  readonly rulesOffFromMicros?: Micros;
   /** The formula of each changed blank. Absent for the original algorithm. */
   readonly changes?: Readonly<Record<string, string>>;
   /** Why no run could reach the initial state, or null if no reason is known. */
@@ -153,6 +154,9 @@ export const runAndReport = (order: RunRequest): RunReport => {
     nodes: scenario.nodes,
     clients: scenario.clients.length,
     rulesOff: scenario.rulesOff ?? [],
+    ...(scenario.rulesOffFromMicros !== undefined && {
+      rulesOffFromMicros: scenario.rulesOffFromMicros,
+    }),
     ...(scenario.changes && { changes: scenario.changes }),
     unreachable: unreachableReason(protocol, scenario),
     endedAtMicros,

@@ -1,5 +1,6 @@
 import type { LinksAmong } from '../../check/metrics/partitions.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
 import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import { type Intervention, isDestruction } from '../../sim/scenario/intervention.ts';
@@ -16,6 +17,8 @@ export class ClusterModel {
   #sides: readonly (readonly NodeId[])[] | null = null;
   readonly #linksAmong: LinksAmong;
   isHolding = false;
+  /** The time of the last event. */
+  nowMicros: Micros = 0;
 
   constructor(linksAmong: LinksAmong) {
     this.#linksAmong = linksAmong;
@@ -74,6 +77,7 @@ export class ClusterModel {
 
   take(record: EventRecord): void {
     const { after, node: id } = record;
+    this.nowMicros = record.atMicros;
     if (record.kind === 'intervention') {
       if (record.skipped !== undefined) return;
       this.#changeLinks(record.entry.intervention);

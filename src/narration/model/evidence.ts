@@ -68,7 +68,7 @@ export type Evidence =
 export interface Cluster {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
-  readonly world: Pick<ClusterModel, 'node' | 'servers'>;
+  readonly world: Pick<ClusterModel, 'node' | 'nowMicros' | 'servers'>;
 }
 
 /** Returns what the running servers of one side can do. */
@@ -78,7 +78,7 @@ export const abilityOf = (
 ): Ability => {
   const live = side.map((id) => world.node(id)).filter(({ status }) => status === 'up');
   const states = live.map(({ state }) => state);
-  const part = underRules(protocol, scenario).describePart(
+  const part = underRules(protocol, scenario, [], world.nowMicros).describePart(
     live.length,
     world.servers.length,
     states,

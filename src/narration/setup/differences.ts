@@ -1,5 +1,6 @@
 import { formatCount, formatDuration } from '../../kit/presentation/words.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
+import { offText } from '../../scenario/off-text.ts';
 import { blanksOf } from '../../sim/changes/blank.ts';
 import { formatChange } from '../../sim/changes/changes.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -190,7 +191,7 @@ export const settingsOf = (protocol: Protocol, scenario: Scenario): readonly Cop
           : scaleTimeouts(protocol, target, scale),
     },
     ...protocol.rules.map(({ id, title }): CopyableSetting => {
-      const value = rulesOff.includes(id) ? 'off' : 'on';
+      const value = rulesOff.includes(id) ? offText(scenario) : 'on';
       return {
         id,
         kind: 'rule',

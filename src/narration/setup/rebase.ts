@@ -93,7 +93,7 @@ const surroundingsOf = ({
 
 /**
  * Applies new settings. Drops script entries for missing nodes and, if the run changes, entries for
- * specific messages and timers, along with the story and expectations.
+ * specific messages and timers, along with the story and expectations. Rules are then off from the start.
  */
 export const rebaseScenario = (scenario: Scenario, changes: ScenarioChanges): Scenario => {
   const {
@@ -101,6 +101,7 @@ export const rebaseScenario = (scenario: Scenario, changes: ScenarioChanges): Sc
     afterwards: _afterwards,
     expectations: _expectations,
     expectedValues: _expectedValues,
+    rulesOffFromMicros: _rulesOffFromMicros,
     ...rest
   } = scenario;
   const next = withoutEmpty({ ...rest, ...changes });

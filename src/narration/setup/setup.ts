@@ -21,8 +21,8 @@ export const DEFAULT_FAR_MICROS: Micros = 40_000;
 export const isSetupEntry = ({ atMicros, intervention: { kind } }: ScriptEntry): boolean =>
   atMicros === 0 && (kind === 'setClock' || kind === 'jumpClock');
 
-/** Returns a scenario without its actions, and so without a reason for an earlier revision of the engine. */
-export const setupOf = (scenario: Scenario): Scenario => ({
+/** Returns a scenario without its actions, and so without a reason for an earlier revision of the engine or for switching rules off late. */
+export const setupOf = ({ rulesOffFromMicros: _, ...scenario }: Scenario): Scenario => ({
   ...withCurrentEngine(scenario),
   script: scenario.script.filter(isSetupEntry),
 });

@@ -15,6 +15,8 @@ const descriptions: Readonly<Record<keyof typeof fileEntries, string>> = {
   clientSettings: 'Client timeout and retry settings. Omitted fields use their defaults.',
   parameters: "The protocol's parameters that differ from their defaults.",
   rulesOff: 'The IDs of the disabled protocol rules.',
+  rulesOffFromMicros:
+    'The time from which those rules are disabled, in microseconds. By default 0.',
   network: 'The initial settings of every link. Omitted fields use their defaults.',
   diskMicros: 'How long a disk write takes, in microseconds.',
   diskSettings: 'Disk settings for individual nodes.',

@@ -1,3 +1,4 @@
+import { offText } from '../../scenario/off-text.ts';
 import { changesOf, formatChange, isChanged } from '../../sim/changes/changes.ts';
 import type { Rule } from '../../sim/protocol/paper.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -12,7 +13,7 @@ export const rulesSwitchedOff = (
 /** Names the disabled rules and changed blanks, so that the run is not mistaken for the real protocol. Null if there are none. */
 export const modifiedText = (
   protocol: Pick<Protocol, 'machine' | 'rules' | 'title'>,
-  scenario: Pick<Scenario, 'changes' | 'rulesOff'>,
+  scenario: Pick<Scenario, 'changes' | 'rulesOff' | 'rulesOffFromMicros'>,
 ): string | null => {
   const modifications = listModifications(protocol, scenario);
   return modifications === '' ? null : `modified ${protocol.title}: ${modifications}`;
@@ -21,11 +22,11 @@ export const modifiedText = (
 /** Lists the changed blanks and then the disabled rules. Empty if there are none. */
 export const listModifications = (
   protocol: Pick<Protocol, 'machine' | 'rules'>,
-  scenario: Pick<Scenario, 'changes' | 'rulesOff'>,
+  scenario: Pick<Scenario, 'changes' | 'rulesOff' | 'rulesOffFromMicros'>,
 ): string => {
   const off = rulesSwitchedOff(protocol.rules, scenario.rulesOff).map(({ title }) => title);
   return [
     ...(isChanged(scenario) ? changesOf(protocol, scenario).map(formatChange) : []),
-    ...(off.length > 0 ? [`${off.join(', ')} off`] : []),
+    ...(off.length > 0 ? [`${off.join(', ')} ${offText(scenario)}`] : []),
   ].join('; ');
 };

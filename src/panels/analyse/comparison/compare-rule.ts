@@ -16,12 +16,13 @@ export const comparedUntil = (scenario: Scenario, playedMicros: Micros): Micros 
   return Math.min(untilMicros, last + WHILE_MICROS);
 };
 
-/** Returns the scenario with a rule enabled or disabled, and without its expectations. */
+/** Returns the scenario with a rule enabled or disabled from the start, and without its expectations. */
 export const withRule = (scenario: Scenario, rule: RuleId, on: boolean): Scenario => {
   const {
     expectations: _expectations,
     expectedValues: _expectedValues,
     rulesOff: before = [],
+    rulesOffFromMicros: _rulesOffFromMicros,
     ...rest
   } = scenario;
   const others = before.filter((each) => each !== rule);

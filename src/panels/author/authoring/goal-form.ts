@@ -144,6 +144,11 @@ const readScript = (
 
 /** Returns the run's scenario with the form's challenge. Throws a FieldError if it is incomplete or wins by itself. */
 export const applyGoal = (run: Run, values: FormValues): Scenario => {
+  if (run.scenario.rulesOffFromMicros)
+    throw new FieldError(
+      'goal',
+      'A challenge cannot switch a rule off during the run. Switch it on and off again under Rules.',
+    );
   const challenge = readChallenge(run, values);
   const untilMicros = readSeconds(values, 'end');
   if (untilMicros <= challenge.fromMicros)

@@ -26,12 +26,14 @@ const statements = defineProperties('abd', cite, {
   'one-stamp-one-value': {
     cases: { noun: 'stored copy', plural: 'stored copies' },
     title: 'Unique timestamps',
+    isInternal: true,
     section: 'timestamps',
     claim: 'Two different values of a key never have the same timestamp.',
   },
   'majority-has-it': {
     cases: { noun: 'completed operation' },
     title: 'Results are stored on a majority',
+    isInternal: true,
     section: 'majorities',
     claim:
       'When an operation completes, a majority stores the value that it read or wrote, or a newer one.',
@@ -39,6 +41,7 @@ const statements = defineProperties('abd', cite, {
   'never-back': {
     cases: { noun: 'completed operation' },
     title: 'Timestamps respect real time',
+    isInternal: true,
     section: 'atomicity',
     claim:
       'An operation never has a lower timestamp than one that completed before it began. This makes the register atomic.',

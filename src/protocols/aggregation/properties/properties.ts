@@ -16,6 +16,7 @@ import { isShare, MassLedger, trueValue } from './measures.ts';
 const properties = defineProperties('aggregation', cite, {
   'local-conservation': {
     title: 'Local mass conservation',
+    isInternal: true,
     section: 'mass conservation',
     claim:
       'A node adds its input once per epoch. Otherwise, the mass that it keeps and sends equals the mass that it had and received.',

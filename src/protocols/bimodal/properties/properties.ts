@@ -23,6 +23,7 @@ const properties = defineProperties('bimodal', cite, {
   },
   'bounded-repair': {
     title: 'Bounded repair load',
+    isInternal: true,
     section: 'optimisations',
     claim: 'No member exceeds the retransmission limit in a round.',
   },

@@ -46,6 +46,7 @@ const properties = defineProperties('casper', cite, {
   'one-justified-per-height': {
     cases: { noun: 'justification' },
     title: 'One justified checkpoint per height',
+    isInternal: true,
     section: '§2.1',
     claim: 'Honest validators never see two justified checkpoints of the same height.',
   },
@@ -59,12 +60,14 @@ const properties = defineProperties('casper', cite, {
   'honest-never-slashable': {
     cases: { noun: 'honest vote' },
     title: 'Honest validators cannot be slashed',
+    isInternal: true,
     section: '§2',
     claim: 'No honest validator signs a double vote or a surround vote.',
   },
   'offenders-slashed': {
     cases: { noun: 'honest proposal' },
     title: 'Offenders lose their deposits',
+    isInternal: true,
     section: '§2',
     claim:
       'A validator has no deposit in a block whose honest proposer had seen its conflicting votes. Only offenders are slashed.',

@@ -23,12 +23,14 @@ import { proxyTermination } from './termination.ts';
 const statements = defineProperties('chain-reaction', cite, {
   'stable-dependencies': {
     title: 'Dependencies are stable',
+    isInternal: true,
     section: 'writes',
     claim:
       'When a server applies a write, every write that happened before it is on its whole chain in that data centre.',
   },
   'k-copies': {
     title: 'Acknowledged writes have k copies',
+    isInternal: true,
     section: 'writes',
     claim:
       'When a write is acknowledged, k servers of its chain have stored it, or all of a shorter chain.',

@@ -41,6 +41,7 @@ const statements = defineProperties('clock-sync', cite, {
   },
   'error-bound': {
     title: 'Error bound',
+    isInternal: true,
     section: 'Cristian’s algorithm',
     claim:
       'Every estimate of another clock is wrong by at most half the network delay of its round trip, less the minimum delay, plus drift.',

@@ -43,6 +43,7 @@ const properties = defineProperties('dynamo', cite, {
   'one-dot-one-value': {
     cases: { noun: 'stored item' },
     title: 'Dots are unique',
+    isInternal: true,
     section: 'Preguiça et al., versions and their dots',
     claim: 'No two values of a key ever have the same dot.',
   },
@@ -62,6 +63,7 @@ const properties = defineProperties('dynamo', cite, {
   'w-have-it': {
     cases: { noun: 'completed write' },
     title: 'Acknowledged writes have W copies',
+    isInternal: true,
     section: 'section 4.5',
     claim:
       'A write is acknowledged only after W distinct nodes, including fallback nodes, have stored it.',

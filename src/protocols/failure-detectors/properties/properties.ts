@@ -38,12 +38,14 @@ const properties = defineProperties('failure-detectors', cite, {
   },
   'no-repeated-mistake': {
     title: 'No repeated mistake',
+    isInternal: true,
     section: '§9.1',
     claim:
       'Each false suspicion by the increasing timeout needs a longer silence than the last, so bounded delays cause finitely many.',
   },
   'no-resurrection': {
     title: 'No resurrection',
+    isInternal: true,
     section: 'G §2',
     claim:
       'The gossip-style detector trusts a suspect again only for a heartbeat counter that it has not seen before.',

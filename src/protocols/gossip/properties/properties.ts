@@ -37,6 +37,7 @@ const properties = defineProperties('gossip', cite, {
   'never-older': {
     cases: { noun: 'replaced entry', plural: 'replaced entries' },
     title: 'Timestamps never decrease',
+    isInternal: true,
     section: '§1.1, §1.3',
     claim: 'A site replaces an entry only with a later update.',
   },

@@ -37,6 +37,7 @@ const statements = defineProperties('leases', cite, {
   'tokens-increase': {
     cases: { noun: 'grant or write', plural: 'grants and writes' },
     title: 'Tokens increase',
+    isInternal: true,
     section: 'fencing',
     claim:
       'Each lease has a higher token than the one before, and the tokens of accepted writes never decrease.',

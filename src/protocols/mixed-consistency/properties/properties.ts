@@ -51,6 +51,7 @@ const statements = defineProperties('mixed-consistency', cite, {
   },
   'durable-dependencies': {
     title: 'Durable dependencies',
+    isInternal: true,
     section: '§4',
     cases: { noun: 'applied strong operation' },
     claim:

@@ -77,4 +77,35 @@ export const experiments: readonly FreePlayExperiment<DataCentre>[] = [
     },
     expects: { stops: ['barrier'], answer: 'no-quorum', withoutNotes: ['commit'] },
   },
+  {
+    id: 'cut-off-a-data-centre-as-it-pays',
+    title: 'Cut off a data centre as it pays',
+    question: 'Can the others pay out the same money again?',
+    isFolded: true,
+    scene:
+      'The account held 100. n1 has committed a withdrawal of 80, but is cut off before the others hear of the commit.',
+    parameters: { withdrawals: 'strong' },
+    setup: [
+      ...FUNDED,
+      'c1 withdraw 80 to n1',
+      { note: 'commit' },
+      'isolate n1',
+      { waitMillis: 30 },
+    ],
+    turns: [{ prompt: 'Withdraw 70 at n3.', action: 'c2 withdraw 70 to n3' }],
+    answer(cluster) {
+      const result = condition(cluster);
+      return result?.kind === 'same-balance' && hasOutcomes(cluster, 'fail', 'ok')
+        ? {
+            ...result,
+            text: `No. A majority had accepted the first withdrawal, so the next proposer completed it and then refused the second. The balance is ${result.value}.`,
+          }
+        : null;
+    },
+    expects: {
+      stops: ['prepare', 'commit'],
+      answer: 'same-balance',
+      replies: ['ok', 'ok', 'fail'],
+    },
+  },
 ];

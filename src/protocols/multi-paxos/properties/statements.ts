@@ -12,12 +12,14 @@ export const statements = defineProperties('multi-paxos', cite, {
   'no-gaps': {
     cases: { noun: 'executed command' },
     title: 'In-order execution',
+    isInternal: true,
     section: '§3: command 136 is executed after command 135',
     claim: 'A replica executes slots in order and skips none.',
   },
   'chosen-for-good': {
     cases: { noun: 'decision' },
     title: 'Chosen commands are final',
+    isInternal: true,
     section: '§2.2, P2b; §3',
     claim:
       'Once a command is chosen for a slot, every higher-ballot proposal for that slot has the same command.',
@@ -25,24 +27,28 @@ export const statements = defineProperties('multi-paxos', cite, {
   'one-command-a-ballot': {
     cases: { noun: 'proposal' },
     title: 'One command per ballot and slot',
+    isInternal: true,
     section: '§2.2; van Renesse, A4',
     claim: 'A ballot proposes at most one command for each slot.',
   },
   'window-respected': {
     cases: { noun: 'proposal' },
     title: 'Bounded window',
+    isInternal: true,
     section: '§3: a leader can get α commands ahead',
     claim: 'No leader proposes for slot i + α before executing slot i.',
   },
   'no-hole-left': {
     cases: { noun: 'proposal' },
     title: 'Holes are filled',
+    isInternal: true,
     section: '§3: commands 136 and 137',
     claim: 'A leader proposes for a slot only after proposing for every earlier undecided slot.',
   },
   'one-configuration-a-slot': {
     cases: { noun: 'proposal' },
     title: 'One configuration per slot',
+    isInternal: true,
     section: '§3: the servers that execute instance i + α',
     claim: 'All proposals for a slot use the same set of acceptors.',
   },

@@ -21,7 +21,7 @@ define
   server i of n owns ballots i, i + n, i + 2n, …
   every server is an acceptor and a replica, which executes commands  @if auxiliaries=0  @id 1a
   every server is an acceptor; replicas also execute commands  @if auxiliaries!=0
-  a quorum of either phase = a majority of the acceptors  // a server counts its own vote  @if quorums=majority
+  a quorum of either phase = a majority of the acceptors  // a server counts its own vote  @if quorums=majority  @rule multi-paxos/majority
   phase 2 quorum = any q acceptors  @if quorums=counted
   phase 1 quorum = any n − q + 1 acceptors  @if quorums=counted  @rule multi-paxos/quorums-meet
   phase 2 quorum = a full row of the grid  @if quorums=grid

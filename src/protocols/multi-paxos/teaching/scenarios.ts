@@ -342,6 +342,15 @@ export const library = defineStories(
   190 ms  campaign n3
   240 ms  c3 put x=3 to n3
 
+  # A minority chooses a command (ends 400 ms)
+  with by-hand, nodes 5, clients 2
+  without multi-paxos/majority would violate multi-paxos/agreement
+  10 ms   campaign n1
+  60 ms   partition n1 n2 c1 | n3 n4 n5 c2  "A partition leaves the leader n1 with only n2. The other three servers can elect a leader of their own."
+  70 ms   campaign n3
+  120 ms  c2 put x=2 to n3
+  180 ms  c1 put x=1 to n1
+
   # Quorums that do not intersect (ends 400 ms)
   with by-hand, nodes 4, clients 2, quorums counted, phase2Quorum 2
   without multi-paxos/quorums-meet would violate multi-paxos/agreement

@@ -45,6 +45,7 @@ const statements = defineProperties('paxos', cite, {
   integrity: {
     cases: { noun: 'learned value' },
     title: 'Integrity',
+    isInternal: true,
     section:
       '§2.1: a process never learns that a value has been chosen unless it actually has been',
     claim: 'A node learns only a chosen value, and never a second one, even after a restart.',

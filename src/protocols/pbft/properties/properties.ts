@@ -36,6 +36,7 @@ const properties = defineProperties('pbft', cite, {
   'prepared-unique': {
     cases: { noun: 'prepared certificate' },
     title: 'Unique prepared request',
+    isInternal: true,
     section: '§4.2, prepare',
     claim:
       'No two correct replicas prepare different requests for the same view and sequence number.',
@@ -43,6 +44,7 @@ const properties = defineProperties('pbft', cite, {
   'commit-survives': {
     cases: { noun: 'new view with earlier requests', plural: 'new views with earlier requests' },
     title: 'Commits survive view changes',
+    isInternal: true,
     section: '§4.5.1',
     claim: 'An executed request keeps its sequence number in every later view.',
   },
@@ -55,6 +57,7 @@ const properties = defineProperties('pbft', cite, {
   'log-bounded': {
     cases: { noun: 'change to a log', plural: 'changes to a log' },
     title: 'Bounded log',
+    isInternal: true,
     section: '§4.3',
     claim:
       'A correct replica’s log extends at most two checkpoint intervals beyond its stable checkpoint.',

@@ -54,6 +54,7 @@ const properties = defineProperties('primary-backup', cite, {
   'logs-agree': {
     cases: { noun: 'stored entry', plural: 'stored entries' },
     title: 'Log matching',
+    isInternal: true,
     section: 'Budhiraja et al., the specification: the service acts as one server',
     claim:
       'If two logs have an entry with the same index and epoch, they are identical up to that index. In-memory logs are compared within one replication ID.',

@@ -37,7 +37,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   },
   {
     id: 'crash-the-coordinator-during-its-commit-wait',
-    title: 'Crash the coordinator during its commit wait',
+    title: 'Crash the coordinator in its commit wait',
     question: 'Can another client read what it has prepared?',
     scene: 'n1 has chosen a commit timestamp and crashed, and c2 reads b from n2.',
     setup: [
@@ -85,5 +85,29 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       replies: ['ok', 'none'],
       violates: ['spanner/strict-serializability'],
     },
+  },
+  {
+    id: 'read-through-a-slower-clock',
+    title: 'Read through a slower clock',
+    question: 'Does the client see its own write?',
+    isFolded: true,
+    scene:
+      'n2’s clock is behind n1’s, but both are within ε. c1 writes a=1 through n1, and will read a through n2 as soon as it has the reply.',
+    setup: ['c1 put a=1 to n1, c1 get a to n2'],
+    answer(cluster) {
+      const [decided] = cluster.notes<Stamped>('decide');
+      const [announced] = cluster.notes('commit');
+      const [, read, other] = cluster.requests;
+      if (!decided || !announced || announced.atMicros === decided.atMicros) return null;
+      if (other || read?.outcome !== 'ok' || fate(read, cluster)?.kind === 'stale') return null;
+      const value = decided.data.timestamp;
+      return {
+        kind: 'waited',
+        nodes: [decided.node],
+        value,
+        text: `Yes. ${decided.node} held back its reply until ${value} had certainly passed, so even the slower clock gave the read a later timestamp.`,
+      };
+    },
+    expects: { stops: ['decide', 'commit', 'start-read'], answer: 'waited', replies: ['ok', '1'] },
   },
 ];

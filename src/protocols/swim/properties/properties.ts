@@ -21,12 +21,14 @@ import { isAboutLiveMember, listChanges } from './measures.ts';
 const properties = defineProperties('swim', cite, {
   'status-order': {
     title: 'Monotonic membership',
+    isInternal: true,
     section: '§4.2',
     claim:
       'An entry never returns to an older incarnation, or to a weaker status in the same incarnation.',
   },
   'bounded-probing': {
     title: 'Bounded probe interval',
+    isInternal: true,
     section: '§4.3',
     claim: 'A member probes each member of its list at least once in 2n − 1 periods.',
   },

@@ -41,12 +41,14 @@ const statements = defineProperties('viewstamped-replication', cite, {
   'committed-operations-survive': {
     cases: { noun: 'new view' },
     title: 'Committed operations survive',
+    isInternal: true,
     section: '§8.1',
     claim: 'The primary of a new view has every operation that was executed in an earlier view.',
   },
   'recovery-preserves-state': {
     cases: { noun: 'return to normal operation', plural: 'returns to normal operation' },
     title: 'Recovery preserves state',
+    isInternal: true,
     section: '§8.2',
     claim:
       'A replica never resumes in a view that it has asked to leave, or without operations that it acknowledged in that view.',

@@ -62,6 +62,7 @@ const statements = defineProperties('zab', cite, {
   'acknowledgements-survive': {
     cases: { noun: 'restart' },
     title: 'Acknowledgements survive crashes',
+    isInternal: true,
     section: '§IV',
     claim:
       'A follower that restarts in the same epoch still has every proposal that it acknowledged.',

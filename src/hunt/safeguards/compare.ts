@@ -1,0 +1,33 @@
+import type { RuleId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { endedAt } from '../why/ended-at.ts';
+import type { Safeguard } from './safeguard.ts';
+
+/** Returns a scenario in which one rule is off from a time. */
+export const withoutRule = (scenario: Scenario, rule: RuleId, fromMicros: Micros): Scenario => ({
+  ...scenario,
+  rulesOff: [rule],
+  rulesOffFromMicros: fromMicros,
+});
+
+/** Returns the two runs that show a safeguard, under its rule's title and reason. Neither has a later action. */
+export const compareSafeguard = (
+  protocol: Protocol,
+  scenario: Scenario,
+  { actionMicros, offFromMicros, rule, untilMicros }: Safeguard,
+) => {
+  const { claim = '', title = rule } = protocol.rules.find(({ id }) => id === rule) ?? {};
+  const real = { ...endedAt(scenario, actionMicros), untilMicros: scenario.untilMicros };
+  return {
+    protocol,
+    title,
+    about: claim,
+    sides: [
+      { label: 'With the rule', scenario: real },
+      { label: 'Without it', scenario: withoutRule(real, rule, offFromMicros) },
+    ] as const,
+    untilMicros,
+  };
+};
