@@ -6,13 +6,14 @@ import { COURSE_HOME, loadBuiltInCourse } from './built-in-address.ts';
 import { COURSE_VERSION, type Course, CourseError, courseLimits } from './course.ts';
 import { formatCourse, parseCourse } from './course-text.ts';
 import { loadLesson } from './lessons/load-lesson.ts';
+import { copyForStudents } from './student-copy.ts';
 
 /** A character takes at most three bytes, which are four characters of base64. */
 const MAX_PAYLOAD_CHARACTERS = 4 * courseLimits.characters;
 
-/** Returns the address that opens a course for a student, in the editor, for marking, or as a handout. */
+/** Returns the address that opens a course for a student, in the editor, for marking, or as a handout. Only the editor's holds answers. */
 export const courseAddress = (course: Course, page?: 'edit' | 'mark' | 'read'): string =>
-  `${COURSE_HOME}/${page === undefined ? '' : `${page}/`}${COURSE_VERSION}/${packText(formatCourse(course))}`;
+  `${COURSE_HOME}/${page === undefined ? '' : `${page}/`}${COURSE_VERSION}/${packText(formatCourse(page === 'edit' ? course : copyForStudents(course)))}`;
 
 /** Returns the course in any link to a course, an assignment or a lesson. Throws a `CourseError`. */
 export const readCourseAddress = (link: string): Course => {

@@ -21,6 +21,8 @@ import { widgetNames } from './lessons/widget-names.ts';
 const KINDS = ['course', 'assignment', 'lesson'] as const;
 const HEADING = /^# ?(course|assignment|lesson) ?: ?(.*)$/i;
 const FIELD = /^(version|objective|reading|widget)s? ?: ?(.*)$/i;
+/** A comment, so that earlier releases ignore it. */
+const COPY_LINE = /^\/\/ copy (\w{8}) of (\w{8})\s*$/m;
 const BULLET = /^(?:[-*+•–—] |\d+[.)] |[-•](?=[\w#]+[/:]))/;
 const BARE_LINK = /^(?:\S*#\/|[\w-]+\/)[\w-][\w/?=&:,.%-]*(?: ?\|.*)?$/;
 
@@ -184,11 +186,13 @@ export const parseCourse = (
   const blocks = preamble.blocks.slice(paragraphs.length);
   if (blocks.length + preamble.objectives.length + preamble.readings.length > 0)
     units.unshift({ ...preamble, blocks });
+  const [, ownHash, checksum] = COPY_LINE.exec(rest) ?? [];
   const course = {
     kind,
     title: parseTitle(heading, title) || `Untitled ${kind}`,
     description: paragraphs.join('\n'),
     units,
+    ...(ownHash && checksum && { copyOf: { checksum, ownHash } }),
   };
   checkLimit('units', units.length);
   checkLimit('items', itemBlocksOf(course).length);
@@ -209,10 +213,11 @@ const formatBlock = (block: Block): readonly string[] => {
 };
 
 /** Formats a course as the text that `parseCourse` reads. */
-export const formatCourse = ({ kind, title, description, units }: Course): string =>
+export const formatCourse = ({ kind, title, description, units, copyOf }: Course): string =>
   [
     oneLine(`# ${capitalised(kind)}: ${title}`),
     `version: ${COURSE_VERSION}\n`,
+    ...(copyOf ? [`// copy ${copyOf.ownHash} of ${copyOf.checksum}`] : []),
     ...formatParagraphs(description),
     ...units.flatMap((unit) => [
       oneLine(`## ${unit.title}`),

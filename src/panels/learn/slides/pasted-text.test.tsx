@@ -5,7 +5,7 @@ import { slideBlocksOf } from '../../../course/course.ts';
 import { formatCourse, parseCourse } from '../../../course/course-text.ts';
 import { checkSlide } from '../../../course/lecture/check-slide.ts';
 import { splitSlide } from '../../../course/lecture/slide-block.ts';
-import { checksumOf } from '../../../course/load-course.ts';
+import { checksumOf } from '../../../course/student-copy.ts';
 import { SlideBody } from './SlideBody.tsx';
 
 const inFile = (body: string) => parseCourse(`# Course: A\n\`\`\`slide B\n${body}\n\`\`\`\n`);

@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { hashOf } from '../sim/run/fingerprint.ts';
+import { courseAddress, readCourseAddress } from './address.ts';
+import { itemBlocksOf } from './course.ts';
+import { formatCourse, parseCourse } from './course-text.ts';
+import { checksumOf } from './student-copy.ts';
+
+const ITEMS = `
+- design/orders?judge=2&design=ANSWER&run=2/ANSWER | Orders
+- challenge/attack-alone?moves=ANSWER
+- labs/unique-ids?credit=skills&grader=2&code=ANSWER
+- exercise/quorums?seed=4`;
+
+const assignment = parseCourse(`# Assignment: Week 5\nDue on Friday.${ITEMS}`);
+const copy = readCourseAddress(courseAddress(assignment));
+
+it('leaves designs, moves and code out of the link for students', () => {
+  expect(itemBlocksOf(copy).map(({ link }) => link)).toEqual([
+    '#/design/orders?judge=2',
+    '#/challenge/attack-alone',
+    '#/labs/unique-ids?credit=skills&grader=2',
+    '#/exercise/quorums?seed=4',
+  ]);
+  expect(copy.description).toBe('Due on Friday.');
+});
+
+it('keeps the checksum that earlier hand-ins state, until the copy is edited', () => {
+  const stated = hashOf(formatCourse(assignment)).slice(0, 8);
+  for (const course of [assignment, copy, readCourseAddress(courseAddress(copy, 'mark'))])
+    expect(checksumOf(course)).toBe(stated);
+  expect(checksumOf({ ...copy, title: 'Week 6' })).not.toBe(stated);
+});
+
+it('keeps the answers in the lecturer’s editor, and in a lecture', () => {
+  const lecture = parseCourse(`# Course: Week 5${ITEMS}`);
+  for (const address of [courseAddress(assignment, 'edit'), courseAddress(lecture)])
+    expect(formatCourse(readCourseAddress(address))).toContain(ITEMS);
+});

@@ -1,0 +1,39 @@
+import { hashOf } from '../sim/run/fingerprint.ts';
+import type { Course } from './course.ts';
+import { formatCourse } from './course-text.ts';
+
+/** Matches a link that holds a design, a challenge's moves or a lab's code. */
+const ANSWERED_LINK = /^#\/(design|challenge|labs)\/.*[?&](design|moves|code|steps)=/;
+
+/** Returns a link as a course of some kind opens it. Homework leaves out an answer, and keeps how it is marked. */
+export const linkIn = ({ kind }: Course, link: string): string => {
+  if (kind !== 'assignment' || !ANSWERED_LINK.test(link)) return link;
+  const [path, ...parameters] = link.split(/[?&]/);
+  const kept = parameters.filter((each) => /^(credit|grader|judge)=/.test(each));
+  return [path, kept.join('&')].filter(Boolean).join('?');
+};
+
+/** A slide's tab or soft break counts as a space, as it does in hand-ins that are already stored. */
+const hashText = ({ copyOf: _, ...course }: Course): string =>
+  hashOf(formatCourse(course).replace(/[\t\v]/g, ' ')).slice(0, 8);
+
+/** Returns a short hash of a course's text. The students' copy has that of its original, until it is edited. */
+export const checksumOf = (course: Course): string => {
+  const hash = hashText(course);
+  return hash === course.copyOf?.ownHash ? course.copyOf.checksum : hash;
+};
+
+/** Returns a course without the answers in its links. Hand-ins for the copy and for the original match both. */
+export const copyForStudents = (course: Course): Course => {
+  if (course.kind !== 'assignment') return course;
+  const units = course.units.map((unit) => ({
+    ...unit,
+    blocks: unit.blocks.map((block) =>
+      block.kind === 'item' ? { ...block, link: linkIn(course, block.link) } : block,
+    ),
+  }));
+  const ownHash = hashText({ ...course, units });
+  return ownHash === hashText(course)
+    ? course
+    : { ...course, units, copyOf: { checksum: checksumOf(course), ownHash } };
+};
