@@ -17,8 +17,9 @@ export type StepOf<Note extends { readonly server: unknown }> = Note & {
 };
 
 interface TypedPhase<Note extends { readonly server: unknown }>
-  extends Omit<Phase, 'failure' | 'notes' | 'sentence' | 'subject' | 'text' | 'when'> {
+  extends Omit<Phase, 'failure' | 'notes' | 'reason' | 'sentence' | 'subject' | 'text' | 'when'> {
   readonly failure?: (nodes: readonly NodeId[], note: Note) => readonly [string, string] | null;
+  readonly reason?: (note: Note) => string | boolean;
   readonly when?: (note: Note) => boolean;
   readonly subject?: (note: Note) => string | number;
   readonly sentence: (step: StepOf<Note>) => Sentence | null;

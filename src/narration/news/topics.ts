@@ -2,7 +2,7 @@ import type { Position } from '../../check/replicas/difference.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { Claim } from '../model/claim.ts';
-import type { Stop } from '../model/stop.ts';
+import type { PlayStep, Stop } from '../model/stop.ts';
 
 /** Identifies a result, whichever sentence tells it. */
 export type Topic = string;
@@ -35,8 +35,8 @@ export interface Bulletin {
   readonly echoes?: Topic;
   /** Set for an ending to which Play returns after any later news. */
   readonly hasLastWord?: boolean;
-  /** Set for a step of an election. Those are told in order, and the clock waits for them. */
-  readonly isStep?: boolean;
+  /** Set for a step of the protocol. Those are told in order, and the clock waits for them. */
+  readonly step?: PlayStep['role'];
   /** Set for a conflict or siblings: what it says that each server holds. */
   readonly holdings?: readonly string[];
 }

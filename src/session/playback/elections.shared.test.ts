@@ -9,7 +9,7 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { toggleCrash, writeNow } from '../actions/commands.ts';
 import { playFrame } from '../testing/hasty-walk.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { describeScreen, playToRest } from '../testing/split-transcript.ts';
+import { describeScreen, playToRest, watchToRest } from '../testing/split-transcript.ts';
 import { createPick, drawSetup } from '../testing/walks.ts';
 import { historyEntriesOf } from '../view/request-rows.ts';
 
@@ -32,10 +32,10 @@ const transcribe = async (protocol, title, act) => {
   const other = membersOf(play.run().world).servers.find((id) => id !== leader);
   play.session.play();
   act(play.session, leader, other);
-  const lines = [`# ${title}`, ...playToRest(play)];
+  const lines = [`# ${title}`, ...watchToRest(play)];
   if (needsRequest(protocol)) {
     writeNow(undefined, play.session);
-    lines.push(...playToRest(play));
+    lines.push(...watchToRest(play));
   }
   return [...lines, ...describeScreen(play.run()).map((line) => `  ${line}`), ''].join('\n');
 };
@@ -79,7 +79,7 @@ const checkWalk = async (protocol, seed) => {
     ]),
   );
   if (needsRequest(protocol)) writeNow(undefined, session);
-  const { election, stops } = episodeAt(run());
+  const { play: planned, stops } = episodeAt(run());
   const captions = new Set();
   for (let left = MAX_FRAMES; left > 0 && run().nowMicros <= stops.at(-1).atMicros; left--) {
     if (session.store.getState().mode === 'paused') session.play();
@@ -89,8 +89,8 @@ const checkWalk = async (protocol, seed) => {
     captions.add(session.store.getState().playCaption);
   }
   expect(run().nowMicros).toBeGreaterThan(stops.at(-1).atMicros);
-  const steps = bulletinsSince(run(), null).filter(({ isStep }) => isStep);
-  expect(steps).toHaveLength(election.steps.length);
+  const steps = bulletinsSince(run(), null).filter(({ step }) => step);
+  expect(steps).toHaveLength(planned.steps.length);
   for (const { text } of steps) expect(stops.some((stop) => stop.text.startsWith(text))).toBe(true);
   const [first] = steps;
   if (first) expect([...captions, ...playToRest(play)]).toContain(first.text);

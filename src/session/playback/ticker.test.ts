@@ -24,7 +24,7 @@ it('keeps a caption until it has been read, and then tells the gravest result an
 });
 
 it('tells the steps of an election in order, and counts them as unread', () => {
-  const steps = ['asks', 'votes'].map((text) => ({ ...result(text, 1), isStep: true }));
+  const steps = ['asks', 'votes'].map((text) => ({ ...result(text, 1), step: 'election' }));
   const waiting = advance(first, steps, 500);
   expect(unreadMillisOf(waiting)).toBe(3 * READ - 500);
   const second = advance(waiting, [], READ);

@@ -11,35 +11,46 @@ import { FRAME_MILLIS, playFrame } from './hasty-walk.ts';
 import { type FreePlay, openFreePlay } from './open-free-play.ts';
 
 /** Longer than any caption that gives way to another. */
-const REST_MILLIS = 5_500;
+const REST_MILLIS = 7_000;
 const HASTY_MILLIS = 4_000;
 const MAX_MILLIS = 180_000;
 
-/** Plays until the last action's ending has passed and the caption stays. Returns the captions. */
-export const playToRest = (play: FreePlay): readonly string[] => {
+/** Adds the caption on the screen if it is new. Returns false once Play has paused, as it does at a violation. */
+const readCaption = ({ session }: FreePlay, captions: string[]): boolean => {
+  const { mode, playCaption, run, stoppedAt } = session.store.getState();
+  const caption = playCaption ?? (stoppedAt?.eventCount === run?.eventCount && stoppedAt?.text);
+  if (caption && caption !== captions.at(-1)) captions.push(caption);
+  return mode === 'playing';
+};
+
+/** Watches until the last action's ending has passed and the caption stays, or until Play pauses. Returns the captions. */
+export const watchToRest = (play: FreePlay): readonly string[] => {
   const captions: string[] = [];
   for (let [millis, restMillis] = [0, 0]; restMillis < REST_MILLIS; millis += FRAME_MILLIS) {
     if (millis > MAX_MILLIS) throw new Error(`Play does not rest:\n${captions.join('\n')}`);
-    if (play.session.store.getState().mode === 'paused') play.session.play();
-    const caption = play.session.store.getState().playCaption;
+    const { length } = captions;
+    if (!readCaption(play, captions)) break;
     const last = shownEpisode(play.run())?.stops.at(-1);
     const hasEnded = last?.ending !== undefined && hasHappened(last, play.run());
-    restMillis = hasEnded && caption === captions.at(-1) ? restMillis + FRAME_MILLIS : 0;
-    if (caption !== null && caption !== captions.at(-1)) captions.push(caption);
+    restMillis = hasEnded && captions.length === length ? restMillis + FRAME_MILLIS : 0;
     playFrame(play);
   }
   return captions;
 };
 
-/** Plays for a while, and returns the captions. */
-const playFor = (play: FreePlay, millis: number): readonly string[] => {
+/** Presses Play, and again after each violation, until the caption rests. Transcripts use `watchToRest`, which presses nothing. */
+export const playToRest = (play: FreePlay): readonly string[] => {
+  play.session.play();
+  const captions = watchToRest(play);
+  const { ended, mode } = play.session.store.getState();
+  return mode === 'paused' && !ended ? [...captions, ...playToRest(play)] : captions;
+};
+
+/** Watches for a while, and returns the captions. */
+const watchFor = (play: FreePlay, millis: number): readonly string[] => {
   const captions: string[] = [];
-  for (let left = millis; left > 0; left -= FRAME_MILLIS) {
-    if (play.session.store.getState().mode === 'paused') play.session.play();
-    const caption = play.session.store.getState().playCaption;
-    if (caption !== null && caption !== captions.at(-1)) captions.push(caption);
+  for (let left = millis; left > 0 && readCaption(play, captions); left -= FRAME_MILLIS)
     playFrame(play);
-  }
   return captions;
 };
 
@@ -68,7 +79,7 @@ export const transcribeSplit = async (protocol: Protocol, isHasty = false): Prom
   const [partition] = readyPartitions(run(), null);
   session.play();
   partitionServers(partition?.servers ?? [], session);
-  lines.push(`# ${partition?.label}`, ...playToRest(play));
+  lines.push(`# ${partition?.label}`, ...watchToRest(play));
   const [{ named } = {}] = cardOperations(run());
   if (named === undefined) throw new Error('A card has no request.');
   const writes = Object.entries({ c1: 'tea', c2: 'milk' });
@@ -80,12 +91,12 @@ export const transcribeSplit = async (protocol: Protocol, isHasty = false): Prom
     lines.push(
       '',
       `# ${client} writes`,
-      ...(isHasty ? playFor(play, HASTY_MILLIS) : playToRest(play)),
+      ...(isHasty ? watchFor(play, HASTY_MILLIS) : watchToRest(play)),
     );
   }
   const screen = () => describeScreen(run()).map((line) => `  ${line}`);
   lines.push(...screen());
   session.intervene({ kind: 'heal' });
-  lines.push('', '# Heal', ...playToRest(play), ...screen(), '');
+  lines.push('', '# Heal', ...watchToRest(play), ...screen(), '');
   return lines.join('\n');
 };

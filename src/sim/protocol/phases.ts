@@ -83,10 +83,14 @@ export interface Phase<Server = unknown> {
   /** Set if the ending reports this step, so that it has a stop only when another phase follows. */
   readonly isResult?: true;
   /**
-   * Its part in an election, whose steps Play tells by their first sentences. A `prelude`, such as the start of a timer,
+   * Its part in an election. A `prelude`, such as the start of a timer,
    * is told only if a `start` follows, as is a client's retry in such a protocol. The win is a note with the outcome `elected`.
    */
   readonly election?: 'prelude' | 'start' | 'step' | 'refusal';
+  /** Set for a refusal in favour of a rival. It decides nothing if some candidate wins that epoch. */
+  readonly isForRival?: true;
+  /** Identifies the reason for a refusal whose note can give several. Play tells each reason once. */
+  readonly reason?: (note: EmittedNote<Server, never>) => string | boolean;
   /**
    * Words the row of elections that failed at this start or refusal: `['Election failed', 'n3 got too few votes']`.
    * `nodes` started them, and `note` is a refusal, or else the step in which one gave up. Null if that was no failure.
@@ -229,6 +233,12 @@ export interface Phases<Server = unknown> {
   readonly machineIndex?: number;
   /** The phases by ID. A note belongs to the first that takes it. */
   readonly stops?: Readonly<Record<string, Phase<Server>>>;
+  /**
+   * Play tells up to four new phases after an action, by their first sentences. It prefers the decisive ones, listed here by ID:
+   * a `brief` one gives its reason in that sentence, a `whole` one is told in full, and `rounds` also counts its repetitions.
+   * A `skip` is left to Next.
+   */
+  readonly play?: Readonly<Record<string, 'brief' | 'whole' | 'rounds' | 'skip'>>;
   /** A note with an `outcome` that no phase lists has a stop with its own sentence, unless it is listed here. */
   readonly skippedNotes?: readonly string[];
   /** By default `waiting`, `lost`, `diverged` and `discarded`. */

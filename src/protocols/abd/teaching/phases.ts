@@ -26,6 +26,13 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
+  play: {
+    report: 'whole',
+    write: 'brief',
+    'write-back': 'whole',
+    'no-write-back': 'brief',
+    completed: 'skip',
+  },
   stops: {
     query: {
       subject,

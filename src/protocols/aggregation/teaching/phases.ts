@@ -22,8 +22,9 @@ export const phases: TypedPhases<Aggregator> = {
   charts: [],
   fate,
   condition,
-  commonStops: ['lost'],
+  commonStops: [],
   horizonMicros: seconds(9),
+  play: { 'store-input': 'skip', restart: 'whole', halfway: 'brief' },
   stops: {
     'store-input': {
       subject: ({ server }) => server.input,

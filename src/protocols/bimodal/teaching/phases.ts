@@ -22,6 +22,7 @@ export const phases: TypedPhases<Member> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(6),
+  play: { multicast: 'whole', solicit: 'brief', deliver: 'skip' },
   stops: {
     multicast: {
       subject,

@@ -26,6 +26,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(6),
+  play: { ready: 'whole', amplified: 'whole' },
   stops: {
     initial: {
       notes: ['broadcast'],

@@ -22,6 +22,7 @@ export const phases: TypedPhases<General> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(6),
+  play: { relay: 'whole' },
   stops: {
     order: {
       notes: ['send-order'],

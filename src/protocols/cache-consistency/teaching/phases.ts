@@ -50,6 +50,7 @@ const describeCommit = ({ data, node, server }: Step<Commit>): string => {
 export const phases: TypedPhases<Host> = {
   charts,
   commonStops: ['lost'],
+  play: { commit: 'brief', invalidate: 'brief', hit: 'brief' },
   stops: {
     hit: {
       subject: byItem,

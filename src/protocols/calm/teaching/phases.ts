@@ -40,6 +40,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(5),
+  play: { accept: 'whole', barrier: 'whole', manifest: 'whole' },
   stops: {
     accept: {
       notes: ['store'],

@@ -35,6 +35,7 @@ export const phases: TypedPhases<Validator> = {
   commonStops: [],
   horizonMicros: seconds(8),
   skippedNotes: ['execute-writes', 'finality-resumes'],
+  play: { finalised: 'brief', justified: 'brief', slashed: 'whole' },
   stops: {
     equivocate: {
       ...once,

@@ -55,6 +55,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: ['lost'],
+  play: { broadcast: 'whole', deliver: 'brief', 'held-back': 'whole' },
   stops: {
     broadcast: {
       subject,

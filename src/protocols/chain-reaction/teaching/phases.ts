@@ -23,6 +23,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
+  play: { acknowledge: 'brief', hold: 'whole', 'prefix-read': 'whole' },
   stops: {
     hold: {
       notes: ['put-held', 'remote-held'],

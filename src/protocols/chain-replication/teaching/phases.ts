@@ -26,6 +26,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
+  play: { commit: 'brief' },
   stops: {
     order: {
       notes: ['order-update'],

@@ -37,6 +37,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: ['diverged'],
+  play: { ack: 'whole', nack: 'whole' },
   stops: {
     estimate: {
       subject,

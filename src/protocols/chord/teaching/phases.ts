@@ -24,6 +24,7 @@ export const phases: TypedPhases<Server> = {
   commonStops: [],
   horizonMicros: seconds(9),
   skippedNotes: ['resolved', 'stranded'],
+  play: { forward: 'rounds', answer: 'brief' },
   stops: {
     forward: {
       ...pointer,

@@ -27,6 +27,7 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: seconds(6),
   commonStops: [],
   skippedNotes: ['synchronised'],
+  play: { sample: 'whole' },
   stops: {
     poll: {
       subject,

@@ -54,6 +54,14 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(5),
   commonStops: [],
+  play: {
+    read: 'whole',
+    write: 'brief',
+    wait: 'brief',
+    reject: 'brief',
+    abort: 'brief',
+    forward: 'skip',
+  },
   stops: {
     forward: {
       subject,

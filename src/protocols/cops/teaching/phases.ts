@@ -35,6 +35,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
+  play: { 'commit-local': 'whole', hold: 'whole', reread: 'whole' },
   stops: {
     forward: {
       text: ({ data, node }: Step<Forwarded>) =>

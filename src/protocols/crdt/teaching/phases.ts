@@ -50,6 +50,7 @@ export const phases: TypedPhases<Replica> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
+  play: { merge: 'whole' },
   stops: {
     update: phase(['apply'], {
       subject,

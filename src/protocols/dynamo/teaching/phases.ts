@@ -88,6 +88,13 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
+  play: {
+    store: 'skip',
+    acknowledge: 'brief',
+    hint: 'whole',
+    handoff: 'brief',
+    'read-repair': 'brief',
+  },
   stops: {
     forward: phase(['forward'], {
       maxStops: 1,

@@ -38,6 +38,7 @@ export const phases: TypedPhases<Observer> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(4),
+  play: { fixed: 'whole', retracted: 'whole' },
   stops: {
     phi: suspicion(
       'phi',

@@ -35,6 +35,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: [],
+  play: { 'fast-vote': 'whole', collision: 'whole', 'pick-value': 'whole' },
   stops: {
     'fast-vote': {
       notes: ['voted'],

@@ -42,6 +42,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: [],
+  play: { learned: 'whole', collision: 'whole' },
   stops: {
     'fast-vote': {
       notes: ['vote'],

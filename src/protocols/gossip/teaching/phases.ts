@@ -55,6 +55,7 @@ export const phases: TypedPhases<Site> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(9),
+  play: { spread: 'rounds' },
   stops: {
     write: phase(['write', 'write-certificate'], {
       subject: ({ data }) => data.entry.timestamp,

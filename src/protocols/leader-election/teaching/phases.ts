@@ -91,6 +91,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: [],
+  play: { withdraw: 'brief', 'forward-id': 'brief' },
   stops: {
     suspect: {
       text: ({ data, nodes }: Step<{ leader: NodeId }>) =>

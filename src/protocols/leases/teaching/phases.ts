@@ -12,6 +12,9 @@ import { condition, fate } from './endings.ts';
 type Note<Data = unknown> = EmittedNote<Server, { token: number; worker: NodeId } & Data>;
 type Access = Note<{ key: string; value: string | null }>;
 
+const hasFencing = ({ self }: Pick<Access['server'], 'self'>): boolean =>
+  self.rules['leases/fencing'] !== false;
+
 const perLease = { subject: ({ data }: Note): number => data.token, maxStops: 2 };
 
 /** The phases of one job under a lease. The node's own states are its chart. */
@@ -20,6 +23,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(10),
   commonStops: [],
+  play: { grant: 'whole', fenced: 'whole', expired: 'brief', 'serve-read': 'skip' },
   stops: {
     acquire: {
       text: ({ nodes }) =>
@@ -32,13 +36,13 @@ export const phases: TypedPhases<Server> = {
     grant: {
       ...perLease,
       text: ({ data, node, server: { self } }: Note) =>
-        `${node} sends GRANT to ${data.worker} with fencing token ${data.token}. ${self.rules['leases/expiry'] === false ? 'It never expires, so a crashed holder would keep the lock.' : `The lease expires after ${formatDuration(self.parameters.leaseDuration)}, so a crashed holder cannot keep the lock.`}`,
+        `${node} sends GRANT to ${data.worker} with ${hasFencing({ self }) ? 'fencing ' : ''}token ${data.token}. ${self.rules['leases/expiry'] === false ? 'It never expires, so a crashed holder would keep the lock.' : `The lease expires after ${formatDuration(self.parameters.leaseDuration)}, so a crashed holder cannot keep the lock.`}`,
     },
     'serve-read': {
       maxStops: 2,
       subject: ({ server }) => server.fence,
       text: ({ before, data, node, server }: Access) =>
-        `The storage server ${node} answers READ with ${data.value === null ? `no value for ${data.key}` : formatValue(data.key, data.value)}${server.fence > before.fence ? `, and remembers token ${server.fence} so that it can recognise an earlier holder` : ''}.`,
+        `The storage server ${node} answers READ with ${data.value === null ? `no value for ${data.key}` : formatValue(data.key, data.value)}${hasFencing(server) && server.fence > before.fence ? `, and remembers token ${server.fence} so that it can recognise an earlier holder` : ''}.`,
     },
     'send-write': {
       ...perLease,
@@ -48,8 +52,8 @@ export const phases: TypedPhases<Server> = {
     store: {
       ...perLease,
       isResult: true,
-      text: ({ data, node }: Access) =>
-        `${node} accepts token ${data.token} and stores ${formatValue(data.key, data.value)} for ${data.worker}.`,
+      text: ({ data, node, server }: Access) =>
+        `${node} ${hasFencing(server) ? `accepts token ${data.token}` : 'checks no token,'} and stores ${formatValue(data.key, data.value)} for ${data.worker}.`,
     },
     fenced: {
       ...perLease,

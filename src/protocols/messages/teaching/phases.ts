@@ -53,6 +53,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: ['lost'],
+  play: { send: 'whole', receive: 'whole' },
   stops: {
     local: {
       subject,

@@ -31,6 +31,7 @@ const describePrepare = ({
 export const phases: TypedPhases<DataCentre> = {
   charts: [chart],
   commonStops: ['waiting', 'lost'],
+  play: { local: 'whole', barrier: 'whole' },
   stops: {
     local: {
       text: ({ notes }: Step) =>

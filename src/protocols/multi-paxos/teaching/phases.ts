@@ -64,6 +64,7 @@ export const phases: TypedPhases<Server> = {
   charts,
   fate,
   condition,
+  play: { propose: 'whole', 'propose-reported': 'whole', accept: 'skip' },
   stops: {
     prepare: phase(['start-phase-1'], {
       election: 'start',

@@ -68,6 +68,7 @@ export const phases: TypedPhases<Miner> = {
   commonStops: [],
   horizonMicros: seconds(33),
   skippedNotes: ['confirmed'],
+  play: { bury: 'rounds', reorganised: 'whole' },
   stops: {
     submit: {
       notes: ['accept-write'],

@@ -27,6 +27,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
+  play: { accept: 'whole', 'update-held': 'whole' },
   stops: {
     accept: {
       subject: writeSubject,

@@ -35,6 +35,12 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: [],
+  play: {
+    'vote-prepared': 'whole',
+    'taken-over': 'brief',
+    'propose-forced': 'whole',
+    'propose-free': 'whole',
+  },
   stops: {
     'begin-commit': {
       subject,

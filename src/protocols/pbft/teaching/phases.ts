@@ -41,6 +41,7 @@ export const phases: TypedPhases<PbftNode> = {
   fate,
   condition,
   commonStops: ['lost'],
+  play: { prepare: 'brief', equivocate: 'whole' },
   stops: {
     'relay-request': phase(['relay-request'], {
       election: 'prelude',

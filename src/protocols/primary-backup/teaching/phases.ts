@@ -61,6 +61,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
+  play: { execute: 'whole', 'execute-and-reply': 'whole', fence: 'brief' },
   stops: {
     execute: phase(['execute'], {
       subject,
@@ -108,6 +109,7 @@ export const phases: TypedPhases<Server> = {
     }),
     'refuse-pre-vote': phase(['refuse-pre-vote'], {
       election: 'refusal',
+      reason: ({ data }) => data.hasPrimary,
       failure: (nodes, { data }) => [
         'Pre-vote failed',
         `${formatServers(nodes, 'was', 'were')} refused ${data.hasPrimary ? 'while a primary is active' : 'for an older log'}`,

@@ -36,6 +36,7 @@ export const phases: TypedPhases<Server> = {
   fate,
   condition,
   commonStops: [],
+  play: { tossed: 'whole', decided: 'brief', begin: 'skip', adopted: 'skip' },
   stops: {
     'late-proposal': {
       // A client's retry of the proposal that started the round is no news.

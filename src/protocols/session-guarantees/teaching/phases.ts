@@ -21,6 +21,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: [],
+  play: { accept: 'whole', behind: 'whole' },
   stops: {
     accept: {
       subject: writeSubject,

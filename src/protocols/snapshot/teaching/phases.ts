@@ -51,6 +51,7 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: seconds(6),
   commonStops: [],
   skippedNotes: ['completed'],
+  play: { initiate: 'brief', 'in-transit': 'whole' },
   stops: {
     initiate: {
       notes: ['recorded'],

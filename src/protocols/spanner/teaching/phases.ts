@@ -25,6 +25,7 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: seconds(4),
   commonStops: [],
   skippedNotes: ['snapshot'],
+  play: { decide: 'whole', commit: 'brief', 'not-safe': 'whole', prepare: 'skip' },
   stops: {
     'start-commit': {
       subject: byAttempt,

@@ -31,6 +31,7 @@ export const phases: TypedPhases<Member> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(6),
+  play: { 'probe-indirectly': 'whole', suspected: 'whole', refuted: 'whole' },
   stops: {
     'probe-indirectly': {
       ...once,

@@ -32,6 +32,12 @@ export const phases: TypedPhases<Site> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: [],
+  play: {
+    'pre-commit': 'whole',
+    acknowledge: 'skip',
+    'all-uncertain': 'whole',
+    'some-committable': 'whole',
+  },
   stops: {
     'request-votes': phase(['request-votes'], {
       subject,

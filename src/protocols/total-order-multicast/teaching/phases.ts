@@ -73,6 +73,7 @@ export const phases: TypedPhases<Server> = {
   fate,
   condition,
   commonStops: [],
+  play: { queue: 'skip', deliver: 'brief' },
   stops: {
     'channel-stalled': {
       notes: ['stamp', 'multicast', 'propose', 'agree'],

@@ -25,6 +25,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
+  play: { lock: 'whole', 'vote-yes': 'skip' },
   stops: {
     read: {
       subject,

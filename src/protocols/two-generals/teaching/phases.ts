@@ -69,6 +69,7 @@ export const phases: TypedPhases<General> = {
   condition,
   horizonMicros: seconds(8),
   commonStops: ['lost'],
+  play: { receive: 'rounds', dawn: 'whole' },
   stops: {
     order: {
       subject,

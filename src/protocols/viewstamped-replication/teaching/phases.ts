@@ -28,6 +28,7 @@ export const phases: TypedPhases<Replica> = {
   fate,
   condition,
   horizonMicros: seconds(6),
+  play: { prepare: 'whole', 'prepare-ok': 'skip' },
   stops: {
     prepare: {
       subject: opNumber,

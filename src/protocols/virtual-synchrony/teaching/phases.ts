@@ -38,6 +38,7 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: seconds(4),
   commonStops: [],
   skippedNotes: ['left'],
+  play: { submitted: 'whole', flushed: 'brief' },
   stops: {
     submitted: {
       ...byUpdate,

@@ -48,6 +48,7 @@ export const phases: TypedPhases<Server> = {
   fate,
   condition,
   horizonMicros: seconds(6),
+  play: { propose: 'whole', acknowledge: 'skip' },
   stops: {
     'suspect-leader': {
       election: 'start',
