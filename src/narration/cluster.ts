@@ -21,6 +21,7 @@ export {
   operationsOn,
 } from './cluster/named-operations.ts';
 export {
+  byHand,
   nextOperation,
   nextRead,
   nextWrite,

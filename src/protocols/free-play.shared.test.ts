@@ -26,6 +26,11 @@ export const tests: SharedTests = (protocol) => {
     expect(ids).toEqual(expect.arrayContaining(releasedExperiments[protocol.id] ?? []));
   });
 
+  it('has titles of experiments that the main button can hold', async () => {
+    const experiments = (await protocol.freePlay?.loadExperiments?.()) ?? [];
+    expect(experiments.map(({ title }) => title).filter(({ length }) => length > 40)).toEqual([]);
+  });
+
   it('has a short link to free play', async () => {
     const { scenario } = freePlayOf(protocol);
     const hash = `#/${protocol.id}/free-play?t=1`;

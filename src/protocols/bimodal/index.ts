@@ -36,7 +36,10 @@ export const bimodal: Protocol = defineProtocol({
   measuring: () => new MulticastLog(),
   algorithm: async () => (await import('./teaching/pseudocode.ts')).algorithm,
   loadEvaluation: async () => (await import('./teaching/evaluation.ts')).evaluation,
-  freePlay: { loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments },
+  freePlay: {
+    lettered: 'broadcast(value)',
+    loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments,
+  },
   phases: async () => (await import('./teaching/phases.ts')).phases,
   loadGlossary: async () => (await import('./teaching/glossary.ts')).glossary,
   // A retry at another node would be a second broadcast.

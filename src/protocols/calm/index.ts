@@ -70,6 +70,7 @@ export const calm: Protocol = defineProtocol({
   algorithm: async () => (await import('./teaching/pseudocode.ts')).algorithm,
   loadEvaluation: async () => (await import('./teaching/evaluation.ts')).evaluation,
   freePlay: {
+    race: ['insert', 'checkout(key)'],
     question: null,
     loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments,
   },

@@ -49,6 +49,7 @@ export const chandraToueg: Protocol = defineProtocol({
   loadEvaluation: async () => (await import('./teaching/evaluation.ts')).evaluation,
   phases: async () => (await import('./teaching/phases.ts')).phases,
   freePlay: {
+    lettered: 'propose',
     loadTables: async () => (await import('../families/tables/majority.ts')).tables,
     loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments,
   },

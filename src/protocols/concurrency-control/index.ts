@@ -41,7 +41,10 @@ export const concurrencyControl: Protocol = defineProtocol({
   storyWords,
   algorithm: async () => (await import('./teaching/pseudocode.ts')).algorithm,
   phases: async () => (await import('./teaching/phases.ts')).phases,
-  freePlay: { loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments },
+  freePlay: {
+    race: ['write(key+value)', 'write(key+value)'],
+    loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments,
+  },
   loadGlossary: async () => (await import('./teaching/glossary.ts')).glossary,
   clients: {
     namedOperations: [

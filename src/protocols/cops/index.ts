@@ -39,6 +39,7 @@ export const cops: Protocol = defineProtocol({
   loadEvaluation: async () => (await import('./teaching/evaluation.ts')).evaluation,
   phases: async () => (await import('./teaching/phases.ts')).phases,
   freePlay: {
+    keys: ['x', 'y'],
     question: 'both-sides',
     loadTables: async () => (await import('./teaching/tables.ts')).tables,
     loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments,

@@ -103,6 +103,7 @@ export const fastPaxos: Protocol = defineProtocol({
   loadEvaluation: async () => (await import('./teaching/evaluation.ts')).evaluation,
   phases: async () => (await import('./teaching/phases.ts')).phases,
   freePlay: {
+    lettered: 'propose',
     question: 'rival.nothing',
     loadTables: async () => (await import('./teaching/tables.ts')).tables,
     loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments,

@@ -44,6 +44,7 @@ export const mixedConsistency: Protocol = defineProtocol({
   loadEvaluation: async () => (await import('./teaching/evaluation.ts')).evaluation,
   phases: async () => (await import('./teaching/phases.ts')).phases,
   freePlay: {
+    race: ['withdraw(value)', 'withdraw(value)'],
     question: null,
     loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments,
   },

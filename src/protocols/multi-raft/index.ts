@@ -55,6 +55,7 @@ export const multiRaft: Protocol = defineProtocol({
   loadEvaluation: async () => (await import('./teaching/evaluation.ts')).evaluation,
   phases: async () => (await import('./teaching/phases.ts')).phases,
   freePlay: {
+    keys: ['b', 'm', 'x'],
     checksDeadlines: true,
     loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments,
   },

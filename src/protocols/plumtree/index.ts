@@ -34,6 +34,8 @@ export const plumtree: Protocol = defineProtocol({
   algorithm: async () => (await import('./teaching/pseudocode.ts')).algorithm,
   loadEvaluation: async () => (await import('./teaching/evaluation.ts')).evaluation,
   freePlay: {
+    lettered: 'broadcast(value)',
+    race: null,
     question: null,
     // Corners of the grid, which a client can stand beside.
     settings: { clients: [{ prefers: 'n1' }, { prefers: 'n7' }] },

@@ -68,6 +68,8 @@ export const totalOrderMulticast: Protocol = defineProtocol({
   loadEvaluation: async () => (await import('./teaching/evaluation.ts')).evaluation,
   phases: async () => (await import('./teaching/phases.ts')).phases,
   freePlay: {
+    lettered: 'multicast(value)',
+    race: ['deposit()', 'interest()'],
     checksDeadlines: true,
     loadExperiments: async () => (await import('./teaching/free-play.ts')).experiments,
   },

@@ -74,3 +74,16 @@ export const arrangeTools = (
     startsWithFaults: all.length > 0 && all.every(isObservation),
   };
 };
+
+/** Returns the two requests that can conflict, one for each client. Empty if there are none, or there is only one client. */
+export const racingRequests = (run: Run, object: string | undefined): readonly NamedOperation[] => {
+  const { protocol, scenario } = run;
+  const kinds = protocol.freePlay?.race;
+  if (kinds === null || scenario.clients.filter(({ byHand }) => !byHand).length < 2) return [];
+  if (kinds)
+    return kinds.flatMap(
+      (kind) => namedOperationsOf(protocol).find((each) => each.kind === kind) ?? [],
+    );
+  const [first] = arrangeTools(run, false, object).buttons;
+  return first && !isRead(first.kind) && !isObservation(first) ? [first, first] : [];
+};

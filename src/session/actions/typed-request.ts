@@ -1,9 +1,9 @@
-import { operationFor } from '../../narration/cluster.ts';
 import type { NamedOperation, Operation } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { SessionState } from '../state.ts';
 import type { Session } from '../store.ts';
+import { defaultRequest } from './default-request.ts';
 import { parseRequest } from './parse-request.ts';
 
 /** Keeps the text of an operation's field until it is sent, by a button, a key or a server's menu. */
@@ -39,7 +39,7 @@ export const resolveRequest = (
   named: NamedOperation,
   server: NodeId | null,
 ): Operation | null => {
-  const offered = operationFor(run, named, server);
+  const offered = defaultRequest(run, named, server);
   const typedRequest = typedFor(own.store.getState(), named);
   if (typedRequest === null) return offered;
   const parsed = parseRequest(offered, typedRequest.text);

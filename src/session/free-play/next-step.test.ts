@@ -4,6 +4,7 @@ import { textIds } from '../../course/chapters/library.ts';
 import { episodeAt, loadedExperiments } from '../../narration/stops/guide.ts';
 import { abd } from '../../protocols/abd/index.ts';
 import { protocols } from '../../protocols/index.ts';
+import { paxos } from '../../protocols/paxos/index.ts';
 import { primaryBackup } from '../../protocols/primary-backup/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { writeNow } from '../actions/commands.ts';
@@ -51,6 +52,41 @@ it('replaces the user’s own run only at a press of the button that says so', a
   expect(run().scenario.title).toBe(`Free play: ${loadedExperiments(primaryBackup)[0].title}`);
 });
 
+it('names each experiment in turn, also where a cluster decides only once', async () => {
+  const { run, session, settle } = await openFreePlay(paxos);
+  writeNow(undefined, session);
+  const names = [];
+  for (let presses = 0; presses < 30; presses++) {
+    session.skipToEnding();
+    settle();
+    const step = nextStepOf(run());
+    if ('address' in step) break;
+    if ('experiment' in step) names.push(step.name);
+    await pressNext(session, true);
+    settle();
+  }
+  expect(names).toEqual(loadedExperiments(paxos).map(({ title }) => title));
+});
+
+it('returns from an experiment to the user’s run, its branches and its undo history', async () => {
+  const { follow, run, session, settle } = await openFreePlay(abd);
+  writeNow(undefined, session);
+  follow();
+  session.forkHere();
+  const { nowMicros, scenario } = run();
+  await pressNext(session, true);
+  expect(run().scenario.freePlay.experiment).toBe('crash-two-of-the-five');
+  session.undo();
+  settle();
+  expect([run().scenario, run().nowMicros]).toEqual([scenario, nowMicros]);
+  expect(session.store.getState()).toMatchObject({
+    canUndo: true,
+    tree: { branches: { length: 2 } },
+  });
+  session.redo();
+  expect(run().scenario.freePlay.experiment).toBe('crash-two-of-the-five');
+});
+
 it('ends on a pair or on the protocol’s first challenge, wherever there is one', () => {
   for (const { id } of protocols.filter((each) => sequelOf(each.id)?.kind !== 'pair')) {
     const challenge = builtInChallenges.find(({ protocol }) => protocol === id);
@@ -89,18 +125,13 @@ it('skips the side on which the user has written, even through a new client', as
     ],
   });
   writeNow({ client: null, server: 'n2' }, play.session);
-  expect(await offersAfter(play)).toEqual(['Send to n4', 'Heal the network', 'Send a read']);
+  expect(await offersAfter(play)).toEqual(['Send to n4', 'Heal the network']);
 });
 
 it('carries out the advice of an ending', async () => {
   const play = await openFreePlay(primaryBackup, undefined, { parameters: { failover: 'manual' } });
   play.session.intervene({ kind: 'kill', node: 'n1' });
-  expect(await offersAfter(play)).toEqual([
-    'Promote n2',
-    'Send a request',
-    'Restart n1',
-    'Send a read',
-  ]);
+  expect(await offersAfter(play)).toEqual(['Promote n2', 'Send a request', 'Restart n1']);
 });
 
 it('names a timeout that is too short for the network, and scales it', async () => {

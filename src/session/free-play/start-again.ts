@@ -1,13 +1,21 @@
+import type { NamedOperation } from '../../sim/clients/operation.ts';
 import { loadForRun } from '../playback/for-run.ts';
 import type { Session } from '../store.ts';
 
-const withActions = (own: Session, use: (actions: typeof import('./actions.ts')) => void): void =>
-  void loadForRun(
-    own.store,
-    () => import('./actions.ts'),
-    use,
-    () => own.showError('A part of the page could not be loaded. Reload it.'),
+const withModule = <Module>(
+  own: Session,
+  load: () => Promise<Module>,
+  use: (module: Module) => void,
+): void =>
+  void loadForRun(own.store, load, use, () =>
+    own.showError('A part of the page could not be loaded. Reload it.'),
   );
+
+/** Uses free play's actions, once their code has loaded. */
+export const withActions = (
+  own: Session,
+  use: (actions: typeof import('./actions.ts')) => void,
+): void => withModule(own, () => import('./actions.ts'), use);
 
 /** Returns to the start of the run. Free play also drops the user's actions, as an undoable edit. */
 export const startAgain = (own: Session): void =>
@@ -16,3 +24,11 @@ export const startAgain = (own: Session): void =>
 /** Starts or stops other traffic, once its code has loaded. */
 export const keepWriting = (own: Session, isOn: boolean): void =>
   withActions(own, ({ setTraffic }) => setTraffic(own, isOn));
+
+/** Sends a request from both clients at the same instant, once its code has loaded. */
+export const sendTwoAtOnce = (own: Session, requests: readonly NamedOperation[]): void =>
+  withModule(
+    own,
+    () => import('../actions/race.ts'),
+    ({ sendRace }) => sendRace(own, requests),
+  );

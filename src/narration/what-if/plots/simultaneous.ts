@@ -1,6 +1,6 @@
-import { currentLeader } from '../../cluster/leader.ts';
 import { finalStateOf } from '../../endings/final-state.ts';
 import { advanceToEnding, type Baseline, openCluster, sendRequest } from '../baseline.ts';
+import { racesApart } from '../choose-server.ts';
 import { requestsOf, type Sequel } from '../question.ts';
 import { type Attempt, type CaseSetup, lastClient, type Played, serversOf } from './attempt.ts';
 import { judgeEnding } from './judge.ts';
@@ -27,10 +27,7 @@ export const planSimultaneous = (
       adversary?.begin(run);
       applyTiming(run, timing);
       const first = sendRequest(run, request, 'c1', refusers);
-      sendRequest(run, request, rival, [
-        ...refusers,
-        ...(protocol.needsLeader === false || currentLeader(run) === null ? [first] : []),
-      ]);
+      sendRequest(run, request, rival, [...refusers, ...(racesApart(run) ? [first] : [])]);
       adversary?.end(run);
       if (later || collisionNote) advanceToEnding(run);
       if (later) sendRequest(run, later, rival, refusers);

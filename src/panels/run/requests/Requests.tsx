@@ -5,12 +5,14 @@ import { isSeekingFar } from '../../../session/history/run-reader.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { useSession } from '../../../session/store.ts';
 import { historyEntriesOf, omitsOlderRows } from '../../../session/view/request-rows.ts';
-import { useIsSpacious } from '../../common/use-arrangement.ts';
+import { isWaitTab } from '../../../session/view/wait-tab.ts';
+import { useArrangement, useIsSpacious } from '../../common/use-arrangement.ts';
 import { useShownRun } from '../../common/use-shown-run.ts';
-import { observeDockedHistory } from './docked-history.ts';
 import { HistoryTable } from './HistoryTable.tsx';
 import styles from './Requests.module.css';
 import { useStepThrough } from './StepThrough.tsx';
+import { SummaryButton } from './Summary.tsx';
+import { useRowRoom } from './use-row-room.ts';
 
 /** More rows would crowd out the figure. */
 const ROWS = { spacious: 5, compact: 3 } as const;
@@ -22,22 +24,26 @@ export const Requests = () => {
   const isPresenting = usePageLayout((state) => state.isPresenting);
   const size = useIsSpacious() && !isPresenting && view !== 'states' ? 'spacious' : 'compact';
   const [showsAll, setShowsAll] = useState(false);
+  const [rowRoom, observe] = useRowRoom();
+  // A phone has Summary beside the caption.
+  const isWide = useArrangement() === 'wide';
   const stepThrough = useStepThrough();
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
   if (run === null || isSeekingFar(run) || (isSeeking && awaitsResults(run))) return null;
   const all = historyEntriesOf(run);
   const omitsOlder = awaitsResults(run) || omitsOlderRows(run, all);
   if (all.length === 0 && !omitsOlder) return null;
-  const latest = shortenHistory(all, ROWS[size] - Number(omitsOlder));
+  const rowCount = showsAll || isWaitTab(view) ? ROWS[size] : Math.min(ROWS[size], rowRoom);
+  const latest = shortenHistory(all, Math.max(1, rowCount - Number(omitsOlder)));
   return (
-    <div ref={observeDockedHistory} className={styles['docked']} data-view={view} data-size={size}>
+    <div ref={observe} className={styles['docked']} data-view={view} data-size={size}>
       <HistoryTable
         run={run}
         entries={showsAll ? all : latest}
         omitsOlder={omitsOlder}
         onStepThrough={stepThrough}
       >
-        {latest.length < all.length && (
+        {(showsAll || latest.length < all.length) && (
           <button
             type="button"
             className={styles['link']}
@@ -47,6 +53,7 @@ export const Requests = () => {
             {showsAll ? 'Fewer' : `${all.length - latest.length} earlier`}
           </button>
         )}
+        {isWide && <SummaryButton className={styles['summary']} />}
       </HistoryTable>
     </div>
   );

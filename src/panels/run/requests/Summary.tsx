@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { awaitsResults, currentOutcome } from '../../../narration/index.ts';
-import { beginningOfEnding, formatRow, omittedFrom } from '../../../narration/results.ts';
+import { formatRow, omittedFrom } from '../../../narration/results.ts';
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
@@ -14,7 +14,6 @@ import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { Prose } from '../../common/Prose.tsx';
 import { useShownRun } from '../../common/use-shown-run.ts';
-import { useIsHistoryDocked } from './docked-history.ts';
 import { HistoryTable } from './HistoryTable.tsx';
 import { useStepThrough } from './StepThrough.tsx';
 
@@ -22,24 +21,37 @@ const Popover = lazyComponent(async () => (await import('../../../ui/Popover.tsx
 
 const close = (): void => pageLayout.setSummaryOpen(false);
 
-/** Offers what a headline leaves out: the ending in full, the history, and the steps to the ending. */
-export const Summary = () => {
+/** Opens the summary. */
+export const SummaryButton = ({ className = '' }: { readonly className?: string | undefined }) => (
+  <Button
+    look="link"
+    className={className}
+    tip="The whole caption, and what has happened so far"
+    aria-haspopup="dialog"
+    data-unspoken
+    onClick={() => pageLayout.setSummaryOpen(true)}
+  >
+    Summary
+  </Button>
+);
+
+/** Speaks what a headline leaves out, and shows it on request: the ending in full, and the history. */
+export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
   const session = useOwnSession();
   const run = useShownRun({ isUrgent: true });
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
   const isPresenting = usePageLayout((state) => state.isPresenting);
-  const [button, setButton] = useState<HTMLElement | null>(null);
-  const anchor = usePageLayout((state) => (state.isSummaryOpen ? button : null));
+  const [marker, setMarker] = useState<HTMLElement | null>(null);
+  const anchor = usePageLayout((state) => (state.isSummaryOpen ? marker : null));
   useEffect(() => {
     if (anchor === null) return;
     const { opening } = session.store.getState();
-    // It closes with its button, unless the link of another run has opened it.
+    // It closes with its caption, unless the link of another run has opened it.
     return () => {
       if (session.store.getState().opening === opening) close();
     };
   }, [anchor, session]);
   const isPlaying = useSession(({ playCaption }) => playCaption !== null);
-  const isDocked = useIsHistoryDocked();
   const stepThrough = useStepThrough();
   if (run === null) return null;
   const stop = isSeeking ? null : currentOutcome(run);
@@ -49,7 +61,6 @@ export const Summary = () => {
   if (omitted.length === 0 && !hasHistory(run)) return null;
   const rows =
     anchor?.isConnected && !isSeeking && !awaitsResults(run) ? historyEntriesOf(run) : [];
-  const beganAtMicros = stop && beginningOfEnding(run, stop);
   return (
     <>
       <span className="unseen">
@@ -61,26 +72,8 @@ export const Summary = () => {
           }
         />
       </span>
-      <Button
-        look="link"
-        tip="The whole caption, and what has happened so far"
-        data-concealed={isPlaying && isDocked && anchor === null}
-        aria-haspopup="dialog"
-        data-unspoken
-        ref={setButton}
-        onClick={() => pageLayout.setSummaryOpen(true)}
-      >
-        Summary
-      </Button>
-      <Button
-        look="link"
-        tip="Go back, and let Next explain each phase"
-        data-unspoken
-        data-concealed={beganAtMicros === null}
-        onClick={() => beganAtMicros !== null && stepThrough(beganAtMicros)}
-      >
-        Step through
-      </Button>
+      {hasButton && <SummaryButton />}
+      <span ref={setMarker} />
       {anchor?.isConnected && (
         <Popover title="Summary" anchor={anchor} align="end" large={isPresenting} onClose={close}>
           {stop && (omitted.length > 0 || rows.length === 0) && (

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
-import { operationFor } from '../../../narration/cluster.ts';
 import { writeKindOf } from '../../../session/actions/arrange-tools.ts';
 import { selected, sendNamed } from '../../../session/actions/commands.ts';
+import { defaultRequest } from '../../../session/actions/default-request.ts';
 import { formatRequest } from '../../../session/actions/parse-request.ts';
 import { defaultServerText } from '../../../session/actions/request-routing.ts';
 import { resolveRequest, typedFor } from '../../../session/actions/typed-request.ts';
@@ -32,7 +32,7 @@ export const OperationTool = ({ run, named, sides, hasField }: OperationToolProp
   const button = useRef<HTMLButtonElement>(null);
   const asked = selected(run, session);
   const node = asked.server ?? asked.client;
-  const operation = operationFor(run, named, asked.server ?? sides[0]?.target ?? null);
+  const operation = defaultRequest(run, named, asked.server ?? sides[0]?.target ?? null);
   const argument = named.opensForm ? '' : (typed ?? argumentText(operation));
   // The first argument sets the width, so that only a longer one moves a button.
   const [firstArgument] = useState(argument);

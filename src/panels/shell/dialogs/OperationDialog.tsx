@@ -1,6 +1,7 @@
 import { type FormEvent, type RefObject, useRef, useState } from 'react';
-import { nextRead, nextWrite } from '../../../narration/cluster.ts';
+import { nextRead } from '../../../narration/cluster.ts';
 import { sendOperation } from '../../../session/actions/commands.ts';
+import { defaultWrite } from '../../../session/actions/default-request.ts';
 import { defaultServerText, routeRequest } from '../../../session/actions/request-routing.ts';
 import { type Draft, useOwnSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -55,7 +56,7 @@ const DraftDialog = ({ run, draft }: { readonly run: Run; readonly draft: Draft 
   const session = useOwnSession();
   const kinds = choicesFor(draft.kind, run.protocol.operations);
   const [form, setForm] = useState<OperationForm>(() =>
-    formOf(draft.operation ?? (draft.kind === 'write' ? nextWrite(run) : nextRead(run))),
+    formOf(draft.operation ?? (draft.kind === 'write' ? defaultWrite(run) : nextRead(run))),
   );
   const [client, setClient] = useState(draft.asked.client ?? ANYONE);
   const [to, setTo] = useState(draft.asked.server ?? ANYONE);

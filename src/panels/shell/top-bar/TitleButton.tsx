@@ -4,7 +4,7 @@ import { ChevronIcon } from '../../../ui/icons.tsx';
 import styles from './TitleButton.module.css';
 
 interface TitleButtonProps extends Tip {
-  /** What the title belongs to: `Raft`. */
+  /** Follows the title in quieter type: `Free play`. */
   readonly context: string;
   /** Whether the context is a warning. */
   readonly isCaution?: boolean;
@@ -33,11 +33,11 @@ export const TitleButton = ({
     onClick={onClick}
     {...tipAttributes(tip)}
   >
-    <span className={styles['context']}>{context} </span>
     <span className={styles['title']}>
       <span>{title}</span>
       <ChevronIcon />
     </span>
+    <span className={styles['context']}> {context} </span>
     {action !== undefined && <span className="unseen">{action}</span>}
   </button>
 );

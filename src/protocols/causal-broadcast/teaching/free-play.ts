@@ -35,7 +35,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   },
   {
     id: 'crash-a-sender-in-the-middle-of-a-broadcast',
-    title: 'Crash a sender in the middle of a broadcast',
+    title: 'Crash a sender during a broadcast',
     needs: ['nodes'],
     question: 'Does n3 ever get the message?',
     scene: 'n1’s broadcast will reach n2 but not n3, and n1 has crashed.',

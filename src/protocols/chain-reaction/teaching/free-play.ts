@@ -37,7 +37,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   },
   {
     id: 'write-again-before-the-first-write-is-stable',
-    title: 'Write again before the first write is stable',
+    title: 'Write again before a write is stable',
     question: 'Why does the second write wait?',
     scene: 'x=1 is delayed on its way to the tail n3, and the same client writes y=2.',
     setup: [

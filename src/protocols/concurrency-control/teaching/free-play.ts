@@ -71,7 +71,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   },
   {
     id: 'overdraw-two-accounts-under-snapshot-isolation',
-    title: 'Overdraw two accounts under snapshot isolation',
+    title: 'Overdraw under snapshot isolation',
     question: 'Can both withdrawals commit?',
     scene:
       'T1 and T2 each saw that x and y add up to 200, and each has taken 150 from a different key.',

@@ -39,7 +39,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   },
   {
     id: 'write-in-both-data-centres-during-a-partition',
-    title: 'Write in both data centres during a partition',
+    title: 'Write on both sides of a partition',
     needs: ['nodes', 'dataCentres'],
     question: 'Both writes are acknowledged, but which one survives?',
     scene: 'The two data centres cannot reach each other.',

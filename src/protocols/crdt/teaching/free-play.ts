@@ -28,7 +28,7 @@ export const experiments: readonly FreePlayExperiment<Replica>[] = [
   },
   {
     id: 'add-and-remove-the-same-item-concurrently',
-    title: 'Add and remove the same item concurrently',
+    title: 'Add and remove an item concurrently',
     question: 'Is the item in the set afterwards?',
     scene:
       'During a partition, c1 asks n1 to remove milk from the cart while c2 asks n2 to add it again.',

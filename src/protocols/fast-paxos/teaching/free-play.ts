@@ -71,7 +71,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       stops: ['prepare', 'pick-value'],
       answer: 'chosen',
       notes: ['pick-value', 'learned'],
-      replies: ['1'],
+      replies: ['A'],
     },
   },
 ];

@@ -36,7 +36,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   },
   {
     id: 'crash-a-server-that-does-not-want-the-lock',
-    title: 'Crash a server that does not want the lock',
+    title: 'Crash an idle server',
     question: 'Can any other server enter?',
     scene: 'n5 has crashed. It neither holds nor wants the lock.',
     setup: ['crash n5'],

@@ -97,7 +97,7 @@ export const experiments: readonly FreePlayExperiment<PaxosNode>[] = [
       stops: ['retransmit', 'accept'],
       answer: 'chosen',
       notes: ['learn'],
-      replies: ['unknown', '2'],
+      replies: ['unknown', 'B'],
     },
   },
 ];

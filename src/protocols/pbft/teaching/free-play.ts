@@ -7,31 +7,6 @@ import { findConflict, notesIn } from './endings.ts';
 /** The experiments that free play offers. */
 export const experiments: readonly FreePlayExperiment<PbftNode>[] = [
   {
-    id: 'make-the-primary-silent',
-    title: 'Make the primary silent',
-    question: 'How do the backups replace it?',
-    scene: 'The primary n1 is Byzantine and sends nothing.',
-    setup: ['byzantine n1 as silent'],
-    turns: [{ prompt: 'Write a value.', action: 'c1 put x=1 to n1' }],
-    answer: unlessRuleOff<PbftNode>((cluster) => {
-      const started = notesIn(correctPart(cluster), 'new-view').at(-1);
-      if (started === undefined) return null;
-      const { data, node } = started;
-      return {
-        kind: 'replaced',
-        nodes: [node],
-        value: data.view,
-        ...say`By a view change. The request timed out at the backups, and ${{ count: data.have }} VIEW-CHANGEs made ${{ node }} the primary of view ${{ view: data.view }}.`,
-      };
-    }),
-    expects: {
-      stops: ['suspect', 'new-view'],
-      answer: 'replaced',
-      notes: ['request-overdue', 'new-view'],
-      replies: ['ok'],
-    },
-  },
-  {
     id: 'make-the-primary-equivocate',
     title: 'Make the primary equivocate',
     question: 'Can it make honest replicas execute different writes?',
@@ -58,6 +33,31 @@ export const experiments: readonly FreePlayExperiment<PbftNode>[] = [
       answer: 'consistent',
       notes: ['byzantine-equivocate', 'execute-write'],
       replies: ['ok', 'ok'],
+    },
+  },
+  {
+    id: 'make-the-primary-silent',
+    title: 'Make the primary silent',
+    question: 'How do the backups replace it?',
+    scene: 'The primary n1 is Byzantine and sends nothing.',
+    setup: ['byzantine n1 as silent'],
+    turns: [{ prompt: 'Write a value.', action: 'c1 put x=1 to n1' }],
+    answer: unlessRuleOff<PbftNode>((cluster) => {
+      const started = notesIn(correctPart(cluster), 'new-view').at(-1);
+      if (started === undefined) return null;
+      const { data, node } = started;
+      return {
+        kind: 'replaced',
+        nodes: [node],
+        value: data.view,
+        ...say`By a view change. The request timed out at the backups, and ${{ count: data.have }} VIEW-CHANGEs made ${{ node }} the primary of view ${{ view: data.view }}.`,
+      };
+    }),
+    expects: {
+      stops: ['suspect', 'new-view'],
+      answer: 'replaced',
+      notes: ['request-overdue', 'new-view'],
+      replies: ['ok'],
     },
   },
   {

@@ -48,6 +48,7 @@ export const electionExperiments: readonly FreePlayExperiment<Server>[] = [
   {
     id: 'nominate-a-server-with-an-old-log',
     title: 'Nominate a server with an old log',
+    isFolded: true,
     needs: ['preVote'],
     question: 'Can it win, and erase a committed write?',
     scene: 'n1 was down while x=1 was committed. Now it is back, and the leader n3 has crashed.',

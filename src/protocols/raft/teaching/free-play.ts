@@ -36,7 +36,6 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   {
     id: 'write-on-both-sides-of-a-partition',
     title: 'Write on both sides of a partition',
-    isFolded: true,
     question: 'Which write survives?',
     prediction: {
       question: 'Each side gets a write, and then the network heals. Which survives?',

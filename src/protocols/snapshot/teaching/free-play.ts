@@ -6,7 +6,7 @@ import { condition, fate } from './endings.ts';
 export const experiments: readonly FreePlayExperiment<Server>[] = [
   {
     id: 'take-a-snapshot-while-money-is-in-transit',
-    title: 'Take a snapshot while money is in transit',
+    title: 'Take a snapshot during a transfer',
     needs: ['nodes'],
     question: 'Does the snapshot still add up to $300?',
     scene: '$30 is on a slow link from n2 to n1, and c1 asks n1 for a snapshot.',

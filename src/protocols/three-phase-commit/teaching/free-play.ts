@@ -36,7 +36,7 @@ export const experiments: readonly FreePlayExperiment<Site>[] = [
   },
   {
     id: 'partition-the-network-during-the-pre-commit',
-    title: 'Partition the network during the pre-commit',
+    title: 'Partition during the pre-commit',
     question: 'Do both sides reach the same decision?',
     scene: 'The pre-commit will reach n2, but the partition keeps it from n3 and n4.',
     setup: [

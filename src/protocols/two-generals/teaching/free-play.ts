@@ -10,23 +10,6 @@ const resultOf = (cluster: ClusterView<General>): Conclusion | null => {
 /** The experiments that free play offers. */
 export const experiments: readonly FreePlayExperiment<General>[] = [
   {
-    id: 'lose-the-order',
-    title: 'Lose the order',
-    question: 'Does either general attack?',
-    scene: 'The messenger who carries n1’s order has been captured.',
-    setup: ['c1 put order=attack to n1', { sent: 'messenger' }, 'drop messenger'],
-    answer(cluster) {
-      const result = resultOf(cluster);
-      return result?.nodes?.length === 0 && cluster.notes('receive').length === 0
-        ? {
-            ...result,
-            text: 'No. n2 never heard of the attack, and n1 got no acknowledgement. But n1 cannot tell this from a run in which only the acknowledgement was lost.',
-          }
-        : null;
-    },
-    expects: { stops: ['dawn'], answer: 'battle', notes: ['stayed'], withoutNotes: ['attacked'] },
-  },
-  {
     id: 'lose-the-acknowledgement',
     title: 'Lose the acknowledgement',
     question: 'Does either general attack alone?',
@@ -48,5 +31,22 @@ export const experiments: readonly FreePlayExperiment<General>[] = [
       notes: ['stayed', 'attacked'],
       violates: ['two-generals/both-or-none'],
     },
+  },
+  {
+    id: 'lose-the-order',
+    title: 'Lose the order',
+    question: 'Does either general attack?',
+    scene: 'The messenger who carries n1’s order has been captured.',
+    setup: ['c1 put order=attack to n1', { sent: 'messenger' }, 'drop messenger'],
+    answer(cluster) {
+      const result = resultOf(cluster);
+      return result?.nodes?.length === 0 && cluster.notes('receive').length === 0
+        ? {
+            ...result,
+            text: 'No. n2 never heard of the attack, and n1 got no acknowledgement. But n1 cannot tell this from a run in which only the acknowledgement was lost.',
+          }
+        : null;
+    },
+    expects: { stops: ['dawn'], answer: 'battle', notes: ['stayed'], withoutNotes: ['attacked'] },
   },
 ];

@@ -6,7 +6,7 @@ import { condition, fate } from './endings.ts';
 export const experiments: readonly FreePlayExperiment<Server>[] = [
   {
     id: 'crash-a-sender-in-the-middle-of-a-multicast',
-    title: 'Crash a sender in the middle of a multicast',
+    title: 'Crash a sender during a multicast',
     question: 'Do the survivors deliver the same messages before the next view?',
     scene: 'n1’s multicast of x=1 will reach n2 and n3 but not n4, and n1 has crashed.',
     setup: [

@@ -1,0 +1,18 @@
+import { isRead, type OperationKind } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { currentLeader, currentReader } from '../cluster/leader.ts';
+
+/** Chooses among some servers the one that serves reads, or the leader, or else the first. */
+export const chooseServer = (
+  run: Run,
+  kind: OperationKind,
+  servers: readonly NodeId[],
+): NodeId | undefined =>
+  (isRead(kind) ? currentReader(run, servers) : null) ??
+  currentLeader(run, servers)?.id ??
+  servers[0];
+
+/** Whether two racing requests go to different servers, because no leader has to order them. */
+export const racesApart = (run: Run): boolean =>
+  run.protocol.needsLeader === false || currentLeader(run) === null;

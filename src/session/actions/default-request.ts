@@ -1,0 +1,49 @@
+import { byHand, nextOperation, nextWrite, operationFor } from '../../narration/cluster.ts';
+import { isFreePlay, isPrepared } from '../../protocols/free-play.ts';
+import type { NamedOperation, Operation } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
+
+const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
+/** Counts A to Z, and then AA, AB and so on. */
+const lettersAt = (index: number): string =>
+  index < 0
+    ? ''
+    : lettersAt(Math.floor(index / LETTERS.length) - 1) + LETTERS[index % LETTERS.length];
+
+/** Gives a request the first unused letter, if its protocol asks for letters. After a number, the run goes on counting. */
+export const withLetter = (run: Parameters<typeof byHand>[0], operation: Operation): Operation => {
+  const { kind } = operation;
+  if (!isFreePlay(run.scenario) || kind !== run.protocol.freePlay?.lettered) return operation;
+  const used = byHand(run).flatMap((each) =>
+    each.kind === kind && 'value' in each ? each.value : [],
+  );
+  if (!('value' in operation) || /^\d+$/.test(used.at(-1) ?? '')) return operation;
+  let index = 0;
+  while (used.includes(lettersAt(index))) index++;
+  return { ...operation, value: lettersAt(index) };
+};
+
+/** Moves a write to the protocol's next key. It stays on the user's own key, and in a partition, where writes should conflict. */
+const withNextKey = (run: Run, operation: Operation): Operation => {
+  const { protocol, scenario, world } = run;
+  const keys = protocol.freePlay?.keys;
+  if (!keys || operation.kind !== 'put' || !isFreePlay(scenario) || isPrepared(scenario))
+    return operation;
+  const index = keys.indexOf(operation.key);
+  const hasWritten = byHand(run).some(({ kind }) => kind === 'put');
+  return index < 0 || !hasWritten || world.cutLinks().length > 0
+    ? operation
+    : nextOperation(run, 'put', keys[(index + 1) % keys.length]);
+};
+
+/** Returns the request that a tool offers. What if and commands use `operationFor`, because links and results name its values. */
+export const defaultRequest = (run: Run, named: NamedOperation, server: NodeId | null): Operation =>
+  withLetter(run, withNextKey(run, operationFor(run, named, server)));
+
+/** Like `defaultRequest`, for the W key and the form. Null if writes are unsupported. */
+export const defaultWrite = (run: Run): Operation | null => {
+  const operation = nextWrite(run);
+  return operation && withLetter(run, withNextKey(run, operation));
+};

@@ -1,0 +1,76 @@
+import { membersOf, operationFor } from '../../narration/cluster.ts';
+import { chooseServer, racesApart } from '../../narration/what-if.ts';
+import { describeClient } from '../../sim/clients/client.ts';
+import type { NamedOperation, OperationKind } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
+import { isPlaced } from '../../sim/scenario/regions.ts';
+import type { Session } from '../store.ts';
+import { withLetter } from './default-request.ts';
+import { isConnected, isDown, preferredServer } from './request-routing.ts';
+import { clearTypedRequest, resolveRequest } from './typed-request.ts';
+
+const CLIENTS = ['c1', 'c2'] as const;
+
+/** Chooses a running server that a client can reach: if possible not `avoided`, and among equals the client's usual one. */
+const serverFor = (
+  run: Run,
+  client: NodeId,
+  kind: OperationKind,
+  avoided: NodeId | undefined,
+): NodeId | undefined => {
+  const { scenario, world } = run;
+  const usual = scenario.clients[Number(client.slice(1)) - 1]?.prefers;
+  const reached = membersOf(world)
+    .servers.filter((id) => !isDown(world, id) && isConnected(world, client, id))
+    .toSorted((a, b) => Number(b === usual) - Number(a === usual));
+  const others = reached.filter((id) => id !== avoided);
+  return (
+    preferredServer(run, kind, others) ??
+    preferredServer(run, kind, reached) ??
+    chooseServer(run, kind, others) ??
+    reached[0]
+  );
+};
+
+/** Says why a client cannot send a request at this instant, if it cannot. */
+const obstacleOf = ({ world }: Run, client: NodeId, to: NodeId | undefined): string | null => {
+  const { state, status } = world.node(client);
+  if (status !== 'up') return `${client} is not running. Restart or resume it first.`;
+  if (to === undefined)
+    return `${client} cannot reach a running server. Heal or restart one first.`;
+  return describeClient(state).open === null
+    ? null
+    : `${client} is still waiting for a reply. Try again once both clients are idle.`;
+};
+
+/** Sends a request from both clients at the same instant, as one undo step. The second takes the first one's key. */
+export const sendRace = (own: Session, requests: readonly NamedOperation[]): void => {
+  const run = own.playback.theRun();
+  const { eventCount, nowMicros, operations, protocol, scenario } = run;
+  const entries: ScriptEntry[] = [];
+  let avoided: NodeId | undefined;
+  for (const [index, client] of CLIENTS.entries()) {
+    const named = requests[index];
+    if (named === undefined) return;
+    const to = serverFor(run, client, named.kind, avoided);
+    const obstacle = obstacleOf(run, client, to);
+    if (obstacle !== null || to === undefined) {
+      own.showError(obstacle);
+      return;
+    }
+    const planned = { ...scenario, script: [...scenario.script, ...entries] };
+    const next = { eventCount, nowMicros, operations, protocol, scenario: planned };
+    const operation =
+      index === 0
+        ? resolveRequest(own, run, named, to)
+        : withLetter(next, operationFor(next, named, to));
+    if (operation === null) return;
+    // A placed client asks its nearest server.
+    const request = { client, operation, ...(!isPlaced(scenario) && { to }) };
+    entries.push({ atMicros: nowMicros, intervention: { kind: 'operation', ...request } });
+    if (racesApart(run)) avoided = to;
+  }
+  if (own.interveneAll(entries.map(({ intervention }) => intervention))) clearTypedRequest(own);
+};
