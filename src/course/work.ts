@@ -44,6 +44,8 @@ export const itemWorkSchema = v.object({
   paper: v.exactOptional(openPaperSchema),
   /** The edition of the course in which a check was first taken. Results of the twelve-unit course have none. */
   edition: v.exactOptional(v.number()),
+  /** The time of the design in `moves`, if it solves a problem that has one to minimise. It earns no points. */
+  timeMillis: v.exactOptional(v.pipe(v.number(), v.minValue(0))),
   /** The score that the student was shown, from 0 to 1. Marking ignores it. */
   score: v.exactOptional(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
 });

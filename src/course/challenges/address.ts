@@ -17,6 +17,10 @@ export interface LinkedChallenge extends LoadedChallenge {
   readonly moves: readonly string[];
 }
 
+/** Returns the end of a challenge's link that holds some moves. */
+export const movesQuery = (moves: readonly string[]): string =>
+  moves.length === 0 ? '' : `?moves=${packText(moves.join('\n'))}`;
+
 /** Returns the link to a built-in challenge or a scenario's own, after the given moves. The latter needs its protocol's revision. */
 export const challengeAddress = (
   source: string | Scenario,
@@ -27,7 +31,7 @@ export const challengeAddress = (
     typeof source === 'string'
       ? source
       : `s/${CURRENT_VERSION}/${packText(payloadText(source, revision))}`;
-  return `#/challenge/${path}${moves.length === 0 ? '' : `?moves=${packText(moves.join('\n'))}`}`;
+  return `#/challenge/${path}${movesQuery(moves)}`;
 };
 
 const loadCustom = async (path: string): Promise<LoadedChallenge | string> => {

@@ -23,6 +23,8 @@ export interface LinkedProblem {
   readonly problem: PreparedProblem | OwnProblem;
   /** Missing if the link opens the problem from its start. */
   readonly attempt?: DesignAttempt;
+  /** The parameters that show a table or a run of the attempt, each after an `&`. */
+  readonly view?: string;
 }
 
 /** The limits of a lecturer's own problem. */
@@ -36,6 +38,8 @@ export const problemLimits = {
 } as const;
 
 const VERSION = '1';
+
+const VIEW_PARAMETERS = /&(?:tab|ask|answers|watch|run|from|t)=[^&]*/g;
 
 const setOf = <Element>(element: v.GenericSchema<unknown, Element>, minimum: number) =>
   v.pipe(
@@ -103,13 +107,13 @@ const problemSchema = v.pipe(
 );
 
 /** Returns the link to a problem, with an attempt at it if one is given. */
-export const designAddress = ({ attempt, problem }: LinkedProblem): string => {
+export const designAddress = ({ attempt, problem, view = '' }: LinkedProblem): string => {
   const { requirements, start, title, users } = problem;
   const path =
     'id' in problem
       ? problem.id
       : `own/${VERSION}/${packText(JSON.stringify({ title, users, requirements, start }))}`;
-  return `#/design/${path}${attempt ? `?design=${packText(formatAttempt(attempt))}` : ''}`;
+  return `#/design/${path}${attempt ? `?design=${packText(formatAttempt(attempt))}${view}` : ''}`;
 };
 
 /** Returns the key of a problem in a student's work: its ID if it is built in, or else a hash of its title. */
@@ -156,7 +160,9 @@ const readProblem = (path: string): LinkedProblem['problem'] | string => {
 
 /** Reads a normalised link to a design problem, or returns why it cannot be opened. */
 export const readDesignAddress = (hash: string): LinkedProblem | string => {
-  if (hash.length > problemLimits.linkCharacters)
+  // A run has the limit of any link to one.
+  const view = hash.match(VIEW_PARAMETERS)?.join('') ?? '';
+  if (hash.length - view.length > problemLimits.linkCharacters)
     return `This link is too large: one to a design problem has at most ${problemLimits.linkCharacters} characters.`;
   const [path = '', query] = hash.replace(/^#\/design\/?/, '').split('?');
   const problem = readProblem(path);
@@ -164,5 +170,5 @@ export const readDesignAddress = (hash: string): LinkedProblem | string => {
   const packed = new URLSearchParams(query).get('design');
   if (packed === null) return { problem };
   const attempt = unpack('design', packed, (text) => parseAttempt(problem.requirements, text));
-  return typeof attempt === 'string' ? attempt : { problem, attempt };
+  return typeof attempt === 'string' ? attempt : { problem, attempt, ...(view && { view }) };
 };

@@ -9,6 +9,8 @@ export interface DesignAttempt {
   readonly design: Design;
   /** The indices of the requirements that were given up because of a conflict, in that order. */
   readonly dropped: readonly number[];
+  /** The indices of the requirements that the learner has named as a conflict. */
+  readonly conflict?: readonly number[] | undefined;
 }
 
 const SIZE_RULE = `A design has ${DESIGN_SIZES.minimum} to ${DESIGN_SIZES.maximum} servers.`;
@@ -42,7 +44,11 @@ export const designSchema: v.GenericSchema<unknown, Design> = v.pipe(
 const attemptSchema = v.pipe(
   v.string(),
   v.parseJson(),
-  v.object({ design: designSchema, dropped: v.array(v.number()) }),
+  v.object({
+    design: designSchema,
+    dropped: v.array(v.number()),
+    conflict: v.exactOptional(v.array(v.number())),
+  }),
 );
 
 /** Explains the first issue of a failed validation, without quoting the input. */
@@ -78,8 +84,8 @@ export const explainDrops = (
 };
 
 /** Returns an attempt as the text that links and a student's work hold. */
-export const formatAttempt = ({ design, dropped }: DesignAttempt): string =>
-  JSON.stringify({ design, dropped });
+export const formatAttempt = ({ conflict, design, dropped }: DesignAttempt): string =>
+  JSON.stringify({ design, dropped, conflict });
 
 /** Reads an attempt at some requirements, or returns why it is invalid. */
 export const parseAttempt = (

@@ -1,6 +1,7 @@
 /* Gives a lecture by its remote, and reads what the class sees. */
 import { fireEvent } from '@testing-library/react';
 import { vi } from 'vitest';
+import { judgeRequest } from '../../course/design/worker.ts';
 import { parseSlide } from '../../course/lecture/slide-content.ts';
 import { loadSlidePicture } from '../../course/lecture/slide-figure.ts';
 import { findDecidingStep } from '../../narration/what-if/deciding-step.ts';
@@ -131,6 +132,7 @@ export const presentLecture = async (address: string): Promise<void> => {
   stubWorkers({
     fillTable: (request) => fillTable(protocol(), request, () => {}),
     findDecidingStep: (request) => findDecidingStep(protocol(), request),
+    judgeDesign: (request) => judgeRequest(request, () => {}),
     judge: () => new Promise(() => {}),
   });
   const page = await openPage(address, {}, () => <StageText />);

@@ -2,6 +2,7 @@ import { safeParse } from 'valibot';
 import { challengeKey, exerciseKey, type ItemWork, itemWorkSchema } from '../../course/work.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { readTable, type TableName, writeRow } from './storage.ts';
+import { recordVisit } from './visits.ts';
 
 /** Returns the stored result of an exercise, challenge or reading, or null. */
 export const loadResult = (key: string, table: TableName = 'results'): ItemWork | null => {
@@ -9,8 +10,14 @@ export const loadResult = (key: string, table: TableName = 'results'): ItemWork 
   return result.success ? result.output : null;
 };
 
-/** Records that a chapter, or an item without questions, has been opened. */
+/** Records that a chapter has been read, or an item without questions opened. */
 export const recordReading = (key: string): void => writeRow('results', key, {});
+
+/** Ticks a chapter, and forgets the reader's place in it. */
+export const finishChapter = (key: string): void => {
+  recordReading(key);
+  recordVisit({ key });
+};
 
 /** Records a marked exercise. Only the first attempt counts, because its feedback shows the answer. */
 export const recordExercise = (
@@ -24,11 +31,17 @@ export const recordExercise = (
   writeRow('unfinished', key, null);
 };
 
-/** Records an attempt at a challenge or design problem. Only another win replaces a win. */
-export const recordAttempt = (key: string, moves: readonly string[], hasWon: boolean): void => {
+/** Records an attempt at a challenge or design problem. Only another win, and no slower design, replaces a win. */
+export const recordAttempt = (
+  key: string,
+  moves: readonly string[],
+  hasWon: boolean,
+  timeMillis?: number,
+): void => {
+  const { score, timeMillis: bestMillis = Number.POSITIVE_INFINITY } = loadResult(key) ?? {};
   // The latest win is kept, since the lecturer may have changed the challenge since an earlier one.
-  if (hasWon || loadResult(key)?.score !== 1)
-    writeRow('results', key, { moves, score: Number(hasWon) });
+  if (hasWon ? (timeMillis ?? Number.POSITIVE_INFINITY) <= bestMillis : score !== 1)
+    writeRow('results', key, { moves, score: Number(hasWon), ...(timeMillis && { timeMillis }) });
 };
 
 /** Records an attempt at a challenge, given by its ID if it is built in. */

@@ -3,8 +3,16 @@
 import { type LinkedProblem, type OwnProblem, problemLimits } from '../../course/design/address.ts';
 import type { Problem, Requirement } from '../../course/design/problem.ts';
 import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
+import { parseMicros } from '../../text/time.ts';
 
-/** Changes a problem. A prepared one loses its hints and solutions, which may no longer be right. */
+/** Parses a time limit, such as `100`, `100 ms` or `0,1 s`. Returns null unless it is allowed. */
+export const parseLimitMillis = (typed: string): number | null => {
+  const millis = (parseMicros(typed, 'ms') ?? 0) / 1_000;
+  const isAllowed = Number.isInteger(millis) && millis >= 1 && millis <= problemLimits.limitMillis;
+  return isAllowed ? millis : null;
+};
+
+/** Changes a problem. A prepared one loses its hints, solutions and record, which may no longer be right. */
 export const editProblem = (
   { requirements, start, title, users }: LinkedProblem['problem'],
   changes: Partial<OwnProblem>,

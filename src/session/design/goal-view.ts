@@ -48,6 +48,7 @@ export const summarise = (
   const verdict = `${subject} meets ${isSolved ? all : `${met.length} of ${total}`}.`;
   return {
     isSolved,
+    isDecided,
     met,
     firstUnmet: kept.find((index) => report?.verdicts[index]?.isMet === false),
     text: isDecided ? verdict : 'Quorate is trying to break this design…',
@@ -75,9 +76,9 @@ export const findRowOf = ({ rows }: DesignReport, { witness }: Verdict): Failure
     ),
   );
 
-/** Says that a prepared solution needs fewer servers, if one does. */
+/** Says that a prepared solution needs fewer servers, if one does. A problem with an objective is about time instead. */
 export const compareSize = (problem: AnyProblem, { design, dropped }: DesignAttempt): string => {
-  const sizes = ('id' in problem ? problem.solutions : [])
+  const sizes = ('id' in problem && !problem.objective ? problem.solutions : [])
     .filter((each) => each.dropped === dropped[0])
     .map((each) => each.design.servers.length);
   const least = Math.min(...sizes);

@@ -7,11 +7,13 @@ import {
 } from '../../course/design/address.ts';
 import { type DesignAttempt, formatAttempt, parseAttempt } from '../../course/design/attempt.ts';
 import type { Design, Solution } from '../../course/design/problem.ts';
+import type { ItemWork } from '../../course/work.ts';
 import type { Trial } from '../../narration/what-if.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { loadResult, recordAttempt } from '../course/results.ts';
 import { playTrial } from '../free-play/play-case.ts';
+import { recordsAnswers } from '../lecture/slides.ts';
 import { createSession, type Session } from '../store.ts';
 import { editProblem } from './edit-problem.ts';
 
@@ -31,11 +33,24 @@ export interface WatchedRun {
   readonly requirement?: number | undefined;
 }
 
-interface WorkbenchState {
+/** A design that solves a problem with an objective. */
+export interface TimedDesign {
+  readonly design: Design;
+  readonly timeMillis: number;
+}
+
+/** The state of the design page. */
+export interface WorkbenchState {
   readonly draft: Draft;
   /** The earlier drafts, the latest last. */
   readonly past: readonly Draft[];
   readonly watched: WatchedRun | null;
+  /** The learner's fastest solution. */
+  readonly best: TimedDesign | undefined;
+  /** The least time of any solution that was on the map, whoever made it. The hints go on from there. */
+  readonly reachedMillis: number | undefined;
+  /** The problems, as they were edited, that some design has solved since the page opened. */
+  readonly solved: readonly Draft['problem'][];
 }
 
 const startOf = (problem: Draft['problem']): Draft => ({
@@ -45,14 +60,29 @@ const startOf = (problem: Draft['problem']): Draft => ({
   source: 'start',
 });
 
+const isOwn = ({ source }: Draft, isSolved: boolean): boolean =>
+  source === 'learner' || (source === 'start' && isSolved);
+
 /** Stores an attempt as the learner's work, if it is theirs. */
-const record = (draft: Draft, isSolved: boolean): void => {
-  if (draft.source === 'learner' || (draft.source === 'start' && isSolved))
-    recordAttempt(designKey(draft.problem), [formatAttempt(draft)], isSolved);
+const record = (draft: Draft, isSolved: boolean, timeMillis?: number): void => {
+  if (isOwn(draft, isSolved) && recordsAnswers())
+    recordAttempt(designKey(draft.problem), [formatAttempt(draft)], isSolved, timeMillis);
+};
+
+/** A class starts afresh, whatever the lecturer has solved. */
+const loadWork = (problem: Draft['problem']): ItemWork =>
+  (recordsAnswers() && loadResult(designKey(problem))) || {};
+
+const loadBest = (problem: Draft['problem']): TimedDesign | undefined => {
+  const { moves: [text = ''] = [], timeMillis } = loadWork(problem);
+  const stored = parseAttempt(problem.requirements, text);
+  return typeof stored === 'string' || timeMillis === undefined
+    ? undefined
+    : { design: stored.design, timeMillis };
 };
 
 const resume = ({ attempt, problem }: LinkedProblem): Draft => {
-  const [text] = loadResult(designKey(problem))?.moves ?? [];
+  const [text] = loadWork(problem).moves ?? [];
   // A reload finds the learner's own design in the address.
   if (attempt)
     return { problem, ...attempt, source: formatAttempt(attempt) === text ? 'learner' : 'link' };
@@ -62,10 +92,14 @@ const resume = ({ attempt, problem }: LinkedProblem): Draft => {
 
 /** Creates the state of the design page. It opens with the link's design, or else the learner's last one. */
 export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: string) => void) => {
+  const stored = loadBest(linked.problem);
   const store = createStore<WorkbenchState>()(() => ({
     draft: resume(linked),
     past: [],
     watched: null,
+    best: stored,
+    reachedMillis: stored?.timeMillis,
+    solved: [],
   }));
   const { getState: get, setState: set } = store;
 
@@ -84,10 +118,29 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
 
   return {
     store,
-    recordSolved: (draft: Draft): void => record(draft, true),
     setDesign: (design: Design): void => change({ design, source: 'learner' }),
     setDropped: (dropped: readonly number[]): void => change({ dropped, source: 'learner' }),
     startAgain: (): void => change(startOf(get().draft.problem)),
+
+    /** Records that a draft meets its requirements, with its time if the problem has an objective. */
+    recordSolved(draft: Draft, timeMillis?: number): void {
+      const { best, reachedMillis, solved } = get();
+      record(draft, true, timeMillis);
+      set({ solved: [...new Set([...solved, draft.problem])] });
+      if (timeMillis === undefined) return;
+      set({ reachedMillis: Math.min(timeMillis, reachedMillis ?? timeMillis) });
+      if (isOwn(draft, true) && timeMillis <= (best?.timeMillis ?? timeMillis))
+        set({ best: { design: draft.design, timeMillis } });
+    },
+
+    /** Records a correctly named conflict for the lecturer. Undo does not take it back. */
+    nameConflict(conflict: readonly number[]): void {
+      const { draft, past } = get();
+      show(
+        { ...draft, conflict, source: 'learner' },
+        past.map((each) => (each.problem === draft.problem ? { ...each, conflict } : each)),
+      );
+    },
 
     showSolution({ design, dropped }: Solution): void {
       change({ design, dropped: dropped === undefined ? [] : [dropped], source: 'solution' });
@@ -96,7 +149,11 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
     /** Makes the problem the user's own, with some changes. Other requirements have other conflicts, so none stays dropped. */
     editProblem(changes: Partial<OwnProblem>): void {
       const problem = editProblem(get().draft.problem, changes);
-      change({ problem, source: 'link', ...(changes.requirements && { dropped: [] }) });
+      change({
+        problem,
+        source: 'link',
+        ...(changes.requirements && { dropped: [], conflict: undefined }),
+      });
     },
 
     undo(): void {
@@ -112,7 +169,12 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
       set({ watched: { session, protocol, trial, requirement } });
     },
 
-    stopWatching: (): void => set({ watched: null }),
+    stopWatching(): void {
+      const { draft, past } = get();
+      // The address of a shared run must not outlast it.
+      if (linked.view) show(draft, past);
+      else set({ watched: null });
+    },
   };
 };
 

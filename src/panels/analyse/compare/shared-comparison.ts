@@ -22,6 +22,7 @@ export const sharedComparison = (title: string, view: ComparisonView): SharedPag
   return {
     title,
     hash,
+    fitsInFile: true,
     parts: [
       { ...(isTour ? tour : whole), choice: 'moment' },
       whole,

@@ -7,13 +7,19 @@ import type { SharedPage } from './SharePage.tsx';
 
 const SharePage = lazyComponent(async () => (await import('./SharePage.tsx')).SharePage);
 
+interface SharePageButtonProps {
+  readonly pageNow: () => SharedPage;
+  /** Set for a page that keeps its own address up to date. */
+  readonly keepsAddress?: boolean;
+}
+
 /** The Share button of a page other than a run. */
-export const SharePageButton = ({ pageNow }: { readonly pageNow: () => SharedPage }) => {
+export const SharePageButton = ({ keepsAddress, pageNow }: SharePageButtonProps) => {
   const [shared, setShared] = useState<SharedPage & { readonly anchor: HTMLElement }>();
   const open = (anchor: HTMLElement): void => {
     const page = pageNow();
     // Updating the address also lets a reload restore the page.
-    replaceAddress(page.hash);
+    if (!keepsAddress) replaceAddress(page.hash);
     setShared({ ...page, anchor });
   };
   return (

@@ -1,36 +1,29 @@
 import { useEffect, useState } from 'react';
-import { challengeAddress, type LinkedChallenge } from '../../../course/challenges/address.ts';
+import type { LinkedChallenge } from '../../../course/challenges/address.ts';
 import { storyToAnswerFirst } from '../../../session/course/story-first.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useArrangement } from '../../common/use-arrangement.ts';
-import { TopBar } from '../../shell/top-bar/TopBar.tsx';
 import layout from '../design/Design.module.css';
 import styles from './Challenge.module.css';
 import { ChallengePlayer, type ChallengeProps } from './ChallengePlayer.tsx';
+import { ChallengeTopBar } from './ChallengeTopBar.tsx';
 
 /** The page of one challenge. */
 export const ChallengePage = (props: ChallengeProps) => {
-  const { challenge, isPresenting } = props;
+  const { challenge, mode } = props;
   const isWide = useArrangement() === 'wide';
   const title = challenge.scenario.title ?? 'Challenge';
   useEffect(() => {
     document.title = `${title} · Quorate`;
   }, [title]);
   const [confirmed, confirm] = useState<LinkedChallenge | null>(null);
+  // Each link that opens gets a fresh attempt, even one that the page has opened before.
+  const [opening, setOpening] = useState({ challenge, number: 0 });
+  if (opening.challenge !== challenge) setOpening({ challenge, number: opening.number + 1 });
   const storyAddress = challenge !== confirmed ? storyToAnswerFirst(challenge) : null;
   return (
-    <div
-      className={layout['page']}
-      data-wide={isWide}
-      data-mode={isPresenting ? 'presenting' : 'full'}
-    >
-      {!isPresenting && (
-        <TopBar helpPage="course/challenges" actions={<a href="#/challenges">Challenges</a>}>
-          <h1 className={styles['title']}>
-            {title} <small>{challenge.protocol.title}</small>
-          </h1>
-        </TopBar>
-      )}
+    <div className={layout['page']} data-wide={isWide} data-mode={mode}>
+      {storyAddress !== null && mode === 'full' && <ChallengeTopBar challenge={challenge} />}
       {storyAddress !== null && (
         <main className={styles['warning']}>
           <p>
@@ -43,12 +36,7 @@ export const ChallengePage = (props: ChallengeProps) => {
           </Button>
         </main>
       )}
-      {storyAddress === null && (
-        <ChallengePlayer
-          key={challengeAddress(challenge.id ?? challenge.scenario, challenge.moves)}
-          {...props}
-        />
-      )}
+      {storyAddress === null && <ChallengePlayer key={opening.number} {...props} />}
     </div>
   );
 };

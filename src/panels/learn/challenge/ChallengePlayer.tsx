@@ -7,8 +7,10 @@ import { awaitsGuide, isForecasting } from '../../../narration/index.ts';
 import { healAll, restartLastCrashed, toggleCrash } from '../../../session/actions/commands.ts';
 import { type Attempt, createAttempt } from '../../../session/challenge/attempt.ts';
 import { captionSince } from '../../../session/challenge/caption.ts';
+import { keepMovesInAddress } from '../../../session/challenge/shared-moves.ts';
 import { type AttemptView, createAttemptView } from '../../../session/challenge/view.ts';
 import { loadResult, recordChallenge } from '../../../session/course/results.ts';
+import { recordsAnswers } from '../../../session/lecture/slides.ts';
 import type { Commands } from '../../../session/page/controls.ts';
 import { viewExit } from '../../../session/page/stepping.ts';
 import { SessionProvider, useSession } from '../../../session/store.ts';
@@ -33,6 +35,7 @@ import layout from '../design/Design.module.css';
 import { briefingOf, scoreText } from './attempt-text.ts';
 import styles from './Challenge.module.css';
 import { ChallengeGoal } from './ChallengeGoal.tsx';
+import { ChallengeTopBar } from './ChallengeTopBar.tsx';
 import { ChangedListing } from './ChangedListing.tsx';
 import { MoveList } from './MoveList.tsx';
 
@@ -48,11 +51,13 @@ type Tab = (typeof TABS)[number]['id'];
 
 const resumeAttempt = (challenge: LinkedChallenge): Attempt => {
   const source = challenge.id ?? challenge.scenario;
-  const stored = useAuthoring.getState().isAuthoring ? null : loadResult(challengeKey(source));
+  // A class starts afresh, whatever the lecturer has solved.
+  const isFresh = useAuthoring.getState().isAuthoring || !recordsAnswers();
+  const stored = isFresh ? null : loadResult(challengeKey(source));
   return createAttempt(
     challenge,
     challenge.moves.length > 0 ? challenge.moves : (stored?.moves ?? []),
-    (moves, hasWon) => recordChallenge(source, moves, hasWon),
+    (moves, hasWon) => recordsAnswers() && recordChallenge(source, moves, hasWon),
   );
 };
 
@@ -108,20 +113,14 @@ const Caption = ({ briefing, children, game, view }: CaptionProps) => {
 /** A challenge, and the parts of the simulator, which draw whichever session they are in. */
 export interface ChallengeProps {
   readonly challenge: LinkedChallenge;
-  readonly isPresenting: boolean;
+  readonly mode: 'full' | 'presenting' | 'embedded';
   readonly stage: ReactNode;
   readonly figure: ReactNode;
   readonly timeline: ReactNode;
 }
 
 /** A challenge in play: free play's caption, stage and timeline, with a goal and only the allowed moves. */
-export const ChallengePlayer = ({
-  challenge,
-  figure,
-  isPresenting,
-  stage,
-  timeline,
-}: ChallengeProps) => {
+export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: ChallengeProps) => {
   const isAnimated = !useReducedMotion();
   const [attempt] = useState(() => resumeAttempt(challenge));
   const [view] = useState(() => createAttemptView(attempt, isAnimated));
@@ -136,6 +135,7 @@ export const ChallengePlayer = ({
   const isOver = game.status !== 'playing' || attack !== null;
   useEffect(() => setTab(isOver ? 'goal' : 'cluster'), [isOver]);
   useCommands(useMemo(() => commandsOf(attempt, view), [attempt, view]));
+  useEffect(() => keepMovesInAddress(attempt), [attempt]);
   // A challenge continues its story's run, so it shows the outcomes.
   useEffect(() => {
     if (!isAuthoring) lockQuestions(challenge);
@@ -180,69 +180,72 @@ export const ChallengePlayer = ({
   );
   const panel = { id: panelId, role: 'tabpanel', 'aria-labelledby': tabId(panelId, tab) };
   return (
-    <SessionProvider value={view}>
-      <Main className={layout['main']}>
-        <Caption {...{ game, view }} briefing={briefingOf(scenario)}>
-          {isWide && steps}
-        </Caption>
-        {!isWide && tabs}
-        <div className={layout['body']}>
-          <div
-            className={layout['workspace']}
-            hidden={!isWide && tab !== 'cluster'}
-            {...(tab === 'cluster' && panel)}
-          >
-            <div className={styles['task']}>
-              <h2 data-spoken>{game.challenge.goal}</h2>
-              <ChangedLine isBadge />
-              <small data-spoken="on-change">
-                {game.status !== 'playing' && <span className="unseen">{game.status}: </span>}
-                {scoreText(game)}
-              </small>
-            </div>
-            <div className={layout['stage']}>
-              {stage}
-              {error !== null && (
-                <p className={styles['error']} role="alert">
-                  {error}
-                </p>
-              )}
-            </div>
-            <MoveList {...{ game, view }} />
-          </div>
-          <div className={layout['side']} hidden={tab === 'cluster'}>
-            {isWide && tabs}
-            <div className={layout['panel']} {...(tab !== 'cluster' && panel)}>
-              <div className={layout['panel']} hidden={tab !== 'goal'}>
-                <ChallengeGoal {...{ attempt, challenge }} />
+    <>
+      {mode === 'full' && <ChallengeTopBar {...{ attempt, challenge, view }} />}
+      <SessionProvider value={view}>
+        <Main className={layout['main']}>
+          <Caption {...{ game, view }} briefing={briefingOf(scenario)}>
+            {isWide && steps}
+          </Caption>
+          {!isWide && tabs}
+          <div className={layout['body']}>
+            <div
+              className={layout['workspace']}
+              hidden={!isWide && tab !== 'cluster'}
+              {...(tab === 'cluster' && panel)}
+            >
+              <div className={styles['task']}>
+                <h2 data-spoken>{game.challenge.goal}</h2>
+                <ChangedLine isBadge />
+                <small data-spoken="on-change">
+                  {game.status !== 'playing' && <span className="unseen">{game.status}: </span>}
+                  {scoreText(game)}
+                </small>
               </div>
-              {tab === 'figure' && figure}
-              {tab === 'algorithm' && (
-                <ChangedListing protocol={protocol} scenario={game.run.scenario} />
-              )}
+              <div className={layout['stage']}>
+                {stage}
+                {error !== null && (
+                  <p className={styles['error']} role="alert">
+                    {error}
+                  </p>
+                )}
+              </div>
+              <MoveList {...{ game, view }} />
+            </div>
+            <div className={layout['side']} hidden={tab === 'cluster'}>
+              {isWide && tabs}
+              <div className={layout['panel']} {...(tab !== 'cluster' && panel)}>
+                <div className={layout['panel']} hidden={tab !== 'goal'}>
+                  <ChallengeGoal {...{ attempt, challenge }} />
+                </div>
+                {tab === 'figure' && figure}
+                {tab === 'algorithm' && (
+                  <ChangedListing protocol={protocol} scenario={game.run.scenario} />
+                )}
+              </div>
             </div>
           </div>
-        </div>
-        <section className={`${layout['foot']} ${styles['time']}`} aria-label="Time">
-          <PlayButton />
-          <Clock />
-          <div className={layout['timeline']}>{isWide && timeline}</div>
-          <Tool
-            look="bare"
-            tip="Redo the next move"
-            shortcut="Ctrl+Shift+Z"
-            disabled={position === moves.length}
-            onClick={attempt.redo}
-          >
-            Redo
-          </Tool>
-          <Tool look="bare" disabled={position === 0} onClick={() => attempt.goTo(0)}>
-            Start again
-          </Tool>
-          {isPresenting && <PresentButtons />}
-        </section>
-        {!isWide && steps}
-      </Main>
-    </SessionProvider>
+          <section className={`${layout['foot']} ${styles['time']}`} aria-label="Time">
+            <PlayButton />
+            <Clock />
+            <div className={layout['timeline']}>{isWide && timeline}</div>
+            <Tool
+              look="bare"
+              tip="Redo the next move"
+              shortcut="Ctrl+Shift+Z"
+              disabled={position === moves.length}
+              onClick={attempt.redo}
+            >
+              Redo
+            </Tool>
+            <Tool look="bare" disabled={position === 0} onClick={() => attempt.goTo(0)}>
+              Start again
+            </Tool>
+            {mode === 'presenting' && <PresentButtons />}
+          </section>
+          {!isWide && steps}
+        </Main>
+      </SessionProvider>
+    </>
   );
 };

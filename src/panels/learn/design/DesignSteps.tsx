@@ -2,14 +2,16 @@ import { designAddress } from '../../../course/design/address.ts';
 import type { Solution } from '../../../course/design/problem.ts';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { introduce } from '../../../session/design/goal-view.ts';
+import type { Help } from '../../../session/design/score-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
 import { viewExit } from '../../../session/page/stepping.ts';
 import { Button } from '../../../ui/Button.tsx';
 
-interface DesignStepsProps {
+interface DesignStepsProps extends Help {
   readonly draft: Draft;
   readonly isSolved: boolean;
-  readonly hintCount: number;
+  /** Missing once all the hints are shown. */
+  readonly nextHint: Help['hints'][number] | undefined;
   readonly onHint: () => void;
   readonly onShowSolution: (solution: Solution) => void;
   /** Opens the requirements and the solution. Missing while they are already shown. */
@@ -20,14 +22,13 @@ interface DesignStepsProps {
 
 /** Hint, which becomes Show solution except in homework, and the main button. */
 export const DesignSteps = (props: DesignStepsProps) => {
-  const { draft, hintCount, isSolved, onHint, onReview, onShowSolution, onWatch } = props;
-  const { dropped, problem } = draft;
+  const { hints, isSolved, nextHint, onHint, onReview, onShowSolution, onWatch, solution } = props;
+  const { problem } = props.draft;
   const isHomework = useCourseContext(({ scope }) => scope !== '');
   const nextInCourse = useCourseContext(({ next }) => next?.address);
   const { next } = introduce(problem);
-  const { hints = [], solutions = [] } = 'id' in problem ? problem : {};
-  const solution = solutions.find((each) => each.dropped === dropped[0]) ?? solutions[0];
-  const hasHint = hintCount < hints.length;
+  const hasHint = nextHint !== undefined;
+  const offersReview = isSolved && onReview !== undefined && hints.length === 0;
   const offersSolution = !hasHint && !isHomework && solution !== undefined;
   const leave = (): void => {
     const exit = viewExit();
@@ -38,14 +39,14 @@ export const DesignSteps = (props: DesignStepsProps) => {
   const help = offersSolution ? () => onShowSolution(solution) : hasHint && onHint;
   return (
     <>
-      {isSolved && onReview && (
+      {offersReview && (
         <Button large onClick={onReview}>
           See what it gave up
         </Button>
       )}
-      {hints.length > 0 && !(isSolved && onReview) && (
-        <Button large aria-disabled={isSolved || !help} onClick={() => !isSolved && help && help()}>
-          {offersSolution ? 'Show solution' : hintCount > 0 ? 'Another hint' : 'Hint'}
+      {'id' in problem && !offersReview && (
+        <Button large aria-disabled={!help} onClick={help || undefined}>
+          {offersSolution ? 'Show solution' : nextHint === hints[0] ? 'Hint' : 'Another hint'}
         </Button>
       )}
       <Button

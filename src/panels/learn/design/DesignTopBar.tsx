@@ -4,15 +4,10 @@ import { PROBLEMS } from '../../../course/design/problems.ts';
 import { loadResult } from '../../../session/course/results.ts';
 import { introduce } from '../../../session/design/goal-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
-import { pageLayout } from '../../../session/page/layout.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { PresentIcon } from '../../../ui/icons.tsx';
 import { Menu } from '../../../ui/Menu.tsx';
-import { SharePageButton } from '../../author/share/SharePageButton.tsx';
+import type { SharedPage } from '../../author/share/SharePage.tsx';
+import { ActivityTopBar } from '../../shell/top-bar/ActivityTopBar.tsx';
 import { TitleButton } from '../../shell/top-bar/TitleButton.tsx';
-import { TopBar } from '../../shell/top-bar/TopBar.tsx';
-
-const present = (): void => pageLayout.present(true);
 
 const listProblems = () =>
   PROBLEMS.map((problem, index) => ({
@@ -24,41 +19,15 @@ const listProblems = () =>
 /** The top bar of a design problem, whose title leads to the others. */
 export const DesignTopBar = ({
   draft,
-  isWide,
+  pageNow,
 }: {
   readonly draft: Draft;
-  readonly isWide: boolean;
+  readonly pageNow: () => SharedPage;
 }) => {
   const { problem } = draft;
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
   return (
-    <TopBar
-      helpPage="course/design-problems"
-      menuItems={[!isWide && { label: 'Present', shortcut: 'P', onSelect: present }]}
-      actions={
-        <>
-          {isWide && (
-            <Button
-              large
-              look="bare"
-              tip="Enlarge the problem for a projector"
-              shortcut="P"
-              onClick={present}
-            >
-              <PresentIcon />
-              Present
-            </Button>
-          )}
-          <SharePageButton
-            pageNow={() => ({
-              title: problem.title,
-              hash: designAddress({ problem, attempt: draft }),
-              isHomework: true,
-            })}
-          />
-        </>
-      }
-    >
+    <ActivityTopBar helpPage="course/design-problems" pageNow={pageNow}>
       <TitleButton
         context={introduce(problem).context}
         title={problem.title}
@@ -74,6 +43,6 @@ export const DesignTopBar = ({
           onClose={() => setAnchor(null)}
         />
       )}
-    </TopBar>
+    </ActivityTopBar>
   );
 };

@@ -1,13 +1,15 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { describeCoverage, describeDemand } from '../../../course/design/problem.ts';
 import { useCourseContext } from '../../../session/course/context.ts';
-import { compareSize, shortenReason, summarise } from '../../../session/design/goal-view.ts';
+import { shortenReason, summarise } from '../../../session/design/goal-view.ts';
+import type { Help, Score } from '../../../session/design/score-view.ts';
 import type { Draft, Workbench } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Goal.module.css';
 import { Dropped, Impossible } from './Impossible.tsx';
 import { ProblemEditor } from './ProblemEditor.tsx';
 import { RequirementList, type RequirementRow } from './RequirementList.tsx';
+import { ScoreCard } from './ScoreCard.tsx';
 import { Solved } from './Solved.tsx';
 import type { Judgement } from './use-judgement.ts';
 
@@ -15,7 +17,8 @@ interface GoalProps {
   readonly workbench: Workbench;
   readonly draft: Draft;
   readonly judgement: Judgement;
-  readonly hints: readonly string[];
+  readonly score: Score | undefined;
+  readonly hints: Help['hints'];
   readonly watched: number | undefined;
   readonly onWatch: (index: number) => void;
   readonly onHint: () => void;
@@ -36,6 +39,19 @@ const listRows = ({ dropped, problem }: Draft, { error, report }: Judgement): Re
     return { ...row, status: 'pending', detail: 'Testing…' };
   });
 
+/** The first unmet requirement, for a screen on which the map hides the list. */
+export const NextRequirement = ({ draft, judgement }: Pick<GoalProps, 'draft' | 'judgement'>) => {
+  const rows = listRows(draft, judgement);
+  const ranked = (['unmet', 'pending', 'unknown', 'met'] as const).flatMap((status) =>
+    rows.filter((row) => row.status === status),
+  );
+  return (
+    <div className={styles['next']}>
+      <RequirementList rows={ranked.slice(0, 1)} isCompact />
+    </div>
+  );
+};
+
 const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
 /** The requirements and their verdicts, with the hints, the solved state, This cannot be done and the editor. */
@@ -45,6 +61,7 @@ export const Goal = ({
   judgement,
   onHint,
   onWatch,
+  score,
   watched,
   workbench,
 }: GoalProps) => {
@@ -55,11 +72,22 @@ export const Goal = ({
   const isHomework = useCourseContext(({ scope }) => scope !== '');
   const { isSolved, met } = summarise(draft, report);
   const task = chosen === 'conflict' && isSolved ? 'design' : chosen;
-  const size = compareSize(problem, draft);
+  const panel = useRef<HTMLDivElement>(null);
   const close = (): void => setTask('design');
+  const finishEditing = (): void => {
+    // Closing would silently keep the value that the field had before.
+    const invalid = panel.current?.querySelector<HTMLElement>('[aria-invalid="true"]');
+    if (invalid) invalid.focus();
+    else close();
+  };
+  const shownHints = hints.map(({ number, text }) => (
+    <p key={number} ref={reveal} className={styles['hint']} data-spoken>
+      <b>Hint {number}.</b> {text}
+    </p>
+  ));
   return (
     <>
-      <div key={task} className={styles['goal']}>
+      <div key={task} ref={panel} className={styles['goal']}>
         {task === 'edit' && <ProblemEditor draft={draft} onChange={workbench.editProblem} />}
         {task === 'conflict' && (
           <Impossible
@@ -67,6 +95,7 @@ export const Goal = ({
             key={JSON.stringify([problem.requirements, dropped])}
             {...{ draft, met }}
             onClose={close}
+            onNamed={workbench.nameConflict}
             onDrop={(index) => {
               workbench.setDropped([...dropped, index]);
               close();
@@ -80,16 +109,23 @@ export const Goal = ({
         )}
         {task === 'design' && (
           <>
+            {score && (
+              <ScoreCard
+                {...score}
+                onWatch={() => onWatch(problem.requirements.length)}
+                onRestore={workbench.setDesign}
+              />
+            )}
+            {isSolved && shownHints}
             <RequirementList
               rows={listRows(draft, judgement)}
               isCompact={isSolved}
               {...{ onWatch, watched }}
             />
             {isSolved && report && (
-              <Solved {...{ draft, report }} onShow={workbench.showSolution} />
+              <Solved {...{ draft, report, score }} onShow={workbench.showSolution} />
             )}
             <Dropped draft={draft} onChange={workbench.setDropped} />
-            {size && !isSolved && <p className={styles['note']}>{size}</p>}
             {refuted?.draft === draft && (
               <p className={styles['hint']} role="alert">
                 {refuted.text}
@@ -97,12 +133,7 @@ export const Goal = ({
             )}
           </>
         )}
-        {!isSolved &&
-          hints.map((hint, index) => (
-            <p key={hint} ref={reveal} className={styles['hint']} data-spoken>
-              <b>Hint {index + 1}.</b> {hint}
-            </p>
-          ))}
+        {!isSolved && shownHints}
       </div>
       <div className={styles['foot']}>
         <Button
@@ -118,7 +149,7 @@ export const Goal = ({
             large
             look={task === 'edit' ? 'strong' : 'bare'}
             tip="Change the title, users and requirements. Share then links to your own problem"
-            onClick={() => setTask(task === 'edit' ? 'design' : 'edit')}
+            onClick={task === 'edit' ? finishEditing : () => setTask('edit')}
           >
             {task === 'edit' ? 'Finish editing' : 'Edit problem'}
           </Button>

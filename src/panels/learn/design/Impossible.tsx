@@ -11,6 +11,8 @@ interface ImpossibleProps {
   readonly draft: Draft;
   /** The indices of the requirements that the design meets. */
   readonly met: readonly number[];
+  /** Reports the indices of a correctly named conflict. */
+  readonly onNamed: (indices: readonly number[]) => void;
   readonly onDrop: (index: number) => void;
   /** Returns to the list with the reason why the picked requirements do not conflict. */
   readonly onRefuted: (text: string) => void;
@@ -20,7 +22,14 @@ interface ImpossibleProps {
 const focus = (element: HTMLElement | null): void => element?.focus();
 
 /** Asks which requirements conflict. If an argument needs exactly those, it offers to drop one. */
-export const Impossible = ({ draft, met, onClose, onDrop, onRefuted }: ImpossibleProps) => {
+export const Impossible = ({
+  draft,
+  met,
+  onClose,
+  onDrop,
+  onNamed,
+  onRefuted,
+}: ImpossibleProps) => {
   const { dropped, problem } = draft;
   const texts = problem.requirements.map(describeRequirement);
   const [picked, setPicked] = useState<readonly number[]>([]);
@@ -29,7 +38,8 @@ export const Impossible = ({ draft, met, onClose, onDrop, onRefuted }: Impossibl
   const submit = (): void => {
     const found = findConflict(problem.requirements, picked);
     const { offersHint, text } = refuteConflict(problem, picked, met);
-    if (found) setConflict(found);
+    setConflict(found);
+    if (found) onNamed(found.indices);
     else if (picked.length < 2) setFeedback('Pick at least two requirements.');
     else if (offersHint) onRefuted(text);
     else setFeedback(text);

@@ -13,7 +13,11 @@ import {
   type RequestKind,
   type Requirement,
 } from '../../../course/design/problem.ts';
-import { listNewRequirements, setUsers } from '../../../session/design/edit-problem.ts';
+import {
+  listNewRequirements,
+  parseLimitMillis,
+  setUsers,
+} from '../../../session/design/edit-problem.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import { WORLD_REGIONS, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
@@ -75,23 +79,26 @@ const Toggles = <Value extends string>(props: TogglesProps<Value>) => {
   );
 };
 
-interface TypedFieldProps {
+interface TypedFieldProps<Value> {
   readonly label: string;
   readonly value: string;
   readonly inputMode: 'text' | 'numeric';
   readonly rule: string;
-  readonly isValid: (text: string) => boolean;
-  readonly onChange: (text: string) => void;
+  /** Returns null for invalid text. */
+  readonly parse: (text: string) => Value | null;
+  readonly onChange: (value: Value) => void;
 }
 
 /** A field that takes effect on Enter or when it is left. Invalid text stays, with the rule that it breaks. */
-const TypedField = ({ inputMode, isValid, label, onChange, rule, value }: TypedFieldProps) => {
+const TypedField = <Value,>(props: TypedFieldProps<Value>) => {
+  const { inputMode, label, onChange, parse, rule, value } = props;
   const [typed, setTyped] = useState<string>();
-  const isWrong = typed !== undefined && !isValid(typed.trim());
+  const parsed = typed === undefined ? undefined : parse(typed.trim());
+  const isWrong = parsed === null;
   const commit = (): void => {
-    if (typed === undefined || isWrong) return;
+    if (parsed === undefined || parsed === null) return;
     setTyped(undefined);
-    if (typed.trim() !== value) onChange(typed.trim());
+    if (String(parsed) !== value) onChange(parsed);
   };
   return (
     <>
@@ -133,8 +140,8 @@ const RequirementFields = ({ onChange, requirement, users }: RequirementFieldsPr
           inputMode="numeric"
           value={String(requirement.limitMillis)}
           rule={LIMIT_RULE}
-          isValid={(text) => /^0*[1-9]\d*$/.test(text) && Number(text) <= problemLimits.limitMillis}
-          onChange={(text) => onChange({ ...requirement, limitMillis: Number(text) })}
+          parse={parseLimitMillis}
+          onChange={(limitMillis) => onChange({ ...requirement, limitMillis })}
         />
       </>
     )}
@@ -185,7 +192,7 @@ export const ProblemEditor = ({ draft: { design, problem }, onChange }: ProblemE
           inputMode="text"
           value={title}
           rule={TITLE_RULE}
-          isValid={({ length }) => length > 0 && length <= problemLimits.titleCharacters}
+          parse={(text) => (text && text.length <= problemLimits.titleCharacters ? text : null)}
           onChange={(text) => onChange({ title: text })}
         />
         <Toggles

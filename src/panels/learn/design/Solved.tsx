@@ -8,6 +8,7 @@ import {
   listTradeOffs,
 } from '../../../course/design/trade-offs.ts';
 import { compareSize } from '../../../session/design/goal-view.ts';
+import type { Score } from '../../../session/design/score-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Goal.module.css';
@@ -15,19 +16,22 @@ import styles from './Goal.module.css';
 interface SolvedProps {
   readonly draft: Draft;
   readonly report: DesignReport;
+  readonly score: Score | undefined;
   readonly onShow: (solution: Solution) => void;
 }
 
 const NO_COST = 'Nothing that these runs show, beyond the cost of its servers.';
 
 /** Shows a solved problem's lesson, the design's trade-offs and another solution. */
-export const Solved = ({ draft, onShow, report }: SolvedProps) => {
+export const Solved = ({ draft, onShow, report, score }: SolvedProps) => {
   const { design, dropped, problem, source } = draft;
   const prepared = 'id' in problem ? problem : undefined;
   const shown = prepared?.solutions.find(
     (each) => each.dropped === dropped[0] && describeDesign(each.design) === describeDesign(design),
   );
-  const other = prepared && findOtherSolution(prepared, design);
+  // With a record to beat, the lesson and the other solutions would give it away.
+  const hasLesson = prepared && (!score || score.isRecord);
+  const other = prepared && !score ? findOtherSolution(prepared, design) : undefined;
   const otherDrop = problem.requirements[other?.dropped ?? -1];
   const costs = report.isComplete
     ? listTradeOffs(problem, report.rows)
@@ -37,7 +41,7 @@ export const Solved = ({ draft, onShow, report }: SolvedProps) => {
   return (
     <section className={styles['card']} aria-label="Solution" data-tone="good">
       <h2>{`${isOwn ? 'Solved' : 'A solution'} with ${design.servers.length} servers`}</h2>
-      {prepared && <p>{`${prepared.lesson} ${compareSize(problem, draft)}`}</p>}
+      {hasLesson && <p>{`${prepared.lesson} ${compareSize(problem, draft)}`}</p>}
       {shown && <p>{shown.text}</p>}
       <h3>What this design gave up</h3>
       <ul>

@@ -11,10 +11,16 @@ import styles from './Design.module.css';
 const hasEnded = ({ run }: SessionState): boolean =>
   run !== null && !['phase', 'outcome'].includes(nextStepOf(run).kind);
 
-/** Returns what the keys do to a watched run. A step beyond its end returns to the design. */
-export const watchingCommands = ({ session }: WatchedRun, onReturn: () => void): Commands => ({
+/** Returns what the keys do to a watched run. A step beyond either end returns to the design. */
+export const watchingCommands = (
+  { session, trial }: WatchedRun,
+  onReturn: () => void,
+): Commands => ({
   toggle: session.toggle,
-  back: session.previousMoment,
+  back: () =>
+    session.playback.theRun().nowMicros <= trial.faultAtMicros
+      ? onReturn()
+      : session.previousMoment(),
   next: () => (hasEnded(session.store.getState()) ? onReturn() : session.nextMoment()),
   undo: onReturn,
 });

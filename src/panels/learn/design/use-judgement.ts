@@ -1,6 +1,7 @@
 import { useCallback, useMemo, useState } from 'react';
 import { type BuiltDesign, buildDesign } from '../../../course/design/build-design.ts';
 import type { DesignReport } from '../../../course/design/judge-design.ts';
+import { listJudged } from '../../../course/design/objective.ts';
 import type { DesignProblemApi, DesignRequest } from '../../../course/design/worker.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
@@ -26,7 +27,8 @@ const createJudgingJob = () =>
   );
 
 /** Builds a draft's design, and judges it in a worker. */
-export const useJudgement = ({ design, problem: { requirements, users } }: Draft): Judgement => {
+export const useJudgement = ({ design, problem }: Draft): Judgement => {
+  const { users } = problem;
   const loaded = useAsync(useCallback(() => loadProtocol(design.protocol), [design.protocol]));
   const protocol = loaded.value;
   const building = useMemo((): Judgement => {
@@ -40,7 +42,7 @@ export const useJudgement = ({ design, problem: { requirements, users } }: Draft
   }, [protocol, users, design]);
   const [job] = useState(createJudgingJob);
   // A new title needs no new verdicts.
-  const request = { problem: { title: '', users, requirements }, design };
+  const request = { problem: { title: '', users, requirements: listJudged(problem) }, design };
   const { error, progress, restart, result } = useKeptJob(job, building.built && request);
   if (loaded.error !== undefined)
     return {

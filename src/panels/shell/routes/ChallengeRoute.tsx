@@ -14,7 +14,7 @@ export const ChallengeRoute = ({
 }: LayoutProps & { readonly challenge: LinkedChallenge }) => (
   <ChallengePage
     challenge={challenge}
-    isPresenting={mode === 'presenting'}
+    mode={mode}
     figure={<FigureSlot hasAlgorithm={false} />}
     timeline={<Timeline />}
     stage={

@@ -1,0 +1,48 @@
+import { challengeAddress, type LinkedChallenge } from '../../../course/challenges/address.ts';
+import { withoutSolution } from '../../../course/challenges/without-solution.ts';
+import type { Attempt } from '../../../session/challenge/attempt.ts';
+import { playedMoves } from '../../../session/challenge/shared-moves.ts';
+import type { AttemptView } from '../../../session/challenge/view.ts';
+import type { SharedPage } from '../../author/share/SharePage.tsx';
+import { stagePicture } from '../../author/share/shared-picture.ts';
+import { ActivityTopBar } from '../../shell/top-bar/ActivityTopBar.tsx';
+import styles from './Challenge.module.css';
+
+interface ChallengeTopBarProps {
+  readonly challenge: LinkedChallenge;
+  /** Both are missing until the challenge is in play. */
+  readonly attempt?: Attempt;
+  readonly view?: AttemptView;
+}
+
+const LIST = { label: 'Challenges', hash: '#/challenges' };
+
+/** The top bar of a challenge, whose Share has the moves so far. */
+export const ChallengeTopBar = ({ attempt, challenge, view }: ChallengeTopBarProps) => {
+  const { id, protocol, scenario } = challenge;
+  const title = scenario.title ?? 'Challenge';
+  const linkTo = (moves: readonly string[]): string =>
+    challengeAddress(id ?? withoutSolution(scenario), moves, protocol.revision);
+  const pageNow = (): SharedPage => {
+    view?.pause();
+    const hash = linkTo(attempt ? playedMoves(attempt.store.getState()) : challenge.moves);
+    const plays = 'the challenge from its start';
+    return {
+      title,
+      hash,
+      isHomework: true,
+      parts: [
+        { choice: 'moment', hash, plays, opens: 'the challenge after your moves so far' },
+        { choice: 'start', hash: linkTo([]), plays, opens: 'the challenge, without your moves' },
+      ],
+      picture: view && stagePicture(view),
+    };
+  };
+  return (
+    <ActivityTopBar helpPage="course/challenges" list={LIST} pageNow={pageNow}>
+      <h1 className={styles['title']}>
+        {title} <small>{protocol.title}</small>
+      </h1>
+    </ActivityTopBar>
+  );
+};

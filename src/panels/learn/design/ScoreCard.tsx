@@ -1,0 +1,34 @@
+import type { Design } from '../../../course/design/problem.ts';
+import type { Score } from '../../../session/design/score-view.ts';
+import { Button } from '../../../ui/Button.tsx';
+import styles from './Goal.module.css';
+
+interface ScoreCardProps extends Score {
+  readonly onWatch: () => void;
+  readonly onRestore: (design: Design) => void;
+}
+
+/** The time to minimise, beside the record and the learner's own best. */
+export const ScoreCard = (props: ScoreCardProps) => {
+  const { better, goal, hasRun, isRecord, onRestore, onWatch, remark, text } = props;
+  return (
+    <section
+      className={styles['card']}
+      aria-label="Score"
+      data-tone={isRecord ? 'good' : undefined}
+    >
+      <h2>{text}</h2>
+      <p>{`${goal} ${remark}`}</p>
+      <p className={styles['links']}>
+        <Button look="link" disabled={!hasRun} onClick={onWatch}>
+          Watch the slowest
+        </Button>
+        {better && (
+          <Button look="link" onClick={() => onRestore(better.design)}>
+            {`Restore your best: ${better.timeMillis} ms`}
+          </Button>
+        )}
+      </p>
+    </section>
+  );
+};

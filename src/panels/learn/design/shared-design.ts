@@ -1,0 +1,48 @@
+import { designAddress } from '../../../course/design/address.ts';
+import {
+  isKnownSolvable,
+  linkToView,
+  type TableView,
+} from '../../../session/design/shared-view.ts';
+import type { WorkbenchState } from '../../../session/design/workbench.ts';
+import type { SharedPage } from '../../author/share/SharePage.tsx';
+import { type SharedPicture, stagePicture } from '../../author/share/shared-picture.ts';
+import type { Judgement } from './use-judgement.ts';
+
+const UNSOLVED =
+  'You have not solved this problem since you opened or changed it. Solve it before you set it: it may be impossible to earn the point.';
+
+/** Pauses a watched run, and returns what Share offers. `table` is given while the table of failures is open. */
+export const sharedDesign = (
+  state: WorkbenchState,
+  judgement: Judgement,
+  table: TableView | undefined,
+): SharedPage => {
+  const { draft, watched } = state;
+  const { problem } = draft;
+  watched?.session.pause();
+  const hash = linkToView(state, table);
+  const design = `your design${table ? ' and its table of failures' : ''}`;
+  const shown = watched ? `${design}, with this run at this moment` : design;
+  const bare = 'the problem, without your design';
+  const map: SharedPicture = {
+    name: 'Map',
+    save: async (format) => (await import('./export-map.ts')).exportMap(draft, judgement, format),
+  };
+  return {
+    title: problem.title,
+    hash,
+    isHomework: true,
+    parts: [
+      {
+        choice: 'moment',
+        hash,
+        opens: shown,
+        plays: 'the same. An assignment gets only the problem',
+      },
+      { choice: 'start', hash: designAddress({ problem }), opens: bare, plays: bare },
+    ],
+    picture: watched ? stagePicture(watched.session) : map,
+    warning: isKnownSolvable(state) ? undefined : UNSOLVED,
+  };
+};

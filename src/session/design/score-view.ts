@@ -1,0 +1,82 @@
+/* Chooses a problem's hints, and puts a design's time into words. */
+
+import type { DesignReport } from '../../course/design/judge-design.ts';
+import { describeObjective, findImprovement, timeMillisOf } from '../../course/design/objective.ts';
+import type { Solution } from '../../course/design/problem.ts';
+import { summarise } from './goal-view.ts';
+import type { Draft, TimedDesign } from './workbench.ts';
+
+/** The hints that apply now, and the solution to which they lead. */
+export interface Help {
+  readonly hints: readonly { readonly number: number; readonly text: string }[];
+  readonly solution: Solution | undefined;
+}
+
+const NO_HELP: Help = { hints: [], solution: undefined };
+
+/** Returns the help towards a solution, or in a problem with an objective towards the next improvement. */
+export const findHelp = (
+  { dropped, problem }: Draft,
+  isSolved: boolean,
+  reachedMillis: number | undefined,
+): Help => {
+  if (!('id' in problem)) return NO_HELP;
+  const { objective, solutions } = problem;
+  const hints = problem.hints.map((text, index) => ({ number: index + 1, text }));
+  if (objective) {
+    const index = findImprovement(problem, reachedMillis);
+    return {
+      hints: hints.filter(({ number }) => number === index + 1),
+      solution: solutions[index],
+    };
+  }
+  const solution = solutions.find((each) => each.dropped === dropped[0]) ?? solutions[0];
+  return isSolved ? NO_HELP : { hints, solution };
+};
+
+/** A design's standing in a problem with an objective. */
+export interface Score {
+  readonly goal: string;
+  /** `Yours: 213 ms. Best known: 105 ms.` A design has a time only if it meets the requirements. */
+  readonly text: string;
+  readonly remark: string;
+  /** Whether it is as fast as the best known design. */
+  readonly isRecord: boolean;
+  /** Whether its slowest request can be watched. */
+  readonly hasRun: boolean;
+  /** The learner's best design, if this one is worse. */
+  readonly better: TimedDesign | undefined;
+}
+
+const remarkOn = (gapMillis: number): string => {
+  if (gapMillis < 0) return 'This beats the best known design.';
+  return gapMillis === 0
+    ? 'This matches the best known design. A faster one may exist.'
+    : `A design that is ${gapMillis} ms faster is known.`;
+};
+
+/** Scores a draft, if its problem has an objective. */
+export const scoreDraft = (
+  draft: Draft,
+  report: DesignReport | undefined,
+  best: TimedDesign | undefined,
+): Score | undefined => {
+  const { problem, source } = draft;
+  if (!('id' in problem) || !problem.objective) return undefined;
+  const measuredMillis = timeMillisOf(problem, report);
+  const millis = summarise(draft, report).isSolved ? measuredMillis : undefined;
+  const recordMillis = problem.solutions.at(-1)?.timeMillis ?? 0;
+  const label = source === 'solution' || source === 'link' ? 'Its time' : 'Yours';
+  const isBest = best?.design === draft.design || (millis ?? Number.NaN) <= (best?.timeMillis ?? 0);
+  return {
+    goal: describeObjective(problem.objective),
+    text: `${millis === undefined ? '' : `${label}: ${millis} ms. `}Best known: ${recordMillis} ms.`,
+    remark:
+      millis === undefined
+        ? 'A time counts once every requirement is met.'
+        : remarkOn(millis - recordMillis),
+    isRecord: millis !== undefined && millis <= recordMillis,
+    hasRun: measuredMillis !== undefined,
+    better: isBest ? undefined : best,
+  };
+};
