@@ -15,19 +15,33 @@ import { readView } from '../../scenario/links/view.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
 import { openComparison } from '../comparison/open-comparison.ts';
+import type { Moment } from '../state.ts';
+import type { Session } from '../store.ts';
 import { playToLastStop } from '../two-clusters/open-pair-link.ts';
 import { captionOfPair, writtenCaption } from '../two-clusters/pair-view.ts';
 import { findWaitRow } from '../two-clusters/share-wait.ts';
 import { openStill, resolveRun, type Still } from './last-run.ts';
+import { divideSteps } from './printed-steps.ts';
+
+/** One of two clusters. */
+export interface StillSide extends Still {
+  readonly title: string;
+  readonly seating?: readonly NodeId[];
+}
 
 /** Two clusters at the end of their item. */
 export interface LastClusters {
   readonly kind: 'clusters';
   readonly caption: string;
-  readonly sides: readonly (Still & {
-    readonly title: string;
-    readonly seating?: readonly NodeId[];
-  })[];
+  readonly sides: readonly StillSide[];
+  /** The captions of a prepared pair that ask, each with those that lead to it and with the clusters at that time. */
+  readonly questions: readonly {
+    readonly text: string;
+    readonly steps: readonly string[];
+    readonly sides: readonly StillSide[];
+  }[];
+  /** The captions between its last question and its last caption. */
+  readonly steps: readonly string[];
   /** A pair's table. */
   readonly rows: readonly ActionRow[];
   /** The row whose waits are open. */
@@ -50,15 +64,17 @@ export const loadLastPair = async (address: string, signal: AbortSignal): Promis
       [Run.start(protocol, partner.basis), Run.start(partner.protocol, partner.scenario)],
       position,
     );
-  const [first, second] = await Promise.all([
-    openStill(protocol, { atMicros, eventCount, scenario: partner.basis }, { tab }, signal),
-    openStill(
-      partner.protocol,
-      { atMicros, eventCount: null, scenario: partner.scenario },
-      {},
-      signal,
-    ),
-  ]);
+  const openBoth = (moment: Moment) =>
+    Promise.all([
+      openStill(protocol, { ...moment, scenario: partner.basis }, { tab }, signal),
+      openStill(
+        partner.protocol,
+        { ...moment, eventCount: null, scenario: partner.scenario },
+        {},
+        signal,
+      ),
+    ]);
+  const [first, second] = await openBoth({ atMicros, eventCount });
   const run = first.playback.theRun();
   const runs = [run, second.playback.theRun()];
   const rows = compareActions(runs.map((each) => listActions(each)));
@@ -69,13 +85,28 @@ export const loadLastPair = async (address: string, signal: AbortSignal): Promis
     : writtenCaption(tour, atMicros, false);
   const waitRow = findWaitRow(rows, run, 0, first.store.getState().sideView);
   const bare = { caption: '', subject: undefined };
+  const sidesOf = (left: Session, right: Session): readonly StillSide[] => [
+    { ...bare, title: names[0].title, view: left },
+    { ...bare, title: names[1].title, view: right, seating: partner.opposite },
+  ];
+  const { questions, rest } = divideSteps(
+    tour?.stops.filter(({ text }) => text !== written) ?? [],
+    position.atMicros,
+    atMicros,
+    ({ text }) => text.endsWith('?'),
+  );
   return {
     kind: 'clusters',
     caption: written ?? captionOfPair(runs, waitRow ? [waitRow] : rows, names, false),
-    sides: [
-      { ...bare, title: names[0].title, view: first },
-      { ...bare, title: names[1].title, view: second, seating: partner.opposite },
-    ],
+    sides: sidesOf(first, second),
+    questions: await Promise.all(
+      questions.map(async ({ steps, stop }) => ({
+        text: stop.text,
+        steps,
+        sides: sidesOf(...(await openBoth({ atMicros: stop.atMicros, eventCount: null }))),
+      })),
+    ),
+    steps: rest,
     rows,
     waitRow,
   };
@@ -100,5 +131,5 @@ export const loadLastBranches = async (
     const { subject, text = '' } = player.steps.at(-1)?.[side] ?? {};
     return { title: label, view: session, caption: text, subject };
   });
-  return { kind: 'clusters', caption: summary, sides, rows: [] };
+  return { kind: 'clusters', caption: summary, sides, questions: [], steps: [], rows: [] };
 };

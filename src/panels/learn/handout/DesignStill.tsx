@@ -3,6 +3,7 @@ import { describeDesign } from '../../../course/design/describe-design.ts';
 import { describeRequirement } from '../../../course/design/problem.ts';
 import { introduce } from '../../../session/design/goal-view.ts';
 import { listServers } from '../../../session/design/map-view.ts';
+import { scoreDraft } from '../../../session/design/score-view.ts';
 import { Problem } from '../course/Frame.tsx';
 import { DesignMap } from '../design/DesignMap.tsx';
 import { useJudgement } from '../design/use-judgement.ts';
@@ -11,7 +12,9 @@ import styles from './Handout.module.css';
 /** A design problem's task and requirements, and the map of the design with which its slide opens. */
 export const DesignStill = ({ attempt, problem }: LinkedProblem) => {
   const { design, dropped } = attempt ?? { design: problem.start, dropped: [] };
-  const { built, error, report } = useJudgement({ problem, design, dropped, source: 'link' });
+  const draft = { problem, design, dropped, source: 'link' } as const;
+  const { built, error, report } = useJudgement(draft);
+  const score = scoreDraft(draft, report, undefined);
   const { difficulty, task } = introduce(problem);
   const shown = built?.design ?? design;
   const name = attempt ? 'proposed design' : 'starting design';
@@ -29,6 +32,7 @@ export const DesignStill = ({ attempt, problem }: LinkedProblem) => {
           </li>
         ))}
       </ul>
+      {score && <p>{`${score.goal} ${score.text}`}</p>}
       <Problem text={error} />
       <p>
         <b>The {name}:</b> {describeDesign(design)}.

@@ -53,7 +53,8 @@ const Handout = ({ course, pictures }: HandoutProps) => {
         <h1 dir="auto">{course.title}</h1>
         {firstIndex > 0 && <p dir="auto">{course.description}</p>}
         <p className={frame['note']}>
-          {formatCount(slides.length, 'slide')}. Each run is shown at its end, with its answers.
+          {formatCount(slides.length, 'slide')}. Each run is shown at its questions and at its end,
+          with the answers.
         </p>
         <div className={`${frame['row']} ${styles['tools']}`}>
           <Button
@@ -72,12 +73,17 @@ const Handout = ({ course, pictures }: HandoutProps) => {
           const { address, markdown, opensPart, paragraphs, title } = slide;
           return paragraphs ? (
             <Sheet key={index} number={index + 1} title={title} opensPart={opensPart}>
-              {[...paragraphs.entries()].map(([position, text]) => (
-                <p key={position} dir="auto">
-                  {text}
-                </p>
-              ))}
-              {markdown !== undefined && <SlideBody markdown={markdown} />}
+              {(heading) => (
+                <>
+                  {heading}
+                  {[...paragraphs.entries()].map(([position, text]) => (
+                    <p key={position} dir="auto">
+                      {text}
+                    </p>
+                  ))}
+                  {markdown !== undefined && <SlideBody markdown={markdown} />}
+                </>
+              )}
             </Sheet>
           ) : (
             <ItemSlide key={index} number={index + 1} link={address} {...{ pictures, title }} />

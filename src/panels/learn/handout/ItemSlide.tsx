@@ -1,4 +1,4 @@
-import { useCallback } from 'react';
+import { type ReactNode, useCallback } from 'react';
 import type { Item } from '../../../course/items/item.ts';
 import { loadItem } from '../../../course/load-course.ts';
 import { type LastPicture, loadLastPicture } from '../../../session/lecture/last-picture.ts';
@@ -45,23 +45,40 @@ const ItemAddress = ({ address, kind, topic }: Item) => {
 };
 
 const Picture = ({
+  heading,
   last,
   pictures,
 }: {
+  readonly heading: ReactNode;
   readonly last: LastPicture;
   readonly pictures: HandoutPictures;
 }) => {
   switch (last.kind) {
     case 'run':
-      return <RunStill {...last} pictures={pictures} />;
+      return <RunStill {...{ ...last, heading, pictures }} />;
     case 'clusters':
-      return <ClustersStill {...last} pictures={pictures} />;
+      return <ClustersStill {...{ ...last, heading, pictures }} />;
     case 'comparison':
-      return <ComparisonStill spec={last.spec} />;
+      return (
+        <>
+          {heading}
+          <ComparisonStill spec={last.spec} />
+        </>
+      );
     case 'design':
-      return <DesignStill {...last.linked} />;
+      return (
+        <>
+          {heading}
+          <DesignStill {...last.linked} />
+        </>
+      );
     case 'exercise':
-      return <ExerciseStill questions={last.questions} />;
+      return (
+        <>
+          {heading}
+          <ExerciseStill questions={last.questions} />
+        </>
+      );
   }
 };
 
@@ -72,7 +89,7 @@ interface ItemSlideProps {
   readonly pictures: HandoutPictures;
 }
 
-/** An item of a handout: its last picture and caption, and its link. */
+/** An item of a handout: its steps, questions and pictures, and its link. */
 export const ItemSlide = ({ link, number, pictures, title }: ItemSlideProps) => {
   const { value: item, error } = useAsync(
     useCallback(() => loadItem({ link, title }), [link, title]),
@@ -83,14 +100,18 @@ export const ItemSlide = ({ link, number, pictures, title }: ItemSlideProps) => 
   const problem = error ?? last.error;
   return (
     <Sheet number={number} title={item?.title ?? title}>
-      <Problem text={problem && `This slide cannot be shown. ${problem}`} />
-      {last.value === undefined && problem === undefined && (
-        <p className={`${frame['note']} ${styles['waiting']}`} data-loading>
-          Drawing the picture…
-        </p>
+      {(heading) => (
+        <>
+          {last.value ? <Picture last={last.value} {...{ heading, pictures }} /> : heading}
+          <Problem text={problem && `This slide cannot be shown. ${problem}`} />
+          {last.value === undefined && problem === undefined && (
+            <p className={`${frame['note']} ${styles['waiting']}`} data-loading>
+              Drawing the picture…
+            </p>
+          )}
+          {item && <ItemAddress {...item} />}
+        </>
       )}
-      {last.value && <Picture last={last.value} pictures={pictures} />}
-      {item && <ItemAddress {...item} />}
     </Sheet>
   );
 };

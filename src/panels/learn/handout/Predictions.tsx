@@ -7,31 +7,42 @@ interface PredictionsProps {
   readonly predictions: readonly PrintedPrediction[];
 }
 
-/** A run's questions with their options, which go before its picture. */
-export const Questions = ({ predictions }: PredictionsProps) =>
-  predictions.map(({ number, options, question, situation }) => (
-    <div key={number} className={styles['question']} data-question>
-      {situation !== '' && (
-        <p>
-          <Prose text={situation} />
-        </p>
-      )}
-      <p>
-        <b>
-          Question{predictions.length > 1 && ` ${number}`}. {question}
-        </b>
-      </p>
-      <ol>
-        {options.map((option, index) => (
-          <li key={optionLetter(index)}>
-            <b>{optionLetter(index)}.</b> {option}
-          </li>
-        ))}
-      </ol>
-    </div>
-  ));
+/** The captions that lead to a picture. */
+export const Steps = ({ steps }: Pick<PrintedPrediction, 'steps'>) =>
+  steps.length > 0 && (
+    <ul className={styles['list']} data-steps>
+      {[...steps.entries()].map(([index, text]) => (
+        <li key={index}>
+          <Prose text={text} />
+        </li>
+      ))}
+    </ul>
+  );
 
-/** The answers to those questions, which go after the picture. */
+/** A question with its options. */
+export const Question = ({
+  isAlone,
+  number,
+  options,
+  question,
+}: PrintedPrediction & { readonly isAlone: boolean }) => (
+  <div className={styles['question']} data-question>
+    <p>
+      <b>
+        Question{!isAlone && ` ${number}`}. {question}
+      </b>
+    </p>
+    <ol>
+      {options.map((option, index) => (
+        <li key={optionLetter(index)}>
+          <b>{optionLetter(index)}.</b> {option}
+        </li>
+      ))}
+    </ol>
+  </div>
+);
+
+/** The answers to a run's questions, which go after its last picture. */
 export const Answers = ({ predictions }: PredictionsProps) =>
   predictions.map(({ answer, explanation, number }) => (
     <div key={number} className={styles['answer']} data-answer>

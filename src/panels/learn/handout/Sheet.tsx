@@ -7,19 +7,29 @@ interface SheetProps {
   readonly number: number;
   readonly title: string;
   readonly opensPart?: true | undefined;
-  readonly children: ReactNode;
+  /** Draws the slide with its heading, which it keeps on one page with the first picture. */
+  readonly children: (heading: ReactNode) => ReactNode;
 }
 
 /** One slide of a handout, under its number and title. */
-export const Sheet = ({ children, number, opensPart, title }: SheetProps) => (
-  <section className={styles['slide']} aria-label={`Slide ${number}`} data-part={opensPart}>
-    <h2 dir="auto">
+export const Sheet = ({ children, number, opensPart, title }: SheetProps) => {
+  const heading = (
+    <h2 className={styles['title']} dir="auto">
       <span className={styles['number']}>{number}</span> {title}
     </h2>
-    <ErrorBoundary
-      instead={(message) => <Problem text={`This slide cannot be drawn. ${message}`} />}
-    >
-      {children}
-    </ErrorBoundary>
-  </section>
-);
+  );
+  return (
+    <section className={styles['slide']} aria-label={`Slide ${number}`} data-part={opensPart}>
+      <ErrorBoundary
+        instead={(message) => (
+          <>
+            {heading}
+            <Problem text={`This slide cannot be drawn. ${message}`} />
+          </>
+        )}
+      >
+        {children(heading)}
+      </ErrorBoundary>
+    </section>
+  );
+};

@@ -14,7 +14,7 @@ import { ActionTable } from '../../run/pair/ActionTable.tsx';
 import frame from '../course/Frame.module.css';
 import { growToFit } from './grow-to-fit.ts';
 import styles from './Handout.module.css';
-import { Answers, Questions } from './Predictions.tsx';
+import { Answers, Question, Steps } from './Predictions.tsx';
 
 const CasesStill = lazyComponent(async () => (await import('./CasesStill.tsx')).CasesStill);
 const DiagramStill = lazyComponent(async () => (await import('./DiagramStill.tsx')).DiagramStill);
@@ -36,9 +36,13 @@ interface PicturesProps {
   readonly pictures: HandoutPictures;
 }
 
+interface SlideProps extends PicturesProps {
+  readonly heading: ReactNode;
+}
+
 const ignore = (): void => {};
 
-const OpenView = ({ diagram, pictures, view }: LastRun & PicturesProps) => {
+const OpenView = ({ diagram, isIdle, pictures, view }: LastRun & PicturesProps) => {
   const { sideView } = view.store.getState();
   const run = view.playback.theRun();
   if (diagram) return <DiagramStill run={run} times={diagram} />;
@@ -50,6 +54,7 @@ const OpenView = ({ diagram, pictures, view }: LastRun & PicturesProps) => {
         <WaitView onClose={ignore} />
       </div>
     );
+  if (isIdle && sideView !== 'states') return null;
   return (
     <div ref={growToFit} className={styles['figure']} inert>
       {pictures.figure}
@@ -57,75 +62,115 @@ const OpenView = ({ diagram, pictures, view }: LastRun & PicturesProps) => {
   );
 };
 
-/** A run's questions, cluster, open view, caption and answers. A table without a played case stands alone. */
-export const RunStill = (props: LastRun & PicturesProps) => {
-  const { caption, pictures, predictions, question, subject, view } = props;
+/** A run's steps, with its cluster at each question, and then its last picture, caption and answers. */
+export const RunStill = (props: LastRun & SlideProps) => {
+  const { caption, heading, isIdle, pictures, predictions, question, steps, subject, view } = props;
   const { protocol, scenario } = view.playback.theRun();
-  const hasTable =
-    view.store.getState().sideView === 'what-if' && hasCases(protocol, scenario, true);
+  const { sideView } = view.store.getState();
+  const hasTable = sideView === 'what-if' && hasCases(protocol, scenario, true);
+  const hasAsked = predictions.length > 0;
+  // After a question's cluster, the figure shows the result. A table without a played case stands alone.
+  const endsOnStage = hasTable
+    ? hasFreeActions(scenario)
+    : !isIdle && !(hasAsked && sideView?.startsWith('figure'));
   const modified = modifiedText(protocol, scenario);
-  return (
-    <SessionProvider value={view}>
-      <FixedSubject subject={subject} />
+  const opening = (
+    <>
+      {heading}
       {modified && <p className={frame['note']}>{modified}</p>}
-      {question && predictions.length === 0 && <p>{question}</p>}
-      <Questions predictions={predictions} />
-      {(!hasTable || hasFreeActions(scenario)) && (
-        <div className={styles['stage']} inert>
-          {pictures.stage()}
+    </>
+  );
+  const stage = (
+    <div className={styles['stage']} inert>
+      {pictures.stage()}
+    </div>
+  );
+  const open = hasTable ? <CasesStill {...{ protocol, scenario }} /> : <OpenView {...props} />;
+  return (
+    <>
+      {predictions.map((prediction, index) => (
+        <div key={prediction.number} className={styles['together']}>
+          {index === 0 && opening}
+          <Steps steps={prediction.steps} />
+          <SessionProvider value={prediction.view}>{stage}</SessionProvider>
+          <Question {...prediction} isAlone={predictions.length === 1} />
         </div>
-      )}
-      {hasTable ? <CasesStill {...{ protocol, scenario }} /> : <OpenView {...props} />}
-      {caption !== '' && (
-        <p className={styles['caption']}>
-          <LinkedText text={caption} isPlain />
-        </p>
-      )}
+      ))}
+      <SessionProvider value={view}>
+        <FixedSubject subject={subject} />
+        <div className={styles['together']}>
+          {!hasAsked && opening}
+          <Steps steps={steps} />
+          {question && !hasAsked && <p>{question}</p>}
+          {endsOnStage ? stage : open}
+        </div>
+        {endsOnStage && open}
+        {caption !== '' && (
+          <p className={styles['caption']}>
+            <LinkedText text={caption} isPlain />
+          </p>
+        )}
+      </SessionProvider>
       <Answers predictions={predictions} />
-    </SessionProvider>
+    </>
   );
 };
 
-/** Two clusters side by side. A pair adds its table, and its waits take the clusters' place. */
-export const ClustersStill = ({
-  caption,
-  pictures,
-  rows,
-  sides,
-  waitRow,
-}: LastClusters & PicturesProps) => {
+const Sides = ({ pictures, sides }: Pick<LastClusters, 'sides'> & PicturesProps) => (
+  <div className={styles['sides']}>
+    {[...sides.entries()].map(([side, { caption, seating, subject, title, view }]) => (
+      <SessionProvider key={side} value={view}>
+        <FixedSubject subject={subject} />
+        <div>
+          <b>{title}</b>
+          <div className={styles['stage']} inert>
+            {pictures.stage(seating)}
+          </div>
+          <p>
+            <LinkedText text={caption} isPlain />
+          </p>
+        </div>
+      </SessionProvider>
+    ))}
+  </div>
+);
+
+/** Two clusters side by side, at each question and at the end. A pair adds its table, and its waits take the clusters' place. */
+export const ClustersStill = (props: LastClusters & SlideProps) => {
+  const { caption, heading, pictures, questions, rows, sides, steps, waitRow } = props;
   const titles = sides.map(({ title }) => title);
   return (
     <>
-      {waitRow ? (
-        <div className={styles['whole']} inert>
-          <PairWaits
-            row={waitRow}
-            sessions={sides.map(({ view }) => view)}
-            titles={titles}
-            onClose={ignore}
-            onGoBack={ignore}
-            onOpenAlone={ignore}
-          />
+      {questions.map((question, index) => (
+        <div key={question.text} className={styles['together']}>
+          {index === 0 && heading}
+          <Steps steps={question.steps} />
+          <Sides sides={question.sides} pictures={pictures} />
+          <p data-question>
+            <b>
+              <Prose text={question.text} />
+            </b>
+          </p>
         </div>
-      ) : (
-        <div className={styles['sides']}>
-          {[...sides.entries()].map(([side, { caption, seating, subject, title, view }]) => (
-            <SessionProvider key={side} value={view}>
-              <FixedSubject subject={subject} />
-              <div>
-                <b>{title}</b>
-                <div className={styles['stage']} inert>
-                  {pictures.stage(seating)}
-                </div>
-                <p>
-                  <LinkedText text={caption} isPlain />
-                </p>
-              </div>
-            </SessionProvider>
-          ))}
-        </div>
-      )}
+      ))}
+      <div className={styles['together']}>
+        {questions.length === 0 && heading}
+        <Steps steps={steps} />
+        {waitRow ? (
+          <div className={styles['whole']} inert>
+            <PairWaits
+              row={waitRow}
+              sessions={sides.map(({ view }) => view)}
+              titles={titles}
+              onClose={ignore}
+              onGoBack={ignore}
+              onOpenAlone={ignore}
+            />
+          </div>
+        ) : (
+          <Sides {...{ pictures, sides }} />
+        )}
+      </div>
       {rows.length > 0 && <ActionTable titles={titles} rows={rows} />}
       <p className={styles['caption']}>
         <Prose text={caption} />
