@@ -45,7 +45,8 @@ export const PROBLEMS: readonly PreparedProblem[] = [
     id: 'blog',
     title: 'Blog',
     task: 'Store the posts of a blog that is written in Virginia.',
-    difficulty: 'Any one server may fail.',
+    difficulty:
+      'Any one server may fail. Each stands for an availability zone, a separate data centre.',
     users: USERS,
     requirements: [
       virginiaWritesIn(10),
@@ -58,7 +59,7 @@ export const PROBLEMS: readonly PreparedProblem[] = [
       'Find the smallest cluster in which a majority is left when one server is gone, and keep it close to the writer.',
     ],
     lesson:
-      'A majority of two is two, so a second server adds a copy but no availability. A protocol with majorities needs 2f + 1 servers to survive f failures.',
+      'A majority of two is two, so a second server adds a copy but no availability. A protocol with majorities needs 2f + 1 servers to survive f failures. A region’s availability zones are a millisecond apart, so surviving a data centre needs no second region.',
     solutions: [
       {
         design: raft('virginia', 'virginia', 'virginia'),

@@ -34,7 +34,7 @@ const expectRow = (...cells) => expect(lecture).toContain(`| ${cells.join(' | ')
 it('quotes the round trip from Virginia to the nearest region', () => {
   const others = WORLD_REGIONS.filter((region) => region !== 'virginia');
   const nearest = `${Math.min(...others.map((to) => roundTripMicros('virginia', to))) / 1_000} ms`;
-  expect(lecture).toContain(`The nearest is a round trip of ${nearest} away`);
+  expect(lecture).toContain(`The nearest on this map is a round trip of ${nearest} away`);
   expect(lecture).toContain(`waits for one round trip of ${nearest}`);
 });
 
@@ -44,7 +44,7 @@ it('states the time limit of each design problem', () => {
   for (const { requirements, title } of PROBLEMS.filter(({ id }) => ids.includes(id))) {
     const { limitMillis } = requirements.find(({ kind }) => kind === 'time');
     expect(lecture).toMatch(
-      new RegExp(`Problem \\d: ${title}[^\`]+may take at most ${limitMillis} ms`),
+      new RegExp(`Problem \\d: ${title}\n\`{3}slide[^\`]+may take at most ${limitMillis} ms`),
     );
   }
 });
@@ -79,7 +79,7 @@ it('quotes the latency of the write whose diagram it shows', async () => {
 });
 
 it('quotes the latency before and after a failover', async () => {
-  const [before, , after] = await play('raft', 'fail-over-around-the-world');
+  const [before, after] = await play('raft', 'fail-over-around-the-world');
   expect(lecture).toContain(`from ${formatLatency(before)} to ${formatLatency(after)}`);
 });
 

@@ -100,7 +100,6 @@ export const worldExperiments: readonly FreePlayExperiment<Server>[] = [
     turns: [
       { prompt: 'Crash the leader n3.', action: 'crash n3' },
       { prompt: 'Write from c1.', action: 'c1 put x=milk' },
-      { prompt: 'Write from c1 again, now that it knows the leader.', action: 'c1 put x=cocoa' },
     ],
     answer: unlessRuleOff<Server>((cluster) => {
       const [first, ...later] = savedWrites(cluster).filter(({ client }) => client === 'c1');
