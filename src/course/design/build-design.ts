@@ -24,6 +24,9 @@ export interface BuiltDesign {
   readonly leader: NodeId | null;
 }
 
+/** The mean of the usual disks. One that varies would let the seed and the servers' names decide a time that is close to its limit. */
+const STEADY_DISK = { diskMicros: [600, 600] } as const;
+
 const listRoles = (run: Run): BuiltDesign['roles'] => {
   const roles = serverIds(run.scenario).map(
     (id) => [id, descriptionOf(run.protocol, run.world.node(id).state).role] as const,
@@ -34,7 +37,7 @@ const listRoles = (run: Run): BuiltDesign['roles'] => {
 /** Builds a design's scenario, with a client for each region of users. A mode that is not offered is ignored. */
 export const buildDesign = (
   protocol: Protocol,
-  { users }: Pick<Problem, 'users'>,
+  { judge, users }: Pick<Problem, 'judge' | 'users'>,
   design: Design,
 ): BuiltDesign => {
   const modes = Object.fromEntries(modesOfDesign(design).map(({ name, value }) => [name, value]));
@@ -47,7 +50,11 @@ export const buildDesign = (
     OFFERS[design.protocol].roles === 'leader'
       ? (design.servers.find((region) => region === design.leader) ?? design.servers[0])
       : undefined;
-  const base = { ...usual, ...setParameters(protocol, usual, modes) };
+  const base = {
+    ...usual,
+    ...setParameters(protocol, usual, modes),
+    ...(judge !== 1 && STEADY_DISK),
+  };
   const scenario = placeScenario(protocol, base, placement, wanted);
   const run = Run.start(protocol, scenario, { monitors: false });
   run.advanceTo(openingMicrosOf(protocol, scenario));

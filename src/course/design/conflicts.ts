@@ -74,12 +74,13 @@ const findReadConflict = (
       'The CAP theorem',
       `Suppose that ${reader} is cut off. A write in ${writer} must still be saved, and a later read in ${reader} must still be answered. No message can carry the write to ${reader}, so the read misses it. This holds for every protocol (Gilbert and Lynch, 2002).`,
     );
-  const oneWayMillis = nearestTripMillis(write.user) / 2;
+  // No detour on the map is faster than the direct link.
+  const oneWayMillis = roundTripMicros(write.user, read.user) / 2_000;
   if (write.limitMillis + read.limitMillis >= oneWayMillis) return [];
   return conflict(
     indices,
     'Latency against consistency',
-    `A write in ${writer} and a read in ${reader} straight after it take at most ${write.limitMillis + read.limitMillis} ms together. A message needs ${oneWayMillis} ms to reach any other region from ${writer}, so the read ends before it can learn of the write. This holds for every protocol, even without a failure.`,
+    `A write in ${writer} and a read in ${reader} straight after it take at most ${write.limitMillis + read.limitMillis} ms together. A message needs ${oneWayMillis} ms from ${writer} to ${reader}, so the read ends before it can learn of the write. This holds for every protocol, even without a failure.`,
   );
 };
 

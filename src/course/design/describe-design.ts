@@ -1,7 +1,7 @@
 import { spellNumber } from '../../kit/presentation/why-not.ts';
 import { formatList } from '../../kit/presentation/words.ts';
 import { formatRegion } from '../../sim/scenario/regions.ts';
-import { modesOfDesign, OFFERS } from './offers.ts';
+import { modesOfDesign, OFFERS, rolesOf } from './offers.ts';
 import type { Design } from './problem.ts';
 
 /** Says where the servers are. Where their order decides their roles, only neighbours are counted together. */
@@ -26,8 +26,8 @@ export const describeDesign = (design: Design): string => {
   const modes = modesOfDesign(design).map(
     ({ label, value, values }) => `${label} ${values.find((each) => each.value === value)?.label}`,
   );
-  const { roles, title } = OFFERS[design.protocol];
+  const [{ title }, roles] = [OFFERS[design.protocol], rolesOf(design)];
   const leader = design.servers.find((each) => each === design.leader) ?? design.servers[0] ?? '';
   const details = roles === 'leader' ? [...modes, `Leader in ${formatRegion(leader)}`] : modes;
-  return `${title} ${describePlacement(design.servers, roles === 'order')} (${details.join('; ')})`;
+  return `${title} ${describePlacement(design.servers, roles === 'order' || roles === 'ring')} (${details.join('; ')})`;
 };

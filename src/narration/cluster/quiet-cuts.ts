@@ -10,13 +10,16 @@ const subsumes = (fault: Intervention, from: NodeId, to: NodeId): boolean =>
 
 /**
  * Returns the links that a run of the table of failures cuts early, so that a server's last messages never arrive.
- * They are part of the failure that follows, and are neither drawn nor told by themselves.
+ * They are part of the failure that follows, and are neither drawn nor told by themselves. A link that is cut both ways is not among them.
  */
 export const quietCutsOf = ({ freePlay, script }: Scenario): Cuts => {
   const actions = freePlay?.claim === undefined ? [] : script.map((each) => each.intervention);
+  const links = actions.flatMap((cut) => (cut.kind === 'cut' ? linkKey(cut.from, cut.to) : []));
   return new Set(
     actions.flatMap((cut, index) =>
-      cut.kind === 'cut' && actions.slice(index).some((later) => subsumes(later, cut.from, cut.to))
+      cut.kind === 'cut' &&
+      !links.includes(linkKey(cut.to, cut.from)) &&
+      actions.slice(index).some((later) => subsumes(later, cut.from, cut.to))
         ? linkKey(cut.from, cut.to)
         : [],
     ),

@@ -1,23 +1,35 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import { subsetsOf } from '../../sim/data/subsets.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { type Drill, fail, nextWrite, openRun, send, stepUntil } from './drill.ts';
+import { hasAwaitedTimeout } from './contacts.ts';
+import {
+  type Drill,
+  type Entry,
+  fail,
+  longestTrip,
+  nextWrite,
+  openRun,
+  send,
+  silence,
+  stepUntil,
+  tripBetween,
+  wait,
+} from './drill.ts';
 import type { Failure } from './failure.ts';
 
-/** A run in which a failure has just followed the reply to a write. */
-export interface BadMoment {
-  readonly run: Run;
-  /** The servers outside the failure that heard from those inside it. */
-  readonly receivers: readonly NodeId[];
+/** A write that a failure will follow. */
+export interface LastWrite {
+  readonly client: NodeId;
+  readonly key: string;
+  /** How long it is known to take. */
+  readonly writeMicros: Micros;
+  /** The server that gets it. Without one, the client chooses. */
+  readonly entry?: Entry;
+  /** If set, a reply that waited for a timeout does not count, and is reported here. */
+  readonly onTimeout?: () => void;
 }
-
-const subsetsOf = (ids: readonly NodeId[], size: number): readonly (readonly NodeId[])[] =>
-  size === 0
-    ? [[]]
-    : ids.flatMap((id, index) =>
-        subsetsOf(ids.slice(index + 1), size - 1).map((rest) => [id, ...rest]),
-      );
 
 /** Adds to the latency of the links from some servers to others. */
 export const slowDown = (
@@ -34,40 +46,65 @@ export const slowDown = (
     }
 };
 
-/**
- * Yields the worst runs in which a failure follows a saved write. The failing servers' messages reach only the fewest
- * others that the reply needs, in every choice of them. If the leader fails, each server that lacks the write tries to succeed it.
- *
- * @param writeMicros how long the client's write is known to take
- */
-export function* listBadMoments(
+/** Saves a write while some servers hear nothing from the failing ones, and applies the failure. Returns null if it is not saved. */
+const saveAndFail = (
   drill: Drill,
   failure: Failure,
-  client: NodeId,
-  key: string,
-  writeMicros: Micros,
-): Generator<BadMoment> {
-  const { leader, protocol, servers, stepMicros, tripMicros } = drill;
-  const others = servers.filter((id) => !failure.servers.includes(id));
-  const save = (receivers: readonly NodeId[]): Run | null => {
-    const run = openRun(drill);
-    for (const from of failure.servers)
-      for (const to of others)
-        if (!receivers.includes(to)) run.intervene({ kind: 'cut', from, to });
-    const write = send(run, client, nextWrite(run, key));
-    // After a takeover, the failure would no longer be the first.
-    const isDeposed = (): boolean => leader !== undefined && currentLeader(run)?.id !== leader;
-    // The servers may first wait for a timeout, as when they shrink a set of replicas.
-    const limitMicros = 2 * (stepMicros + writeMicros) + (servers.length + 2) * tripMicros;
-    stepUntil(run, limitMicros, () => write()?.outcome !== 'open' || isDeposed());
-    if (write()?.outcome !== 'ok') return null;
-    fail(drill, run, failure);
-    return run;
+  { client, entry, key, onTimeout, writeMicros }: LastWrite,
+  deaf: readonly NodeId[],
+): Run | null => {
+  const { leader, servers, setup, stepMicros, tripMicros, version } = drill;
+  const run = openRun(drill);
+  const journeyMicros = entry ? Math.floor(tripBetween(setup, client, entry.server) / 2) : 0;
+  // The servers could notice the silence while a distant client's request is on its way.
+  const isDistant = journeyMicros > longestTrip(setup, servers);
+  const cut = (): void => {
+    silence(run, failure.servers, deaf);
+    // A silence that the servers notice is a failure of its own, and the stage shows a link that is cut both ways.
+    if (!onTimeout && version > 1) silence(run, deaf, failure.servers);
   };
+  if (!isDistant) cut();
+  const write = send(run, client, nextWrite(run, key), entry?.server);
+  if (isDistant) {
+    wait(run, journeyMicros - 1);
+    cut();
+  }
+  // After a takeover, the failure would no longer be the first.
+  const isDeposed = (): boolean => leader !== undefined && currentLeader(run)?.id !== leader;
+  // The servers may first wait for a timeout, as when they shrink a set of replicas.
+  const limitMicros = 2 * (stepMicros + writeMicros) + (servers.length + 2) * tripMicros;
+  const isOver = (): boolean => write()?.outcome !== 'open';
+  stepUntil(run, limitMicros, () => isOver() || isDeposed());
+  // The reply may have left before the takeover.
+  if (isDistant && !isOver()) stepUntil(run, journeyMicros, isOver);
+  const reply = write();
+  if (reply?.outcome !== 'ok') return null;
+  if (onTimeout && hasAwaitedTimeout(drill, run, reply, entry)) {
+    onTimeout();
+    return null;
+  }
+  fail(drill, run, failure);
+  return run;
+};
+
+/**
+ * Yields the worst runs in which a failure has just followed the reply to a write. The failing servers' messages reach only the fewest
+ * others that the reply needs, in every choice of them. If the leader fails, each server that lacks the write tries to succeed it.
+ */
+export function* listBadMoments(drill: Drill, failure: Failure, write: LastWrite): Generator<Run> {
+  const { leader, protocol, servers, stepMicros } = drill;
+  const others = servers.filter((id) => !failure.servers.includes(id));
+  const save = (receivers: readonly NodeId[]): Run | null =>
+    saveAndFail(
+      drill,
+      failure,
+      write,
+      others.filter((id) => !receivers.includes(id)),
+    );
 
   const alone = save([]);
   if (alone) {
-    yield { run: alone, receivers: [] };
+    yield alone;
     return;
   }
   const needed = others.filter((id) => !save(others.filter((each) => each !== id)));
@@ -80,14 +117,14 @@ export function* listBadMoments(
       const natural = save(receivers);
       if (!natural) continue;
       isEnough = true;
-      yield { run: natural, receivers };
+      yield natural;
       const lacking = failsLeader ? others.filter((id) => !receivers.includes(id)) : [];
       for (const node of lacking) {
         const run = save(receivers);
         const timer = run?.world.node(node).timers.find(({ name }) => name === protocol.ringTimer);
         if (!run || !timer) continue;
         run.intervene({ kind: 'fireTimer', node, timer: timer.name });
-        yield { run, receivers };
+        yield run;
       }
       // An early timeout achieves nothing where the others must first agree that the leader is gone.
       const slowed = 2 * lacking.length > servers.length ? save(receivers) : null;
@@ -95,7 +132,7 @@ export function* listBadMoments(
         slowDown(slowed, receivers, lacking, 2 * stepMicros);
         stepUntil(slowed, 2 * stepMicros, () => currentLeader(slowed, lacking) !== null);
         slowDown(slowed, receivers, lacking, -2 * stepMicros);
-        yield { run: slowed, receivers };
+        yield slowed;
       }
     }
     if (isEnough) return;

@@ -1,3 +1,4 @@
+import { capitalised } from '../../scenario/wording.ts';
 import type { Summary } from '../endings/fate-summary.ts';
 import {
   type Failure,
@@ -31,8 +32,6 @@ const formatTimes = ({ readMicros, writeMicros }: Service): readonly string[] =>
   ...(readMicros === null ? [] : [`reads in ${formatLatency(readMicros)}`]),
 ];
 
-const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 /** Words a cell. A failure's cell is compared with the same client's `healthy` one. */
 export const summariseCell = (
   { kind }: Failure,
@@ -58,5 +57,11 @@ export const summariseCell = (
   if (worst) return words(HARM_LABELS[worst.kind], lack.toLowerCase(), outage, ...changed);
   if (gap) return words(gap, kind === 'cut-off' && 'until the heal', ...times);
   if (outage) return words(outage, ...times);
-  return changed.length > 0 ? words(changed[0] ?? '', ...changed.slice(1)) : words('No change');
+  const [label = 'No change', ...rest] = changed;
+  const { timeoutMicros } = service;
+  return words(
+    label,
+    ...rest,
+    timeoutMicros > 0 && `after a first request of ${formatLatency(timeoutMicros)}`,
+  );
 };

@@ -12,11 +12,25 @@ import { MAX_RUN_MICROS } from '../../sim/scenario/scenario.ts';
 import { clientIds, clientSettingsOf, parametersOf, serverIds } from '../../sim/world/nodes.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { setupOf } from '../setup/setup.ts';
-import { openingMicrosOf, scaledValuesOf, withAutomaticTimeouts } from '../setup/timeouts.ts';
-import type { Failure } from './failure.ts';
+import {
+  manualValuesOf,
+  openingMicrosOf,
+  scaledValuesOf,
+  withAutomaticTimeouts,
+} from '../setup/timeouts.ts';
+import type { Failure, JudgeVersion } from './failure.ts';
+
+/** A server that takes a client's request without redirecting it, and that request's run while nothing fails. */
+export interface Entry {
+  readonly server: NodeId;
+  readonly latencyMicros: Micros;
+  /** The part of that time in which it waited for a timer. */
+  readonly idleMicros: Micros;
+}
 
 /** A placed store, with what all its runs share. */
 export interface Drill {
+  readonly version: JudgeVersion;
   readonly protocol: Protocol;
   readonly phases: Phases<never>;
   readonly setup: Scenario;
@@ -33,6 +47,10 @@ export interface Drill {
   readonly stepMicros: Micros;
   /** The time after which a client counts as having no service. Every server can try to take over in it. */
   readonly patienceMicros: Micros;
+  /** The shortest timeout of any node. */
+  readonly timeoutMicros: Micros;
+  /** The results of `listEntries`. */
+  readonly entryCache: Map<string, readonly Entry[]>;
 }
 
 const VALUES = ['tea', 'milk', 'cocoa', 'juice', 'coffee', 'water', 'soup', 'cider'];
@@ -47,7 +65,8 @@ const CANDIDATE_KEYS = [
 export const tripBetween = ({ regions }: Scenario, one: NodeId, other: NodeId): Micros =>
   2 * ((regions && latencyByRegion(regions, one, other)?.[1]) ?? 0);
 
-const longestTrip = (setup: Scenario, nodes: readonly NodeId[]): Micros =>
+/** Returns the longest round trip between any two of some nodes. */
+export const longestTrip = (setup: Scenario, nodes: readonly NodeId[]): Micros =>
   Math.max(...nodes.flatMap((one) => nodes.map((other) => tripBetween(setup, one, other))));
 
 /** Returns a scenario's setup without actions, other traffic and manual timeouts. */
@@ -90,6 +109,7 @@ export const prepareDrill = (
   protocol: Protocol,
   phases: Phases<never>,
   scenario: Scenario,
+  version: JudgeVersion = 2,
 ): Drill => {
   const setup = failureSetupOf(protocol, scenario);
   const [servers, clients] = [serverIds(setup), clientIds(setup)];
@@ -108,6 +128,7 @@ export const prepareDrill = (
     wait(run, stepMicros);
   }
   return {
+    version,
     protocol,
     phases,
     setup,
@@ -119,6 +140,11 @@ export const prepareDrill = (
     tripMicros: longestTrip(setup, [...servers, ...clients]),
     stepMicros,
     patienceMicros,
+    timeoutMicros: Math.min(
+      clientSettingsOf(protocol, setup).timeoutMicros,
+      ...Object.keys(manualValuesOf(protocol)).map((name) => Number(values[name])),
+    ),
+    entryCache: new Map(),
   };
 };
 
@@ -197,6 +223,24 @@ export const insist = (
 /** Returns how long a finished request took. */
 export const latencyOf = ({ completedAtMicros, invokedAtMicros }: OperationRecord): Micros =>
   (completedAtMicros ?? invokedAtMicros) - invokedAtMicros;
+
+/** Lists the server that each attempt of a finished request went to first. */
+export const listTargets = (
+  run: Run,
+  { client, completedByEvent, invokedByEvent }: OperationRecord,
+): readonly NodeId[] =>
+  [...run.records.between(invokedByEvent, completedByEvent ?? invokedByEvent)].flatMap(
+    ({ sent }) => sent.find(({ from }) => from === client)?.to ?? [],
+  );
+
+/** Drops all messages from some servers to others. */
+export const silence = (
+  run: Run,
+  senders: readonly NodeId[],
+  receivers: readonly NodeId[],
+): void => {
+  for (const from of senders) for (const to of receivers) run.intervene({ kind: 'cut', from, to });
+};
 
 /** Applies a failure now. */
 export const fail = (drill: Drill, run: Run, { clients, kind, servers }: Failure): void => {

@@ -191,7 +191,8 @@ export const formatQuorum = ({ counts }: WaitQuorum): string =>
 export const describeQuorum = (quorum: WaitQuorum): string =>
   `${quorum.node} has ${quorum.counts.every(({ have, total }) => have === total) ? 'every answer' : 'a quorum'} (${formatQuorum(quorum)}): ${formatServers(quorum.members)}`;
 
-const describeLastQuorum = ({ quorums }: RequestWait): string | undefined => {
+/** Says which servers a request's last quorum waited for, if any. */
+export const describeLastQuorum = ({ quorums }: RequestWait): string | undefined => {
   const last = quorums.at(-1);
   const others = last?.members.filter((id) => id !== last.node) ?? [];
   if (last === undefined || others.length === 0) return undefined;

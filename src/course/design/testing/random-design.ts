@@ -1,5 +1,5 @@
 import { draw, pick, split, streamKey } from '../../../sim/data/random.ts';
-import { WORLD_REGIONS } from '../../../sim/scenario/world-regions.ts';
+import { WORLD_REGIONS, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
 import { isSoak } from '../../../sim/testing/soak.ts';
 import { modesOfDesign, OFFERS } from '../offers.ts';
 import type { Design, DesignProtocol } from '../problem.ts';
@@ -42,3 +42,8 @@ export const designSeeds = (count: number): readonly number[] =>
     { length: isSoak ? 5 * count : count },
     (_, index) => Number(process.env['QUORATE_FIRST_SEED'] ?? 1) + index,
   );
+
+/** Draws the regions of one or two groups of users. */
+export const drawUsers = (seed: number): readonly WorldRegion[] => [
+  ...new Set([0, 1].map((index) => pick(draw(streamKey(seed, 'users'), index), REGIONS))),
+];

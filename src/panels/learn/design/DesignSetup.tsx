@@ -1,6 +1,6 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { modesOfDesign, OFFERS } from '../../../course/design/offers.ts';
+import { modesOfDesign, OFFERS, rolesOf } from '../../../course/design/offers.ts';
 import { DESIGN_PROTOCOLS, DESIGN_SIZES, type Design } from '../../../course/design/problem.ts';
 import {
   changeProtocol,
@@ -84,7 +84,7 @@ const ServerOrder = ({ design, onChange, servers }: DesignSetupProps) => (
 /** The line that chooses a design's protocol, size, modes, and its first leader or order. */
 export const DesignSetup = (props: DesignSetupProps) => {
   const { design, onChange, servers } = props;
-  const { roles, title } = OFFERS[design.protocol];
+  const [{ title }, roles] = [OFFERS[design.protocol], rolesOf(design)];
   const option = (label: string, isChosen: boolean, next: Design) => ({
     label,
     detail: isChosen ? '✓' : undefined,
@@ -173,6 +173,16 @@ export const DesignSetup = (props: DesignSetupProps) => {
           }
         >
           {() => <ServerOrder {...props} />}
+        </PopoverSetting>
+      )}
+      {roles === 'ring' && (
+        <PopoverSetting title="Order on the ring" words={<b>Ring order</b>}>
+          {() => (
+            <>
+              <p>Each key is stored on N neighbours in this order. The first follows the last.</p>
+              <ServerOrder {...props} />
+            </>
+          )}
         </PopoverSetting>
       )}
     </div>

@@ -1,0 +1,122 @@
+/** A region has many users, and nothing makes them all ask the same one of its nearest servers. */
+
+import {
+  isRead,
+  keyOf,
+  type Operation,
+  type OperationRecord,
+} from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { regionNameOf } from '../../sim/scenario/regions.ts';
+import { descriptionOf } from '../cluster/descriptions.ts';
+import { traceWait } from '../waits/trace-wait.ts';
+import {
+  ask,
+  type Drill,
+  type Entry,
+  latencyOf,
+  listTargets,
+  openRun,
+  tripBetween,
+} from './drill.ts';
+
+/** Keeps one of the servers that are interchangeable, because they share a region and none of them is `special`. */
+export const selectDistinct = (
+  { setup }: Drill,
+  servers: readonly NodeId[],
+  special: readonly (NodeId | null | undefined)[],
+): readonly NodeId[] => {
+  const kinds = servers.map((id) => (special.includes(id) ? id : regionNameOf(setup.regions, id)));
+  return servers.filter((_, index) => kinds.findIndex((kind) => kind === kinds[index]) === index);
+};
+
+/** Keeps the servers that store an operation's key and accept its kind. */
+const selectAble = (
+  { protocol, world }: Run,
+  servers: readonly NodeId[],
+  operation: Operation,
+): readonly NodeId[] =>
+  servers.filter((id) => {
+    const { state } = world.node(id);
+    return (
+      (protocol.replicasOfKey?.(state, keyOf(operation) ?? '').includes(id) ?? true) &&
+      (isRead(operation.kind) || !descriptionOf(protocol, state).isReadOnly)
+    );
+  });
+
+/** Lists the equally near servers that a client may ask first. As in the engine, it prefers those that can serve it. */
+export const listContacts = (
+  { setup }: Drill,
+  run: Run,
+  client: NodeId,
+  operation: Operation,
+  reachable: readonly NodeId[],
+): readonly NodeId[] => {
+  const able = selectAble(run, reachable, operation);
+  const servers = able.length > 0 ? able : reachable;
+  const trips = servers.map((id) => tripBetween(setup, client, id));
+  return servers.filter((_, index) => trips[index] === Math.min(...trips));
+};
+
+const idleMicrosOf = (run: Run, { id }: OperationRecord): Micros =>
+  (traceWait(run, id)?.parts ?? [])
+    .filter(({ kind }) => kind === 'timer' || kind === 'other')
+    .reduce((sum, { micros }) => sum + micros, 0);
+
+/** Whether a request was answered only after some node had noticed a silence. `usual` allows for polling and batching. */
+export const hasAwaitedTimeout = (
+  drill: Drill,
+  run: Run,
+  request: OperationRecord,
+  usual?: Entry,
+): boolean => {
+  // A timeout runs from the last heartbeat, which came before the request.
+  const limitMicros = drill.timeoutMicros / 2 + 2 * (usual?.idleMicros ?? 0);
+  return latencyOf(request) >= limitMicros && idleMicrosOf(run, request) >= limitMicros;
+};
+
+/** Lists the servers at which a client's write or read of a key can end up while nothing fails, if it asks a nearest server or any. */
+export const listEntries = (
+  drill: Drill,
+  client: NodeId,
+  kind: 'put' | 'get',
+  key: string,
+  asked: 'nearest' | 'any' = 'nearest',
+): readonly Entry[] => {
+  const name = [client, kind, key, asked].join();
+  const cached = drill.entryCache.get(name);
+  if (cached) return cached;
+  const operation: Operation = kind === 'put' ? { kind, key, value: 'tea' } : { kind, key };
+  const run = openRun(drill);
+  const contacts =
+    asked === 'any'
+      ? selectAble(run, drill.servers, operation)
+      : listContacts(drill, run, client, operation, drill.servers);
+  const entries: Entry[] = [];
+  for (const contact of contacts) {
+    const reply = ask(run, client, operation, drill.patienceMicros, contact);
+    if (!reply) break;
+    const server = listTargets(run, reply).at(-1) ?? contact;
+    if (entries.every((each) => each.server !== server))
+      entries.push({
+        server,
+        latencyMicros: latencyOf(reply),
+        idleMicros: idleMicrosOf(run, reply),
+      });
+  }
+  drill.entryCache.set(name, entries);
+  return entries;
+};
+
+/** Like `selectDistinct`, for entries. The first leader is always special. */
+export const selectDistinctEntries = (
+  drill: Drill,
+  entries: readonly Entry[],
+  special: readonly NodeId[] = [],
+): readonly Entry[] => {
+  const servers = entries.map(({ server }) => server);
+  const distinct = selectDistinct(drill, servers, [drill.leader, ...special]);
+  return entries.filter(({ server }) => distinct.includes(server));
+};

@@ -1,0 +1,137 @@
+/** Words a harm from the events of its run. The plan says only what was allowed to happen. */
+
+import { formatList, resultText } from '../../kit/presentation/words.ts';
+import { freshnessOf } from '../../protocols/families/stores/fates.ts';
+import { keyOf, type OperationRecord, writtenBy } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { ClusterView } from '../../sim/protocol/phases.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { regionNameOf } from '../../sim/scenario/regions.ts';
+import { holdingsOf, requestCopies } from '../cluster/copies.ts';
+import { currentLeader } from '../cluster/leader.ts';
+import { isCopyOf } from '../endings/holders.ts';
+import { hasAwaitedTimeout, listEntries } from './contacts.ts';
+import { type Drill, latencyOf } from './drill.ts';
+import { type Failure, formatLatency } from './failure.ts';
+
+/** Words a failure for the end of a sentence: ` while Dublin is cut off`. */
+export const formatDuring = ({ kind, name, scope }: Failure): string => {
+  if (kind !== 'destroyed') return kind === 'none' ? '' : ` while ${name} is cut off`;
+  // A region's users live on.
+  return scope === 'region'
+    ? ` after ${name}’s servers are destroyed`
+    : ` after ${name} is destroyed`;
+};
+
+/** Names a node with its region, since a design problem shows only the regions: `c1 in Dublin`. */
+export const formatPlaced = ({ setup }: Drill, id: NodeId): string =>
+  `${id} in ${regionNameOf(setup.regions, id)}`;
+
+const timeOfFirst = ({ scenario }: Run, kind: Intervention['kind']): Micros =>
+  scenario.script.find(({ intervention }) => intervention.kind === kind)?.atMicros ?? Infinity;
+
+/** Whether a request got its reply only after the run's partition had healed. */
+export const endsAfterHeal = (run: Run, { completedAtMicros }: OperationRecord): boolean =>
+  (completedAtMicros ?? 0) > timeOfFirst(run, 'heal');
+
+const wordOf = ({ operation }: OperationRecord): string => writtenBy(operation)[0]?.value ?? '';
+
+/** Lists the servers that have stored a write at any time. */
+const listPastHolders = (
+  { protocol, servers }: Drill,
+  run: Run,
+  request: OperationRecord,
+): readonly NodeId[] => {
+  const write = { request, copies: requestCopies(protocol, request.operation) };
+  const events = [...run.records.between(request.invokedByEvent, run.eventCount)];
+  return servers.filter((id) =>
+    events.some(
+      ({ after, before, node }) =>
+        node === id &&
+        after !== null &&
+        after !== before &&
+        holdingsOf(protocol, after).copies.some((copy) => isCopyOf(write, copy)),
+    ),
+  );
+};
+
+/** Says which write a read missed, and under which circumstances. */
+export const describeStaleRead = (
+  drill: Drill,
+  run: Run,
+  failure: Failure,
+  read: OperationRecord,
+  cluster: ClusterView,
+): string => {
+  const { forgotten, missed } = freshnessOf(read, cluster) ?? {};
+  const reason = missed
+    ? `the write of ${wordOf(missed)} was already saved${missed.answeredBy ? ` by ${formatPlaced(drill, missed.answeredBy)}` : ''}`
+    : `an earlier read returned ${forgotten ? wordOf(forgotten) : 'a newer value'}`;
+  const late = run.scenario.script
+    .slice(drill.setup.script.length)
+    .flatMap(({ intervention }) => (intervention.kind === 'setLink' ? intervention.to : []));
+  const slow =
+    failure.kind === 'none' && late.length > 0
+      ? ` Nothing has failed, but messages to ${formatList([...new Set(late)])} are slow.`
+      : '';
+  const when = endsAfterHeal(run, read)
+    ? ` after ${failure.name} was cut off`
+    : formatDuring(failure);
+  return `${formatPlaced(drill, read.client)} reads ${(read.result && resultText(read.result)) || 'nothing'} at ${read.answeredBy}${when}, although ${reason}.${slow}`;
+};
+
+/** Tells of a cut before a destruction, if the servers noticed it. */
+const describeEarlierCut = (
+  drill: Drill,
+  run: Run,
+  { name, servers }: Failure,
+  write: OperationRecord,
+): string => {
+  const deaf = run.scenario.script.flatMap(({ intervention }) =>
+    intervention.kind === 'cut' && servers.includes(intervention.from) ? intervention.to : [],
+  );
+  const usual = listEntries(drill, write.client, 'put', keyOf(write.operation) ?? '');
+  return deaf.length > 0 && usual.every((entry) => hasAwaitedTimeout(drill, run, write, entry))
+    ? `${name} is first cut off from ${formatList([...new Set(deaf)])}, and stops waiting after a timeout. `
+    : '';
+};
+
+/** Says when a write was saved, and why it is gone. */
+export const describeLoss = (
+  drill: Drill,
+  run: Run,
+  failure: Failure,
+  write: OperationRecord,
+): string => {
+  const { clients, kind, name, scope, servers } = failure;
+  const saved = `A write of ${wordOf(write)} was saved in ${formatLatency(latencyOf(write))}`;
+  if (kind === 'none') return `${saved}, and is lost although nothing failed.`;
+  const holders = listPastHolders(drill, run, write);
+  const leader = currentLeader(run)?.id;
+  const takeover =
+    leader && leader !== drill.leader && !holders.includes(leader)
+      ? `${leader} took over without it`
+      : '';
+  if (kind === 'destroyed') {
+    const others = holders.filter((id) => !servers.includes(id));
+    const cause =
+      others.length === 0
+        ? `: it had not left ${name} when that ${scope} was destroyed`
+        : ` with ${name}: of the others only ${formatList(others)} had it${takeover && `, and ${takeover}`}`;
+    return `${describeEarlierCut(drill, run, failure, write)}${saved}, and is lost${cause}.`;
+  }
+  const rival = run.operations.find(
+    ({ client, operation }) =>
+      operation.kind === 'put' && clients.includes(client) !== clients.includes(write.client),
+  );
+  const cause =
+    takeover ||
+    (rival ? `${formatPlaced(drill, rival.client)} wrote ${wordOf(rival)} on the other side` : '');
+  const isEarlier = (write.completedAtMicros ?? 0) <= timeOfFirst(run, 'partition');
+  const fate = endsAfterHeal(run, write)
+    ? `A write of ${wordOf(write)} waited while ${name} was cut off. It is saved after the heal, but discarded`
+    : `${saved} ${isEarlier ? 'just before' : 'while'} ${name} was cut off, and the heal discards it`;
+  return `${fate}${cause && `: ${cause}`}.`;
+};

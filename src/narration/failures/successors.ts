@@ -1,0 +1,120 @@
+/** Chance or a server's name decides an election, so a design must expect the next leader in any region. */
+
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { currentLeader } from '../cluster/leader.ts';
+import { selectDistinct } from './contacts.ts';
+import {
+  type Drill,
+  fail,
+  isIdle,
+  longestTrip,
+  nextWrite,
+  openRun,
+  send,
+  silence,
+  stepUntil,
+  tripBetween,
+  wait,
+} from './drill.ts';
+import type { Failure } from './failure.ts';
+
+/** Each heartbeat draws new timeouts, so a later failure is a new chance. */
+const MAX_ATTEMPTS = 16;
+
+interface Election {
+  readonly drill: Drill;
+  readonly failure: Failure;
+  readonly leader: NodeId;
+  readonly survivors: readonly NodeId[];
+  /** A client on the survivors' side. */
+  readonly client: NodeId;
+}
+
+const awaitLeader = ({ drill, survivors }: Election, run: Run): NodeId | undefined => {
+  stepUntil(run, drill.patienceMicros, () => currentLeader(run, survivors) !== null);
+  return currentLeader(run, survivors)?.id;
+};
+
+/** Lets a server time out shortly before its rivals, when they no longer trust the old leader. Returns null if no election would follow. */
+const timeOutFirst = (
+  { drill, failure, survivors }: Election,
+  node: NodeId,
+  attempt: number,
+): Run | null => {
+  const run = openRun(drill, Math.round((attempt * drill.stepMicros) / 4));
+  const timer = drill.protocol.ringTimer;
+  const dueMicrosOf = (id: NodeId): Micros =>
+    run.world.node(id).timers.find(({ name }) => name === timer)?.firesAtMicros ?? Infinity;
+  const tripMicros = longestTrip(drill.setup, drill.servers);
+  fail(drill, run, failure);
+  // The leader's last heartbeats arrive first.
+  wait(run, Math.ceil(tripMicros / 2));
+  if (timer === null || dueMicrosOf(node) === Infinity) return null;
+  // A pre-vote takes one more round trip.
+  const leadMicros = Math.round((attempt % 2 === 0 ? 0.6 : 1.6) * tripMicros);
+  const atMicros = Math.min(...survivors.filter((id) => id !== node).map(dueMicrosOf)) - leadMicros;
+  if (dueMicrosOf(node) <= atMicros) return run;
+  run.advanceTo(Math.max(run.nowMicros, atMicros));
+  run.intervene({ kind: 'fireTimer', node, timer });
+  wait(run, 1);
+  // A server that takes over without votes would jump a fixed order.
+  return currentLeader(run, survivors) === null ? run : null;
+};
+
+/** Lets the leader's last write reach only one survivor, which then has the longest log. */
+const getAhead = ({ client, drill, failure, leader, survivors }: Election, node: NodeId): Run => {
+  const {
+    keys: [key = ''],
+    setup,
+  } = drill;
+  const run = openRun(drill);
+  silence(
+    run,
+    failure.servers,
+    survivors.filter((id) => id !== node),
+  );
+  send(run, client, nextWrite(run, key), leader);
+  wait(
+    run,
+    Math.ceil(tripBetween(setup, client, leader) / 2 + 0.75 * tripBetween(setup, leader, node)),
+  );
+  fail(drill, run, failure);
+  return run;
+};
+
+const elect = (election: Election, node: NodeId): Run | null => {
+  const { client, drill, survivors } = election;
+  const hasWon = (run: Run): boolean => {
+    if (awaitLeader(election, run) !== node) return false;
+    wait(run, drill.stepMicros);
+    return (
+      stepUntil(run, drill.patienceMicros, () => isIdle(run, client)) &&
+      currentLeader(run, survivors)?.id === node
+    );
+  };
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+    const run = attempt === 2 ? getAhead(election, node) : timeOutFirst(election, node, attempt);
+    if (run === null || hasWon(run)) return run;
+  }
+  return null;
+};
+
+/** Returns a run for each region in which the leader's successor can be elected. Each stands after the election. */
+export const electSuccessors = (drill: Drill, failure: Failure): readonly Run[] => {
+  const { clients, leader, protocol, servers, version } = drill;
+  const client = clients.find((id) => !failure.clients.includes(id));
+  const survivors = servers.filter((id) => !failure.servers.includes(id));
+  if (version === 1 || !protocol.loadElection || !client || !leader) return [];
+  if (survivors.includes(leader) || selectDistinct(drill, survivors, []).length < 2) return [];
+  const election = { client, drill, failure, leader, survivors };
+  const run = openRun(drill);
+  fail(drill, run, failure);
+  const usual = awaitLeader(election, run);
+  if (usual === undefined) return [];
+  // A client's requests can change the usual winner, so its region is listed too.
+  return selectDistinct(drill, [usual, ...survivors], []).flatMap(
+    (node) => elect(election, node) ?? [],
+  );
+};
