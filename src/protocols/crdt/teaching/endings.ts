@@ -26,6 +26,7 @@ import { isEdit, objectIdOf, readKey, valuesOf } from '../algorithm/objects.ts';
 import type { Replica, Update } from '../algorithm/state.ts';
 import { contains, formatVector } from '../algorithm/vectors.ts';
 import type { note } from './notes.ts';
+import { reusedTagFate } from './reused-tags.ts';
 
 /** Returns the recent notes with these IDs. */
 export const notesIn: NoteReader<Replica, typeof note> = readNotes;
@@ -97,6 +98,8 @@ export const fate: FateReader<Replica> = (request, cluster) => {
   const isOverwritten =
     successors.length > 0 ||
     ownSuccessorsOf(request, cluster).some((later) => updateOf(later, cluster));
+  const confused = isOverwritten ? null : reusedTagFate(request, cluster, update);
+  if (confused) return confused;
   const hasApplied = ({ vector }: Replica): boolean => contains(vector, update);
   const stores = (replica: Replica): boolean => {
     if (operation.kind !== 'put' && operation.kind !== 'insert') return hasApplied(replica);
@@ -148,7 +151,7 @@ export const condition = (cluster: View): Condition | null => {
         .filter((each) => each.family === 'Register' && valuesOf(each, self.parameters).length > 1)
         .map(({ key }) => key),
     repair: haveSameUpdates
-      ? 'All have the same updates, so this violates strong convergence.'
+      ? 'Their version vectors are equal, so this violates strong convergence.'
       : 'Replicas need to agree only once they have the same updates.',
     availability: 'Each accepts updates on its own, because a CRDT needs no quorum.',
   });

@@ -129,6 +129,12 @@ export const checks: SentenceChecks<
         readKey(objects, key, self.parameters) ?? (isCounter(claim, key) ? '0' : 'empty'),
       hasSeen,
     ),
+    'tag-reused': (claim) => ({
+      states: {
+        nodes: claim.nodes,
+        source: statesDuring(claim, claimedRequest(claim))[0]?.self.id,
+      },
+    }),
     read: readTruth,
     'stale-read': readTruth,
   },
@@ -149,6 +155,9 @@ export const checks: SentenceChecks<
       hasSeen,
     ),
     discarded: discardedCheck(stores),
+    'tag-reused': (claim) =>
+      claim.run.scenario.script.some(({ intervention }) => intervention.kind === 'wipe') &&
+      claim.each((replica) => hasSeen(replica, claimedRequest(claim), claim)),
     read: (claim) => missedUpdates(claim).length === 0,
     unmerged: ({ running, state }) =>
       running.some((id) => running.some((other) => !covers(state(id).vector, state(other).vector))),
