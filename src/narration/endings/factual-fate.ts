@@ -1,11 +1,12 @@
 import { operationCopies } from '../../kit/copies/copy.ts';
-import { formatList } from '../../kit/presentation/words.ts';
+import { formatList, formatServers } from '../../kit/presentation/words.ts';
+import { precedesRequest } from '../../protocols/families/stores/judge-read.ts';
 import { isRead, keysOf, type OperationRecord } from '../../sim/clients/operation.ts';
 import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ReplicaLog } from '../../sim/protocol/replica-data.ts';
-import { holdingsOf } from '../cluster/copies.ts';
+import { copiesIn, holdingsOf } from '../cluster/copies.ts';
 import { isCopyOf } from './holders.ts';
 import { plainFate } from './plain-fate.ts';
 
@@ -59,6 +60,37 @@ const hasEqualWrite = (request: OperationRecord, { requests }: ClusterView): boo
   );
 };
 
+/** Finds the servers that have received a write, but keep one that had finished before it began. */
+const findOlderKept = (protocol: Protocol, request: OperationRecord, cluster: ClusterView) => {
+  const [written] = operationCopies({ operation: request.operation });
+  const older = cluster.requests
+    .filter((other) => precedesRequest(other, request))
+    .flatMap(({ operation }) => operationCopies({ operation }))
+    .filter(({ id, key }) => key === written?.key && id !== written?.id);
+  const isNewer = ({ invokedByEvent, operation }: OperationRecord): boolean =>
+    invokedByEvent > request.invokedByEvent &&
+    operationCopies({ operation }).some(({ id }) => older.some((each) => each.id === id));
+  if (older.length === 0 || cluster.requests.some(isNewer)) return [];
+  const receivers = [...(cluster.events?.() ?? [])].flatMap((record) =>
+    record.kind === 'deliver' &&
+    record.operation === request.id &&
+    copiesIn(protocol, record.message.message, request.operation).some(
+      ({ id }) => id === written?.id,
+    )
+      ? record.node
+      : [],
+  );
+  return cluster.running.flatMap(({ id: node }) => {
+    const { copies } = holdingsOf(protocol, cluster.world.node(node).state);
+    const kept = copies.find(
+      ({ id, place }) => place.kind === 'key' && older.some((each) => each.id === id),
+    );
+    return kept && receivers.includes(node) && copies.every(({ id }) => id !== written?.id)
+      ? { node, label: kept.label }
+      : [];
+  });
+};
+
 /** Reports a request in a changed algorithm, where a reply proves nothing. Returns null if the plain fate is right. */
 export const factualFate = (
   protocol: Protocol,
@@ -90,6 +122,21 @@ export const factualFate = (
   if (outcome === 'ok' && operation.kind === 'put' && isInNoLog(protocol, request, cluster)) {
     const text = `${plain.text.slice(0, -1)}, but no server’s log has it.`;
     return { ...plain, kind: 'lost', effect: 'lost', label: 'Lost', holders: [], text };
+  }
+  const kept =
+    outcome === 'ok' && operation.kind === 'put' ? findOlderKept(protocol, request, cluster) : [];
+  if (kept.length > 0) {
+    const nodes = kept.map(({ node }) => node);
+    const older = formatList([...new Set(kept.map(({ label }) => label))]);
+    return {
+      ...plain,
+      kind: 'discarded',
+      effect: 'discarded',
+      label: 'Discarded',
+      keepsCopies: true,
+      nodes,
+      text: `${plain.text.slice(0, -1)}, but ${formatServers(nodes)} received it and kept the older ${older}.`,
+    };
   }
   // Applied values name no request, so an equal write by another leaves open whether this one took effect.
   if (

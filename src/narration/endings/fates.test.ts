@@ -6,6 +6,37 @@ import { headlineOf } from './headline.ts';
 import { fatesAt, toRow } from './rows.ts';
 
 it.each([
+  ...['state', 'operations'].flatMap((propagation) =>
+    [
+      ['add likes 5', 'add likes 3'],
+      ['add likes 1', 'add likes 1'],
+      ['add likes 2', 'add likes 7'],
+      ['insert cart=tea', 'insert cart=milk'],
+      ['put x=a', 'put y=b'],
+    ].map(([first, second]) => ({
+      name: `“${second}” under a reused tag reaches no other replica by ${propagation}`,
+      id: 'crdt',
+      story: `with nodes 3, propagation ${propagation}\n100 ms c1 ${first} to n1\n1 s crash n1\n1.1 s wipe n1, isolate n1\n1.2 s restart n1\n1.3 s c1 ${second} to n1`,
+      rows: ['caution Partly replicated', 'bad Lost'],
+      headline: /is lost to n2 and n3, because n1 lost its disk/,
+    })),
+  ),
+  {
+    name: 'a write that replicas receive and ignore overwrites nothing',
+    id: 'abd',
+    story:
+      'with nodes 3, resend 60 s\nchange latest-timestamp to "ts[k]"\n0 ms partition n1\n1 ms c1 put x=1 to n3\n1 s heal, c2 put x=2 to n1',
+    rows: ['good Stored', 'bad Discarded'],
+    headline: /n2 and n3 received it and kept the older x=1/,
+  },
+  {
+    name: 'a lock is granted although its client has given up',
+    id: 'mutual-exclusion',
+    story:
+      'with nodes 3, timeout 200 ms, attempts 1\n10 ms crash n1\n20 ms c1 lock to n2\n1 s restart n1',
+    rows: ['good Granted'],
+    headline: /n2 got the lock for c1/,
+  },
   {
     name: 'an add to a 2P-Set after its remove is discarded',
     id: 'crdt',

@@ -30,7 +30,10 @@ const contrast = (sides: readonly Side[]): string => {
   const isTelling = new Set(sides.map(({ labels }) => labels.join())).size === sides.length;
   const [first, ...others] = sides.slice(0, MOST_SIDES).map(({ detail, labels, nodes }) => {
     const suffix = isTelling || detail === undefined ? '' : ` (${detail})`;
-    return `${withVerb(nodes, 'has', 'have')} ${formatList(labels) || 'none'}${suffix}`;
+    // A count would be out of date before it is read, because a large side is usually still growing.
+    const holders =
+      nodes.length > MOST_NAMES ? `${nodes[0]} and others have` : withVerb(nodes, 'has', 'have');
+    return `${holders} ${formatList(labels) || 'none'}${suffix}`;
   });
   const more = sides.length > MOST_SIDES ? `, of ${sides.length} variants in all` : '';
   return `${first}, while ${formatList(others)}${more}`;

@@ -48,7 +48,7 @@ export const condition = (cluster: ClusterView<Aggregator>): Condition | null =>
   const total = sum(states.map(({ input }) => input));
   const value = { average: total / states.length, sum: total, count: states.length }[aggregate];
   const reports = states.map((state) => state.result ?? estimateOf(state));
-  const comparison = `The running nodes report ${formatRange(reports)}, and their true ${aggregate} is ${formatAmount(value)}.`;
+  const comparison = `The running nodes report ${formatRange(reports)}${states.every(({ result }) => result !== null) ? ' as the last epoch’s result' : ''}, and their true ${aggregate} is ${formatAmount(value)}.`;
   const isAccurate = reports.every((each) => isClose(each, value));
   const hasLeak = cluster.servers.some(
     ({ id, status }) =>

@@ -12,7 +12,7 @@ import { formatAmount } from '../algorithm/mass.ts';
 import { aggregationNode, estimateOf, type Share } from '../algorithm/node.ts';
 import { cite, rules } from '../paper.ts';
 import { isShare } from '../properties/measures.ts';
-import { estimateCopy } from './replicas.ts';
+import { formatEstimate } from './replicas.ts';
 
 const SHADES = 20;
 
@@ -30,7 +30,7 @@ const describeNode = (state: NodeState) => {
         ? 'has no weight and so no estimate'
         : `estimates the ${aggregate} as ${formatAmount(estimate)}`,
     shade: Math.round(SHADES * Math.min(1, (estimate ?? 0) / fullScale)) / SHADES,
-    value: estimateCopy(node).label,
+    value: formatEstimate(node),
     replica: undefined,
     fields: {
       input,

@@ -5,6 +5,7 @@ import {
   formatServers,
   type NodeId,
   type OperationRecord,
+  operationIdOf,
 } from '../../../kit/internal.ts';
 import { algorithmOf } from '../algorithm/node.ts';
 import type { Server } from '../algorithm/state.ts';
@@ -29,21 +30,29 @@ const hasReleased = (cluster: Cluster, id: NodeId, byMicros: number): boolean =>
     .findLast((note) => note.node === id && (note.id === 'exit' || note.atMicros <= byMicros))
     ?.id === 'exit';
 
-/** Says which server has entered the critical section for a request. */
+/** Says which server has entered the critical section for a request, even if its client had given up by then. */
 export const fate = (
-  { answeredBy, client, completedAtMicros, operation, outcome }: OperationRecord,
+  { answeredBy, client, completedAtMicros, id, operation, outcome }: OperationRecord,
   cluster: Cluster,
-): Fate | null =>
-  operation.kind === 'lock()' && outcome === 'ok' && answeredBy !== null
-    ? {
-        kind: 'served',
-        effect: 'done',
-        label: 'Granted',
-        holders: null,
-        nodes: [answeredBy],
-        text: `${answeredBy} got the lock for ${client}${hasReleased(cluster, answeredBy, completedAtMicros ?? Number.POSITIVE_INFINITY) ? ', and has since released it' : ''}.`,
-      }
-    : null;
+): Fate | null => {
+  if (operation.kind !== 'lock()' || outcome === 'open') return null;
+  const entry =
+    outcome === 'ok'
+      ? { node: answeredBy, atMicros: completedAtMicros }
+      : cluster
+          .notes('enter')
+          .find(({ before: { clients } }) => clients[0] && operationIdOf(clients[0]) === id);
+  if (!entry?.node) return null;
+  const isReleased = hasReleased(cluster, entry.node, entry.atMicros ?? Number.POSITIVE_INFINITY);
+  return {
+    kind: 'served',
+    effect: 'done',
+    label: 'Granted',
+    holders: null,
+    nodes: [entry.node],
+    text: `${entry.node} got the lock for ${client}${isReleased ? ', and has since released it' : ''}.`,
+  };
+};
 
 /** Reports a violation, or says who holds the lock and who waits for it. */
 export const condition = (cluster: Cluster): Condition => {

@@ -14,9 +14,11 @@ export const copyPresentation = defineCopies(snapshotNode, {
         );
         const label = `$${recording.balance}${inTransit > 0 ? `+$${inTransit}` : ''}`;
         return variableCopy(`for ${recording.initiator}`, label, {
-          label,
+          // A bare amount would look like more money.
+          label: `recorded ${label}`,
+          shortLabel: `recorded ${label}`,
           colour: 'accent',
-          note: recordings.size > 1 ? `for ${recording.initiator}` : 'recorded',
+          note: recordings.size > 1 ? `for ${recording.initiator}` : undefined,
         });
       }),
     ),

@@ -156,7 +156,7 @@ export const condition = (cluster: Cluster): Condition | null => {
     return {
       kind: 'shard-down',
       label: 'Shard down',
-      harm: null,
+      harm: 'blocked',
       nodes,
       isImplied: true,
       text: `The keys of ${formatServers(nodes)} are unavailable. Each server here stands for a whole Paxos group.`,
