@@ -44,7 +44,7 @@ import {
   subjectOfNote,
 } from '../model/subjects.ts';
 import { describeEvent } from '../text/events.ts';
-import { describeIntervention } from '../text/interventions.ts';
+import { describeInterventionIn } from '../text/interventions.ts';
 import { type DirectedLink, linkGroupText } from '../text/link-group.ts';
 import { requestLabel, taskText } from '../text/operations.ts';
 import { EffectOrder } from './effect-order.ts';
@@ -324,7 +324,8 @@ export class OutcomeLog implements sentences.Situation {
       const isPlacing = follows && this.#keptSides && (cutsClient || lastKind === 'partition');
       if (action.kind === 'operation' && isPlacing) this.outcomes.pop();
       const [target = record.touched] = record.destroyed;
-      const clause = describeIntervention(
+      const clause = describeInterventionIn(
+        this.scenario,
         action,
         target && this.protocol.describeMessage(target.message).label,
       );
@@ -440,7 +441,7 @@ export class OutcomeLog implements sentences.Situation {
     const isPartial = this.fromEvent > 0 || recent.length === MAX_JUDGED_OPERATIONS;
     const freshness = request ? judgeRead(request, recent, isPartial) : null;
     const outcome = {
-      ...sentences.describeCompletion(client, operation, end, freshness),
+      ...sentences.describeCompletion(this.protocol, client, operation, end, freshness),
       node: client,
       subject: { keys: keysOf(operation), requests: [id], messages: deliveredBy([record]) },
       proof: end.outcome === 'ok' ? this.#replyProofs.get(id) : undefined,

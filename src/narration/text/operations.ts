@@ -10,6 +10,7 @@ import {
   operationText,
 } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 /** Queries are named after their result, so each needs words for what is asked and for the start of the answer. */
 const QUERIES: Readonly<Record<string, { readonly asks: string; readonly answer: string }>> = {
@@ -95,6 +96,18 @@ export const taskText = (operation: Operation, server?: NodeId): string => {
     case 'propose':
       return operationText(operation);
   }
+};
+
+/** Describes an operation as a task, in its protocol's own words if it has any: `give the order to attack`. */
+export const taskIn = (
+  { namedOperations }: Pick<Protocol, 'namedOperations'>,
+  operation: Operation,
+  server?: NodeId,
+): string => {
+  const task = namedOperations?.find(({ kind }) => kind === operation.kind)?.task;
+  return task && operation.kind === 'put'
+    ? `${task} ${operation.value}`
+    : taskText(operation, server);
 };
 
 /** Labels a client's request, in words where its short form would need symbols: `put x=7`, `add 8 to cart`. */

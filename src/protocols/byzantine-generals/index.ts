@@ -53,7 +53,7 @@ export const byzantineGenerals: Protocol = defineProtocol({
   loadGlossary: async () => (await import('./teaching/glossary.ts')).glossary,
   clients: {
     namedOperations: [
-      { label: 'Give order', kind: 'put' },
+      { label: 'Give order', kind: 'put', task: 'give the order to' },
       { label: 'Read decision', kind: 'get' },
     ],
     operations: ['put', 'get'],

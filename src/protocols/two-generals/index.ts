@@ -52,7 +52,7 @@ export const twoGenerals: Protocol = defineProtocol({
   loadGlossary: async () => (await import('./teaching/glossary.ts')).glossary,
   clients: {
     namedOperations: [
-      { label: 'Send order', kind: 'put' },
+      { label: 'Send order', kind: 'put', task: 'send the order to' },
       { label: 'Read decision', kind: 'get' },
     ],
     operations: ['put', 'get'],

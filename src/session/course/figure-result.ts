@@ -15,11 +15,11 @@ import { propertyNameOf } from '../verdicts/criteria.ts';
 /** Without questions from the author, a result names this many operations at most. */
 const MOST_OPERATIONS = 2;
 
-const describeOperation = (record: OperationRecord): string => {
+const describeOperation = ({ protocol }: Run, record: OperationRecord): string => {
   const { client, operation, outcome } = record;
   return outcome === 'open'
     ? `${client} is still waiting for a reply to its request to ${taskText(operation)}.`
-    : describeCompletion(client, operation, { ...record, outcome }, null).text;
+    : describeCompletion(protocol, client, operation, { ...record, outcome }, null).text;
 };
 
 const describeVerdict = (verdict: PropertyVerdict): string => {
@@ -65,7 +65,7 @@ const describeAnswer = (
     const record = run.operations.filter((each) => each.client === client)[operation - 1];
     return record === undefined
       ? `${client} has not started its request number ${operation}.`
-      : describeOperation(record);
+      : describeOperation(run, record);
   }
   const { answer } = matchAnswer(protocol, scenario, question, []);
   if (question.kind === 'leader')
@@ -88,7 +88,7 @@ const describeDifferences = (
   original: Run,
   verdicts: readonly PropertyVerdict[],
 ): readonly string[] => {
-  const before = original.operations.map(describeOperation);
+  const before = original.operations.map((record) => describeOperation(run, record));
   const wasViolated = judgeRun(original).flatMap(({ id, status }) =>
     status === 'violated' ? id : [],
   );
@@ -102,7 +102,7 @@ const describeDifferences = (
       : 'The same properties are violated as before.';
   return [
     ...run.operations
-      .map(describeOperation)
+      .map((record) => describeOperation(run, record))
       .filter((text) => !before.includes(text))
       .slice(-MOST_OPERATIONS),
     verdict === undefined ? unchanged : describeVerdict(verdict),

@@ -127,6 +127,8 @@ export interface NamedOperation {
   readonly value?: string;
   /** Values to offer in turn, before any number. */
   readonly values?: readonly string[];
+  /** Words a `put` that stores nothing, before its value: `give the order to`. */
+  readonly task?: string;
   /** Set if the user should choose the arguments, in a form that starts with the defaults. */
   readonly opensForm?: true;
   /** Set for a step of a client's transaction. The toolbar then has a menu of steps for each client. */

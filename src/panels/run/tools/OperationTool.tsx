@@ -33,7 +33,7 @@ export const OperationTool = ({ run, named, sides, hasField }: OperationToolProp
   const asked = selected(run, session);
   const node = asked.server ?? asked.client;
   const operation = defaultRequest(run, named, asked.server ?? sides[0]?.target ?? null);
-  const argument = named.opensForm ? '' : (typed ?? argumentText(operation));
+  const argument = named.opensForm ? '' : (typed ?? argumentText(operation, named));
   // The first argument sets the width, so that only a longer one moves a button.
   const [firstArgument] = useState(argument);
   const label = (
@@ -94,7 +94,7 @@ export const OperationTool = ({ run, named, sides, hasField }: OperationToolProp
       {tool}
       <RequestField
         named={named}
-        offered={named.object ? argumentText(operation) : formatRequest(operation)}
+        offered={named.object ? argumentText(operation, named) : formatRequest(operation)}
         onSend={send}
         onLeave={() => button.current?.focus()}
       />

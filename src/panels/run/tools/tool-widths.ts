@@ -28,7 +28,7 @@ export const relativeWidth = (run: Run, { buttons, field }: ToolArrangement): nu
   const dataLetters = (named: NamedOperation): number => {
     if (named === field) return MONO_FACTOR * fieldLetters(named);
     // A number that grows must not rearrange the toolbar.
-    const { length } = argumentText(operationFor(run, named, null)).replace(/\d+/g, '00');
+    const { length } = argumentText(operationFor(run, named, null), named).replace(/\d+/g, '00');
     return length === 0 ? 0 : Math.min(length + 2, LETTERS.argument);
   };
   const hasOwnTools =

@@ -86,7 +86,7 @@ export const describePart: Protocol['describePart'] = (size, total, live = []) =
     });
   return hasCommander
     ? { text: 'has the commander', brief: 'commander', able: true }
-    : { text: 'cannot reach the commander', brief: 'no commander', able: false };
+    : { text: 'cannot get an order', brief: 'no commander', able: false };
 };
 
 export const narrate = narrator(rules, cite, {
