@@ -3,7 +3,7 @@ import { ScenarioError } from '../sim/scenario/errors.ts';
 import { isPlaced } from '../sim/scenario/regions.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { World } from '../sim/world/world.ts';
-import { ENGINE_REVISION } from './engine-revision.ts';
+import { ENGINE_REVISION, FIRST_ENGINE_REVISION } from './engine-revision.ts';
 import { withAwaitedActionsUntil } from './stories/pending-stops.ts';
 
 /** These keep an hour of heartbeats or of random workload from delaying the opening. */
@@ -26,7 +26,7 @@ const fingerprintOf = (protocol: Protocol, given: Scenario): string | null => {
 
 /** Whether revision 1 of the engine and the current one give a scenario different runs. */
 export const differsByEngine = (protocol: Protocol, scenario: Scenario): boolean =>
-  fingerprintOf(protocol, { ...scenario, engineRevision: 1 }) !==
+  fingerprintOf(protocol, { ...scenario, engineRevision: FIRST_ENGINE_REVISION }) !==
   fingerprintOf(protocol, { ...scenario, engineRevision: ENGINE_REVISION });
 
 /** Says what revision 1 of the engine may do differently in a scenario. */
@@ -46,7 +46,7 @@ export const newerEngineNotice = (source: 'link' | 'file', recorded: number): st
 export const engineNotices = (protocol: Protocol, scenario: Scenario): readonly string[] => {
   const { engineRevision = ENGINE_REVISION } = scenario;
   if (engineRevision > ENGINE_REVISION) return [newerEngineNotice('link', engineRevision)];
-  return engineRevision === 1 && differsByEngine(protocol, scenario)
+  return engineRevision === FIRST_ENGINE_REVISION && differsByEngine(protocol, scenario)
     ? [
         `This link keeps its run from revision 1 of the engine (now ${ENGINE_REVISION}), in which ${describeFormerEngine(scenario)}.`,
       ]

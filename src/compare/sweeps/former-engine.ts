@@ -1,5 +1,6 @@
 import { loadProtocol } from '../../protocols/index.ts';
 import { engineNotices } from '../../scenario/engine-notices.ts';
+import { FIRST_ENGINE_REVISION } from '../../scenario/engine-revision.ts';
 import type { Sweep } from '../../sim/protocol/sweep.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { expandCombinations, trialScenario } from './sweep.ts';
@@ -10,8 +11,13 @@ const COMPARED_TRIALS = 8;
 /** Returns a few of the trials that revision 1 may change, spread over the sweep's levels. */
 const sampleTrials = async (sweep: Sweep): Promise<readonly Scenario[]> => {
   try {
-    const points = await expandCombinations({ ...sweep, engineRevision: 1 }, loadProtocol);
-    const former = points.filter(({ scenario }) => scenario.engineRevision === 1);
+    const points = await expandCombinations(
+      { ...sweep, engineRevision: FIRST_ENGINE_REVISION },
+      loadProtocol,
+    );
+    const former = points.filter(
+      ({ scenario }) => scenario.engineRevision === FIRST_ENGINE_REVISION,
+    );
     return Array.from({ length: COMPARED_TRIALS }).flatMap((_, index) => {
       const point = former[Math.floor((index * former.length) / COMPARED_TRIALS)];
       const seed = 1 + (index % sweep.trials);
@@ -25,7 +31,9 @@ const sampleTrials = async (sweep: Sweep): Promise<readonly Scenario[]> => {
 
 /** Keeps the runs of a sweep that was stored before the engine had revisions. */
 export const keepSweepEngine = async (sweep: Sweep): Promise<Sweep> =>
-  (await sampleTrials(sweep)).length > 0 ? { ...sweep, engineRevision: 1 } : sweep;
+  (await sampleTrials(sweep)).length > 0
+    ? { ...sweep, engineRevision: FIRST_ENGINE_REVISION }
+    : sweep;
 
 /** Returns a notice if the current engine would change one of a few trials. */
 export const sweepEngineNotices = async (sweep: Sweep): Promise<readonly string[]> => {

@@ -1,3 +1,4 @@
+import { ENGINE_REVISION } from '../../scenario/engine-revision.ts';
 import { unusedParameterNotices } from '../../scenario/links/link-query.ts';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
 import { packText, unpackText } from '../../scenario/links/payload.ts';
@@ -46,7 +47,7 @@ const loadOriginal = async (name: string): Promise<Sweep | null> => {
 const restoreEngine = async (sweep: Sweep): Promise<Sweep> => {
   if (sweep.engineRevision === undefined)
     return (await import('./former-engine.ts')).keepSweepEngine(sweep);
-  return sweep.engineRevision === 1 ? sweep : omitEngine(sweep);
+  return sweep.engineRevision === ENGINE_REVISION ? omitEngine(sweep) : sweep;
 };
 
 /** Returns the hash that opens a sweep. */
@@ -83,7 +84,7 @@ export const sweepNotices = async (
   hash: string,
   { sweep }: SweepView,
 ): Promise<readonly string[]> => [
-  ...(sweep.engineRevision === 1
+  ...(sweep.engineRevision !== undefined
     ? await (await import('./former-engine.ts')).sweepEngineNotices(sweep)
     : []),
   ...unusedParameterNotices(hash, ['is']),

@@ -1,5 +1,5 @@
 import { CUSTOM_PROTOCOL_HINT } from '../../protocols/registry.ts';
-import { keepFormerEngine } from '../../scenario/engine-revision.ts';
+import { restoreEngine } from '../../scenario/engine-revision.ts';
 import { fileProblemText, readScenarioFile } from '../../scenario/files/read-file.ts';
 import { parseScenario } from '../../scenario/schema/schema.ts';
 import { draw, randomInRange, streamKey } from '../../sim/data/random.ts';
@@ -126,7 +126,10 @@ export const expandCombinations = async (
       throw new SweepError(`With ${at} the scenario cannot be read: ${changed.report.sentence}`);
     }
     const { scenario } = changed;
-    points.push({ levels, scenario: engineRevision === 1 ? keepFormerEngine(scenario) : scenario });
+    points.push({
+      levels,
+      scenario: engineRevision ? restoreEngine(scenario, engineRevision) : scenario,
+    });
   }
   const tooLong = checkSimulatedWork(
     points.map(({ scenario }) => scenario),

@@ -1,5 +1,5 @@
 import { isWithheld } from '../../check/changed/requirements.ts';
-import { dependsOnEngine } from '../../scenario/engine-revision.ts';
+import { dependsOnEngine, FIRST_ENGINE_REVISION } from '../../scenario/engine-revision.ts';
 import { withProtection } from '../../scenario/schema/protection.ts';
 import { withoutChanges } from '../../sim/changes/changes.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -79,7 +79,7 @@ export const withWinningEngine = (
   moves: readonly string[],
 ): Scenario => {
   const wins = (each: Scenario): boolean => judgeChallenge(protocol, each, moves).status === 'won';
-  const former = { ...scenario, engineRevision: 1 };
+  const former = { ...scenario, engineRevision: FIRST_ENGINE_REVISION };
   const { challenge: _challenge, ...run } = scenario;
   const mayDiffer = dependsOnEngine(run) || moves.some((move) => move.includes('pause'));
   return scenario.engineRevision === undefined && mayDiffer && !wins(scenario) && wins(former)

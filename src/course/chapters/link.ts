@@ -1,3 +1,4 @@
+import { FIRST_ENGINE_REVISION } from '../../scenario/engine-revision.ts';
 import { packText, unpackText } from '../../scenario/links/payload.ts';
 import { CourseError, courseLimits } from '../course.ts';
 import { type Chapter, type Part, parseChapter } from './chapter.ts';
@@ -24,7 +25,7 @@ const unpackChapter = (version: string, payload: string): string => {
 /** A control can add a pause or a fault to any figure. */
 const underFormerEngine = (part: Part): Part =>
   part.kind === 'figure' && (part.source.kind === 'story' || part.whatIf.controls.length > 0)
-    ? { ...part, engineRevision: 1 }
+    ? { ...part, engineRevision: FIRST_ENGINE_REVISION }
     : part;
 
 /** Returns the chapter in such an address. Throws a `CourseError`. */

@@ -4,7 +4,7 @@ import type { HuntApi, HuntRequest } from '../../hunt/messages.ts';
 import { searchOrders } from '../../hunt/orders/orders.ts';
 import { safetyOnly } from '../../hunt/orders/plan.ts';
 import { GUARANTEED } from '../../hunt/target.ts';
-import { keepFormerEngine } from '../../scenario/engine-revision.ts';
+import { FIRST_ENGINE_REVISION, keepFormerEngine } from '../../scenario/engine-revision.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { InvariantError, ProtocolError } from '../../sim/scenario/errors.ts';
@@ -82,7 +82,11 @@ const requestOf = ({ lab: { search }, protocol }: LoadedSubmission): HuntRequest
     search.seed === undefined
       ? scenario.seed
       : Number.parseInt(hashOf(`${search.seed}`).slice(0, 8), 16);
-  return { scenario: { engineRevision: 1, ...scenario, seed }, target: GUARANTEED, bounds };
+  return {
+    scenario: { engineRevision: FIRST_ENGINE_REVISION, ...scenario, seed },
+    target: GUARANTEED,
+    bounds,
+  };
 };
 
 const huntOf = ({ protocol }: LoadedSubmission, isSafetyOnly = false): HuntApi =>

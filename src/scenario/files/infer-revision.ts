@@ -5,7 +5,7 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { World } from '../../sim/world/world.ts';
 import { describeFormerEngine, differsByEngine } from '../engine-notices.ts';
-import { ENGINE_REVISION } from '../engine-revision.ts';
+import { ENGINE_REVISION, FIRST_ENGINE_REVISION } from '../engine-revision.ts';
 import { describeRevised } from '../revisions.ts';
 import { compareWithExpectations } from '../stories/expectations.ts';
 import { withAwaitedActionsUntil } from '../stories/pending-stops.ts';
@@ -71,7 +71,7 @@ const canPass = (protocol: Protocol, scenario: Scenario): boolean => {
 /** Chooses the revision of the engine for a file that states none, as `inferRevision` does that of its protocol. */
 export const inferEngineRevision = (protocol: Protocol, scenario: Scenario): Inferred | null => {
   if (!differsByEngine(protocol, scenario)) return null;
-  const former = { ...scenario, engineRevision: 1 };
+  const former = { ...scenario, engineRevision: FIRST_ENGINE_REVISION };
   const [start, fault] = [
     'This file states no revision of the engine',
     describeFormerEngine(scenario),

@@ -4,7 +4,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findProtocolId } from '../../story/protocol-names.ts';
-import { ENGINE_REVISION, keepFormerEngine } from '../engine-revision.ts';
+import { ENGINE_REVISION, FIRST_ENGINE_REVISION, restoreEngine } from '../engine-revision.ts';
 import { findUnsafeValue } from '../schema/plain.ts';
 import type { ScenarioReport } from '../schema/report.ts';
 import { sameData } from '../schema/same-data.ts';
@@ -99,12 +99,6 @@ const rootOf = (protocol: string): string =>
 /** Returns the text of a payload: a scenario, difference or tree with the revisions of its protocol and the engine. */
 export const payloadText = (content: object, revision = 1): string =>
   JSON.stringify({ ...content, ...(revision !== 1 && { r: revision }), g: ENGINE_REVISION });
-
-/** Returns a payload's scenario under the revision of the engine that made the link. */
-export const underEngine = (scenario: Scenario, engineRevision = ENGINE_REVISION): Scenario => {
-  if (engineRevision === 1) return keepFormerEngine(scenario);
-  return engineRevision === ENGINE_REVISION ? scenario : { engineRevision, ...scenario };
-};
 
 /**
  * Encodes a scenario and position as a hash that `decodeLink` and `resolveLink` restore. `library`
@@ -244,8 +238,12 @@ const parsePayload = ([versionText, packed]: readonly string[]): Payload | LinkF
   const unplain = findUnsafeValue(json);
   if (unplain !== null) return invalid(unplain);
   if (typeof json !== 'object' || json === null || Array.isArray(json))
-    return { kind: 'payload', version, json, origin: {}, engineRevision: 1 };
-  const { g: engineRevision = 1, r: revision, ...content }: Record<string, unknown> = { ...json };
+    return { kind: 'payload', version, json, origin: {}, engineRevision: FIRST_ENGINE_REVISION };
+  const {
+    g: engineRevision = FIRST_ENGINE_REVISION,
+    r: revision,
+    ...content
+  }: Record<string, unknown> = { ...json };
   if (!isRevision(engineRevision)) return damaged('its g must be a revision number such as 2');
   if (revision !== undefined && !isRevision(revision))
     return damaged('its r must be a revision number such as 2');
@@ -261,7 +259,7 @@ const decodeWhole = (segments: readonly string[], position: LinkPosition | null)
     ? invalid(parsed.report)
     : {
         kind: 'scenario',
-        scenario: underEngine(parsed.scenario, payload.engineRevision),
+        scenario: restoreEngine(parsed.scenario, payload.engineRevision),
         position,
         ...payload.origin,
       };
@@ -275,7 +273,7 @@ const decodeTree = (segments: readonly string[], position: LinkPosition | null):
     return linkFailure('invalid', `This link cannot be opened: ${uncapitalised(parsed.sentence)}`);
   // Branches share their past, so one engine runs them all.
   const engineRevision = parsed.tree.branches
-    .map(({ scenario }) => underEngine(scenario, payload.engineRevision).engineRevision)
+    .map(({ scenario }) => restoreEngine(scenario, payload.engineRevision).engineRevision)
     .find(Boolean);
   const branches = parsed.tree.branches.map((branch) =>
     engineRevision && payload.engineRevision !== ENGINE_REVISION

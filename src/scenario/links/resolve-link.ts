@@ -6,6 +6,7 @@ import { InvariantError } from '../../sim/scenario/errors.ts';
 import { namedIn } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isSelector } from '../../sim/scenario/selector.ts';
+import { ENGINE_REVISION, restoreEngine } from '../engine-revision.ts';
 import { PREPARED_PAIRS } from '../prepared-pairs.ts';
 import { reproductionOf } from '../revisions.ts';
 import { parseScenario } from '../schema/schema.ts';
@@ -14,7 +15,7 @@ import { quoted, uncapitalised } from '../wording.ts';
 import type { SharedTree } from './branch-tree.ts';
 import { applyDifference, type Difference } from './difference.ts';
 import formerBasesOfLibrary from './former-bases.json' with { type: 'json' };
-import { type DecodedLink, type LinkPosition, underEngine } from './link.ts';
+import type { DecodedLink, LinkPosition } from './link.ts';
 import { type LinkFailure, libraryChanged, linkFailure } from './link-problem.ts';
 
 /** Version 1 links identify a library story by a checksum of its whole text as it was then. */
@@ -100,7 +101,11 @@ const scenarioOf = async (
         'invalid',
         `This link cannot be opened: ${uncapitalised(changed.report.sentence)}`,
       )
-    : { kind: 'found', scenario: underEngine(changed.scenario, link.engineRevision), library };
+    : {
+        kind: 'found',
+        scenario: restoreEngine(changed.scenario, link.engineRevision ?? ENGINE_REVISION),
+        library,
+      };
 };
 
 /** Restores an outdated revision's behaviour, or else records it where the engine may have to skip steps. */

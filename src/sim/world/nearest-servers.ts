@@ -1,5 +1,6 @@
 import { isRead, keyOf, type Operation } from '../clients/operation.ts';
 import type { Candidate } from '../clients/placed.ts';
+import { isSwitchedOn } from '../scenario/engine-switches.ts';
 import { linkBetween } from './network.ts';
 import type { NodeRuntime, WorldState } from './state.ts';
 
@@ -27,7 +28,8 @@ export const nearestServers = (
       let reason: Candidate['reason'];
       if (status === 'down') reason = status;
       else if (there.cut || back.cut) reason = 'cut-off';
-      else if (status === 'paused' && scenario.engineRevision === 1) reason = status;
+      else if (status === 'paused' && !isSwitchedOn(scenario, 'skipsUnreachableServers'))
+        reason = status;
       const isUnable =
         canServe?.(state) === false ||
         (key !== null && protocol.replicasOfKey?.(state, key).includes(id) === false) ||

@@ -5,6 +5,7 @@ import type { WireMessage } from '../machine/effect.ts';
 import type { ReplyMessage, RequestMessage } from '../machine/wire.ts';
 import type { LossReason } from '../run/record.ts';
 import { sampleDistribution } from '../scenario/distributions.ts';
+import { isSwitchedOn } from '../scenario/engine-switches.ts';
 import { InvariantError } from '../scenario/errors.ts';
 import type { LinkSettings } from '../scenario/intervention.ts';
 import { latencyByRegion } from '../scenario/scenario.ts';
@@ -67,7 +68,7 @@ const drawLatency = (
 /** Notes that a message has left its link before its time. Revision 1 of the engine lets later ones wait for it. */
 export const markGap = (world: WorldState, { from, toPlace }: QueuedMessage): void => {
   const link = getNode(world, from)?.links[toPlace];
-  if (link && world.scenario.engineRevision !== 1) link.hasGap = true;
+  if (link && isSwitchedOn(world.scenario, 'closesGaps')) link.hasGap = true;
 };
 
 const closeGap = (world: WorldState, link: Link, from: NodeId, to: NodeId): void => {
