@@ -76,7 +76,13 @@ const compiledCommand = async (): Promise<Files> => {
 /** Returns a package.json that asks for the versions that are installed here, so that both grade alike. */
 const pinnedManifest = (): string => {
   const require = createRequire(import.meta.url);
-  const { dependencies: ranges, name, type, version } = require('quorate/package.json');
+  const {
+    dependencies: ranges,
+    devDependencies,
+    name,
+    type,
+    version,
+  } = require('quorate/package.json');
   const dependencies = Object.fromEntries(
     Object.entries(ranges).map(([id, range]) => {
       const path = require.resolve
@@ -86,6 +92,8 @@ const pinnedManifest = (): string => {
       return [id, path === undefined ? range : require(path).version];
     }),
   );
+  // An autograder has no site, from which an installed package reads Python.
+  dependencies['pyodide'] = devDependencies.pyodide;
   const exports = { './package.json': './package.json' };
   return JSON.stringify({ name, version, private: true, type, exports, dependencies }, null, 2);
 };

@@ -44,11 +44,17 @@ const fromSite = async (): Promise<Assets> => {
   return { interpreter, library };
 };
 
+/** An installed package has these files in its site. A checkout and an autograder take them from `pyodide`. */
 const fromPackage = (): Assets => {
+  const { existsSync, readdirSync, readFileSync } = process.getBuiltinModule('node:fs');
   const { resolve } = process.getBuiltinModule('node:module').createRequire(import.meta.url);
-  const read = (name: string) =>
-    process.getBuiltinModule('node:fs').readFileSync(resolve(`pyodide/${name}`));
-  return { interpreter: read('pyodide.asm.wasm'), library: read('python_stdlib.zip') };
+  const site = resolve('quorate/package.json').replace(/package\.json$/, 'dist/assets/');
+  const built = import.meta.url.endsWith('.mjs') && existsSync(site) ? readdirSync(site) : [];
+  const read = (name: string, extension: string): Uint8Array => {
+    const file = built.find((each) => each.startsWith(`${name}-`) && each.endsWith(extension));
+    return readFileSync(file ? site + file : resolve(`pyodide/${name}${extension}`));
+  };
+  return { interpreter: read('pyodide.asm', '.wasm'), library: read('python_stdlib', '.zip') };
 };
 
 /**
