@@ -1,10 +1,11 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { session, useSession } from '../session/store.ts';
 import type { NodeId } from '../sim/data/identifiers.ts';
+import { isPlaced } from '../sim/scenario/regions.ts';
 import { lazyComponent } from '../ui/lazy-component.tsx';
 import { whenIdle } from '../ui/when-idle.ts';
 import type { Size } from './layout/geometry.ts';
-import { Scene } from './Scene.tsx';
+import { Scene, type SceneProps } from './Scene.tsx';
 import styles from './Stage.module.css';
 import { StageNotes } from './StageNotes.tsx';
 import { useStageView } from './use-stage.ts';
@@ -48,6 +49,11 @@ const StageDescription = lazyComponent(async () => {
   return (await import('./description/StageDescription.tsx')).StageDescription;
 });
 
+const PlacedScene = lazyComponent(async () => {
+  const { regionCode } = await import('./regions/region-code.ts');
+  return (props: SceneProps) => <Scene {...props} regionCode={regionCode} />;
+});
+
 const NO_SIZE: Size = { width: 0, height: 0 };
 
 interface StageProps {
@@ -76,19 +82,22 @@ export const Stage = ({
   const size = useSize(container);
   const headSize = useSize(headElement);
   const hasWorld = useStageView(() => true) === true;
+  const hasRegions = useSession(({ run }) => run !== null && isPlaced(run.scenario));
+  const ShownScene = hasRegions ? PlacedScene : Scene;
   const slicing = useSession((state) => state.slicing);
   const showsLegend = useSession((state) => state.dialog === 'legend');
   return (
     <div
       ref={container}
       className={styles['stage']}
+      data-placed={hasRegions || undefined}
       data-slicing={slicing}
       data-loading={size === null || undefined}
     >
       <StageDescription hasHeading={!isPicture} name={name} />
       {size !== null && hasWorld && (
         <div inert={isPicture} data-picture={isPicture || undefined}>
-          <Scene
+          <ShownScene
             pixels={size}
             head={head === null ? null : (headSize ?? NO_SIZE)}
             showsClients={showsClients}

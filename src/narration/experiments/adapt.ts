@@ -14,7 +14,7 @@ import { readStep } from '../replay/step.ts';
 import { takeSteps } from '../replay/take-steps.ts';
 import { type Difference, differencesOf } from '../setup/differences.ts';
 import { changeSetup, setupOf } from '../setup/setup.ts';
-import { describeIntervention } from '../text/interventions.ts';
+import { describeInterventionIn } from '../text/interventions.ts';
 import { linkGroupText } from '../text/link-group.ts';
 import { openSetup, ownSetupOf, parseActions, performStep, setUpExperiment } from './set-up.ts';
 
@@ -90,7 +90,7 @@ const factsOf = ({ eventCount, interventions, protocol, records, world }: Run): 
 };
 
 /** Describes a scene by its latest actions, which is true in any setup. */
-const describeScene = ({ interventions, protocol, world }: Run): string => {
+const describeScene = ({ interventions, protocol, scenario, world }: Run): string => {
   const actions = interventions.filter(({ atMicros }) => atMicros > 0);
   const [leader, rival] = rolesOf(protocol, world).filter(({ leads }) => leads);
   const groups = groupBy(actions, ({ atMicros, entry: { intervention }, index }) =>
@@ -109,7 +109,7 @@ const describeScene = ({ interventions, protocol, world }: Run): string => {
       intervention.kind === 'kill' && intervention.node === leader?.id && !rival
         ? `the ${leader.name.toLowerCase()} `
         : '';
-    return `${role}${describeIntervention(intervention)}`;
+    return `${role}${describeInterventionIn(scenario, intervention)}`;
   });
   return clauses.length === 0
     ? 'The cluster is running, and no request has been made.'

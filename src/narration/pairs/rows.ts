@@ -13,8 +13,9 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { resultsOf } from '../endings/result-history.ts';
 import { isSetupEntry } from '../setup/setup.ts';
 import { loadedPhases } from '../stops/guide.ts';
-import { describeIntervention } from '../text/interventions.ts';
+import { describeIntervention, describeInterventionIn } from '../text/interventions.ts';
 import { taskText } from '../text/operations.ts';
+import { describeRegionCut } from '../text/regions.ts';
 import { type Cell, findBlocking, requestCell, withBlocking } from './cells.ts';
 import { describeTargets, faultCell, type Targets, targetsOf } from './fault-cells.ts';
 
@@ -25,6 +26,8 @@ interface TakenAction {
   readonly action: Intervention;
   readonly atMicros: Micros;
   readonly title: string;
+  /** The action as an event: `Virginia is cut off`. */
+  readonly clause: string;
   /** A request's client, with its region: `c2 in Tokyo`. */
   readonly client: string;
   readonly targets: Targets;
@@ -34,7 +37,7 @@ interface TakenAction {
 
 /** One action, with its result in each cluster. */
 export interface ActionRow
-  extends Pick<TakenAction, 'action' | 'atMicros' | 'client' | 'key' | 'title'> {
+  extends Pick<TakenAction, 'action' | 'atMicros' | 'clause' | 'client' | 'key' | 'title'> {
   readonly isFault: boolean;
   /** Null where the action has no counterpart. */
   readonly cells: readonly (Cell | null)[];
@@ -60,6 +63,8 @@ const titleOf = (run: Run, action: Intervention, count: number): string => {
   if (count > 1 && (action.kind === 'cut' || action.kind === 'mend'))
     return `${count} one-way links ${action.kind === 'cut' ? 'cut' : 'healed'}`;
   if (action.kind === 'heal') return 'Network healed';
+  const cut = describeRegionCut(run.scenario, action);
+  if (cut) return cut.label;
   if (action.kind === 'partition' && action.groups.length <= 2) {
     const side = targetsOf(run, action);
     return `${side.length > MAX_NAMES ? `${side.length} nodes` : formatList(side)} cut off`;
@@ -172,6 +177,7 @@ export const listActions = (run: Run, scene?: Scenario['script']): readonly Take
       action,
       atMicros,
       title: titleOf(run, action, group.length),
+      clause: describeInterventionIn(run.scenario, action),
       client: action.kind === 'operation' ? nameClient(run, action.client) : '',
       targets: describeTargets(run, record),
       cell: index < eventCount ? cellOf(record) : null,
@@ -187,7 +193,7 @@ export const compareActions = (
     .flatMap((same): ActionRow | [] => {
       const [first] = same;
       if (first === undefined || same.every(({ cell }) => cell === null)) return [];
-      const { action, atMicros, client, key, title } = first;
+      const { action, atMicros, clause, client, key, title } = first;
       const hitsOthers = same.some(
         ({ targets: { servers, leaders } }) =>
           !isSameValue(servers, first.targets.servers) ||
@@ -212,6 +218,7 @@ export const compareActions = (
       return {
         action,
         atMicros,
+        clause,
         client,
         key,
         title,

@@ -8,7 +8,10 @@ import { serverIds } from '../../sim/world/nodes.ts';
 export const SERVER_FAILURES = 'server-fails';
 
 /** Returns the name of the region whose servers are exactly these, if there is one. */
-const findRegion = (scenario: Scenario, nodes: readonly NodeId[]): string | undefined => {
+export const findDestroyedRegion = (
+  scenario: Scenario,
+  nodes: readonly NodeId[],
+): string | undefined => {
   if (!isPlaced(scenario) || scenario.freePlay?.question === SERVER_FAILURES) return undefined;
   const name = regionNameOf(scenario.regions, nodes[0] ?? '');
   const isThere = (id: NodeId): boolean => regionNameOf(scenario.regions, id) === name;
@@ -20,7 +23,7 @@ export const describeDestruction = (
   scenario: Scenario,
   nodes: readonly NodeId[],
 ): { readonly label: string; readonly clause: string } => {
-  const region = findRegion(scenario, nodes);
+  const region = findDestroyedRegion(scenario, nodes);
   const servers = formatServers(nodes);
   const [verb, disks] = nodes.length > 1 ? ['are', 'their disks'] : ['is', 'its disk'];
   return {

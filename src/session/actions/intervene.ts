@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand';
-import { describeIntervention } from '../../narration/text.ts';
+import { describeInterventionIn } from '../../narration/text.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { isAwaitedDone, isPartOfAwaited } from '../../scenario/stories/awaited-action.ts';
 import { crossesCut } from '../../sim/run/record.ts';
@@ -163,7 +163,10 @@ export const createInterventionActions = (
               play: get().mode === 'playing',
             });
           const did =
-            told ?? toSentence(interventions.map((each) => describeIntervention(each)).join(', '));
+            told ??
+            toSentence(
+              interventions.map((each) => describeInterventionIn(inRun.scenario, each)).join(', '),
+            );
           publishChange({
             run: inRun,
             tree: after,

@@ -55,6 +55,8 @@ const SELECTORS = {
   clientLink: `.${link['clientLine']}`,
   cut: `.${link['break']}`,
   partition: `.${zone['boundary']}`,
+  region: '[data-region]',
+  roundTrip: '[data-round-trip]',
   chain: '[data-directed="true"]',
   ring: '[data-topology="ring"]',
 } as const;

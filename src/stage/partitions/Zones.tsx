@@ -85,7 +85,7 @@ export const ZoneLabels = memo(({ outlooks, labels }: GroundLabelsProps) => (
 ));
 
 interface BoundariesProps {
-  readonly grounds: GroundsShape;
+  readonly grounds: Pick<GroundsShape, 'boundaries'>;
   readonly onHeal: (groups: readonly [number, number]) => void;
 }
 

@@ -44,10 +44,13 @@ export const rectangleZones = (areas: Both<Box>): Zones => ({
   boundaries: [{ groups: [0, 1], line: cutBetween(areas) }],
 });
 
+/** Returns a box after zooming and panning. */
+export const zoomBox = (box: Box, size: Size, camera: Camera): Box => {
+  const { x: left, y: top } = pointOnScreen({ x: box.left, y: box.top }, size, camera);
+  const { x: right, y: bottom } = pointOnScreen({ x: box.right, y: box.bottom }, size, camera);
+  return { left, top, right, bottom };
+};
+
 /** Returns the rectangles after zooming and panning. */
 export const zoomAreas = (areas: Both<Box>, size: Size, camera: Camera): Both<Box> =>
-  mapBoth(areas, (area) => {
-    const { x: left, y: top } = pointOnScreen({ x: area.left, y: area.top }, size, camera);
-    const { x: right, y: bottom } = pointOnScreen({ x: area.right, y: area.bottom }, size, camera);
-    return { left, top, right, bottom };
-  });
+  mapBoth(areas, (area) => zoomBox(area, size, camera));

@@ -8,6 +8,7 @@ import {
 import { isServerId, type NodeId } from '../../../sim/data/identifiers.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import {
   listedPlacement,
   type Placement,
@@ -47,19 +48,22 @@ const READY_SERVER_COUNT = 5;
 const LINK = /^(\S+\/\S*?)[,;]?(?: (.*))?$/;
 const OPTION = /(?:^|[ ,;])(?:(?:with|and) )?(leader|from)\b[ :=]*(?:(?:is|in) )*/i;
 
+const sourceOf = (protocol: Protocol, scenario: Scenario): Source => {
+  const { id, role } = firstLeaderOf(protocol, scenario) ?? {};
+  return { protocol, placement: placementOf(scenario), leader: id, role: role?.toLowerCase() };
+};
+
 const loadLinkPlacement = async (link: string, rest = ''): Promise<Source> => {
   if (rest !== '')
     throw new CourseError(
       `Unexpected ${excerpt(rest)} after the link. Only "leader n1" and "from tokyo" can follow.`,
     );
   const { protocol, scenario } = await loadSlideRun(link);
-  const placement = placementOf(scenario);
-  if (Object.keys(placement).length === 0)
+  if (Object.keys(placementOf(scenario)).length === 0)
     throw new CourseError(
       'This run has no servers on the map. Choose its regions and copy the link again, or write "map three regions".',
     );
-  const { id, role } = firstLeaderOf(protocol, scenario) ?? {};
-  return { protocol, placement, leader: id, role: role?.toLowerCase() };
+  return sourceOf(protocol, scenario);
 };
 
 const readPlacement = (text: string): Source => {
@@ -115,26 +119,13 @@ const splitOptions = (text: string): readonly [string, ReadonlyMap<string, strin
   return [subject, options];
 };
 
-/** Loads what follows `figure: map`. Throws a `CourseError`. */
-export const loadMapFigure = async (text: string): Promise<MapFigure> => {
-  const [subject, options] = splitOptions(text);
-  const [, link, rest] = LINK.exec(subject) ?? [];
-  const { role = 'leader', ...source } =
-    link === undefined ? readPlacement(subject) : await loadLinkPlacement(link, rest);
-  const { placement } = source;
-  const crowded = WORLD_REGIONS.find(
-    (each) => nodesIn(placement, each).length > MAX_NODES_PER_REGION,
-  );
-  if (crowded)
-    throw new CourseError(
-      `A slide can draw ${MAX_NODES_PER_REGION} nodes in a region. Remove some from ${formatRegion(crowded)}.`,
-    );
-  const [typedLeader, typedOrigin] = [options.get('leader'), options.get('from')];
-  const leader = typedLeader === undefined ? source.leader : readLeader(typedLeader, placement);
+const createMap = (
+  { role = 'leader', ...source }: Source,
+  chosenOrigin?: WorldRegion,
+): MapFigure => {
+  const { leader, placement } = source;
   const origin =
-    typedOrigin === undefined
-      ? (placement[leader ?? 'c1'] ?? Object.values(placement)[0] ?? 'virginia')
-      : readOrigin(typedOrigin);
+    chosenOrigin ?? placement[leader ?? 'c1'] ?? Object.values(placement)[0] ?? 'virginia';
   const leading = leader === undefined ? [] : [`${leader} is the ${role}.`];
   const places = WORLD_REGIONS.flatMap((region) => {
     const nodes = nodesIn(placement, region);
@@ -154,4 +145,29 @@ export const loadMapFigure = async (text: string): Promise<MapFigure> => {
       ' ',
     ),
   };
+};
+
+/** Returns the map of a placed scenario, with the round trips from its first leader. */
+export const mapOfScenario = (protocol: Protocol, scenario: Scenario): MapFigure =>
+  createMap(sourceOf(protocol, scenario));
+
+/** Loads what follows `figure: map`. Throws a `CourseError`. */
+export const loadMapFigure = async (text: string): Promise<MapFigure> => {
+  const [subject, options] = splitOptions(text);
+  const [, link, rest] = LINK.exec(subject) ?? [];
+  const source = link === undefined ? readPlacement(subject) : await loadLinkPlacement(link, rest);
+  const { placement } = source;
+  const crowded = WORLD_REGIONS.find(
+    (each) => nodesIn(placement, each).length > MAX_NODES_PER_REGION,
+  );
+  if (crowded)
+    throw new CourseError(
+      `A slide can draw ${MAX_NODES_PER_REGION} nodes in a region. Remove some from ${formatRegion(crowded)}.`,
+    );
+  const [typedLeader, typedOrigin] = [options.get('leader'), options.get('from')];
+  const leader = typedLeader === undefined ? source.leader : readLeader(typedLeader, placement);
+  return createMap(
+    { ...source, leader },
+    typedOrigin === undefined ? undefined : readOrigin(typedOrigin),
+  );
 };

@@ -1,6 +1,7 @@
 import { type ReactNode, useCallback, useState } from 'react';
 import type { FigurePart } from '../../../course/chapters/chapter.ts';
 import type { ComparisonPlayer } from '../../../session/comparison/player.ts';
+import { isPlaced } from '../../../sim/scenario/regions.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Stale } from '../../../ui/Stale.tsx';
 import { ComparisonView } from '../../analyse/comparison/ComparisonView.tsx';
@@ -50,7 +51,8 @@ const openInSimulator = (
     },
   );
 
-const Player = ({
+/** Plays a figure that has been loaded. */
+export const FigurePlayer = ({
   figure,
   isAnimated,
   part,
@@ -83,6 +85,7 @@ const Player = ({
               />
             }
             firstShown={1}
+            isStacked={comparesStages && isPlaced(figure.run.scenario)}
             isAnimated={isAnimated}
           />
           <div className={styles['controls']} data-changed={latest.change !== ''}>
@@ -111,5 +114,5 @@ export const LiveFigure = (props: LiveFigureProps) => {
   const { part } = props;
   const { value, error } = useAsync(useCallback(() => loadFigure(part), [part]));
   if (error !== undefined) return <ErrorMessage text={`Line ${part.line}: ${error}`} />;
-  return value && <Player figure={value} {...props} />;
+  return value && <FigurePlayer figure={value} {...props} />;
 };

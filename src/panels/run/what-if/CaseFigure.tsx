@@ -6,6 +6,7 @@ import { freePlayOf } from '../../../protocols/free-play.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { useInView } from '../../common/use-in-view.ts';
+import { CaseMap } from './CaseMap.tsx';
 import { Cases } from './Cases.tsx';
 import { createTableJob } from './table-job.ts';
 
@@ -38,7 +39,12 @@ const CaseFigure = ({ id, opening, problemId }: CaseFigureProps) => {
     return <p role="alert">The cases could not be loaded. Reload the page.</p>;
   return (
     <div ref={frame}>
-      {setup && <Cases {...{ ...setup, isOutline, job, onAsk, onReveal, question, revealed }} />}
+      {setup && (
+        <Cases
+          {...{ ...setup, isOutline, job, onAsk, onReveal, question, revealed }}
+          renderMap={(table) => <CaseMap protocol={setup.protocol} scenario={table.setup} />}
+        />
+      )}
     </div>
   );
 };

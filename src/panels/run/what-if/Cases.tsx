@@ -37,6 +37,8 @@ interface CasesProps extends Omit<AnswersProps, 'table'> {
   readonly hasOneQuestion?: boolean;
   /** Renders more controls. The table is undefined until its rows are known, and null if it failed. */
   readonly children?: (table: CaseTable | null | undefined) => ReactNode;
+  /** Renders the map of a table of failures, on a page that has no stage to show the regions. */
+  readonly renderMap?: (table: CaseTable) => ReactNode;
   readonly onAsk: (question: Question) => void;
 }
 
@@ -47,6 +49,7 @@ const LoadedCases = ({
   job,
   onAsk,
   question: asked,
+  renderMap,
   tables,
   ...props
 }: CasesProps & { readonly tables: Tables }) => {
@@ -94,6 +97,7 @@ const LoadedCases = ({
       )}
       {error === undefined && latest !== undefined && (
         <Stale when={table === undefined}>
+          {isPlaced(latest.setup) && renderMap?.(latest)}
           <Answers
             key={JSON.stringify([hidesAnswers, latest.setup, latest.question])}
             {...props}

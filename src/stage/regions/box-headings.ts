@@ -1,0 +1,78 @@
+import { formatList } from '../../kit/presentation/words.ts';
+import { formatRegion } from '../../sim/scenario/regions.ts';
+import { COUNT_LINE } from '../layout/count-lines.ts';
+import { type Box, boundsOf } from '../layout/geometry.ts';
+import type { ZoneLabel } from '../partitions/zone-labels.ts';
+import { widthOf } from '../sides/areas.ts';
+import { type Heading, labelHeadings, STATUS_HEIGHT } from '../sides/headings.ts';
+import type { SideStatus } from '../stage-view.ts';
+import type { ShownRegion } from './shown-region.ts';
+
+const INSET = 12;
+/** The status's share of a line that it has with a count. */
+const STATUS_SHARE = 0.48;
+
+const boundsOfRegions = (regions: readonly ShownRegion[]): Box =>
+  boundsOf(regions.map(({ box }) => box));
+
+/** Reserves the lines above and below the boxes. Two regions have half of each, and otherwise each side has one. */
+export const reserveHeadings = (
+  regions: readonly ShownRegion[],
+  sideCount: number,
+): readonly Heading[] => {
+  const all = boundsOfRegions(regions);
+  const lineAt = (isAbove: boolean, { left, right }: Box, height: number): Box => {
+    const bottom = isAbove ? all.top - 3 : all.bottom + STATUS_HEIGHT + 1;
+    return { left: left + INSET, right: right - INSET / 2, top: bottom - height, bottom };
+  };
+  const cutOff = regions.filter(({ isCutOff, side }) => isCutOff && side >= 0);
+  const { bottom, top } = boundsOfRegions(cutOff);
+  const isCutOffAbove = top < all.top + 1 && bottom < all.bottom - 1;
+  return Array.from({ length: sideCount }, (_, side): Heading => {
+    const own = sideCount > 1 ? regions.filter((region) => region.side === side) : regions;
+    const area = boundsOfRegions(own);
+    if (cutOff.length === 0)
+      return {
+        status: lineAt(false, area, STATUS_HEIGHT),
+        counts: [lineAt(true, area, COUNT_LINE.height)],
+      };
+    const isAbove = (side === cutOff[0]?.side) === isCutOffAbove;
+    // The status stands at a box of its own side, and the count takes the rest of the line.
+    const nearest = own.filter(({ box }) =>
+      isAbove ? box.top < all.top + 1 : box.bottom > all.bottom - 1,
+    );
+    const { left } = nearest.length > 0 ? boundsOfRegions(nearest) : area;
+    const isRight = left > all.left;
+    const joint = isRight ? left : all.left + STATUS_SHARE * widthOf(all);
+    const [start, end] = [
+      { ...all, right: joint },
+      { ...all, left: joint },
+    ];
+    return {
+      status: lineAt(isAbove, isRight ? end : start, STATUS_HEIGHT),
+      counts: [lineAt(isAbove, isRight ? start : end, COUNT_LINE.height)],
+    };
+  });
+};
+
+/** Writes each side's status. One that cannot stand next to its own boxes names them. A healthy cluster has none. */
+export const labelBoxes = (
+  regions: readonly ShownRegion[],
+  headings: readonly Heading[],
+  outlooks: readonly SideStatus[],
+): readonly ZoneLabel[] => {
+  if (outlooks.length === 1 && outlooks[0]?.able === true) return [];
+  const all = boundsOfRegions(regions);
+  const named = outlooks.map((outlook, side) => {
+    const own = regions.filter((region) => region.side === side);
+    const { bottom, top } = boundsOfRegions(own);
+    if (top < all.top + 1 || bottom > all.bottom - 1) return outlook;
+    const names = formatList(own.map(({ name }) => formatRegion(name)));
+    return {
+      ...outlook,
+      brief: `${names}, ${outlook.brief}`,
+      sentence: `${names}, ${outlook.sentence}`,
+    };
+  });
+  return labelHeadings(headings, named);
+};

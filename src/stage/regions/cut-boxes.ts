@@ -1,0 +1,156 @@
+import type { Cuts, Members } from '../../narration/cluster.ts';
+import { bridgingClients } from '../../session/network/change-side.ts';
+import type { Camera } from '../../session/view/camera.ts';
+import { serverParts } from '../layout/docks.ts';
+import {
+  boundsOf,
+  convexHull,
+  cornersOf,
+  distance,
+  distanceToSegment,
+  growBox,
+  interpolate,
+  intersection,
+  isClearOf,
+  type Point,
+  type Segment,
+} from '../layout/geometry.ts';
+import { pointOnScreen, type StageLayout } from '../layout/layout.ts';
+import type { Outline, Zones } from '../partitions/boundaries.ts';
+import { roundedCorners } from '../partitions/region-outline.ts';
+import { edgesOf } from '../quorums/outline.ts';
+import { cutBetween, zoomBox } from '../sides/areas.ts';
+import type { Heading } from '../sides/headings.ts';
+import { outlineReach } from '../sides/seats.ts';
+import { reserveHeadings } from './box-headings.ts';
+import { type BoxPlan, hullOf, nameBoxOf, type RegionBox } from './plan-boxes.ts';
+import { nodesOf } from './region-groups.ts';
+import type { ShownRegion } from './shown-region.ts';
+
+/** The boxes under the present partition and camera. */
+export interface ShownBoxes extends BoxPlan {
+  readonly regions: readonly ShownRegion[];
+  /** Null unless the servers are partitioned. */
+  readonly zones: Zones | null;
+  /** One for each side, or for the whole cluster. */
+  readonly headings: readonly Heading[];
+}
+
+/** Returns the distance between two convex hulls, neither of which contains the other. */
+const gapBetweenHulls = (one: readonly Point[], other: readonly Point[]): number =>
+  Math.min(
+    ...edgesOf(one).flatMap((a) =>
+      edgesOf(other).map((b) =>
+        intersection(...a, ...b)
+          ? 0
+          : Math.min(distanceToSegment(a[0], ...b), distanceToSegment(b[0], ...a)),
+      ),
+    ),
+  );
+
+/** Returns a point's distance from the line of a clockwise hull's edge, which is negative on the hull's side. */
+const distanceOutside = ({ x, y }: Point, [a, b]: Segment): number =>
+  ((b.y - a.y) * (x - a.x) - (b.x - a.x) * (y - a.y)) / distance(a, b);
+
+/** Returns a box's rounded outline, without the corner that a quorum of the `passing` hull would cross. */
+const outlineOf = (region: RegionBox, layout: StageLayout, passing: readonly Point[]): Outline => {
+  const rounded = convexHull(roundedCorners(region.box));
+  const reach = outlineReach(layout.metrics) + 2;
+  if (isClearOf(region.box, passing, reach)) return rounded;
+  const contents = [
+    nameBoxOf(region),
+    ...region.clients.flatMap((id) => layout.clients.get(id)?.box ?? []),
+    ...region.servers.flatMap((id) =>
+      serverParts(layout, id)
+        .slice(1, 2)
+        .map((row) => growBox(row, -3)),
+    ),
+  ].flatMap(cornersOf);
+  const discs = hullOf(layout, region.servers);
+  const [best] = edgesOf(passing)
+    .map((edge) => ({
+      edge,
+      room: Math.min(
+        ...contents.map((point) => distanceOutside(point, edge)),
+        ...discs.map((point) => distanceOutside(point, edge) - layout.metrics.radius),
+      ),
+    }))
+    .sort((one, other) => other.room - one.room);
+  if (!best || !(best.room > 0)) return rounded;
+  const depthOf = (point: Point): number =>
+    distanceOutside(point, best.edge) - Math.min(reach, best.room);
+  return edgesOf(rounded).flatMap(([a, b]) => {
+    const [from, to] = [depthOf(a), depthOf(b)];
+    return [
+      ...(from >= 0 ? [a] : []),
+      ...(from * to < 0 ? [interpolate(a, b, from / (from - to))] : []),
+    ];
+  });
+};
+
+/** Returns a region's border as a boundary between two sides. */
+export const borderOf = ({ outline }: ShownRegion): Zones['boundaries'][number] => ({
+  groups: [0, 1],
+  line: [...outline, ...outline.slice(0, 1)],
+});
+
+const zonesOf = (regions: readonly ShownRegion[]): Zones => {
+  const sides = [0, 1].map((side) => regions.filter((region) => region.side === side));
+  const [west, east, third] = regions;
+  return {
+    areas: sides.map((own) => boundsOf(own.map(({ box }) => box))),
+    outlines: new Map(sides.map((own, side) => [side, own.map(({ outline }) => outline)])),
+    boundaries:
+      west && east && !third
+        ? [{ groups: [0, 1], line: cutBetween([west.box, east.box]) }]
+        : regions.filter(({ isCutOff, side }) => isCutOff && side >= 0).map(borderOf),
+  };
+};
+
+/**
+ * Draws a partition on the boxes without moving a node. The side with fewer regions is cut off, and of two regions
+ * neither. Returns null if it has more than two sides or splits a region, or if the sides' quorums could overlap.
+ */
+export const cutBoxes = (
+  plan: BoxPlan,
+  parts: readonly Members[],
+  cuts: Cuts,
+  camera: Camera,
+): ShownBoxes | null => {
+  const { layout } = plan;
+  const servers = parts.flatMap((part) => part.servers);
+  const bridging = bridgingClients({ servers, clients: [...layout.clients.keys()] }, cuts, parts);
+  const sides = plan.regions.map((region) =>
+    parts.flatMap((part, side) =>
+      nodesOf(part).some((id) => nodesOf(region).includes(id)) ? side : [],
+    ),
+  );
+  if (parts.length > 2 || sides.some(({ length }) => length > 1)) return null;
+  const hulls = parts.map((part) => hullOf(layout, part.servers));
+  const [one = [], other] = hulls;
+  if (
+    other &&
+    (bridging.length > 0 || gapBetweenHulls(one, other) < 2 * outlineReach(layout.metrics) - 1)
+  )
+    return null;
+  const count = (side: number): number => sides.filter((own) => own.includes(side)).length;
+  const smaller = Number((count(0) - count(1) || one.length - (other?.length ?? 0)) > 0);
+  const regions = plan.regions.map((region, index): ShownRegion => {
+    const side = sides[index]?.[0] ?? -1;
+    const isCutOff = side < 0 || (other !== undefined && sides.length > 2 && side === smaller);
+    const outline = outlineOf(region, layout, (isCutOff && hulls[side === 0 ? 1 : 0]) || []);
+    return {
+      ...region,
+      side,
+      isCutOff,
+      box: zoomBox(region.box, layout.size, camera),
+      outline: outline.map((point) => pointOnScreen(point, layout.size, camera)),
+    };
+  });
+  return {
+    ...plan,
+    regions,
+    zones: other ? zonesOf(regions) : null,
+    headings: reserveHeadings(regions, parts.length),
+  };
+};

@@ -1,0 +1,154 @@
+import { clamp } from '../../sim/data/arithmetic.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { CHIP, MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
+import { DOCK_GAP, type Dock, partsAt } from '../layout/docks.ts';
+import { type Box, boundsOf, ORIGIN, type Point } from '../layout/geometry.ts';
+import { type NodeMetrics, SPACE_BETWEEN } from '../layout/node-metrics.ts';
+import { heightOf, widthOf } from '../sides/areas.ts';
+import { outlineReach, PADDING, type Seat } from '../sides/seats.ts';
+import { BOX_GAP, type Tier } from './tiers.ts';
+
+/** Servers on an ellipse, with their rows outside it. */
+export interface Ellipse {
+  readonly seats: ReadonlyMap<NodeId, Seat>;
+  readonly centreX: number;
+  readonly rowWidth: number;
+}
+
+/** A server on an ellipse whose half width is 1. */
+interface UnitSeat extends Point {
+  readonly id: NodeId;
+  readonly tier: Tier;
+}
+
+/** The ellipse is wider than it must be only while the rows keep their `ample` width. */
+export const ROW_WIDTH = { least: 124, ample: 176 } as const;
+/** The least length of a link within a region and between two, and its least distance from a third disc. */
+const LINK = { local: 26, remote: 44, clearance: 6 };
+/** The half width that the ellipse takes if it can, as a fraction of the boxes' height. */
+const AMPLE_HALF_WIDTH = 0.5;
+/** The ellipse may leave the middle by this fraction of the width, to make room for cards on one flank. */
+const MAX_SHIFT = 0.1;
+const MAX_SETBACK = 64;
+
+/** The highest and the lowest servers stand where they would on a regular polygon. */
+const unitSeatsOf = (tiers: readonly Tier[]): readonly UnitSeat[] => {
+  const levels = tiers.flatMap((tier) => tier.levels.map((level) => ({ ...level, tier })));
+  const ys = levels.map(({ y }) => y);
+  const [top, bottom] = [Math.min(...ys), Math.max(...ys)];
+  const last = Math.cos(Math.PI / Math.max(2, levels.length));
+  const first = levels.some(({ flank }) => flank === 0) ? -1 : -last;
+  return levels.map(({ flank, id, tier, y }) => {
+    const sine = first + ((last - first) * (y - top)) / (bottom - top || 1);
+    return { id, tier, y, x: flank * Math.sqrt(1 - sine ** 2) };
+  });
+};
+
+/** Returns the factor by which x must be stretched for two points to be this far apart. */
+const stretchApart = (a: Point, b: Point, gap: number): number =>
+  Math.abs(a.y - b.y) >= gap ? 0 : Math.sqrt(gap ** 2 - (a.y - b.y) ** 2) / Math.abs(a.x - b.x);
+
+/** Returns the factor by which x must be stretched for a point to be this far from the line through two others. */
+const stretchOffLine = (point: Point, a: Point, b: Point, gap: number): number => {
+  if (a === b) return stretchApart(point, a, gap);
+  const cross = (b.x - a.x) * (point.y - a.y) - (b.y - a.y) * (point.x - a.x);
+  const excess = cross ** 2 - (gap * (b.x - a.x)) ** 2;
+  return excess > 0 ? (gap * Math.abs(b.y - a.y)) / Math.sqrt(excess) : Number.POSITIVE_INFINITY;
+};
+
+/**
+ * Returns the least half width at which each server is in its box, off its neighbours' link and clear of a quorum
+ * of the other regions. An ellipse is convex, so no other link comes nearer.
+ */
+const leastHalfWidth = (seats: readonly UnitSeat[], metrics: NodeMetrics): number => {
+  const reach = outlineReach(metrics);
+  const needs = seats.flatMap((seat, index) => {
+    const others = [...seats.slice(index + 1), ...seats.slice(0, index)];
+    const remote = others.filter(({ tier }) => tier !== seat.tier);
+    const clearOf = ([next, ...rest]: readonly UnitSeat[], gap: number): number =>
+      next ? stretchOffLine(seat, next, rest.at(-1) ?? next, gap) : 0;
+    // The gap between the boxes already parts two regions.
+    const isOneOfTwo = remote.every(({ tier }) => tier === remote[0]?.tier);
+    return [
+      seat.tier.flank === 0 ? 0 : (reach + BOX_GAP / 2 + 1) / Math.abs(seat.x),
+      clearOf(
+        others.slice(0, 1),
+        2 * metrics.radius + (others[0] === remote[0] ? LINK.remote : LINK.local),
+      ),
+      clearOf(others, metrics.radius + LINK.clearance),
+      isOneOfTwo ? 0 : clearOf(remote, 2 * reach),
+    ];
+  });
+  return Math.max(...needs);
+};
+
+/** Returns how far a row must stand back, so that a quorum's outline misses it on its way to another server. */
+const setbackFor = (point: Point, other: Point, metrics: NodeMetrics): number => {
+  const outwards = (other.x - point.x) * (point.x < 0 ? -1 : 1);
+  if (outwards <= 0) return 0;
+  const slope = outwards / Math.abs(other.y - point.y);
+  const reach = outlineReach(metrics) * Math.hypot(1, slope) + (slope * CHIP.height) / 2;
+  return clamp(reach - metrics.radius - DOCK_GAP, 0, MAX_SETBACK);
+};
+
+/** Gives the rows the room between an ellipse of this half width and the cards or the edge. */
+const stretchTo = (
+  halfWidth: number,
+  units: readonly UnitSeat[],
+  area: Box,
+  metrics: NodeMetrics,
+): Ellipse => {
+  const middle = (area.left + area.right) / 2;
+  const points = units.map(({ x, y }) => ({ x: x * halfWidth, y }));
+  const rooms = { left: widthOf(area), right: widthOf(area) };
+  const seats = units.map(({ id, tier }, index) => {
+    const point = points[index] ?? ORIGIN;
+    const side = point.x < 0 ? 'left' : 'right';
+    const setback = Math.max(...points.map((other) => setbackFor(point, other, metrics)));
+    const dock: Dock = { side, setback, width: 0 };
+    const row = boundsOf(partsAt(metrics, point, dock).slice(1));
+    const beside = tier.cards.find(
+      ([, { box }]) =>
+        box.left < middle === (side === 'left') && box.top < row.bottom && row.top < box.bottom,
+    );
+    const taken = PADDING + (beside ? beside[1].width + SPACE_BETWEEN : 0);
+    rooms[side] = Math.min(rooms[side], widthOf(area) / 2 - taken - Math.abs(row.left));
+    return { id, point, dock };
+  });
+  const wanted = Math.min(MAX_ROW_WIDTH, (rooms.left + rooms.right) / 2);
+  const limit = MAX_SHIFT * widthOf(area);
+  const shift = clamp(
+    Math.max(0, wanted - rooms.left) - Math.max(0, wanted - rooms.right),
+    -limit,
+    limit,
+  );
+  const rowWidth = Math.floor(Math.min(MAX_ROW_WIDTH, rooms.left + shift, rooms.right - shift));
+  const centreX = middle + shift;
+  return {
+    centreX,
+    rowWidth,
+    seats: new Map(
+      seats.map(({ dock, id, point: { x, y } }) => [
+        id,
+        { point: { x: centreX + x, y }, dock: { ...dock, width: rowWidth } },
+      ]),
+    ),
+  };
+};
+
+/** Seats the servers on an ellipse through their levels. Returns null if that leaves no room for their rows. */
+export const fitEllipse = (
+  tiers: readonly Tier[],
+  area: Box,
+  metrics: NodeMetrics,
+): Ellipse | null => {
+  const units = unitSeatsOf(tiers);
+  const least = leastHalfWidth(units, metrics);
+  if (2 * least > widthOf(area)) return null;
+  const narrow = stretchTo(least, units, area, metrics);
+  if (narrow.rowWidth < ROW_WIDTH.least) return null;
+  const ample = AMPLE_HALF_WIDTH * heightOf(area);
+  if (narrow.rowWidth <= ROW_WIDTH.ample || least >= ample) return narrow;
+  const lack = Math.max(0, ROW_WIDTH.ample - stretchTo(ample, units, area, metrics).rowWidth);
+  return stretchTo(Math.max(least, ample - lack), units, area, metrics);
+};

@@ -1,0 +1,202 @@
+import type { Members } from '../../narration/cluster.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { formatRegion, type Regions } from '../../sim/scenario/regions.ts';
+import { MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
+import { textWidth } from '../labels/text-fit.ts';
+import { frameAt, type StageFrame } from '../layout/arrange-stage.ts';
+import { CARD_SIZES, SMALLEST_CARD } from '../layout/client-placement.ts';
+import { serverParts } from '../layout/docks.ts';
+import { type Box, convexHull, growBox, isClearOf, type Point } from '../layout/geometry.ts';
+import type { StageLayout } from '../layout/layout.ts';
+import { nodeMetrics } from '../layout/node-metrics.ts';
+import { addCards, type Cards, type CardTarget } from '../layout/place-cards.ts';
+import { STATUS_HEIGHT } from '../sides/headings.ts';
+import { outlineReach, PADDING } from '../sides/seats.ts';
+import { type Ellipse, fitEllipse, ROW_WIDTH } from './ellipse.ts';
+import { groupByRegion, type RegionGroup } from './region-groups.ts';
+import { BOX_GAP, type Contents, type Flank, NAME_HEIGHT, stackTiers, type Tier } from './tiers.ts';
+
+/** A region with its box. */
+export interface RegionBox extends RegionGroup {
+  readonly box: Box;
+  readonly flank: Flank;
+}
+
+/** A cluster in boxes, which run clockwise from west to east. It does not depend on time or on cut links. */
+export interface BoxPlan {
+  readonly frame: StageFrame;
+  readonly layout: StageLayout;
+  readonly regions: readonly RegionBox[];
+}
+
+const MAX_SERVERS = 7;
+const MIN_WIDTH = 640;
+const MARGIN = { x: 6, y: 2 };
+/** Two regions stand up to this far apart. */
+const WIDE_GAP = 72;
+const NAME = { inset: 12, type: 18 };
+
+/** The costs of each unit that a row lacks, and lacks of its ample width; of stacked cards; and the weight of a card's own cost. */
+const COSTS = { row: 0.3, shortRow: 1.4, stacked: 15, card: 1.5 };
+const DISCS = [
+  { metrics: nodeMetrics('full', 32), cost: 0 },
+  { metrics: nodeMetrics('compact', 30), cost: 25 },
+  { metrics: nodeMetrics('compact', 27), cost: 50 },
+  { metrics: nodeMetrics('compact', 24), cost: 95 },
+];
+/** A magnified stage may give up some of its scale, at this cost for all of it. */
+const SHRINKING = { shares: [1, 0.9, 0.8], cost: 700 };
+
+/** The smallest card is left out, since it cannot show both a reply and its time. */
+const CONTENTS: readonly (Contents & { readonly cost: number })[] = DISCS.flatMap(
+  ({ cost, metrics }) =>
+    CARD_SIZES.slice(0, -1).flatMap((card) =>
+      [false, true].map((isStacked) => ({
+        metrics,
+        card,
+        isStacked,
+        cost: cost + COSTS.card * card.cost + COSTS.stacked * Number(isStacked),
+      })),
+    ),
+).sort((one, other) => one.cost - other.cost);
+
+/** Returns the room for a region's name and fate, in the outer corner of its box, which no link between servers crosses. */
+export const nameBoxOf = ({ box, flank, name }: RegionBox): Box => {
+  const width = textWidth(`${formatRegion(name)} destroyed`, NAME.type);
+  const left = flank > 0 ? box.right - NAME.inset - width : box.left + NAME.inset;
+  return { left, right: left + width, top: box.top + PADDING, bottom: box.top + NAME_HEIGHT - 1 };
+};
+
+/** Returns the convex hull of some nodes' centres. */
+export const hullOf = ({ points }: StageLayout, ids: readonly NodeId[]): readonly Point[] =>
+  convexHull(ids.flatMap((id) => points.get(id) ?? []));
+
+/** Leaves a line above and below the boxes for counts and headings. */
+const areaOf = ({ overlays, size }: StageFrame): Box => ({
+  left: MARGIN.x,
+  right: size.width - MARGIN.x,
+  top: (overlays[0]?.bottom ?? 0) + STATUS_HEIGHT + MARGIN.y,
+  bottom: size.height - STATUS_HEIGHT - MARGIN.y,
+});
+
+const withCards = (layout: Omit<StageLayout, 'clients'>, clients: Cards): StageLayout => ({
+  ...layout,
+  clients,
+  points: new Map([
+    ...layout.points,
+    ...[...clients].map(([id, { point }]) => [id, point] as const),
+  ]),
+});
+
+const assemble = (
+  frame: StageFrame,
+  tiers: readonly Tier[],
+  { centreX, seats }: Ellipse,
+  { metrics }: Contents,
+): BoxPlan => {
+  const area = areaOf(frame);
+  const points = new Map([...seats].map(([id, { point }]) => [id, point]));
+  const docks = new Map([...seats].map(([id, { dock }]) => [id, dock]));
+  const innermost = Math.min(...[...points.values()].map(({ x }) => Math.abs(x - centreX)));
+  const room = Math.min(WIDE_GAP / 2, innermost - outlineReach(metrics) - PADDING);
+  const halfGap = Math.max(BOX_GAP / 2, tiers.length === 2 ? room : 0);
+  const regions = tiers.map(({ bottom, flank, group, top }) => {
+    const left = flank > 0 ? centreX + halfGap : area.left;
+    const right = flank < 0 ? centreX - halfGap : area.right;
+    return { ...group, flank, box: { left, right, top, bottom } };
+  });
+  const reserved = [...frame.covered, ...regions.map(nameBoxOf)];
+  const servers = { size: frame.size, metrics, points, docks, reserved, isBoxed: true };
+  return {
+    frame,
+    regions,
+    layout: withCards(servers, new Map(tiers.flatMap(({ cards }) => cards))),
+  };
+};
+
+const isOffLinks = ({ layout, regions }: BoxPlan, box: Box): boolean =>
+  isClearOf(
+    box,
+    hullOf(
+      layout,
+      regions.flatMap(({ servers }) => servers),
+    ),
+    layout.metrics.radius,
+  );
+
+/** Returns the plan with the largest contents that fit, or null. */
+const fitBoxes = (groups: readonly RegionGroup[], ring: StageFrame): BoxPlan | null => {
+  const pixels = { width: ring.size.width * ring.scale, height: ring.size.height * ring.scale };
+  let best: BoxPlan | null = null;
+  let least = Number.POSITIVE_INFINITY;
+  for (const scale of new Set(SHRINKING.shares.map((share) => Math.max(1, share * ring.scale)))) {
+    const frame = frameAt(pixels, MAX_SERVERS, ring.overlays.length > 0, scale);
+    if (frame.size.width < MIN_WIDTH) continue;
+    const area = areaOf(frame);
+    for (const contents of CONTENTS) {
+      const base = contents.cost + SHRINKING.cost * (1 - scale / ring.scale);
+      if (base >= least) break;
+      const tiers = stackTiers(groups, area, contents);
+      const ellipse = tiers && fitEllipse(tiers, area, contents.metrics);
+      if (!tiers || !ellipse) continue;
+      const cost =
+        base +
+        COSTS.row * (MAX_ROW_WIDTH - ellipse.rowWidth) +
+        COSTS.shortRow * Math.max(0, ROW_WIDTH.ample - ellipse.rowWidth);
+      if (cost >= least) continue;
+      const plan = assemble(frame, tiers, ellipse, contents);
+      const texts = [
+        ...plan.regions.map(nameBoxOf),
+        ...[...plan.layout.clients.values()].map(({ box }) => box),
+      ];
+      if (texts.every((box) => isOffLinks(plan, box))) [best, least] = [plan, cost];
+    }
+  }
+  return best;
+};
+
+/** Puts further clients in the room that is left in their boxes. Returns null if one has no box or no room. */
+const addClients = (plan: BoxPlan, groups: readonly RegionGroup[]): BoxPlan | null => {
+  if (groups.length !== plan.regions.length) return null;
+  const { layout } = plan;
+  const regions = plan.regions.map((region, index) => ({ ...region, ...groups[index] }));
+  const targets = regions.flatMap(({ box, clients, flank }) =>
+    clients
+      .filter((id) => !layout.clients.has(id))
+      .map(
+        (id): CardTarget => ({
+          id,
+          point: { x: flank < 0 ? box.left : box.right, y: box.bottom },
+          areaFor: () => growBox(box, -PADDING),
+          accepts: (card) => card.width > SMALLEST_CARD.width && isOffLinks(plan, card.box),
+        }),
+      ),
+  );
+  const taken = regions.flatMap((region) => [
+    nameBoxOf(region),
+    ...region.servers.flatMap((id) => serverParts(layout, id)),
+  ]);
+  const cards = addCards(layout.clients, targets, taken);
+  return targets.every(({ id }) => cards.has(id))
+    ? { ...plan, regions, layout: withCards(layout, cards) }
+    : null;
+};
+
+/**
+ * Gives each region a box, on the stage that `ring` frames. Clients other than the `planned` ones move nothing if
+ * there is room for them. Returns null for a single region, or if the boxes do not fit.
+ */
+export const planBoxes = (
+  members: Members,
+  planned: readonly NodeId[],
+  regions: Regions | undefined,
+  ring: StageFrame,
+): BoxPlan | null => {
+  const groups = groupByRegion(members, regions);
+  const { length } = members.servers;
+  if (groups.length < 2 || length === 0 || length > MAX_SERVERS) return null;
+  const opening = groupByRegion({ ...members, clients: planned }, regions);
+  const first =
+    opening.length > 1 && planned.length < members.clients.length && fitBoxes(opening, ring);
+  return (first && addClients(first, groups)) || fitBoxes(groups, ring);
+};

@@ -1,0 +1,41 @@
+import type { SessionState } from '../../session/store.ts';
+import { isWaitTab } from '../../session/view/wait-tab.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Box } from '../layout/geometry.ts';
+import { stageViewOf } from '../use-stage.ts';
+import { nameBoxOf, type RegionBox } from './plan-boxes.ts';
+import { listRoundTrips, type RoundTrip } from './round-trips.ts';
+import { type Loss, lossOf } from './shown-region.ts';
+
+/** The words on and between the boxes, as plain data. */
+export interface RegionMarks {
+  /** In the order of the regions. */
+  readonly losses: readonly (Loss | null)[];
+  /** The servers of lost regions, for which their box speaks. */
+  readonly lostServers: readonly NodeId[];
+  readonly trips: readonly RoundTrip[];
+  /** The room of all these words, which other labels avoid. */
+  readonly texts: readonly Box[];
+}
+
+/** Returns the words for the moment shown. A wait has its own times on the links, unless a question hides them. */
+export const markRegions = (
+  state: SessionState,
+  regions: readonly RegionBox[],
+  isAsking: boolean,
+): RegionMarks | null => {
+  const { run, sideView } = state;
+  const view = stageViewOf(state);
+  if (run === null || view === null) return null;
+  const losses = regions.map((region) => lossOf(region, view, run.scenario));
+  const lost = regions.filter((_, index) => losses[index]);
+  const isFootFree = view.outlooks.length === 1 && view.outlooks[0]?.able === true;
+  const trips =
+    isWaitTab(sideView) && !isAsking ? [] : listRoundTrips(run, regions, lost, isFootFree);
+  return {
+    losses,
+    trips,
+    lostServers: lost.flatMap(({ servers }) => servers),
+    texts: [...regions.map(nameBoxOf), ...trips.map(({ box }) => box)],
+  };
+};

@@ -1,0 +1,30 @@
+import { findDestroyedRegion } from '../../narration/text.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Outline } from '../partitions/boundaries.ts';
+import type { StageView } from '../stage-view.ts';
+import type { RegionBox } from './plan-boxes.ts';
+
+/** A region's box as it is drawn now. */
+export interface ShownRegion extends RegionBox {
+  readonly outline: Outline;
+  /** The index of its side of the partition, or -1 if it has only clients, and they reach no server. */
+  readonly side: number;
+  readonly isCutOff: boolean;
+}
+
+/** The fate of a region that has no running server. */
+export type Loss = 'destroyed' | 'down';
+
+/** Says whether a region is lost. The crash of its only server is not the loss of a region. */
+export const lossOf = (
+  { servers }: RegionBox,
+  { nodes }: StageView,
+  scenario: Scenario,
+): Loss | null => {
+  const own = servers.map((id) => nodes.get(id));
+  if (own.length > 0 && own.every((node) => node?.isDestroyed))
+    return own.length > 1 || findDestroyedRegion(scenario, servers) ? 'destroyed' : null;
+  return own.length > 1 && own.every((node) => node?.status === 'down' && !node.isDestroyed)
+    ? 'down'
+    : null;
+};

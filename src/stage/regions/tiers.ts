@@ -1,0 +1,178 @@
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { NOTE_HEIGHT, TRAY_HEIGHT } from '../chips/chip-geometry.ts';
+import {
+  type CardSize,
+  type ClientPlacement,
+  cardOf,
+  clientPlacement,
+  reservedHeight,
+} from '../layout/client-placement.ts';
+import { ROLE_LINE } from '../layout/docks.ts';
+import type { Box } from '../layout/geometry.ts';
+import { type NodeMetrics, SPACE_BETWEEN } from '../layout/node-metrics.ts';
+import { heightOf } from '../sides/areas.ts';
+import { outlineReach, PADDING } from '../sides/seats.ts';
+import type { RegionGroup } from './region-groups.ts';
+
+/** The sizes of what the boxes hold. */
+export interface Contents {
+  readonly metrics: NodeMetrics;
+  readonly card: CardSize;
+  /** Whether cards stand above or below the rows, which takes height, instead of beside them, which takes width. */
+  readonly isStacked: boolean;
+}
+
+/** The left (-1) or the right (1). A box across the top, and a server at the very top, have 0. */
+export type Flank = -1 | 0 | 1;
+
+/** A server's place, but for its distance from the middle. */
+export interface Level {
+  readonly id: NodeId;
+  readonly flank: Flank;
+  readonly y: number;
+}
+
+/** A region's share of the stage's height. */
+export interface Tier {
+  readonly group: RegionGroup;
+  readonly flank: Flank;
+  readonly top: number;
+  readonly bottom: number;
+  /** In clockwise order. */
+  readonly levels: readonly Level[];
+  readonly cards: readonly (readonly [NodeId, ClientPlacement])[];
+}
+
+/** The least gap between two boxes. */
+export const BOX_GAP = 12;
+/** The height of the line for a region's name. */
+export const NAME_HEIGHT = 27;
+
+/** How far a row and its role reach below the centre of their disc. */
+const ROW_DEPTH = TRAY_HEIGHT / 2 + ROLE_LINE.height;
+const MAX_PITCH = 136;
+/** The share of a box's spare height that lies above its servers, which keeps the ring round. */
+const SPARE_ABOVE = { top: 0.4, middle: 0.5, bottom: 0.7 };
+
+/** Measures a box's contents from top to bottom. The box across the top has two servers or cards at each level. */
+const measure = (group: RegionGroup, flank: Flank, { card, isStacked, metrics }: Contents) => {
+  const perLevel = flank === 0 ? 2 : 1;
+  const levels = Math.ceil(group.servers.length / perLevel);
+  const cardPitch = reservedHeight(card.form) + (card.form === 'strip' ? SPACE_BETWEEN : 1);
+  const cards = Math.ceil(group.clients.length / perLevel) * cardPitch;
+  const rowHeight = TRAY_HEIGHT / 2 + (metrics.detail === 'full' ? NOTE_HEIGHT : 0);
+  // A lone server at the top has its row on the right, which leaves the left to the name and a card.
+  const sharesFlank = group.servers.length >= perLevel;
+  const above = Math.max(outlineReach(metrics), rowHeight + (sharesFlank ? NAME_HEIGHT : 0));
+  const below = Math.max(outlineReach(metrics), ROW_DEPTH + PADDING / 2);
+  const stacked = isStacked && sharesFlank ? cards : 0;
+  const pitch = rowHeight + below + PADDING / 2;
+  const servers = levels === 0 ? 0 : above + (levels - 1) * pitch + below + stacked;
+  const height = Math.max(servers, NAME_HEIGHT + cards);
+  // Links within a region gain most from spare height.
+  return {
+    above,
+    below,
+    cardPitch,
+    cards,
+    height,
+    levels,
+    stacked,
+    growth: Math.max(1, 3 * levels - 2),
+  };
+};
+
+const fillTier = (
+  group: RegionGroup,
+  flank: Flank,
+  { top, bottom }: Pick<Box, 'top' | 'bottom'>,
+  area: Box,
+  contents: Contents,
+): Tier => {
+  const { above, below, cardPitch, cards, levels, stacked } = measure(group, flank, contents);
+  const [isTop, isBottom] = [top < area.top + 1, bottom > area.bottom - 1];
+  const position = isTop === isBottom ? 'middle' : isTop ? 'top' : 'bottom';
+  // Beside the rows, cards stand where the ring is narrowest. Otherwise they leave that end to the servers.
+  const hasCardsAtFoot = stacked > 0 ? position === 'top' : position === 'bottom' && levels > 1;
+  const room = bottom - top - above - below - stacked;
+  const pitch = Math.min(room / Math.max(1, levels - 1), Math.max(MAX_PITCH, room / (levels + 1)));
+  const spare = room - pitch * (levels - 1);
+  const firstY = top + above + (hasCardsAtFoot ? 0 : stacked) + SPARE_ABOVE[position] * spare;
+  const cardsTop = hasCardsAtFoot ? bottom - cards : top + NAME_HEIGHT;
+  const { width, height } = cardOf(contents.card);
+  return {
+    group,
+    flank,
+    top,
+    bottom,
+    levels: group.servers.map((id, index, { length }): Level => {
+      if (flank !== 0)
+        return { id, flank, y: firstY + pitch * (flank > 0 ? index : length - 1 - index) };
+      const offset = index - (length - 1) / 2;
+      const y = firstY + pitch * Math.floor(Math.abs(offset));
+      return { id, y, flank: offset === 0 ? 0 : offset < 0 ? -1 : 1 };
+    }),
+    cards: group.clients.map((id, index) => {
+      const [isLeft, level] =
+        flank === 0 ? [index % 2 === 0, Math.floor(index / 2)] : [flank < 0, index];
+      const x = isLeft ? area.left + PADDING + width / 2 : area.right - PADDING - width / 2;
+      return [
+        id,
+        clientPlacement({ x, y: cardsTop + level * cardPitch + height / 2 }, contents.card),
+      ];
+    }),
+  };
+};
+
+interface Need {
+  readonly height: number;
+  readonly growth: number;
+}
+
+/** Returns the spare height for each unit of growth, which is negative if the boxes do not fit. */
+const spareOf = (needs: readonly Need[], height: number): number =>
+  needs.reduce((rest, need) => rest - need.height - BOX_GAP, height + BOX_GAP) /
+  needs.reduce((sum, { growth }) => sum + growth, 0);
+
+/**
+ * Shares the height among the regions: up the left, across the top if their number is odd, and down the right.
+ * Returns null if the contents are too high.
+ */
+export const stackTiers = (
+  groups: readonly RegionGroup[],
+  area: Box,
+  contents: Contents,
+): readonly Tier[] | null => {
+  const count = Math.floor(groups.length / 2);
+  const [west, east] = [groups.slice(0, count).reverse(), groups.slice(-count)];
+  const middle = groups.slice(count, -count);
+  const middleNeeds = middle.map((group) => measure(group, 0, contents));
+  const westNeeds = west.map((group) => measure(group, -1, contents));
+  const eastNeeds = east.map((group) => measure(group, 1, contents));
+  const spareWith = (needs: readonly Need[]): number =>
+    spareOf([...middleNeeds, ...needs], heightOf(area));
+  const level = westNeeds.map(({ growth, height }, index) => ({
+    growth: Math.max(growth, eastNeeds[index]?.growth ?? 0),
+    height: Math.max(height, eastNeeds[index]?.height ?? 0),
+  }));
+  // Opposite boxes are level if there is room for that.
+  const [left, right] = spareWith(level) >= 0 ? [level, level] : [westNeeds, eastNeeds];
+  const spare = Math.min(spareWith(left), spareWith(right));
+  if (spare < 0) return null;
+  const stack = (
+    own: readonly RegionGroup[],
+    flank: Flank,
+    needs: readonly Need[],
+    start: number,
+    extra = spareOf(needs, area.bottom - start),
+  ): Tier[] => {
+    const heights = needs.map(({ growth, height }) => height + growth * extra);
+    return own.map((group, index) => {
+      const top = heights.slice(0, index).reduce((y, height) => y + height + BOX_GAP, start);
+      return fillTier(group, flank, { top, bottom: top + (heights[index] ?? 0) }, area, contents);
+    });
+  };
+  const across = stack(middle, 0, middleNeeds, area.top, spare);
+  const start = across[0] ? across[0].bottom + BOX_GAP : area.top;
+  return [...stack(west, -1, left, start).reverse(), ...across, ...stack(east, 1, right, start)];
+};
