@@ -103,7 +103,8 @@ export const simCommand = defineCommand(async (args, { write, writeError, progre
             },
           )
         : undefined;
-    if (options.json) write(`${JSON.stringify({ ...report, why: why?.answers })}\n`);
+    if (options.json)
+      write(`${JSON.stringify({ ...report, why: why?.answers, safeguards: why?.safeguards })}\n`);
     else if (why) write(why.text);
     return statusOf([result]);
   }

@@ -31,3 +31,7 @@ export const compareSafeguard = (
     untilMicros,
   };
 };
+
+/** Quotes the monitor: `Without “Majority quorums”: At index 2, …`. */
+export const describeHarm = (title: string, { sentence }: Pick<Safeguard, 'sentence'>): string =>
+  `Without “${title}”: ${sentence}`;

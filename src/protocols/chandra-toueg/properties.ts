@@ -43,6 +43,7 @@ const statements = defineProperties('chandra-toueg', cite, {
   'locked-value': {
     cases: { noun: 'proposal' },
     title: 'A locked value persists',
+    isInternal: true,
     section: '§6.2',
     claim:
       'Once a majority has acknowledged a value in a round, every later round proposes that value.',

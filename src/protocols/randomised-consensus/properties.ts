@@ -40,6 +40,7 @@ const statements = defineProperties('randomised-consensus', cite, {
   'one-more-round': {
     cases: { noun: 'decision' },
     title: 'Decisions are at most one round apart',
+    isInternal: true,
     section: '§3, Theorem 1',
     claim:
       'If a correct server decides in round r, no correct server finishes round r + 1 undecided.',

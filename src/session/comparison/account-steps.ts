@@ -8,7 +8,7 @@ import { type ComparisonStep, NO_STOP, type RunStop, unionOf } from './steps.ts'
 const MAX_SENTENCES = 3;
 
 /** Tells a run's latest narrated events in an interval, or else the last message that it handled. */
-const describeInterval = (run: Run, afterMicros: Micros, atMicros: Micros): RunStop => {
+export const describeInterval = (run: Run, afterMicros: Micros, atMicros: Micros): RunStop => {
   const { events, protocol, records } = run;
   const steps = [
     ...records.between(events.countUntil(afterMicros), events.countUntil(atMicros)),

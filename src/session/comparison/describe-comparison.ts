@@ -2,6 +2,7 @@ import { formatList, formatTruncatedList, momentText } from '../../kit/presentat
 import { differencesOf } from '../../narration/setup.ts';
 import { describeIntervention } from '../../narration/text.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Rule } from '../../sim/protocol/paper.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RunComparison } from '../state.ts';
 
@@ -41,3 +42,15 @@ export const describeComparison = ({
         ...describeOwnActions('second', other, one),
       ].join(' ');
 };
+
+/** Returns the one rule that the second run switches off on its way, if the first has all rules and the same actions. */
+export const lateRuleOf = ({
+  protocol,
+  sides: [{ scenario: one }, { scenario: other }],
+}: RunComparison): Rule | undefined =>
+  other.rulesOffFromMicros &&
+  !one.rulesOff?.length &&
+  isSameValue(one.script, other.script) &&
+  differencesOf(protocol, one, other).length === 1
+    ? protocol.rules.find(({ id }) => other.rulesOff?.includes(id))
+    : undefined;

@@ -8,6 +8,7 @@ import type { Run } from '../../../sim/run/run.ts';
 import { epochColour } from '../../../ui/epoch.ts';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import { Prose } from '../../common/Prose.tsx';
+import { SafeguardButton } from '../../inspect/verdicts/Safeguard.tsx';
 import { ToolIcon } from '../tools/tool-icons.tsx';
 import { CrownIcon, NoCrownIcon } from './history-icons.tsx';
 import {
@@ -45,6 +46,9 @@ const EventRow = ({ entry, onStepThrough, servers }: RowProps<EventEntry>) => {
               <Prose text={detail} />
             </span>
           </span>
+          {type !== 'election' && type !== 'failed-election' && (
+            <SafeguardButton actionMicros={beganAtMicros} />
+          )}
         </div>
       </th>
       <StepThroughCell name={title} onClick={() => onStepThrough(beganAtMicros)} />

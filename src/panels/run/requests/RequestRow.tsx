@@ -15,6 +15,7 @@ import chips from '../../../ui/CopyChip.module.css';
 import { cssColour } from '../../../ui/epoch.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { resultsOf } from '../../inspect/verdicts/results.ts';
+import { SafeguardButton } from '../../inspect/verdicts/Safeguard.tsx';
 import { WhyButton } from '../../inspect/verdicts/WhyButton.tsx';
 import { paletteOf } from '../caption/mention-colours.ts';
 import styles from './Requests.module.css';
@@ -147,6 +148,7 @@ export const RequestRow = ({ entry, onStepThrough, run, servers }: RowProps<Requ
                 <Prose text={formatReply(entry)} />
               </span>
             </span>
+            <SafeguardButton actionMicros={beganAtMicros} />
             <WaitButton row={row} />
           </div>
         </th>

@@ -36,9 +36,53 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
     },
   },
   {
+    id: 'read-through-a-slower-clock',
+    title: 'Read through a slower clock',
+    question: 'Does the client see its own write?',
+    scene:
+      'n2’s clock is behind n1’s, but both are within ε. c1 writes a=1 through n1, and will read a through n2 as soon as it has the reply.',
+    setup: ['c1 put a=1 to n1, c1 get a to n2'],
+    answer(cluster) {
+      const [decided] = cluster.notes<Stamped>('decide');
+      const [announced] = cluster.notes('commit');
+      const [, read, other] = cluster.requests;
+      if (!decided || !announced || announced.atMicros === decided.atMicros) return null;
+      if (other || read?.outcome !== 'ok' || fate(read, cluster)?.kind === 'stale') return null;
+      const value = decided.data.timestamp;
+      return {
+        kind: 'waited',
+        nodes: [decided.node],
+        value,
+        text: `Yes. ${decided.node} held back its reply until ${value} had certainly passed, so even the slower clock gave the read a later timestamp.`,
+      };
+    },
+    expects: { stops: ['decide', 'commit', 'start-read'], answer: 'waited', replies: ['ok', '1'] },
+  },
+  {
+    id: 'set-a-clock-back-by-more-than-ε',
+    title: 'Set a clock back by more than ε',
+    question: 'Can a read miss a write that has completed?',
+    scene: 'n2’s clock is 200 ms behind. The write a=1 has completed, and c2 reads a through n2.',
+    setup: ['jump n2 back by 200 ms', 'c1 put a=1 to n1', { waitMillis: 80 }, 'c2 get a to n2'],
+    answer(cluster) {
+      const [, read, other] = cluster.requests;
+      const result = read && !other ? fate(read, cluster) : null;
+      return result?.kind === 'stale'
+        ? { ...result, text: `Yes. ${result.text} Commit wait covers a clock error of at most ε.` }
+        : null;
+    },
+    expects: {
+      stops: ['start-read', 'snapshot-read'],
+      answer: 'stale',
+      replies: ['ok', 'none'],
+      violates: ['spanner/strict-serializability'],
+    },
+  },
+  {
     id: 'crash-the-coordinator-during-its-commit-wait',
     title: 'Crash the coordinator in its commit wait',
     question: 'Can another client read what it has prepared?',
+    isFolded: true,
     scene: 'n1 has chosen a commit timestamp and crashed, and c2 reads b from n2.',
     setup: [
       'c1 transaction a=1 b=1 to n1',
@@ -65,49 +109,5 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       };
     },
     expects: { stops: ['not-safe'], answer: 'delayed', notes: ['not-safe'], copies: { 'b=1': 1 } },
-  },
-  {
-    id: 'set-a-clock-back-by-more-than-ε',
-    title: 'Set a clock back by more than ε',
-    question: 'Can a read miss a write that has completed?',
-    scene: 'n2’s clock is 200 ms behind. The write a=1 has completed, and c2 reads a through n2.',
-    setup: ['jump n2 back by 200 ms', 'c1 put a=1 to n1', { waitMillis: 80 }, 'c2 get a to n2'],
-    answer(cluster) {
-      const [, read, other] = cluster.requests;
-      const result = read && !other ? fate(read, cluster) : null;
-      return result?.kind === 'stale'
-        ? { ...result, text: `Yes. ${result.text} Commit wait covers a clock error of at most ε.` }
-        : null;
-    },
-    expects: {
-      stops: ['start-read', 'snapshot-read'],
-      answer: 'stale',
-      replies: ['ok', 'none'],
-      violates: ['spanner/strict-serializability'],
-    },
-  },
-  {
-    id: 'read-through-a-slower-clock',
-    title: 'Read through a slower clock',
-    question: 'Does the client see its own write?',
-    isFolded: true,
-    scene:
-      'n2’s clock is behind n1’s, but both are within ε. c1 writes a=1 through n1, and will read a through n2 as soon as it has the reply.',
-    setup: ['c1 put a=1 to n1, c1 get a to n2'],
-    answer(cluster) {
-      const [decided] = cluster.notes<Stamped>('decide');
-      const [announced] = cluster.notes('commit');
-      const [, read, other] = cluster.requests;
-      if (!decided || !announced || announced.atMicros === decided.atMicros) return null;
-      if (other || read?.outcome !== 'ok' || fate(read, cluster)?.kind === 'stale') return null;
-      const value = decided.data.timestamp;
-      return {
-        kind: 'waited',
-        nodes: [decided.node],
-        value,
-        text: `Yes. ${decided.node} held back its reply until ${value} had certainly passed, so even the slower clock gave the read a later timestamp.`,
-      };
-    },
-    expects: { stops: ['decide', 'commit', 'start-read'], answer: 'waited', replies: ['ok', '1'] },
   },
 ];
