@@ -19,7 +19,7 @@ const answerSchema = v.object({
 });
 
 /** The version of the questions in a new paper. */
-export const PAPER_VERSION = 2;
+export const PAPER_VERSION = 3;
 
 /** Returns the version of an unfinished paper. Those that were stored without one have version 2. */
 export const paperVersionOf = ({ version = 2 }: { readonly version?: number }): number => version;

@@ -13,11 +13,13 @@ import { ruleBasedKinds } from '../exercises/units/index.ts';
 import { linkFromStart } from '../items/story.ts';
 import { readChapter } from '../testing/chapters.ts';
 import { advantageOf, guessingStrategies } from '../testing/guessing.ts';
+import { VERSION_3 } from './blueprints.ts';
 import { containsDifficulty, isAssessable, withoutFreeAnswers } from './difficulty.ts';
 import { checkAt, checks } from './library.ts';
 import { markPaper } from './marks.ts';
 import { assessments } from './objectives.ts';
 import { drawPaper } from './paper.ts';
+import { isPass } from './pass-mark.ts';
 import { findQuestion, standaloneQuestions } from './questions.ts';
 import { drawReleasedPaper, readReleasedAddress } from './released-paper.ts';
 import { ruleQuestions } from './rule-questions.ts';
@@ -39,6 +41,34 @@ it('has marked questions for every objective of every unit', () => {
     expect(kinds).not.toEqual([]);
 });
 
+/** The kinds of question that need each of a unit's central rules. */
+const CENTRAL_RULES = {
+  'system-models': ['system-model silent-server', 'two-generals lone-general'],
+  'failure-detection': ['heartbeat-timeouts', 'fencing-tokens expired-lease'],
+  time: ['vector-clocks compare-timestamps'],
+  broadcast: ['delivery-orders hold-back'],
+  replication: ['lost-writes', 'chain-reads early-read'],
+  consistency: ['linearizable possible-reads', 'cap-partition'],
+  quorums: ['quorum-sizes', 'write-back missing-write-back'],
+  'eventual-consistency': ['set-merge counter-merge', 'last-writer discarded-write'],
+  transactions: ['serial-order'],
+  'atomic-commit': ['commit-timeout commit-recovery'],
+  paxos: ['paxos-value'],
+  raft: ['count-votes', 'safe-to-apply commit-index'],
+  reconfiguration: ['single-change joint-consensus', 'view-change zab-recovery'],
+  'byzantine-faults': ['byzantine-quorums outvoted-general'],
+  final: [],
+};
+
+it.each([1, 2, 3])('fails a proposer who never adopts a value, on Paxos paper %i', async (seed) => {
+  const { questions } = await drawPaper(checkAt('#/exercise/check/paxos'), seed, readChapter);
+  const responses = questions.map((each) => [
+    each.id,
+    each.source.id === 'paxos-value' ? rightAnswers(each).with(0, 'Z') : rightAnswers(each),
+  ]);
+  expect(isPass(markPaper(questions, Object.fromEntries(responses)).score)).toBe(false);
+});
+
 describe.each(checks)('the check $id', (check) => {
   it('asks only generated questions from its own chapters, and marks them', async () => {
     const { questions, objectives, explain } = await drawPaper(check, 1, readChapter);
@@ -47,7 +77,7 @@ describe.each(checks)('the check $id', (check) => {
     expect(ids).toHaveLength(
       check.id === 'final'
         ? check.chapters.length
-        : Object.values(assessments[check.id]).flat().length +
+        : Object.values(VERSION_3.assessments[check.id]).flat().length +
             taskKinds.filter(({ chapter }) => chapter === check.id).length,
     );
     for (const { source, exercise } of questions) {
@@ -69,6 +99,11 @@ describe.each(checks)('the check $id', (check) => {
     }
     expect(markPaper(questions, perfect)).toEqual({ score: 1, mistakes: [] });
     expect(markPaper(questions, {})).toEqual({ score: 0, mistakes: ids });
+    for (const kinds of CENTRAL_RULES[check.id]) {
+      const others = questions.filter(({ source }) => !kinds.split(' ').includes(source.id));
+      const responses = Object.fromEntries(others.map(({ id }) => [id, perfect[id]]));
+      expect(isPass(markPaper(questions, responses).score), `Without ${kinds}`).toBe(false);
+    }
   });
 });
 
@@ -120,9 +155,9 @@ describe('a paper of version 1', () => {
 
   it('opens only if the address asks for it', () => {
     const read = (query) => readReleasedAddress('raft', `#/exercise/check/raft${query}`);
-    expect(['', '?seed=7', '?version=2'].map(read)).toEqual([null, null, null]);
+    expect(['', '?seed=7', '?version=2', '?version=3'].map(read)).toEqual([null, null, null, null]);
     expect(read('?version=1&seed=7').seed).toBe(7);
-    expect(() => read('?version=3')).toThrow('no version "3"');
+    expect(() => read('?version=4')).toThrow('no version "4"');
     expect(() => read('?version=1&seed=x')).toThrow('whole number');
   });
 

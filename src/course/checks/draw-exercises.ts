@@ -29,13 +29,14 @@ export const drawExercises = async (
   throw new InvariantError(`There are no ${count} different ${kind.id} exercises.`);
 };
 
-/** Draws instances for a paper of the current version. */
+/** Draws instances for a paper of version 2 or later. */
 export const drawMarkedExercises = async (
   kind: ExerciseKind,
   count: number,
   random: Random,
+  isSuitable = isAssessable,
 ): Promise<readonly ExerciseQuestion[]> =>
-  (await drawExercises(kind, count, random)).map(({ exercise, ...question }) => ({
+  (await drawExercises(kind, count, random, isSuitable)).map(({ exercise, ...question }) => ({
     ...question,
     exercise: { ...exercise, fields: withoutFreeAnswers(kind.id, exercise.fields) },
   }));

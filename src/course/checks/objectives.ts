@@ -4,6 +4,7 @@ export type Assessment = Readonly<Record<string, readonly string[]>>;
 /**
  * What each unit's check asks, by the ID of its chapter. The unit takes its objectives and its exercises from
  * here, so a new kind needs a number in `item-numbers.ts`. A kind that is listed twice is asked twice.
+ * The course's checksum and version 2 of the papers read this table, so change a quiz in `blueprints.ts`.
  */
 export const assessments: Readonly<Record<string, Assessment>> = {
   'system-models': {

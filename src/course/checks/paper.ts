@@ -1,9 +1,9 @@
 import { textIdOf } from '../chapters/library.ts';
 import { createRandom } from '../exercises/generator.ts';
 import { exerciseKindOf, taskKinds, workedExampleAddress } from '../exercises/library.ts';
+import { VERSION_3 } from './blueprints.ts';
 import { drawMarkedExercises } from './draw-exercises.ts';
 import type { Check } from './library.ts';
-import { assessments } from './objectives.ts';
 import {
   type ChapterLoader,
   type ChoiceQuestion,
@@ -33,14 +33,16 @@ export interface Paper {
 }
 
 /**
- * Draws a paper of the current version, 2. A unit's tests each of its objectives, and the final paper has one
+ * Draws a paper that is by default of the current version. A unit's tests each of its objectives, and the final paper has one
  * question from each unit.
  */
 export const drawPaper = async (
   { id, chapters }: Check,
   seed: number,
   loadChapter: ChapterLoader,
+  { assessments, isSuitable } = VERSION_3,
 ): Promise<Paper> => {
+  // Later versions share this stream, so a quiz whose table is unchanged keeps its papers.
   const random = createRandom(`check ${id} version 2`, seed);
   const texts = await Promise.all(
     chapters.map(async (chapter) => ({ chapter, text: await loadChapter(chapter) })),
@@ -54,7 +56,7 @@ export const drawPaper = async (
       const questions: ExerciseQuestion[] = [];
       for (const kind of kinds) {
         const count = asked.filter((each) => each === kind.id).length;
-        questions.push(...(await drawMarkedExercises(kind, count, random)));
+        questions.push(...(await drawMarkedExercises(kind, count, random, isSuitable)));
       }
       for (const task of taskKinds.filter(({ follows }) => id === chapter && ids.includes(follows)))
         questions.push(...(await drawMarkedExercises(task, 1, createRandom(task.id, seed))));

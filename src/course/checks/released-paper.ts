@@ -37,7 +37,7 @@ export const readReleasedAddress = (
   address: string,
 ): { readonly seed: number | null } | null => {
   const version = new URLSearchParams(address.split('?')[1]).get('version') ?? '2';
-  if (version === '2') return null;
+  if (version === '2' || version === '3') return null;
   if (version === '1' && (id === 'final' || id in KINDS_BY_CHAPTER))
     return readExerciseAddress(address);
   throw new CourseError(

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { isSoak } from '../../sim/testing/soak.ts';
-import { assessments } from './objectives.ts';
+import { VERSION_3 } from './blueprints.ts';
 import { carelessStudent, drawSample, ignorantStudents, passRate } from './testing/students.ts';
 
+const { assessments } = VERSION_3;
 const [sampleSize, trials] = isSoak ? [60, 300] : [30, 100];
 
 it.for(Object.keys(assessments))(

@@ -1,6 +1,7 @@
 import type { Exercise, ExerciseField } from '../../exercises/exercise.ts';
 import { createRandom, type Random, upTo } from '../../exercises/generator.ts';
 import { exerciseKindOf } from '../../exercises/library.ts';
+import { VERSION_3 } from '../blueprints.ts';
 import { drawMarkedExercises } from '../draw-exercises.ts';
 import { markPaper } from '../marks.ts';
 import { isPass } from '../pass-mark.ts';
@@ -29,7 +30,9 @@ export const drawSample = async (kind: string, size: number, seed: number): Prom
   const random = createRandom(`sample ${kind}`, seed);
   const sample: ExerciseQuestion[] = [];
   while (sample.length < size)
-    sample.push(...(await drawMarkedExercises(exerciseKindOf(kind), 1, random)));
+    sample.push(
+      ...(await drawMarkedExercises(exerciseKindOf(kind), 1, random, VERSION_3.isSuitable)),
+    );
   return sample;
 };
 
