@@ -89,6 +89,37 @@ const playFrames = (view, count = 20_000) => {
     view.frame(100);
 };
 
+/** Presses Play after each pause, for as long as moves can be made. */
+const playOn = (view) => {
+  for (let left = 10; left > 0 && view.canMove(); left--) playFrames(view);
+};
+
+it.each([
+  ['stale-read', [], ['partition n1', 'c1 put x=2 to n2', 'c2 get x to n1']],
+  ['expired-lease', Array(5).fill('step'), ['pause n3', 'resume n3']],
+  ['dirty-chain-read', ['c1 put x=2 to n1', 'step'], ['c2 get x to n1', 'c2 get x to n3']],
+])('pauses Play in time for each next move of %s', async (id, opening, moves) => {
+  const { get, view } = await open(id, opening);
+  for (const move of moves) {
+    expect(view.move(move)).toBe(true);
+    playFrames(view);
+  }
+  expect(get().game.status).toBe('won');
+});
+
+it('shows each caption of Play for long enough to read', async () => {
+  const { view } = await open('stale-read', ['partition n1']);
+  const shownMillis = new Map();
+  for (view.toggle(); view.store.getState().mode === 'playing'; view.frame(100)) {
+    const caption = view.caption();
+    shownMillis.set(caption, (shownMillis.get(caption) ?? 0) + 100);
+  }
+  expect(shownMillis.size).toBeGreaterThan(3);
+  expect(shownMillis.delete(view.caption()), 'the last caption stays').toBe(true);
+  for (const [caption, millis] of shownMillis)
+    expect(millis / caption.split(' ').length, caption).toBeGreaterThanOrEqual(200);
+});
+
 it('records Play as one wait, which ends at the moment shown', async () => {
   const { get, view } = await open('lost-write');
   playFrames(view, 7);
@@ -108,11 +139,11 @@ it('goes on playing after a move, which it makes at the moment shown', async () 
 
 it('stops Play at the goal, and at the deadline', async () => {
   const winner = await open('lost-write', ['step', 'step', 'crash n1']);
-  playFrames(winner.view);
+  playOn(winner.view);
   expect(winner.get().game.status).toBe('won');
   expect(winner.get().game.run.nowMicros).toBeLessThan(6_000_000);
   const idle = await open('blocked-commit');
-  playFrames(idle.view);
+  playOn(idle.view);
   expect(idle.get().game.run.nowMicros).toBe(2_000_000);
   idle.view.next();
   expect(idle.get().game.status).toBe('lost');

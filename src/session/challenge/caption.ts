@@ -3,6 +3,7 @@ import { captionOf, hasHappened, stopsOf } from '../../narration/index.ts';
 import { describeEvent } from '../../narration/text.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
+import type { SessionState } from '../state.ts';
 import { toSentence } from '../text/format.ts';
 
 /** The number of events searched for the latest notable one. */
@@ -12,6 +13,10 @@ const narrate = ({ protocol }: Run, record: EventRecord): string => {
   const subject = record.kind === 'intervention' || record.node === null ? '' : `${record.node} `;
   return toSentence(subject + describeEvent(protocol, record).text);
 };
+
+/** Returns Play's caption, which lasts long enough to read, unless it may be an ending that `captionSince` would leave out. */
+export const playCaptionOf = ({ playCaption, run }: SessionState): string | null =>
+  run && !stopsOf(run).some((stop) => stop.ending && hasHappened(stop, run)) ? playCaption : null;
 
 /**
  * Returns the caption of what has happened since an event: free play's latest stop or a later reply, or else the latest

@@ -5,6 +5,8 @@ import type { Run } from '../../sim/run/run.ts';
 import { printMove } from '../../story/print-challenge.ts';
 import type { Session } from '../store.ts';
 import type { Attempt } from './attempt.ts';
+import { playCaptionOf } from './caption.ts';
+import { nextPauseMicros } from './next-pause.ts';
 
 const ANIMATION_MILLIS = 500;
 /** The real time between two checks of the goal during Play. */
@@ -20,6 +22,9 @@ export const createAttemptClock = (attempt: Attempt, view: Session, isAnimated: 
   const { theRun } = view.playback;
   let animation = { fromMicros: 0, toMicros: 0, progress: 1 };
   let checked = { eventCount: 0, agoMillis: 0 };
+  /** Where Play will pause, and its latest caption with the position at which that appeared. */
+  let pauseMicros = 0;
+  let told: { readonly text: string; readonly run: Run; readonly eventCount: number } | null = null;
   /** Set while one side is brought to the other's time, so that the other does not follow in turn. */
   let isSyncing = false;
 
@@ -88,7 +93,8 @@ export const createAttemptClock = (attempt: Attempt, view: Session, isAnimated: 
   };
 
   const playUntil = (atMicros: Micros): void => {
-    view.playback.stopAt({ atMicros, eventCount: null });
+    [pauseMicros, told] = [atMicros, null];
+    view.playback.stopAt({ atMicros, eventCount: null }, true);
     view.play();
   };
 
@@ -121,7 +127,7 @@ export const createAttemptClock = (attempt: Attempt, view: Session, isAnimated: 
       if (isInPast()) playUntil(game.run.nowMicros);
     } else if (game.isOutOfTime) move('finish');
     else if (game.run.world.isHolding) attempt.refuse(HELD);
-    else playUntil(game.deadlineMicros);
+    else playUntil(nextPauseMicros(game, theRun()));
   };
 
   const next = (): void => {
@@ -147,6 +153,15 @@ export const createAttemptClock = (attempt: Attempt, view: Session, isAnimated: 
       const isMet = () => checkConditions(run, challenge.conditions).every((each) => each.isMet);
       if (!challenge.isJudgedAtEnd && isMet()) view.pause();
     }
+  };
+
+  /** Returns Play's caption. The last one stays when Play pauses by itself, unless a reply has come since. */
+  const caption = (): string | null => {
+    if (isPlaying()) return playCaptionOf(view.store.getState());
+    if (told === null || get().game.status !== 'playing') return null;
+    const { eventCount, run, text } = told;
+    const hasReply = run.operations.some((each) => (each.completedByEvent ?? -1) >= eventCount);
+    return run === theRun() && run.nowMicros === pauseMicros && !hasReply ? text : null;
   };
 
   show(false);
@@ -183,12 +198,16 @@ export const createAttemptClock = (attempt: Attempt, view: Session, isAnimated: 
         view.seekTo(fromMicros + (toMicros - fromMicros) * animation.progress);
       }
       view.frame(elapsedMillis, strain);
-      if (isPlaying()) pauseAtGoal(elapsedMillis);
+      if (!isPlaying()) return;
+      const text = caption();
+      if (text !== null && text !== told?.text)
+        told = { text, run: theRun(), eventCount: theRun().eventCount };
+      pauseAtGoal(elapsedMillis);
     },
   };
   const undo = (): void => {
     view.pause();
     attempt.undo();
   };
-  return { ...controls, canMove, hasNext, isGliding, isOpen, move, next, runNow, undo };
+  return { ...controls, canMove, caption, hasNext, isGliding, isOpen, move, next, runNow, undo };
 };

@@ -37,13 +37,16 @@ const watch = (play, onFrame = () => {}) => {
   return [...captions];
 };
 
-it('tells a write’s action and its result once, but none of its phases', async () => {
+it('tells a write’s decisive step only the first time', async () => {
   const play = await open('raft');
   sendTyped(play, 'tea');
   expect(watch(play)).toEqual([
     expect.stringMatching(/^c\d asks n3 to write x=tea\.$/),
+    expect.stringMatching(/^n3 commits x=tea, now that/),
     'Your write x=tea is committed, and all 5 servers have applied it.',
   ]);
+  sendTyped(play, 'milk');
+  expect(watch(play)).toHaveLength(2);
 });
 
 it.each(['raft', 'paxos', 'dynamo', 'cops', 'two-phase-commit'])(
@@ -144,7 +147,7 @@ it('tells many requests of one instant in one sentence', async () => {
 it('does not end a caption inside a typed value', async () => {
   const play = await open('raft');
   sendTyped(play, 'Dr. No');
-  expect(watch(play)).toEqual(Array(2).fill(expect.stringContaining('x=Dr. No')));
+  expect(watch(play)).toEqual(Array(3).fill(expect.stringContaining('x=Dr. No')));
 });
 
 it('says that a request is queued', async () => {
@@ -277,12 +280,15 @@ it.each(
   },
 );
 
-it.each(['crdt', 'gossip'])('tells an acknowledged write once in %s', async (id) => {
-  const play = await open(id);
-  writeNow(undefined, play.session);
-  const captions = watch(play);
-  expect(captions.slice(1)).toEqual([expect.stringMatching(/succeeds\.$/)]);
-});
+it.each(['crdt', 'gossip'])(
+  'rests on how far an acknowledged write has spread in %s',
+  async (id) => {
+    const play = await open(id);
+    writeNow(undefined, play.session);
+    const captions = watch(play);
+    expect(captions.at(-1)).toMatch(/reached all its replicas|at all 25/);
+  },
+);
 
 it.each([
   ['multi-master', {}],
@@ -478,12 +484,14 @@ it('tells an election and a read once each', async () => {
   const play = await open('raft');
   toggleCrash(play.session);
   expect(watch(play)).toEqual(
-    [/crashes/, /each start an election/, /vote for n1/, /refuse a rival/, /^n1 wins/].map(
-      (words) => expect.stringMatching(words),
+    [/crashes/, /each start an election/, /vote for n1.* came first/, /^n1 wins/].map((words) =>
+      expect.stringMatching(words),
     ),
   );
   send(play, { kind: 'get' });
-  expect(watch(play)).toHaveLength(2);
+  expect(watch(play)).toEqual(
+    [/asks/, /commits the read/, /read/].map((words) => expect.stringMatching(words)),
+  );
 });
 
 it.each(['raft', 'zab', 'viewstamped-replication', 'multi-paxos', 'primary-backup'])(

@@ -94,7 +94,8 @@ const watchResults = (): Check => {
       gravity === 0 &&
       claim?.result?.effect === 'done' &&
       !claim.result.isIncomplete &&
-      claim.kind !== 'confirmed';
+      // A protocol's own sentence adds how far the write has spread.
+      claim.source === 'plain';
     if (
       task &&
       isPlainSuccess &&

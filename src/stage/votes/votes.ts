@@ -46,20 +46,41 @@ export const NO_VOTES: Votes = { candidates: [], supports: [], refusals: [] };
 
 type Server = StageView['summary']['servers'][number];
 
-/** Colours are given from the last server down, since that is the candidate to outlast the others in Zab. */
+const hasWon = ({ protocol }: StageView, state: Server['state'], quorum: Quorum): boolean => {
+  const { epoch, leads } = protocol.describeNode(state);
+  return leads && epoch === quorum.epoch;
+};
+
+/**
+ * Colours are given from the last server down, since that is the candidate to outlast the others in Zab. An epoch's own colour
+ * will be its winner's, so none of several rivals has it.
+ */
 const candidatesOf = (
   view: StageView,
   election: Election,
   servers: readonly Server[],
 ): readonly Candidate[] => {
-  const candidates: Candidate[] = [];
-  for (const { id, state } of servers.toReversed()) {
+  const gathering = servers.flatMap(({ id, state }) => {
     const candidacy = election.candidacy(state);
     const [tally] = candidacy ? pendingTallies(view.protocol, state) : [];
-    if (candidacy === null || tally === undefined) continue;
-    const quorum = { ...tally, node: id, status: 'gathering' } as const;
-    const colour = colourOf(quorum, view, ...candidates.map((rival) => rival.colour));
-    candidates.unshift({ ...candidacy, quorum, colour });
+    return candidacy && tally
+      ? { ...candidacy, quorum: { ...tally, node: id, status: 'gathering' } as const }
+      : [];
+  });
+  const candidates: Candidate[] = [];
+  const taken: string[] = [];
+  for (const { id, state } of servers.toReversed()) {
+    const own = gathering.find(({ quorum }) => quorum.node === id);
+    // A winner keeps its turn, so that the loser's colour does not change.
+    const { quorum } = own ?? gathering.find((each) => hasWon(view, state, each.quorum)) ?? {};
+    if (quorum === undefined) continue;
+    const isContested =
+      quorum.epoch !== undefined &&
+      (gathering.some((each) => each !== own && each.quorum.epoch === quorum.epoch) ||
+        servers.some((each) => hasWon(view, each.state, quorum)));
+    const colour = colourOf(quorum, view, ...taken, isContested ? colourOf(quorum, view) : '');
+    taken.push(colour);
+    if (own) candidates.unshift({ ...own, colour });
   }
   return candidates;
 };

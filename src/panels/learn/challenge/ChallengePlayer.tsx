@@ -94,7 +94,7 @@ const Caption = ({ briefing, children, game, view }: CaptionProps) => {
     // While time moves, the last caption stays until there is news.
     const isMoving = mode !== 'paused' || view.isGliding();
     const fromEvent = isMoving ? 0 : game.firstEventOfMoveAt(run.nowMicros);
-    return captionSince(run, fromEvent, game.status !== 'playing');
+    return view.caption() ?? captionSince(run, fromEvent, game.status !== 'playing');
   });
   return (
     <section className={band['band']} aria-label="Story" data-spoken>

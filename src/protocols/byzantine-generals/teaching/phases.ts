@@ -56,7 +56,7 @@ export const phases: TypedPhases<General> = {
           (value) =>
             `${formatCount(values.filter((each) => each === value).length, 'report')} of “${value}”`,
         );
-        return `The relayed orders arrive. The loyal ${last.node} now has ${formatList(tally)}, and decides when the last round ends.`;
+        return `With the relayed orders, the loyal ${last.node} has ${formatList(tally)}, and decides when the last round ends.`;
       },
     },
     decided: {

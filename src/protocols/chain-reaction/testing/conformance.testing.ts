@@ -8,6 +8,7 @@ const twoWrites = `# (ends 2 s)
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
+  regressionSeeds: { hastyWalks: [9_970_001] },
   witnesses: {
     'chain-reaction/propagation': (protocol) =>
       storyRun(

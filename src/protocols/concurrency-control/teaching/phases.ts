@@ -55,6 +55,7 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: seconds(5),
   commonStops: [],
   play: {
+    commit: 'whole',
     read: 'whole',
     write: 'brief',
     wait: 'brief',

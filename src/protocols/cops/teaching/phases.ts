@@ -35,7 +35,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
-  play: { 'commit-local': 'whole', hold: 'whole', reread: 'whole' },
+  play: { 'commit-local': 'brief', 'commit-remote': 'brief', hold: 'whole', reread: 'whole' },
   stops: {
     forward: {
       text: ({ data, node }: Step<Forwarded>) =>
@@ -61,7 +61,8 @@ export const phases: TypedPhases<Server> = {
       when: ({ data }: EmittedNote<Server, Committed>) => data.winner.id === data.write.id,
       text({ data: { write }, nodes, server }: Step<Committed>) {
         const commits = `${formatServers(nodes, 'commits', 'commit')} ${formatWrite(write)} from ${write.origin} and ${nodes.length > 1 ? 'make' : 'makes'} it visible`;
-        if (write.nearest.length === 0) return `${commits}. It has no dependencies to wait for.`;
+        if (write.nearest.length === 0)
+          return `${commits}, because it depends on no earlier write that must be visible first.`;
         return server.self.rules['cops/dependency-check'] === false
           ? `${commits}, without checking its dependencies.`
           : `${commits}, because the check for ${formatVersions(write.nearest)} has passed.`;

@@ -25,6 +25,15 @@ export const causalChecks = <Server extends VersionedStore>(
   discarded: discardedCheck<Server>(({ store }, request) =>
     [...store.values()].some(({ id }) => id === request.id),
   ),
-  'held-back': ({ each, later, value }) =>
-    each((_, id) => !hasLogged(later(id, seconds(1)), value)),
+  // An equal write may have been applied already, so one of those requested must still be missing.
+  'held-back': ({ each, later, run, value }) =>
+    each((_, id) => {
+      const logged = [...later(id, seconds(1)).log].map((write) => write.id);
+      return run.operations.some(
+        ({ id: request, operation }) =>
+          operation.kind === 'put' &&
+          `${operation.key}=${operation.value}` === value &&
+          !logged.includes(request),
+      );
+    }),
 });

@@ -28,7 +28,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: [],
-  play: { accept: 'whole', 'resolve-conflict': 'whole', 'keep-siblings': 'whole' },
+  play: { apply: 'skip', accept: 'whole', 'resolve-conflict': 'whole', 'keep-siblings': 'skip' },
   stops: {
     accept: {
       subject,

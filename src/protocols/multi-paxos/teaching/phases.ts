@@ -84,7 +84,7 @@ export const phases: TypedPhases<Server> = {
             (each) => say`${{ reporter }} reports ${inSlot(each)}`,
           ),
         );
-        return say`${withVerb({ nodes }, 'promises', 'promise')} to reject ballots below ${{ ballot }}. ${found ?? 'No PROMISE reports an accepted command'}.`;
+        return say`${withVerb({ nodes }, 'promises', 'promise')} to reject ballots below ${{ ballot }}, the highest that ${nodes.length > 1 ? 'they have' : 'it has'} seen. ${found ?? 'No PROMISE reports an accepted command'}.`;
       },
     }),
     'reject-prepare': phase(['reject-ballot'], {

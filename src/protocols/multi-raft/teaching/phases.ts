@@ -33,7 +33,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: ['discarded'],
-  play: { commit: 'whole' },
+  play: { campaign: 'whole', 'correct-route': 'skip', commit: 'whole' },
   stops: {
     route: {
       subject: proposal,

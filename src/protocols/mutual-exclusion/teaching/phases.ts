@@ -44,7 +44,7 @@ export const phases: TypedPhases<Server> = {
   fate,
   condition,
   commonStops: [],
-  play: { enter: 'brief', defer: 'whole' },
+  play: { request: 'whole', enter: 'brief', defer: 'whole' },
   stops: {
     request: {
       subject,

@@ -36,6 +36,7 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: seconds(6),
   commonStops: [],
   play: {
+    inquire: 'skip',
     'vote-prepared': 'whole',
     'taken-over': 'brief',
     'propose-forced': 'whole',

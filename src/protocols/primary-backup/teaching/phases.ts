@@ -1,5 +1,6 @@
 import {
   alike,
+  type ClusterView,
   type EmittedNote,
   formatServers,
   phaseBuilder,
@@ -47,12 +48,31 @@ const TAKE_OVER_CAUSES = {
   appointed: 'is appointed by the controller',
 };
 
-const explainVote = ({ majority, needed, self }: Server): string => {
+/** Says what sets a candidate apart from a voter's other choices since the last election, unless that is its log. */
+const explainChoice = (
+  { atMicros, data, node }: EmittedNote<Server, { readonly from: string }>,
+  cluster: ClusterView<Server>,
+): string => {
+  const previous = cluster
+    .notes<{ readonly from?: string }>(
+      'win-election',
+      'start-election',
+      'grant-vote',
+      'refuse-vote',
+      'refuse-old-epoch',
+    )
+    .filter((each) => each.atMicros < atMicros && each.data.from !== data.from)
+    .findLast((each) => each.node === node || each.id === 'win-election');
+  if (previous === undefined || previous.id === 'win-election') return 'which asked first and ';
+  return previous.id === 'refuse-vote' ? '' : 'which has the higher epoch and ';
+};
+
+const explainVote = ({ majority, needed, self }: Server, choice: string): string => {
   if (self.rules['primary-backup/most-complete-backup'] === false)
     return ' without comparing logs, so the winner may lack committed writes';
   // The argument also needs durable logs, fencing and truncation.
-  if (!keepsRules({ self })) return ', whose log is at least as up to date';
-  return `, whose log is at least as up to date. ${self.parameters.inMemory ? 'That does not protect a write that the voters never received, or lost in a crash' : needed + 1 >= majority ? 'This check protects the writes that were committed on a majority' : 'That does not protect a write that was acknowledged before a majority had it'}`;
+  if (!keepsRules({ self })) return `, ${choice}whose log is at least as up to date`;
+  return `, ${choice}whose log is at least as up to date. ${self.parameters.inMemory ? 'That does not protect a write that the voters never received, or lost in a crash' : needed + 1 >= majority ? 'This check protects the writes that were committed on a majority' : 'That does not protect a write that was acknowledged before a majority had it'}`;
 };
 
 /** The phases of a write, of a failover and of a server's return. The node's own machine is the chart of roles. */
@@ -130,8 +150,8 @@ export const phases: TypedPhases<Server> = {
       election: 'step',
       subject: byEpoch,
       maxStops: 1,
-      sentence: ({ data: { from }, nodes, server }) =>
-        say`${withVerb({ nodes }, 'votes', 'vote')} for ${{ from }}${explainVote(server)}.`,
+      sentence: (step) =>
+        say`${withVerb({ nodes: step.nodes }, 'votes', 'vote')} for ${{ from: step.data.from }}${explainVote(step.server, explainChoice(step, step.cluster))}.`,
     }),
     'refuse-vote': phase(['refuse-vote'], {
       election: 'refusal',

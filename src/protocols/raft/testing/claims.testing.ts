@@ -72,6 +72,11 @@ const isCandidateBehind = ({ before: { log }, received }: Event): boolean => {
   return (lastLogTerm - lastTermOf(log) || lastLogIndex - log.length) < 0;
 };
 
+const hasEarlierRival = ({ from, inbox, received }: Event): boolean =>
+  inbox('requestVote').some(
+    (each) => each.term === received('requestVote').term && each.candidateId !== from,
+  );
+
 const winnerFacts = ({ running, state }: Claim) => {
   const leader = running.find((id) => state(id).role === 'leader') ?? '';
   return { leader, term: state(leader).currentTerm };
@@ -114,6 +119,7 @@ export const checks: SentenceChecks<Server, Message> = {
       event.sent('requestVoteResponse').voteGranted && {
         states: { candidate: event.from, term: event.received('requestVote').term },
         saysIf: {
+          ...(hasEarlierRival(event) && { 'came first': false }),
           'as up to date':
             event.after.self.rules['raft/up-to-date-check'] !== false && !isCandidateBehind(event),
         },

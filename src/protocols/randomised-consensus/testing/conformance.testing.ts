@@ -6,7 +6,7 @@ import { ABSTAIN, type Randomised } from '../algorithm/state.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { drawnWalks: [8_290_046], must: [754_155_098] },
+  regressionSeeds: { drawnWalks: [8_290_046], hastyWalks: [9_970_002], must: [754_155_098] },
   witnesses: {
     // Every server but n1 mistakes the proposals that it receives for abstentions.
     'randomised-consensus/one-more-round': (protocol) =>

@@ -26,7 +26,7 @@ export const phases: TypedPhases<Server> = {
     accept: {
       subject: writeSubject,
       text: ({ data, node }: Step<Accepted>) =>
-        `${node} accepts ${formatWrite(data.write)} on its own, so its vector is ${formatVector(data.vector)}. The reply adds the write to the session’s write vector.`,
+        `${node} accepts ${formatWrite(data.write)} on its own, so its vector is ${formatVector(data.vector)}. The client adds it to its session’s write vector, which can reveal a server that lacks it.`,
     },
     behind: {
       subject: ({ operation }) => operation ?? '',

@@ -49,7 +49,7 @@ export const phases: TypedPhases<Server> = {
       subject: byAttempt,
       when: ({ before, data }: Note) => before.transactions.get(data.id)?.phase === 'commit wait',
       text: ({ data, node }: Step) =>
-        `By ${node}’s TrueTime, ${data.timestamp} is now certainly in the past. It replies to the client and lets the shards apply the writes and unlock.`,
+        `By ${node}’s TrueTime, ${data.timestamp} is now certainly in the past, so a transaction that starts later must get a higher timestamp. It replies, and lets the shards unlock.`,
     },
     'start-read': {
       subject: byTimestamp,
