@@ -96,7 +96,6 @@ test('an action is spoken with its explanation, and the stage is one widget', as
 test('an experiment leaves the focus on its next step', async ({ page }) => {
   await openSpoken(page, '');
   await expect(button(page, 'Play')).toBeVisible();
-  await activate(page.locator('summary', { hasText: 'more questions' }));
   await activate(page.getByRole('button', { name: /^Write on both sides/ }));
   await expect(button(page, 'Do it for me')).toBeFocused();
   await expectCaptionSpoken(page, /Your turn/);

@@ -24,7 +24,6 @@ test('a conflict is marked where it starts, and the discarded write is struck ou
   page,
 }) => {
   await openPaused(page, '#/raft');
-  await page.locator('summary', { hasText: 'more questions' }).click();
   await page.getByRole('button', { name: /^Write on both sides/ }).click();
   const figure = page.getByRole('region', { name: 'Figure' });
   await nextUntil(page, /conflict at index 2/);

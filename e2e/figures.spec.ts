@@ -133,7 +133,7 @@ test('an animated reorganisation ends in the same picture as no animation', asyn
   const still = await context.newPage();
   await reorganise(still, 'reduce');
   await reorganise(animated, 'no-preference');
-  // A verdict that arrives late takes room from the figure, so both pictures are read each time.
+  // The figure may still be moving, so both pictures are read each time.
   await expect(async () => {
     const exact = await boxes(still);
     expect(exact).not.toEqual([]);

@@ -19,7 +19,9 @@ test('an experiment stops at its decisive moment and asks for the user’s part'
   page,
 }) => {
   await openPaused(page, '#/two-phase-commit');
-  const experiment = page.getByRole('button', { name: /^Crash the coordinator after the votes/ });
+  const experiment = page.getByRole('button', {
+    name: /^Crash the coordinator after the votes What/,
+  });
   await expect(experiment).toBeVisible();
   expect(await seriousAxeViolations(page)).toEqual([]);
   await experiment.click();
@@ -49,7 +51,7 @@ test('the library opens free play, where Paxos offers a new decision', async ({ 
   await page.goto('./#/library?page=paxos');
   await page.getByRole('link', { name: /^Free play/ }).click();
   await pause(page);
-  await page.getByRole('button', { name: /^Propose two values at once/ }).click();
+  await page.getByRole('button', { name: /^Propose two values at once Which/ }).click();
   await nextUntil(page, /The value 2 is chosen/);
   await page.getByRole('tab', { name: 'Try this' }).click();
   await buttonOf(page, 'New decision').click();
@@ -117,10 +119,11 @@ test('the first offer plays on, also after Share, and no button moves', { tag: '
   const x = (await main.boundingBox())?.x;
   await page.keyboard.press('Escape');
   await expect(page.getByRole('table', { name: 'What happened' })).toContainText('elected');
-  for (const name of ['Result', 'Back', 'Summary']) await expect(buttonOf(page, name)).toBeHidden();
+  const steps = page.getByRole('region', { name: 'Story' }).locator('button:not(p *)');
+  await expect(steps).toHaveText(['Back', /^(Result|Step through)$/, /./]);
   expect((await main.boundingBox())?.x).toBe(x);
   await page.keyboard.press('ArrowLeft');
-  await expect(buttonOf(page, 'Back')).toBeVisible();
+  await expect(buttonOf(page, 'Play')).toBeVisible();
 });
 
 test('Play tells the reply to an update', async ({ page }) => {

@@ -62,7 +62,7 @@ test('a lecture made with the mouse plays offline with a remote alone', async ({
     await openLink(page, '#/abd/free-play?t=1');
     await button(page, /^Write$|^Write x/).click();
     await button(page, 'Result').click();
-    await expect(button(page, 'Result')).toBeDisabled();
+    await expect(page.getByRole('region', { name: 'Story' })).toContainText('Step through');
     for (const name of [
       'Share',
       /^Author a story/,

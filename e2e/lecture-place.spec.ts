@@ -29,7 +29,7 @@ test('a continued run starts at its new action, and a detour leads back to its p
     await page.keyboard.press('Escape');
     await button(page, action).click();
     await button(page, 'Result').click();
-    await expect(button(page, 'Result')).toBeDisabled();
+    await expect(page.getByRole('region', { name: 'Story' })).toContainText('Step through');
     await add(page, index + 1);
   }
   await present(page);

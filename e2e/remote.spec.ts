@@ -65,7 +65,7 @@ test('a lecture needs only a remote and the toolbar', async ({ page }) => {
   });
 
   await test.step('Why? and its pair', async () => {
-    await button(caption, 'Why?').click();
+    await button(page.getByRole('region', { name: 'Verdicts' }), 'Why?').click();
     const finding = button(page, /^Play without it/).first();
     await expect(finding).toBeVisible({ timeout: 90_000 });
     await page.keyboard.press('PageDown');
