@@ -10,6 +10,8 @@ export interface LabEntry {
   readonly writes: 'functions' | 'server';
   /** The ID of the course unit that teaches what the lab needs. */
   readonly unit: string;
+  /** The protocols whose pages list it. */
+  readonly protocols: readonly string[];
   readonly load: () => Promise<Lab>;
 }
 
@@ -17,6 +19,7 @@ export interface LabEntry {
 export const LABS: readonly LabEntry[] = [
   {
     id: 'vector-clocks',
+    protocols: ['causal-broadcast'],
     title: 'Vector clocks',
     summary: 'Decide when causal broadcast can deliver a message.',
     writes: 'functions',
@@ -25,6 +28,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'crdt-merge',
+    protocols: ['crdt'],
     title: 'Merging CRDTs',
     summary: 'Merge the states of a counter and a set so that replicas converge.',
     writes: 'functions',
@@ -33,6 +37,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'unique-ids',
+    protocols: [],
     title: 'Unique IDs',
     summary: 'Hand out IDs that stay unique across servers and restarts.',
     writes: 'server',
@@ -41,6 +46,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'exactly-once',
+    protocols: ['send-to-all'],
     title: 'Exactly once',
     summary: 'Execute each request once, although clients retry.',
     writes: 'server',
@@ -49,6 +55,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'broadcast',
+    protocols: ['gossip', 'causal-broadcast'],
     title: 'Reliable broadcast',
     summary: 'Get every value to every server, within a message budget.',
     writes: 'server',
@@ -57,6 +64,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'abd',
+    protocols: ['abd'],
     title: 'An atomic register',
     summary: 'Build a linearizable register from majority quorums, with the ABD algorithm.',
     writes: 'server',
@@ -65,6 +73,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'two-phase-commit',
+    protocols: ['two-phase-commit'],
     title: 'Two-phase commit',
     summary:
       'Write a participant that keeps transactions atomic through lost messages and crashes.',
@@ -74,6 +83,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'raft-rules',
+    protocols: ['raft'],
     title: 'Raft’s vote and commit rules',
     summary: 'Decide when a server may grant its vote, and when a leader may commit an entry.',
     writes: 'functions',
@@ -82,6 +92,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'raft-election',
+    protocols: ['raft'],
     title: 'Raft’s leader election',
     summary: 'Elect at most one leader in each term, and replace it quickly when it fails.',
     writes: 'server',
@@ -90,6 +101,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'raft-store',
+    protocols: ['raft'],
     title: 'A key-value store on Raft',
     summary:
       'Add log replication, duplicate detection and linearizable reads to a working election.',
@@ -99,6 +111,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'raft-snapshots',
+    protocols: ['raft'],
     title: 'Log compaction for Raft',
     summary: 'Replace the start of the log with a snapshot, and send it to followers that lag.',
     writes: 'functions',
@@ -107,6 +120,7 @@ export const LABS: readonly LabEntry[] = [
   },
   {
     id: 'paxos',
+    protocols: ['paxos'],
     title: 'Single-decree Paxos',
     summary: 'Choose one value among competing proposals, through crashes and partitions.',
     writes: 'server',

@@ -24,6 +24,8 @@ export interface GradeOptions extends Pool<LabApi> {
   readonly lab: Pick<Lab, 'checks' | 'search' | 'credit' | 'grader'>;
   readonly submission: Submission;
   readonly selection?: Selection;
+  /** Whether to skip the other checks once a required one has failed. They could earn no points. */
+  readonly stopsEarly?: boolean;
   readonly onProgress?: (grade: Grade) => void;
   /** After this time the code is not graded. */
   readonly limitMillis?: number;
@@ -105,17 +107,24 @@ class Grading {
 
   /** Resolves with the final outcome and problem. */
   async run(): Promise<Pick<Grade, 'outcome' | 'problem'>> {
-    const { lab, submission, workers } = this.#options;
+    const { lab, stopsEarly, submission, workers } = this.#options;
     const [first] = workers;
     if (first === undefined) throw new Error('Grading needs a worker.');
     const prepared = await first.call('prepareLab', submission);
     if (prepared.kind !== 'ready') return { outcome: prepared.kind, problem: prepared.problem };
     const selected = this.grade.checks.filter(({ status }) => status === 'waiting');
     const named = selected.filter(({ kind }) => kind !== 'search');
-    await runTasks(this.#options, named, async (worker, { id }) =>
-      this.#record(id, await worker.call('checkLab', { submission, check: id })),
-    );
+    const runNamed = (checks: readonly CheckResult[]) =>
+      runTasks(this.#options, checks, async (worker, { id }) =>
+        this.#record(id, await worker.call('checkLab', { submission, check: id })),
+      );
     const hasFailed = (): boolean => this.grade.checks.some(({ status }) => status === 'failed');
+    const required = stopsEarly ? named.filter(({ id }) => weightOf(lab, id).isRequired) : [];
+    for (const check of required) {
+      await runNamed([check]);
+      if (hasFailed()) return { outcome: 'failed', problem: null };
+    }
+    await runNamed(named.filter((check) => !required.includes(check)));
     const untimed = selected.filter(
       ({ id, kind, skill }) => kind === 'search' && id !== SEARCH && !this.#hasLost(skill),
     );

@@ -1,3 +1,4 @@
+import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 
 /* The runtime tags Python's values so that it can restore their types. Checks and people want only their contents. */
@@ -49,3 +50,12 @@ export const readableStep = (record: EventRecord): EventRecord => {
     ...('message' in record && { message: readable(record.message) }),
   } as EventRecord;
 };
+
+/** Returns a protocol that draws its servers and messages without tags. */
+export const withReadableLabels = (protocol: Protocol): Protocol => ({
+  ...protocol,
+  describeNode: (state) =>
+    protocol.describeNode({ ...state, context: readable(state.context) } as typeof state),
+  describeMessage: (message, ...rest) =>
+    protocol.describeMessage(readable(message) as typeof message, ...rest),
+});

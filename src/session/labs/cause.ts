@@ -28,3 +28,9 @@ export const causeOf = (run: Run, { concerns, nodes = [] }: Complaint): EventRec
   );
   return (relevant ?? changing.at(-1))?.step;
 };
+
+/** Returns whether a run that has stopped at a complaint ran out of time, with no step or single server to blame. */
+export const isBlameless = (run: Run, { atMicros, concerns, nodes = [] }: Complaint): boolean =>
+  concerns !== 'safety' &&
+  nodes.filter(isServerId).length !== 1 &&
+  (concerns === 'progress' || run.records.at(run.eventCount - 1)?.atMicros !== atMicros);

@@ -1,11 +1,26 @@
+import type { Complaint } from '../../labs/lab.ts';
 import type { Submission } from '../../labs/submission.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { Run } from '../../sim/run/run.ts';
 
 /** A protocol that runs a student's code. Links and workers need that code, as no registry has it. */
 export interface LabProtocol extends Protocol {
+  readonly failedCheck?: FailedCheck;
   readonly submission: Submission;
 }
 
 /** Returns the code that a protocol runs in a lab, or null for any other protocol. */
 export const submissionOf = (protocol: Protocol): Submission | null =>
   (protocol as Partial<LabProtocol>).submission ?? null;
+
+/** A check whose failing run is on the stage. */
+export interface FailedCheck extends Complaint, Pick<Run, 'scenario'> {
+  /** Empty if the run came in a link. */
+  readonly title: string;
+}
+
+/** Returns the check that a run fails, until the student changes the run. */
+export const failedCheckOf = (run: Run | null): FailedCheck | undefined => {
+  const { failedCheck }: Partial<LabProtocol> = run?.protocol ?? {};
+  return failedCheck?.scenario === run?.scenario ? failedCheck : undefined;
+};

@@ -1,6 +1,8 @@
 import type { Failure, Problem } from '../../labs/grading/result.ts';
-import { type Complaint, LabError } from '../../labs/lab.ts';
+import { LabError } from '../../labs/lab.ts';
 import type { LabLink } from '../../labs/link.ts';
+import { languageOf } from '../../labs/python/source.ts';
+import { withReadableLabels } from '../../labs/python/tags.ts';
 import { CodeError, SandboxError } from '../../labs/sandbox/errors.ts';
 import type { Submission } from '../../labs/submission.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
@@ -11,13 +13,13 @@ import { fromSharedTree } from '../branches/branches.ts';
 import { pageLayout } from '../page/layout.ts';
 import { session } from '../store.ts';
 import { firstStopMicros, isStory } from '../story/story-state.ts';
-import { causeOf } from './cause.ts';
-import type { LabProtocol } from './protocol.ts';
+import { causeOf, isBlameless } from './cause.ts';
+import type { FailedCheck, LabProtocol } from './protocol.ts';
 
-/** The run to show: the playground, a failed check, or the hash of a scenario link. */
+/** The run to show: the playground, a check's run with its title if it failed, or the hash of a scenario link. */
 export type LabRun =
   | 'playground'
-  | Failure
+  | (Failure & Partial<Pick<FailedCheck, 'title'>>)
   | { readonly hash: string; readonly complaint?: LabLink['complaint'] };
 
 /** Returns the student's mistake behind an error, if there is one. A step that ran out of time has no line. */
@@ -71,10 +73,12 @@ const selectUntilMoved = (index: number): void => {
 
 const openFailure = (
   protocol: LabProtocol,
-  failure: Complaint & Pick<Failure, 'scenario'>,
+  failure: Omit<FailedCheck, 'title'> & { readonly title?: string },
 ): void => {
-  const { atEvent, atMicros, nodes = [], scenario, sentence } = failure;
-  session.open(protocol, scenario, atMicros);
+  const { atEvent, atMicros, nodes = [], scenario, sentence, title } = failure;
+  const labelled: LabProtocol =
+    title === undefined ? protocol : { ...protocol, failedCheck: { ...failure, title } };
+  session.open(labelled, scenario, atMicros);
   session.store.setState({ touched: true });
   const run = session.playback.theRun();
   afterSeek(() => {
@@ -88,7 +92,12 @@ const openFailure = (
     const blamed = serverIds(scenario).find((id) => id === nodes[0]);
     const cause = actionError === null ? causeOf(run, failure) : undefined;
     if (cause !== undefined) selectUntilMoved(cause.index);
-    else if (blamed !== undefined && !stepped.startsWith('c') && !nodes.includes(stepped))
+    else if (
+      blamed !== undefined &&
+      !isBlameless(run, failure) &&
+      !stepped.startsWith('c') &&
+      !nodes.includes(stepped)
+    )
       session.select({ kind: 'node', id: blamed });
     session.playback.publishChange({ announcement: sentence, stoppedAt });
   });
@@ -104,7 +113,9 @@ export const showLabRun = async (
   signal: AbortSignal,
 ): Promise<void> => {
   const { loadSubmission } = await import('../../labs/submission.ts');
-  const protocol = { ...(await loadSubmission(submission, { traces: true })).protocol, submission };
+  const loaded = (await loadSubmission(submission, { traces: true })).protocol;
+  const isPython = languageOf(submission.source) === 'python';
+  const protocol = { ...(isPython ? withReadableLabels(loaded) : loaded), submission };
   const linked =
     shown !== 'playground' && 'hash' in shown
       ? await resolveLink(decodeLink(shown.hash), async () => protocol)
@@ -114,7 +125,8 @@ export const showLabRun = async (
   if (linked?.kind === 'scenario') {
     const { position, scenario, tree } = linked;
     const complaint = shown !== 'playground' && 'hash' in shown && shown.complaint;
-    if (complaint) openFailure(protocol, { ...complaint, scenario, atMicros: position.atMicros });
+    if (complaint)
+      openFailure(protocol, { ...complaint, title: '', scenario, atMicros: position.atMicros });
     else
       session.open(protocol, scenario, position.atMicros, {
         eventCount: position.eventCount,

@@ -3,7 +3,7 @@ import { serverIds } from '../../../sim/world/nodes.ts';
 import { atMostMessages } from '../../grading/requirements.ts';
 import type { LabCheck, Requirement } from '../../lab.ts';
 import { readGuest } from '../guest-state.ts';
-import { leaderProblem } from './properties.ts';
+import { describeTerms, leaderProblem } from './properties.ts';
 
 /** Makes n1 and n2 time out as soon as they resume, and n3 much later, whatever their timers are called. */
 const READY_TO_CAMPAIGN = `with nodes 3, latency 10 ms
@@ -115,7 +115,7 @@ const endsWithLeader =
     return problem === null
       ? null
       : {
-          sentence: `${problem} 2 s after ${when}.`,
+          sentence: `${problem} 2 s after ${when}. ${describeTerms(running, nowMicros)}`,
           atMicros: nowMicros,
           nodes: running.flatMap(({ role, self }) => (role === 'leader' ? self.id : [])),
         };

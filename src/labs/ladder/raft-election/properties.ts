@@ -13,7 +13,7 @@ import {
   stableFacts,
   volatileFacts,
 } from '../../../kit/internal.ts';
-import { formatDuration } from '../../../kit/presentation/words.ts';
+import { formatCount, formatDuration } from '../../../kit/presentation/words.ts';
 import { type GuestState, readGuest } from '../guest-state.ts';
 import { deadlineMonitor, type Obligation } from '../progress/deadline-monitor.ts';
 
@@ -149,6 +149,12 @@ export const leaderProblem = (servers: readonly GuestState[]): string | null => 
   return leaders.length === 0 ? 'No server is the leader' : `${formatList(leaders)} are leaders`;
 };
 
+/** Says how many elections have been tried by a time, which tells too many from too few. */
+export const describeTerms = (servers: readonly GuestState[], atMicros: number): string => {
+  const count = Math.max(0, ...servers.map(({ currentTerm }) => Number(currentTerm) || 0));
+  return `The servers have gone through ${formatCount(count, 'term')} in ${formatDuration(atMicros)}.`;
+};
+
 const FAILOVER_MICROS = seconds(2);
 
 /**
@@ -195,7 +201,14 @@ export const electionLiveness = (id: string): Monitor =>
         const { although, dueMicros, majority, problem } = situation();
         if (lost !== null || problem === null) return lost === null ? [] : [lost];
         const pending = 'the connected majority does not have exactly one leader';
-        return [{ dueMicros, nodes: majority, pending, missed: `${problem}, ${although}.` }];
+        return [
+          {
+            dueMicros,
+            nodes: majority,
+            pending,
+            missed: `${problem}, ${although}. ${describeTerms([...states.values()], dueMicros)}`,
+          },
+        ];
       },
     };
   });

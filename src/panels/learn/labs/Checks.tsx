@@ -14,9 +14,12 @@ import type { LabSession } from '../../../session/labs/lab-session.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Checks.module.css';
 import {
+  type FailureNews,
   failuresSoFar,
+  findNews,
   gradeSentence,
   groupNote,
+  hasStoppedEarly,
   pointsNote,
   pointsSentence,
   searchProgress,
@@ -34,6 +37,10 @@ const WORDS = {
 interface ChecksProps {
   readonly own: LabSession;
   readonly onLine: (line: number) => void;
+}
+
+interface ListProps extends ChecksProps {
+  readonly news: ReadonlyMap<string, FailureNews>;
 }
 
 const Sentence = ({
@@ -62,8 +69,10 @@ const Row = ({
   onLine,
   check,
   note = '',
-}: ChecksProps & { readonly check: CheckResult; readonly note?: string }) => {
+  news,
+}: ListProps & { readonly check: CheckResult; readonly note?: string }) => {
   const { id, title, status, failure, extent } = check;
+  const { isRepeat, warnings = [] } = news.get(id) ?? {};
   const isShown = useStore(own.store, ({ shownCheck }) => shownCheck === id);
   return (
     <li ref={isShown ? reveal : null} data-status={status}>
@@ -73,7 +82,8 @@ const Row = ({
       <div>
         <span className={styles['title']}>{title}</span> {note}
         {extent !== undefined && <p className={styles['note']}>{extent}</p>}
-        {failure !== null && (
+        {isRepeat && <p className={styles['note']}>The same failure as above.</p>}
+        {failure !== null && !isRepeat && (
           <p>
             <Sentence problem={failure} onLine={onLine} />
           </p>
@@ -81,7 +91,7 @@ const Row = ({
         {failure !== null && check.kind === 'search' && (
           <p className={styles['note']}>{sizeSentence(failure)}</p>
         )}
-        {failure?.warnings?.map((warning) => (
+        {warnings.map((warning) => (
           <p key={warning} className={styles['warning']}>
             {warning}
           </p>
@@ -106,10 +116,11 @@ const Group = ({
   grade,
   group,
   ...props
-}: ChecksProps & { readonly grade: Grade; readonly group: SkillGroup }) => {
+}: ListProps & { readonly grade: Grade; readonly group: SkillGroup }) => {
   const { lab, link } = props.own;
   const shown = group.checks.filter(
-    ({ failure, kind, status }) => failure !== null || (kind === 'search' && status === 'passed'),
+    ({ id, kind, status }) =>
+      props.news.get(id)?.isRepeat === false || (kind === 'search' && status === 'passed'),
   );
   const folded = group.checks.filter((check) => !shown.includes(check));
   const list = (checks: readonly CheckResult[]) => (
@@ -160,6 +171,8 @@ export const Checks = ({ own, onLine }: ChecksProps) => {
   const weaknesses = useStore(own.store, (state) => state.weaknesses);
   const hasPoints = givesPartialCredit(own.lab, own.link);
   const progress = graded && searchProgress(grade);
+  const groups = groupBySkill(grade.checks);
+  const news = findNews([...(retry ? [retry] : []), ...groups.flatMap(({ checks }) => checks)]);
   const list = useRef<HTMLElement>(null);
   const hasNews = problem !== null || graded?.grade.outcome === 'running';
   useEffect(() => {
@@ -183,6 +196,14 @@ export const Checks = ({ own, onLine }: ChecksProps) => {
         {graded !== null && <span data-unspoken>{failuresSoFar(grade)}</span>}
         {hasPoints && graded !== null && !isOutdated && pointsSentence(own.lab, grade)}
       </p>
+      {hasStoppedEarly(grade) && !isOutdated && (
+        <p className={styles['note']}>
+          Fix this basic check first.{' '}
+          <Button look="link" onClick={own.checkAll}>
+            Run the other checks
+          </Button>
+        </p>
+      )}
       {weaknesses?.map((warning) => (
         <p key={warning} className={styles['warning']}>
           {warning}
@@ -204,12 +225,20 @@ export const Checks = ({ own, onLine }: ChecksProps) => {
           <Row
             own={own}
             onLine={onLine}
+            news={news}
             check={{ ...retry, title: 'The run that failed last time' }}
           />
         </ul>
       )}
-      {groupBySkill(grade.checks).map((group) => (
-        <Group key={group.skill} own={own} onLine={onLine} grade={grade} group={group} />
+      {groups.map((group) => (
+        <Group
+          key={group.skill}
+          own={own}
+          onLine={onLine}
+          news={news}
+          grade={grade}
+          group={group}
+        />
       ))}
     </section>
   );

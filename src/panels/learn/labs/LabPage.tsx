@@ -46,8 +46,7 @@ const Actions = ({ own }: PartProps) => {
         <Button
           large
           look={isGrading ? 'plain' : 'accent'}
-          tip={isGrading ? 'Stop checking' : 'Test your code'}
-          shortcut={isGrading ? undefined : 'Ctrl+Enter'}
+          {...(!isGrading && { tip: 'Test your code', shortcut: 'Ctrl+Enter' })}
           onClick={isGrading ? own.cancel : own.check}
         >
           {isGrading ? 'Cancel' : 'Check'}

@@ -76,7 +76,8 @@ export const StepPanel = ({
   onLine,
 }: { readonly own: LabSession } & Pick<StepProps, 'onLine'>) => {
   const [part, setPart] = useState<Part>('step');
-  const { run, record, error, isCurrent, isPython, isRecorded } = useCodeStep(own);
+  const { run, record, error, isAtFailure, isCurrent, isOverdue, isPython, isRecorded } =
+    useCodeStep(own);
   if (run === null) return null;
   const printed = part === 'console' ? [...recentOutput(run), ...(error?.output ?? [])] : [];
   return (
@@ -130,13 +131,18 @@ export const StepPanel = ({
           <Step record={record} isPython={isPython} onLine={onLine} />
         )}
         {part === 'step' && record === null && error === null && (
-          <p>Your code has not run lately.</p>
+          <p>
+            {isOverdue
+              ? 'The check ends here, and no single step failed. Step back to see what your servers did.'
+              : 'Your code has not run lately.'}
+          </p>
         )}
         {part === 'step' && error !== null && (
           <>
             <Output lines={error.output.map((text) => `> ${text}`)} />
             <p className={styles['error']}>
-              {error.message} <Line line={error.location?.line ?? null} onLine={onLine} />
+              {isAtFailure ? 'Your code stopped here' : error.message}{' '}
+              <Line line={error.location?.line ?? null} onLine={onLine} />
             </p>
           </>
         )}

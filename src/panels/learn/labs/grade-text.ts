@@ -51,10 +51,16 @@ export const pointsNote = (lab: Lab, { id }: CheckResult): string => {
 export const groupNote = (lab: Lab, grade: Grade, { checks, skill }: SkillGroup): string => {
   const failed = countFailed(checks);
   const passed = checks.filter(({ status }) => status === 'passed').length;
+  const skipped = checks.filter(({ status }) => status === 'skipped').length;
+  const results = Object.entries({ failed, passed, 'not run': skipped }).flatMap(
+    ([word, number]) => (number > 0 ? `${number} ${word}` : []),
+  );
   const count =
-    failed + passed === 0
-      ? formatCount(checks.length, 'check')
-      : `${failed || passed} of ${checks.length} ${failed > 0 ? 'failed' : 'passed'}`;
+    skipped > 0
+      ? results.join(', ')
+      : failed + passed === 0
+        ? formatCount(checks.length, 'check')
+        : `${failed || passed} of ${checks.length} ${failed > 0 ? 'failed' : 'passed'}`;
   if (lab.credit !== 'skills') return count;
   const earned = scoreOf(lab, grade)?.skills.find((each) => each.skill === skill);
   return `${count} · ${earned ? `${earned.points} of ` : ''}${pointsText(skillWeightOf(lab, skill))}`;
@@ -75,4 +81,31 @@ export const searchProgress = (grade: Grade): string | null => {
   return isShrinking
     ? 'A random run failed. You can study it while Quorate looks for a shorter one.'
     : `${formatInteger(runs)} of ${formatInteger(of)} random runs`;
+};
+
+/** Returns whether grading stopped at a basic check, before the other scenarios. */
+export const hasStoppedEarly = ({ checks, outcome }: Grade): boolean =>
+  outcome === 'failed' &&
+  checks.some(({ kind, status }) => kind !== 'search' && status === 'skipped');
+
+/** The part of a failure that no earlier check has reported. */
+export interface FailureNews {
+  readonly isRepeat: boolean;
+  readonly warnings: readonly string[];
+}
+
+/** Finds what each failed check adds, by its ID. One mistake shows at other servers and times in each run, so numbers are ignored. */
+export const findNews = (checks: readonly CheckResult[]): ReadonlyMap<string, FailureNews> => {
+  const seen = new Set<string>();
+  const isNew = (key: string): boolean => !seen.has(key) && seen.add(key).has(key);
+  const shapeOf = (text: string): string => text.replace(/\d[\d.,]*( m?s\b)?/g, '');
+  const news = new Map<string, FailureNews>();
+  for (const { failure, id } of checks) {
+    if (failure === null) continue;
+    news.set(id, {
+      isRepeat: !isNew(failure.line === null ? shapeOf(failure.sentence) : `${failure.line}`),
+      warnings: (failure.warnings ?? []).filter((warning) => isNew(shapeOf(warning))),
+    });
+  }
+  return news;
 };

@@ -1,8 +1,9 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { languageOf } from '../../../labs/python/source.ts';
+import { isBlameless } from '../../../session/labs/cause.ts';
 import type { LabSession } from '../../../session/labs/lab-session.ts';
-import { submissionOf } from '../../../session/labs/protocol.ts';
+import { failedCheckOf, submissionOf } from '../../../session/labs/protocol.ts';
 import { codeErrorOf } from '../../../session/labs/stage.ts';
 import { shownCodeStep } from '../../../session/labs/steps.ts';
 import { useSession } from '../../../session/store.ts';
@@ -17,6 +18,21 @@ export const useCodeStep = ({ store }: LabSession) => {
   const { source: played, recording } = (run && submissionOf(run.protocol)) ?? {};
   const isCurrent = useStore(store, ({ source }) => source === played);
   const isPython = useMemo(() => languageOf(played ?? '') === 'python', [played]);
-  const record = run === null || isSeeking || error !== null ? null : shownCodeStep(run, selection);
-  return { run, record, error, isCurrent, isPython, isRecorded: recording !== undefined };
+  const failed = useSession(({ run, stoppedAt }) =>
+    stoppedAt?.eventCount === run?.eventCount ? failedCheckOf(run) : undefined,
+  );
+  const isOverdue =
+    run !== null && failed !== undefined && selection === null && isBlameless(run, failed);
+  const record =
+    run === null || isSeeking || isOverdue || error !== null ? null : shownCodeStep(run, selection);
+  return {
+    run,
+    record,
+    error,
+    isCurrent,
+    isPython,
+    isOverdue,
+    isAtFailure: failed !== undefined,
+    isRecorded: recording !== undefined,
+  };
 };

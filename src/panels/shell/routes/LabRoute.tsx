@@ -1,5 +1,8 @@
+import { failedCheckOf } from '../../../session/labs/protocol.ts';
+import { codeErrorOf } from '../../../session/labs/stage.ts';
 import { type PhoneView, usePageLayout } from '../../../session/page/layout.ts';
 import type { OpenedLab } from '../../../session/routing/route.ts';
+import { type SessionState, useSession } from '../../../session/store.ts';
 import type { Tab } from '../../../ui/TabList.tsx';
 import { Clock, PlayButton, SeekStatus } from '../../run/playback/playback-controls.tsx';
 import { Steps } from '../../run/story/Steps.tsx';
@@ -27,9 +30,28 @@ const LAST_TABS: readonly Tab<PhoneView>[] = [
   { id: 'details', label: 'Details' },
 ];
 
+const hasException = ({ actionError }: SessionState): boolean =>
+  codeErrorOf(actionError?.cause) !== null;
+
+/** A run can be safe and still fail its check, or stop at an exception. */
+const Verdict = () => {
+  const failed = useSession(({ run }) => failedCheckOf(run));
+  const hasThrown = useSession(hasException);
+  if (failed === undefined && !hasThrown) return <VerdictSlot form="chip" />;
+  const text = failed?.title ? `Failed: ${failed.title}` : 'Failed';
+  return (
+    <b className={styles['failed']} data-tip={text} data-tip-when-cut>
+      <span aria-hidden="true">✗ </span>
+      {text}
+    </b>
+  );
+};
+
 /** The simulator in half a window, with one view at a time as on a phone. */
 const Simulator = ({ stage }: Pick<LayoutProps, 'stage'>) => {
   const view = usePageLayout(({ phoneView }) => phoneView);
+  // The step panel shows an exception in the student's code, without covering the stage.
+  const showsException = useSession(hasException);
   return (
     <div className={`${phone['layout']} ${styles['simulator']}`}>
       <StoryBand>
@@ -38,7 +60,7 @@ const Simulator = ({ stage }: Pick<LayoutProps, 'stage'>) => {
       <div className={phone['view']}>
         <FigureSlot
           others={{ before: FIRST_TABS, after: LAST_TABS, active: view }}
-          trailing={<VerdictSlot form="chip" />}
+          trailing={<Verdict />}
         >
           {view === 'details' && <SideColumn />}
           {view === 'dock' && <Dock />}
@@ -58,7 +80,7 @@ const Simulator = ({ stage }: Pick<LayoutProps, 'stage'>) => {
         <Clock />
         <div>
           <Timeline />
-          <SeekStatus />
+          {!showsException && <SeekStatus />}
         </div>
       </section>
     </div>

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { findNews, groupNote } from './grade-text.ts';
+
+it('tells a mistake and a warning once, whichever server shows them', () => {
+  const failures = [
+    { sentence: 'n1 threw.', line: 7, warnings: ['n1 ignored "vote".'] },
+    { sentence: 'n2 threw in its timer.', line: 7, warnings: ['n2 ignored "vote".'] },
+    { sentence: 'n1 threw.', line: 9 },
+    { sentence: 'c1 waited 900 ms.', line: null },
+    { sentence: 'c2 waited 1.5 s.', line: null },
+  ];
+  const news = [...findNews(failures.map((failure, id) => ({ id, failure }))).values()];
+  expect(news.map(({ isRepeat }) => isRepeat)).toEqual([false, true, false, false, true]);
+  expect(news.flatMap(({ warnings }) => warnings)).toEqual(['n1 ignored "vote".']);
+});
+
+it('does not count a check that was not run as one that did not pass', () => {
+  const checks = ['passed', 'passed', 'skipped'].map((status) => ({ status }));
+  expect(groupNote({}, { checks }, { checks })).toBe('2 passed, 1 not run');
+});
