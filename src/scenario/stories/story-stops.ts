@@ -10,7 +10,7 @@ export interface StoryStop {
   readonly ask: Prediction | null;
   readonly points: readonly Pointer[];
   readonly awaits: AwaitedAction | null;
-  /** Set where something breaks. At any other stop, Play only holds for its reading time. */
+  /** Set where something breaks, or the story ends. At any other stop, Play only holds for its reading time. */
   readonly pausesPlay?: boolean;
 }
 

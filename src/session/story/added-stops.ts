@@ -6,12 +6,15 @@ import type { Finding, Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { shownSlide } from '../lecture/slides.ts';
 import { usePageLayout } from '../page/layout.ts';
+import { useAuthoring } from './authoring.ts';
 
 /** What a replay adds to a story's captions. */
 export interface Commentary {
   readonly stops: readonly StoryStop[];
   /** Says what broke without a rule, or what its absence cost. */
   readonly closing: string | null;
+  /** The time of the last caption, if nothing is left to tell after it. */
+  readonly endMicros?: Micros | undefined;
   /** Set if the stops explain a failure, so that they are numbered with the written ones. */
   readonly isAccount?: boolean;
   /** Set if the stops tell the violations that matter, so that no other interrupts the story. */
@@ -45,6 +48,14 @@ export const pendingCommentary = ({ scenario }: Run): Promise<void> | null => {
 const commentaryOf = ({ scenario }: Run): Commentary | undefined => {
   const entry = commentaries.get(scenario);
   return entry instanceof Promise ? undefined : entry;
+};
+
+/** Returns the time at which a story ends. A lecture's item has its own end, and an author works on the whole run. */
+export const storyEndOf = (run: Run): Micros => {
+  const { endMicros } = commentaryOf(run) ?? {};
+  return endMicros === undefined || shownSlide() || useAuthoring.getState().isAuthoring
+    ? run.scenario.untilMicros
+    : endMicros;
 };
 
 /** Creates a stop that has only a caption. */

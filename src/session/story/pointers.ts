@@ -8,7 +8,7 @@ const NOTHING: readonly Pointer[] = [];
 /** Returns the current stop's highlights; empty between stops. */
 export const pointersAt = ({ run }: Pick<SessionState, 'run' | 'revision'>): readonly Pointer[] => {
   const place = run === null ? null : storyPositionOf(run);
-  if (place === null || !place.isAtStop || place.isOver) return NOTHING;
+  if (place === null || !place.isAtStop) return NOTHING;
   return place.stops[place.index]?.points ?? NOTHING;
 };
 

@@ -36,15 +36,16 @@ export const predictionsAt = (
       ...(locked !== undefined && { prediction: locked === NO_PREDICTION ? null : locked }),
     };
   };
+  const before = predicted(index - 1);
+  // Omit questions that the user did not answer.
+  const shown = before?.chosen === null ? null : before;
   if (isOver) {
     const all = stops.flatMap((_, place) => predicted(place) ?? []);
-    return { asked: null, shown: predicted(stops.length - 1), all };
+    return { asked: null, shown: predicted(stops.length - 1) ?? (isAtStop ? shown : null), all };
   }
-  const before = predicted(index - 1);
   return {
     asked: isAtStop ? predicted(index) : null,
-    // Omit questions that the user did not answer.
-    shown: before?.chosen === null ? null : before,
+    shown,
     all: [],
   };
 };

@@ -7,7 +7,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { findStory } from '../../sim/scenario/origin.ts';
 import type { AwaitedAction, Scenario } from '../../sim/scenario/scenario.ts';
 import { type Branch, type BranchTree, currentBranch } from '../branches/branches.ts';
-import { withAddedStops } from './added-stops.ts';
+import { storyEndOf, withAddedStops } from './added-stops.ts';
 import type { Answers } from './answers.ts';
 
 /** Whether a scenario is a story. */
@@ -48,7 +48,7 @@ export interface StoryPosition {
   readonly awaiting: StoryStop | null;
   /** Whether playback is exactly at the stop rather than between stops. */
   readonly isAtStop: boolean;
-  /** Whether the run has ended. */
+  /** Whether the story has ended. */
   readonly isOver: boolean;
 }
 
@@ -63,7 +63,7 @@ export const storyPositionOf = (run: Run): StoryPosition | null => {
     index,
     awaiting,
     isAtStop: stops[index]?.atMicros === run.nowMicros,
-    isOver: awaiting === null && run.nowMicros >= run.scenario.untilMicros,
+    isOver: awaiting === null && run.nowMicros >= storyEndOf(run),
   };
 };
 
@@ -74,7 +74,9 @@ export const stopAfter = (run: Run, positionMicros: number): StoryStop | null =>
   // Captions after a skipped action would be false.
   const awaiting = undone(run, stops);
   if (awaiting !== null && awaiting.atMicros < positionMicros) return null;
-  return withAddedStops(run, stops).find(({ atMicros }) => atMicros > positionMicros) ?? null;
+  const stop = withAddedStops(run, stops).find(({ atMicros }) => atMicros > positionMicros) ?? null;
+  const isLast = stop?.atMicros === storyEndOf(run) && stop.atMicros < run.scenario.untilMicros;
+  return isLast ? { ...stop, pausesPlay: true } : stop;
 };
 
 /** Returns the last stop, written or added, up to a time, but none after a skipped action. */
