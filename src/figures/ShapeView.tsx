@@ -129,7 +129,7 @@ const Box = ({ shape, isAnimated, isHighlighted }: Props<BoxShape>) => {
             fontSize={size}
             fontWeight={isDetail ? 400 : 700}
             textAnchor="middle"
-            textDecoration={shape.isStruck && !isDetail ? 'line-through' : undefined}
+            textDecoration={shape.isStruck ? 'line-through' : undefined}
             fill={textColour(isDetail)}
           >
             {text}

@@ -13,6 +13,7 @@ export const widgetNames = [
   'read-scaling',
   'region-failover',
   'history-editor',
+  'three-histories',
   'quorum-sliders',
   'cluster-sizes',
   'flp-game',

@@ -135,6 +135,22 @@ export const hashRing: Generator = async (random) => {
   if (!donor || moved.length === 0) return null;
   return {
     prompt: `A store uses consistent hashing on a ring with positions 0 to 99, which increase clockwise. Its keys hash to ${formatList(keys.map(String))}. Each question starts from these five servers.`,
+    figure: {
+      title: 'The ring',
+      diagrams: [
+        {
+          kind: 'ring',
+          size: 100,
+          points: clockwise(0).map(({ number, position }) => ({
+            position,
+            text: `${position}`,
+            caption: `n${number}`,
+            style: 'outlined',
+          })),
+          arrows: [],
+        },
+      ],
+    },
     tables: [
       tableOf(
         'The servers',

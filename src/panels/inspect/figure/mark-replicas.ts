@@ -7,6 +7,7 @@ import { formatPosition } from '../../../narration/text.ts';
 import type {
   Diagram,
   Figure,
+  FigureBox,
   GraphDiagram,
   GraphVertex,
   GridDiagram,
@@ -37,6 +38,21 @@ export const replicaMarksOf = (run: Run, nodes: FigureInput['nodes']): ReplicaMa
 };
 
 const STRUCK = { colour: 'caution', style: 'dashed', isStruck: true } as const;
+
+/** A discarded write is dashed too, so the legend must not give it the figure's own meaning of a dash. */
+const legendWithDiscards = (
+  { legend }: GridDiagram | GraphDiagram,
+  boxes: readonly (FigureBox | null)[],
+) => {
+  if (legend?.dashed === undefined || !boxes.some((box) => box?.isStruck)) return {};
+  const isUsed = boxes.some((box) => box?.style === 'dashed' && !box.isStruck);
+  return {
+    legend: {
+      ...legend,
+      dashed: isUsed ? `${legend.dashed}, or discarded if struck out` : 'discarded',
+    },
+  };
+};
 
 /** A dashed vertex stands for a copy that is not there, and so contradicts nothing. */
 const isRival = (conflicts: readonly Conflict[], { id, style, text }: GraphVertex): boolean =>
@@ -91,6 +107,7 @@ const withDiscard = (
   };
   return {
     ...grid,
+    ...legendWithDiscards(grid, [cell, ...grid.rows.flatMap(({ cells }) => cells)]),
     columns: [...grid.columns.slice(0, end), { label: '', callout: 'discarded' }],
     rows: grid.rows.map((row) => ({
       ...row,
@@ -112,11 +129,12 @@ const markGraph = (graph: GraphDiagram, { comparison, discard }: ReplicaMarks): 
     return isRival(conflicts, vertex) ? { ...vertex, isMarked: true } : vertex;
   });
   const isMarked = graph.vertices.some((vertex) => isRival(conflicts, vertex));
-  return {
+  const marked = {
     ...graph,
     vertices,
     ...(isMarked && { legend: { ...graph.legend, marked: 'in conflict' } }),
   };
+  return { ...marked, ...(discard && legendWithDiscards(marked, vertices)) };
 };
 
 const hasStruckBox = (diagram: Diagram): boolean =>

@@ -43,6 +43,9 @@ export const widgets: Readonly<Record<string, ComponentType>> = {
   'region-failover': lazyComponent(
     async () => (await import('./sharding/RegionFailover.tsx')).RegionFailover,
   ),
+  'three-histories': lazyComponent(
+    async () => (await import('./consistency/ThreeHistories.tsx')).ThreeHistories,
+  ),
   'history-editor': lazyComponent(
     async () => (await import('./consistency/HistoryEditor.tsx')).HistoryEditor,
   ),

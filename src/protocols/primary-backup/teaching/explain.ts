@@ -19,7 +19,7 @@ import {
   type Wait,
 } from '../../../kit/internal.ts';
 import { awaitedBackups, isBelowMinimum } from '../algorithm/in-sync.ts';
-import { entriesText, entryText } from '../algorithm/log.ts';
+import { type Entry, entriesText, entryText } from '../algorithm/log.ts';
 import { primaryBackupNode } from '../algorithm/primary-backup.ts';
 import type { Message, Server, ShippedEntry } from '../algorithm/state.ts';
 import { cite, rules } from '../paper.ts';
@@ -29,6 +29,15 @@ import {
   explainIsrWaits,
   isrFields,
 } from './explain-in-sync.ts';
+
+/** Where results are shipped, a log holds the value that the primary drew, and not the call that drew it. */
+const cellLabel = (entry: Entry, shipsResults: boolean): string => {
+  if (entry.command === null) return 'no-op';
+  const [change] = entry.changes;
+  return shipsResults && change && entry.command.operation.kind === 'sample'
+    ? `${change.key}=${change.value}`
+    : entryText(entry);
+};
 
 const roleWords = {
   backup: 'Backup',
@@ -109,7 +118,7 @@ export const describeNode = (state: NodeState) => {
       log.entries,
       (entry, index) => ({
         epoch: entry.epoch,
-        label: entry.command === null ? 'no-op' : entryText(entry),
+        label: cellLabel(entry, self.parameters.ship === 'state'),
         committed: index <= stable,
       }),
       log.base,
