@@ -11,6 +11,8 @@ export interface ExerciseKind {
   readonly id: string;
   readonly title: string;
   readonly summary: string;
+  /** The protocols whose pages list it. Empty if it is about a general idea. */
+  readonly protocols: readonly string[];
   /** The chapter that teaches it, and the anchor of the section with its worked example. */
   readonly chapter: string;
   readonly section: string;
@@ -21,6 +23,7 @@ export interface ExerciseKind {
 const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   {
     id: 'retries',
+    protocols: ['send-to-all'],
     summary: 'Follow a retried request through lost requests and lost replies.',
     chapter: 'system-models',
     section: 'remote-procedure-calls-and-retries',
@@ -28,6 +31,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'bully-election',
+    protocols: ['leader-election'],
     summary: 'Follow the bully algorithm while two servers are down.',
     chapter: 'failure-detection',
     section: 'counting-election-messages',
@@ -35,6 +39,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'clock-offset',
+    protocols: ['clock-sync'],
     summary: 'Compute the delay, the offset and its error bound from NTP’s four timestamps.',
     chapter: 'time',
     section: 'synchronising-clocks',
@@ -42,6 +47,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'vector-clocks',
+    protocols: ['messages'],
     summary: 'Give events their timestamps, and tell ordered events from concurrent ones.',
     chapter: 'time',
     section: 'assigning-timestamps',
@@ -49,6 +55,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'ricart-agrawala',
+    protocols: ['mutual-exclusion'],
     summary: 'Follow three concurrent requests through the Ricart–Agrawala algorithm.',
     chapter: 'time',
     section: 'mutual-exclusion',
@@ -56,6 +63,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'hold-back',
+    protocols: ['causal-broadcast'],
     summary: 'Apply the delivery rule of causal broadcast to messages that arrive out of order.',
     chapter: 'broadcast',
     section: 'tracing-a-hold-back-queue',
@@ -63,6 +71,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'agreed-priorities',
+    protocols: ['total-order-multicast'],
     summary: 'Follow the proposals for three concurrent multicasts in the Isis algorithm.',
     chapter: 'broadcast',
     section: 'total-order-without-a-sequencer',
@@ -70,6 +79,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'failover',
+    protocols: ['primary-backup'],
     summary: 'Count the acknowledged writes that four replication policies lose.',
     chapter: 'replication',
     section: 'counting-lost-writes',
@@ -77,6 +87,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'linearizable',
+    protocols: [],
     summary: 'Judge a history of reads and writes against two consistency models.',
     chapter: 'consistency',
     section: 'checking-a-history',
@@ -84,6 +95,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'quorums',
+    protocols: ['dynamo'],
     summary: 'Find out when a read can miss a write, and how many crashes a quorum survives.',
     chapter: 'quorums',
     section: 'choosing-n-r-and-w',
@@ -91,6 +103,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'chord-lookup',
+    protocols: ['chord'],
     summary:
       'Fill in a finger table, and route a lookup to the node that is responsible for its key.',
     chapter: 'quorums',
@@ -99,6 +112,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'set-merge',
+    protocols: ['crdt'],
     summary: 'Resolve concurrent insertions and removals in two kinds of CRDT.',
     chapter: 'eventual-consistency',
     section: 'merging-two-sets',
@@ -106,6 +120,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'serial-order',
+    protocols: ['concurrency-control'],
     summary: 'Draw precedence graphs, and find the equivalent serial order.',
     chapter: 'transactions',
     section: 'conflict-serializability',
@@ -113,6 +128,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'recoverability',
+    protocols: ['concurrency-control'],
     summary: 'Classify schedules as recoverable, cascadeless or strict.',
     chapter: 'transactions',
     section: 'recoverable-cascadeless-and-strict-schedules',
@@ -120,6 +136,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'deadlocks',
+    protocols: ['concurrency-control'],
     summary: 'Follow lock requests into a deadlock, and under wait-die and wound-wait.',
     chapter: 'transactions',
     section: 'deadlocks',
@@ -127,6 +144,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'timestamp-ordering',
+    protocols: ['concurrency-control'],
     summary: 'Keep the read and write timestamps of timestamp ordering.',
     chapter: 'transactions',
     section: 'timestamp-ordering',
@@ -135,6 +153,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'optimistic-validation',
+    protocols: ['concurrency-control'],
     summary: 'Apply backward validation to four concurrent transactions.',
     chapter: 'transactions',
     section: 'optimistic-validation',
@@ -142,6 +161,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'snapshot-isolation',
+    protocols: ['concurrency-control'],
     summary: 'Predict reads, aborts and write skew under snapshot isolation.',
     chapter: 'transactions',
     section: 'snapshot-isolation-and-write-skew',
@@ -149,6 +169,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'commit-timeout',
+    protocols: ['two-phase-commit'],
     summary: 'Decide what each participant in two-phase commit does after the coordinator crashes.',
     chapter: 'atomic-commit',
     section: 'cooperative-termination',
@@ -156,6 +177,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'commit-wait',
+    protocols: ['spanner'],
     summary: 'Apply Spanner’s rules for commit timestamps, commit wait and snapshot reads.',
     chapter: 'atomic-commit',
     section: 'spanner-and-commit-wait',
@@ -163,6 +185,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'paxos-value',
+    protocols: ['paxos', 'multi-paxos'],
     summary: 'Work out from the acceptors’ state what the next ballot can propose.',
     chapter: 'paxos',
     section: 'which-value-must-a-proposer-adopt',
@@ -170,6 +193,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'election',
+    protocols: ['raft'],
     summary: 'Apply Raft’s voting rule to five logs.',
     chapter: 'raft',
     section: 'who-can-win-an-election',
@@ -177,6 +201,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'log-repair',
+    protocols: ['raft'],
     summary: 'Follow Raft’s consistency check until two logs match.',
     chapter: 'raft',
     section: 'repairing-a-follower-s-log',
@@ -184,6 +209,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'safe-to-apply',
+    protocols: ['raft'],
     summary: 'Find the entries that no future Raft leader can overwrite.',
     chapter: 'raft',
     section: 'which-entries-are-safe',
@@ -191,6 +217,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'view-change',
+    protocols: ['viewstamped-replication'],
     summary: 'Follow a view change in Viewstamped Replication.',
     chapter: 'reconfiguration',
     section: 'view-changes',
@@ -198,6 +225,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'single-change',
+    protocols: ['raft'],
     summary: 'Apply both conditions for a single-server change in Raft.',
     chapter: 'reconfiguration',
     section: 'adding-or-removing-one-server',
@@ -205,6 +233,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'joint-consensus',
+    protocols: ['raft'],
     summary: 'Count the old and the new majority during a membership change.',
     chapter: 'reconfiguration',
     section: 'joint-consensus',
@@ -212,6 +241,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'zab-recovery',
+    protocols: ['zab'],
     summary: 'Select a history, truncate the others and number the next write.',
     chapter: 'reconfiguration',
     section: 'zab-and-primary-order',
@@ -219,6 +249,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'zookeeper-reads',
+    protocols: ['zab'],
     summary: 'Predict reads at ZooKeeper servers that lag behind.',
     chapter: 'reconfiguration',
     section: 'zookeeper',
@@ -226,6 +257,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'lock-queue',
+    protocols: ['zab', 'leases'],
     summary: 'Follow ZooKeeper’s lock recipe and its fencing tokens as sessions expire.',
     chapter: 'reconfiguration',
     section: 'locks-leases-and-fencing',
@@ -233,6 +265,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'range-availability',
+    protocols: ['multi-raft'],
     summary: 'Find the Raft groups that survive crashes and a partition.',
     chapter: 'reconfiguration',
     section: 'many-groups-multi-raft',
@@ -241,6 +274,7 @@ const simulatedKinds: readonly Omit<ExerciseKind, 'title'>[] = [
   },
   {
     id: 'oral-messages',
+    protocols: ['byzantine-generals'],
     summary: 'Run the oral messages algorithm with one traitor, or two.',
     chapter: 'byzantine-faults',
     section: 'the-oral-messages-algorithm',
@@ -272,6 +306,7 @@ export const findExerciseKind = (id: string): ExerciseKind | undefined =>
     ? {
         id,
         title: titleOf(id),
+        protocols: [],
         summary: 'Give the events their timestamps, compare them and judge a cut.',
         chapter: 'time',
         section: 'assigning-timestamps',

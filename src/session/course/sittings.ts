@@ -3,6 +3,7 @@ import type { Responses } from '../../course/checks/marks.ts';
 import { EDITION, openPaperSchema, paperVersionOf } from '../../course/work.ts';
 import { loadResult } from './results.ts';
 import { readTable, writeRow } from './storage.ts';
+import { recordVisit } from './visits.ts';
 
 /** One attempt at a paper. */
 export interface Sitting {
@@ -50,6 +51,7 @@ export const loadSitting = (key: string): Sitting | null => {
 
 /** Stores an attempt on the device. */
 export const saveSitting = (key: string, sitting: Sitting): void => {
+  recordVisit({ key });
   if (sitting.isMarked) writeRow('unfinished', markedKey(sitting.seed), 1);
   writeRow('unfinished', key, {
     ...sitting,

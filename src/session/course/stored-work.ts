@@ -8,6 +8,7 @@ import { session } from '../store.ts';
 import { loadAnswers, NO_PREDICTION, saveAnswers } from '../story/answers.ts';
 import { loadResult } from './results.ts';
 import { readTable, writeRow } from './storage.ts';
+import { forgetVisits } from './visits.ts';
 
 const readAnswers = ({ protocol, scenario, asks }: ItemStory): readonly Answer[] => {
   const latest = loadAnswers(protocol.scenarios, scenario);
@@ -131,7 +132,9 @@ export const resetWork = (items: readonly Item[]): (() => void) => {
     else writeRow('results', key, null);
   }
   writeRow('results', 'restarts', restarts + 1);
+  const restoreVisits = forgetVisits(items.map(({ key }) => key));
   return () => {
+    restoreVisits();
     mergeWork(items, work);
     writeRow('results', 'restarts', restarts);
   };

@@ -41,3 +41,7 @@ const PROTOCOLS_BY_CHAPTER: Readonly<Record<string, readonly string[]>> = {
 /** Returns the ID of a protocol's chapter, if it has one. */
 export const chapterOf = (protocol: string): string | undefined =>
   Object.keys(PROTOCOLS_BY_CHAPTER).find((id) => PROTOCOLS_BY_CHAPTER[id]?.includes(protocol));
+
+/** Lists the IDs of a chapter's protocols. */
+export const protocolsOfChapter = (chapter: string): readonly string[] =>
+  PROTOCOLS_BY_CHAPTER[chapter] ?? [];

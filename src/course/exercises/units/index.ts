@@ -2,6 +2,7 @@
 export const ruleBasedKinds = [
   {
     id: 'system-model',
+    protocols: [],
     summary: 'Name the link, node and timing models that fit a deployment.',
     chapter: 'system-models',
     section: 'links',
@@ -9,6 +10,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'two-generals',
+    protocols: ['two-generals'],
     summary: 'Find the losses that defeat a chain of acknowledgements.',
     chapter: 'system-models',
     section: 'the-two-generals-problem',
@@ -16,6 +18,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'silent-server',
+    protocols: ['failure-detectors'],
     summary: 'Decide what a missing reply means under three sets of assumptions.',
     chapter: 'system-models',
     section: 'timing',
@@ -23,6 +26,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'heartbeat-timeouts',
+    protocols: ['failure-detectors'],
     summary: 'Count false suspicions, and time the detection of a crash.',
     chapter: 'failure-detection',
     section: 'heartbeats-and-timeouts',
@@ -30,6 +34,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'fencing-tokens',
+    protocols: ['leases'],
     summary: 'Follow late requests from former lease holders.',
     chapter: 'failure-detection',
     section: 'fencing-tokens',
@@ -37,6 +42,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'compare-timestamps',
+    protocols: ['messages'],
     summary: 'Relate events by their vector timestamps alone.',
     chapter: 'time',
     section: 'vector-clocks',
@@ -44,6 +50,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'consistent-cut',
+    protocols: ['messages', 'snapshot'],
     summary: 'Judge cuts, and count the messages in transit.',
     chapter: 'time',
     section: 'consistent-cuts',
@@ -51,6 +58,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'delivery-orders',
+    protocols: ['causal-broadcast', 'total-order-multicast', 'virtual-synchrony'],
     summary: 'Judge deliveries against FIFO, causal and total order.',
     chapter: 'broadcast',
     section: 'fifo-and-causal-order',
@@ -58,6 +66,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'gossip-rounds',
+    protocols: ['gossip'],
     summary: 'Trace push and pull gossip over lossy links.',
     chapter: 'broadcast',
     section: 'gossip',
@@ -65,6 +74,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'lost-writes',
+    protocols: ['primary-backup'],
     summary: 'Count the writes that are acknowledged, lost and kept.',
     chapter: 'replication',
     section: 'counting-lost-writes',
@@ -72,6 +82,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'replication-latency',
+    protocols: ['primary-backup'],
     summary: 'Compare the cost of waiting for no backup, some or all.',
     chapter: 'replication',
     section: 'asynchronous-and-synchronous-replication',
@@ -79,6 +90,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'chain-reads',
+    protocols: ['chain-replication'],
     summary: 'Find what reads return before and after a crash.',
     chapter: 'replication',
     section: 'chain-replication',
@@ -86,6 +98,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'possible-reads',
+    protocols: [],
     summary: 'Complete a history under two consistency models.',
     chapter: 'consistency',
     section: 'checking-a-history',
@@ -93,6 +106,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'oldest-read',
+    protocols: ['session-guarantees', 'cops'],
     summary: 'Compare two session guarantees with causal consistency.',
     chapter: 'consistency',
     section: 'causal-consistency',
@@ -100,6 +114,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'cap-partition',
+    protocols: [],
     summary: 'Count the reads that succeed, and the stale ones, in a partition.',
     chapter: 'consistency',
     section: 'the-cap-theorem',
@@ -107,6 +122,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'quorum-sizes',
+    protocols: ['dynamo'],
     summary: 'Trade the size of read quorums against fault tolerance.',
     chapter: 'quorums',
     section: 'choosing-n-r-and-w',
@@ -114,6 +130,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'write-back',
+    protocols: ['abd'],
     summary: 'Follow three reads after writes that did not finish.',
     chapter: 'quorums',
     section: 'the-abd-register',
@@ -121,6 +138,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'hash-ring',
+    protocols: ['dynamo'],
     summary: 'Find a key’s replicas, and the keys that move.',
     chapter: 'quorums',
     section: 'sharding-with-consistent-hashing',
@@ -128,6 +146,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'region-placement',
+    protocols: [],
     summary: 'Compute the latency of a commit, and what a region’s loss costs.',
     chapter: 'quorums',
     section: 'placing-replicas-in-regions',
@@ -135,6 +154,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'last-writer',
+    protocols: ['multi-master'],
     summary: 'Resolve concurrent writes with skewed clocks.',
     chapter: 'eventual-consistency',
     section: 'last-writer-wins',
@@ -142,6 +162,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'counter-merge',
+    protocols: ['crdt'],
     summary: 'Merge the states of a PN-Counter.',
     chapter: 'eventual-consistency',
     section: 'conflict-free-replicated-data-types',
@@ -149,6 +170,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'final-answers',
+    protocols: ['calm'],
     summary: 'Decide what a server can conclude from part of the input.',
     chapter: 'eventual-consistency',
     section: 'what-still-needs-coordination',
@@ -156,6 +178,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'commit-recovery',
+    protocols: ['two-phase-commit'],
     summary: 'Find the transactions that block a restarted participant.',
     chapter: 'atomic-commit',
     section: 'recovering-from-a-crash',
@@ -163,6 +186,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'three-phase-partition',
+    protocols: ['three-phase-commit'],
     summary: 'Run the termination protocol in each group.',
     chapter: 'atomic-commit',
     section: 'three-phase-commit',
@@ -170,6 +194,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'replicated-decision',
+    protocols: ['paxos-commit'],
     summary: 'Finish the votes that a crashed leader left.',
     chapter: 'atomic-commit',
     section: 'replicating-the-decision',
@@ -177,6 +202,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'chosen-value',
+    protocols: ['paxos', 'multi-paxos'],
     summary: 'Find the ballot that decides.',
     chapter: 'paxos',
     section: 'ballots-and-the-two-phases',
@@ -184,6 +210,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'flp-conditions',
+    protocols: ['paxos', 'randomised-consensus'],
     summary: 'Check the conditions of FLP in five systems.',
     chapter: 'paxos',
     section: 'termination-and-the-flp-result',
@@ -191,6 +218,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'count-votes',
+    protocols: ['raft'],
     summary: 'Find how many votes each Raft candidate would get.',
     chapter: 'raft',
     section: 'who-can-win-an-election',
@@ -198,6 +226,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'commit-index',
+    protocols: ['raft'],
     summary: 'Apply Raft’s commit rule to a leader’s matchIndex.',
     chapter: 'raft',
     section: 'committing-entries-from-earlier-terms',
@@ -205,6 +234,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'byzantine-quorums',
+    protocols: ['pbft'],
     summary: 'Derive the bounds for safety and for liveness.',
     chapter: 'byzantine-faults',
     section: 'why-3f-1-replicas',
@@ -212,6 +242,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'pbft-phases',
+    protocols: ['pbft'],
     summary: 'Apply PBFT’s thresholds to four backups.',
     chapter: 'byzantine-faults',
     section: 'the-three-phases-of-pbft',
@@ -219,6 +250,7 @@ export const ruleBasedKinds = [
   },
   {
     id: 'finality',
+    protocols: ['pbft', 'nakamoto'],
     summary: 'Compare PBFT with proof of work in a partition.',
     chapter: 'byzantine-faults',
     section: 'probabilistic-finality',

@@ -2,14 +2,18 @@ import type { Chapter } from '../../../course/chapters/chapter.ts';
 import type { SharedPage } from '../../author/share/SharePage.tsx';
 
 /** Returns the section that is being read: the last whose heading has reached the top third of the window. */
-export const sharedSection = (address: string, { parts, title }: Chapter): SharedPage => {
-  const section = parts
+export const findShownSection = ({ parts }: Chapter) =>
+  parts
     .filter((part) => part.kind === 'section')
     .findLast(({ anchor }) => {
       const heading = document.getElementById(`section-${anchor}`);
       return heading !== null && heading.getBoundingClientRect().top < innerHeight / 3;
     });
+
+/** Returns that section as Share offers it. */
+export const sharedSection = (address: string, chapter: Chapter): SharedPage => {
+  const section = findShownSection(chapter);
   return section
     ? { title: section.title, hash: `${address}?section=${section.anchor}` }
-    : { title, hash: address };
+    : { title: chapter.title, hash: address };
 };

@@ -1,9 +1,13 @@
 import { Fragment, useState } from 'react';
+import { COURSE_HOME } from '../../../course/built-in-address.ts';
+import { partsOfChapter } from '../../../course/chapters/library.ts';
 import { type Block, isLecture } from '../../../course/course.ts';
-import { findNextStep, type UnitProgress } from '../../../course/unit-progress.ts';
+import type { UnitProgress } from '../../../course/unit-progress.ts';
+import { protocolsOfChapter } from '../../../session/free-play/chapters.ts';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { whenPainted } from '../../../ui/when-idle.ts';
+import { ProtocolLinks } from '../../common/ProtocolLinks.tsx';
 import type { MarkedText } from '../glossary/TextWithTerms.tsx';
 import { widgets } from '../lessons/widgets.ts';
 import frame from './Frame.module.css';
@@ -82,9 +86,21 @@ const partAt = ({ items, quizzes, unit }: UnitProgress, position: number): strin
   return position === unit.blocks.findLastIndex(({ kind }) => kind === 'item') ? 'Quiz' : null;
 };
 
+/** Lists the protocols of a unit's chapter, and then those of its stories. */
+const protocolsOf = ({ items, unit: { chapter } }: UnitProgress): readonly string[] =>
+  chapter === undefined
+    ? []
+    : [
+        ...new Set([
+          ...partsOfChapter(chapter).flatMap(protocolsOfChapter),
+          ...items.flatMap(({ item }) => (item.kind === 'story' ? item.key.split('/', 1) : [])),
+        ]),
+      ];
+
 const UnitBody = ({ standing, view }: UnitProps) => (
   <div className={frame['stack']}>
     <NoteList title="Objectives" lines={standing.unit.objectives} />
+    <ProtocolLinks label="Protocols:" ids={protocolsOf(standing)} />
     {standing.chapter.map((step) => (
       <StepLink key={step.item.key} step={step} view={view} />
     ))}
@@ -109,48 +125,20 @@ const describeStanding = ({ chapter, isDone, items, quizzes }: UnitProgress): st
 const titledUnitsOf = ({ units }: CourseView): readonly UnitProgress[] =>
   units.filter(({ unit }) => unit.title !== '');
 
-const unitId = (number: number): string => `unit-${number}`;
-
-const revealUnit = (number: number): void => {
-  const unit = document.getElementById(unitId(number));
-  unit?.setAttribute('open', '');
-  unit?.querySelector('summary')?.focus({ preventScroll: true });
-  unit?.scrollIntoView();
-};
-
-/** Every unit with its standing, small enough for one screen. Each opens its unit in the list below. */
-export const UnitIndex = (view: CourseView) => (
-  <nav aria-label="Units at a glance">
-    <ol className={styles['index']}>
-      {[...titledUnitsOf(view).entries()].map(([index, standing]) => (
-        <li key={index}>
-          <button type="button" onClick={() => revealUnit(index + 1)}>
-            <span className={styles['number']} data-done={standing.isDone}>
-              {index + 1}
-            </span>{' '}
-            <span>
-              {standing.unit.title}{' '}
-              <span className={frame['note']}>{describeStanding(standing)}</span>
-            </span>
-          </button>
-        </li>
-      ))}
-    </ol>
-  </nav>
-);
-
-/** A unit that starts open if it holds the student's current step. */
+/** A unit that starts open if it holds the student's current step. A newcomer to the built-in course sees only the titles. */
 const FoldedUnit = ({ standing, view }: UnitProps) => {
   const { chapter, isDone, items, unit } = standing;
   const number = titledUnitsOf(view).indexOf(standing) + 1;
-  const current = view.focused ?? findNextStep(view.units);
+  const current =
+    view.focused ??
+    (view.address === COURSE_HOME && view.next?.isStart ? undefined : view.next?.step);
   const [startsOpen] = useState(
     view.course.kind === 'assignment' ||
       isLecture(view.course) ||
       [...chapter, ...items].some((step) => step === current),
   );
   return (
-    <details id={unitId(number)} className={styles['unit']} open={startsOpen}>
+    <details className={styles['unit']} open={startsOpen}>
       <summary>
         <span className={styles['number']} data-done={isDone}>
           {number}

@@ -1,5 +1,6 @@
 import { challengeIndex, labIndex, storyIndex } from 'virtual:story-index';
 import { COURSE_HOME, loadBuiltInCourse } from '../../../course/built-in-address.ts';
+import type { Course } from '../../../course/course.ts';
 import { type ListedCourse, listCourse, listLoadedItem } from '../../../course/listing.ts';
 import type { LoadedCourse } from '../../../course/load-course.ts';
 import { followCourse } from '../../../session/course/follow.ts';
@@ -14,6 +15,16 @@ const isBuiltIn = (address: string): boolean =>
   address.startsWith('#/lesson/') ||
   (address === COURSE_HOME && !('scorm' in document.documentElement.dataset));
 
+/** Lists a built-in course or lesson, without loading its protocols. */
+export const listBuiltIn = async (source: Course): Promise<OpenCourse> => ({
+  ...(await listCourse(source, {
+    stories: storyIndex,
+    challenges: challengeIndex,
+    labs: labIndex,
+  })),
+  loaded: null,
+});
+
 /** Lists the course at an address and makes this tab follow it, unless the signal aborts first. */
 export const openCourse = async (address: string, signal: AbortSignal): Promise<OpenCourse> => {
   if (isBuiltIn(address)) {
@@ -23,14 +34,10 @@ export const openCourse = async (address: string, signal: AbortSignal): Promise<
         : (await import('../../../course/lessons/load-lesson.ts')).loadLesson(
             address.slice('#/lesson/'.length),
           );
-    const course = await listCourse(source, {
-      stories: storyIndex,
-      challenges: challengeIndex,
-      labs: labIndex,
-    });
+    const course = await listBuiltIn(source);
     signal.throwIfAborted();
     followCourse(course, course.items, address);
-    return { ...course, loaded: null };
+    return course;
   }
   const { enterCourse, loadCourseAt } = await import('../../../session/course/enter.ts');
   const loaded = await loadCourseAt(address);

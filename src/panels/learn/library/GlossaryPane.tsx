@@ -5,7 +5,7 @@ import { plainPaths } from '../../../scenario/links/plain-paths.ts';
 import { Select } from '../../../ui/Select.tsx';
 import { PlainLink } from '../../common/PlainLink.tsx';
 import { TermList } from '../glossary/TermList.tsx';
-import styles from './ProtocolEntry.module.css';
+import styles from './Cards.module.css';
 
 const ALL = ':all';
 const GENERAL = ':general';

@@ -2,12 +2,18 @@ import { useEffect, useRef, useState } from 'react';
 import { libraryAddress } from '../../../session/routing/page-links.ts';
 import type { Route } from '../../../session/routing/route.ts';
 import { session } from '../../../session/store.ts';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { catalogue } from '../../common/catalogue.ts';
 import { LibraryNavigation } from '../../shell/top-bar/LibraryNavigation.tsx';
 import { TopBar } from '../../shell/top-bar/TopBar.tsx';
+import type { Pictures } from '../chapter/LiveFigure.tsx';
 import { Contents, SHARED_PAGES } from './Contents.tsx';
 import styles from './Library.module.css';
 import { StartingPoints } from './StartingPoints.tsx';
+
+const ProtocolPage = lazyComponent(
+  async () => (await import('../protocol/ProtocolPage.tsx')).ProtocolPage,
+);
 
 type LibraryRoute = Extract<Route, { kind: 'library' }>;
 
@@ -22,7 +28,13 @@ const recordQuery = (route: LibraryRoute, query: string): void => {
 };
 
 /** The library as a page with an address. An unknown `page` shows the map. */
-export const LibraryPage = ({ route }: { readonly route: LibraryRoute }) => {
+export const LibraryPage = ({
+  pictures,
+  route,
+}: {
+  readonly pictures: Pictures;
+  readonly route: LibraryRoute;
+}) => {
   const field = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState({ route, query: route.query });
   const { query } = typed.route === route ? typed : route;
@@ -31,8 +43,8 @@ export const LibraryPage = ({ route }: { readonly route: LibraryRoute }) => {
     (id) => id === route.page,
   );
   useEffect(() => {
-    document.title = 'Library · Quorate';
-  }, []);
+    document.title = `${protocol?.title ?? 'Library'} · Quorate`;
+  }, [protocol]);
   return (
     <div className={styles['page']}>
       <TopBar
@@ -47,6 +59,9 @@ export const LibraryPage = ({ route }: { readonly route: LibraryRoute }) => {
           chosen={protocol?.id ?? SHARED_PAGES[shared ?? 'map']}
           field={field}
           introduction={<StartingPoints />}
+          protocolPage={
+            protocol && <ProtocolPage key={protocol.id} protocol={protocol} pictures={pictures} />
+          }
           onChoose={openProtocol}
           onType={(text) => setTyped({ route, query: text })}
           onLeave={() => recordQuery(route, query)}

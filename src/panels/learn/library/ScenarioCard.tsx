@@ -5,7 +5,7 @@ import styles from './ScenarioCard.module.css';
 import { StoryThumbnail } from './StoryThumbnail.tsx';
 import type { Passage } from './search-documents.ts';
 
-const ExpectedOutcome = ({ rulesOff, breaks, keepsAll }: CatalogueScenario) => (
+const ExpectedOutcome = ({ rulesOff, breaks }: CatalogueScenario) => (
   <>
     {rulesOff.length > 0 && (
       <span className={styles['without']}>
@@ -17,12 +17,6 @@ const ExpectedOutcome = ({ rulesOff, breaks, keepsAll }: CatalogueScenario) => (
       <span className={styles['breaks']}>
         <span aria-hidden="true">✗ </span>
         Violates: {breaks.join(', ')}
-      </span>
-    )}
-    {keepsAll && (
-      <span className={styles['holds']}>
-        <span aria-hidden="true">✓ </span>
-        No property violated
       </span>
     )}
   </>
@@ -38,7 +32,6 @@ interface ScenarioCardProps {
   /** Absent for a comparison or a sweep. */
   readonly scenario?: CatalogueScenario;
   readonly isCurrent?: boolean;
-  readonly isFeatured?: boolean;
   /** Whether Enter in the search field opens it. */
   readonly isBestMatch?: boolean;
   /** The normalised words to highlight. */
@@ -56,7 +49,6 @@ export const ScenarioCard = ({
   category,
   scenario,
   isCurrent,
-  isFeatured,
   isBestMatch,
   words = [],
   onFollow,
@@ -66,7 +58,6 @@ export const ScenarioCard = ({
     href={quote.href}
     aria-current={isCurrent ? 'true' : undefined}
     data-scenario=""
-    data-featured={isFeatured}
     data-best={isBestMatch}
     onClick={onPlainClick(onFollow)}
   >

@@ -5,7 +5,7 @@ import { productSettingsOf } from '../../../scenario/real-system-settings.ts';
 import { REAL_SYSTEMS, type RealSystem } from '../../../scenario/real-systems.ts';
 import { systemAddress } from '../../../session/free-play/preset-address.ts';
 import { onPlainClick } from '../../../ui/plain-click.ts';
-import entryStyles from './ProtocolEntry.module.css';
+import entryStyles from './Cards.module.css';
 import styles from './SystemsTable.module.css';
 
 interface SystemsTableProps {

@@ -1,7 +1,7 @@
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
 import { findPairAddress } from '../../../scenario/pairable.ts';
 import { REAL_SYSTEMS } from '../../../scenario/real-systems.ts';
-import { comparisonIn } from '../../../session/routing/page-links.ts';
+import { comparisonIn, libraryAddress } from '../../../session/routing/page-links.ts';
 import { contentWords, phraseKey, stem } from './query-words.ts';
 import type { Matches, TextIndex } from './ranking.ts';
 import type { SearchDocument } from './search-documents.ts';
@@ -46,6 +46,35 @@ export const indexProtocols = (
       );
     }),
   );
+
+/** The words that ask for a protocol's page when they stand beside its name. */
+const PAGE_WORDS = [
+  'protocol',
+  'algorithm',
+  'pseudocode',
+  'cheat sheet',
+  'revision sheet',
+  'revision',
+  'summary',
+  'overview',
+  'rules',
+  'exam',
+];
+
+/** Returns a protocol's page, which its name finds first. */
+export const pageOf = (protocol: CatalogueProtocol): SearchDocument => ({
+  href: libraryAddress(protocol.id),
+  title: protocol.title,
+  summary: protocol.summary,
+  category: 'Protocol',
+  topics: [],
+  weight: 0.5,
+  names: [...new Set([protocol.id, ...ownNamesOf(protocol)])].flatMap((name) => [
+    name,
+    ...PAGE_WORDS.flatMap((word) => [`${name} ${word}`, `${word} ${name}`]),
+  ]),
+  body: [],
+});
 
 /** Returns whether a document runs or explains a protocol. */
 export const isAbout = ({ protocol, subjects = [] }: SearchDocument, id: string): boolean =>

@@ -3,7 +3,7 @@ import type { LinkProblem } from '../../../scenario/links/link-problem.ts';
 import { INTRODUCTION, storyAddress } from '../../../session/routing/page-links.ts';
 import { catalogue } from '../../common/catalogue.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
-import { ProtocolEntry } from '../../learn/library/ProtocolEntry.tsx';
+import { ProtocolEntry } from '../../learn/protocol/ProtocolEntry.tsx';
 import { TopBar } from '../top-bar/TopBar.tsx';
 import styles from './ProblemPage.module.css';
 
@@ -35,7 +35,7 @@ const ProblemPage = ({ problem }: { readonly problem: LinkProblem }) => (
           ))}
         </ul>
         {catalogue.slice(0, 1).map((protocol) => (
-          <ProtocolEntry key={protocol.id} protocol={protocol} glance={false} />
+          <ProtocolEntry key={protocol.id} protocol={protocol} />
         ))}
       </div>
     </main>

@@ -62,7 +62,7 @@ it('searches while the user types, follows the arrow keys, and opens a result wi
 it('gives each entry a link that opens its scenario', async () => {
   const page = await openLibrary();
   await page.press('Paxos, single decree');
-  const { hash } = all('link', undefined, await find('list', /^Stories of Paxos/)).at(-2);
+  const { hash } = all('link', undefined, await find('region', /^Stories of Paxos/)).at(1);
   expect(hash).toMatch(/^#\/paxos\/[a-z0-9-]+$/);
   await page.go(hash);
   await expectClosed();

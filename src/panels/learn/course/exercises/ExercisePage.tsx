@@ -1,6 +1,7 @@
 import { useCallback } from 'react';
 import { lazyComponent } from '../../../../ui/lazy-component.tsx';
 import { SharePageButton } from '../../../author/share/SharePageButton.tsx';
+import { ProtocolLinks } from '../../../common/ProtocolLinks.tsx';
 import { useAsync } from '../../../common/use-async.ts';
 import { Frame } from '../Frame.tsx';
 import { AnswerForm } from './AnswerForm.tsx';
@@ -30,6 +31,7 @@ export const ExercisePage = ({ hash }: { readonly hash: string }) => {
           <AnswerForm {...value} />
         </div>
       )}
+      {value && <ProtocolLinks ids={value.kind.protocols} />}
     </Frame>
   );
 };

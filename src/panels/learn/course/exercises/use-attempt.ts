@@ -1,14 +1,16 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { markExercise, responseProblem } from '../../../../course/exercises/exercise.ts';
 import { exerciseKey } from '../../../../course/work.ts';
 import { loadResult, recordExercise } from '../../../../session/course/results.ts';
 import { writeRow } from '../../../../session/course/storage.ts';
 import { useWork } from '../../../../session/course/use-work.ts';
+import { recordVisit } from '../../../../session/course/visits.ts';
 import type { LoadedExercise } from './load-exercise.ts';
 
 /** Holds a student's responses. Checking them records the attempt, unless one is missing or unreadable. */
 export const useAttempt = ({ exercise, kind, seed }: LoadedExercise) => {
   const key = exerciseKey(kind.id, seed);
+  useEffect(() => recordVisit({ key }), [key]);
   const marked = useWork(() => loadResult(key))?.responses;
   const typed = useWork(() => loadResult(key, 'unfinished'))?.responses;
   const draft = exercise.fields.map((_, index) => typed?.[index] ?? '');

@@ -1,0 +1,35 @@
+import { useEffect } from 'react';
+import type { Chapter } from '../../../course/chapters/chapter.ts';
+import { chapterItem } from '../../../course/items/chapter.ts';
+import { finishChapter } from '../../../session/course/results.ts';
+import { recordVisit } from '../../../session/course/visits.ts';
+import { useInView } from '../../common/use-in-view.ts';
+import { findShownSection } from './shared-section.ts';
+
+/** Records the section that is being read whenever it changes. Returns a function that stops. */
+const followReading = (key: string, chapter: Chapter): (() => void) => {
+  let recorded: string | undefined | null = null;
+  const record = (): void => {
+    const section = findShownSection(chapter)?.title;
+    if (section !== recorded) recordVisit({ key, section });
+    recorded = section;
+  };
+  record();
+  document.addEventListener('scroll', record, true);
+  return () => document.removeEventListener('scroll', record, true);
+};
+
+interface ReadingMarkProps {
+  readonly address: string;
+  readonly chapter: Chapter;
+}
+
+/** Marks the end of a chapter. It keeps the reader's place until they come near it, and then ticks the chapter. */
+export const ReadingMark = ({ address, chapter }: ReadingMarkProps) => {
+  const [, wasReached, ref] = useInView();
+  useEffect(() => {
+    const { key } = chapterItem(address);
+    return wasReached ? finishChapter(key) : followReading(key, chapter);
+  }, [address, chapter, wasReached]);
+  return <div ref={ref} />;
+};

@@ -1,0 +1,17 @@
+import { COURSE_HOME, loadBuiltInCourse } from '../../../course/built-in-address.ts';
+import { useAsync } from '../../common/use-async.ts';
+import { StoryLink } from '../../run/free-play/StoryLink.tsx';
+import { continueLinkOf } from './continue-link.ts';
+import { listBuiltIn } from './open-course.ts';
+import { measureView } from './use-course.ts';
+
+const findLink = async () => {
+  const { next } = await measureView(await listBuiltIn(loadBuiltInCourse()), COURSE_HOME, '');
+  return next && !next.isStart ? continueLinkOf(COURSE_HOME, next) : null;
+};
+
+/** The entry of Try this that leads a returning student to where they stopped. */
+export const ContinueCard = () => {
+  const { value: link } = useAsync(findLink);
+  return link && <StoryLink href={link.href} title="Continue the course" summary={link.title} />;
+};

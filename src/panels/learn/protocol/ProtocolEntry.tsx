@@ -1,0 +1,25 @@
+import { libraryAddress } from '../../../session/routing/page-links.ts';
+import { onPlainClick } from '../../../ui/plain-click.ts';
+import { GlanceFacts } from '../library/GlanceFacts.tsx';
+import styles from './Protocol.module.css';
+import { type ProtocolProps, Stories } from './Stories.tsx';
+import { StudySteps } from './StudySteps.tsx';
+
+/** The links of a protocol's page, for choosing a story from another page. It runs nothing. */
+export const ProtocolEntry = (props: ProtocolProps) => {
+  const { glance, id, summary, title } = props.protocol;
+  return (
+    <div className={styles['page']}>
+      <div className={styles['heading']}>
+        <h2>{title}</h2>
+        <a href={libraryAddress(id)} onClick={onPlainClick(props.onFollow)}>
+          Open its page
+        </a>
+        <p>{summary}</p>
+      </div>
+      <StudySteps {...props} />
+      <Stories {...props} />
+      {glance && <GlanceFacts glance={glance} />}
+    </div>
+  );
+};

@@ -1,0 +1,116 @@
+import { storyIndex } from 'virtual:story-index';
+import { loadBuiltInCourse } from '../../../course/built-in-address.ts';
+import { chapterAddress, chapterTexts } from '../../../course/chapters/library.ts';
+import { PROTOCOL_SECTIONS } from '../../../course/chapters/protocol-sections.ts';
+import { CHECK_PREFIX } from '../../../course/checks/library.ts';
+import { parseCourse } from '../../../course/course-text.ts';
+import { exerciseKinds } from '../../../course/exercises/library.ts';
+import { chapterItem } from '../../../course/items/chapter.ts';
+import { listCourse } from '../../../course/listing.ts';
+import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
+import { FREE_PLAY, FREE_PLAY_TITLE } from '../../../protocols/free-play.ts';
+import { capitalised } from '../../../scenario/wording.ts';
+import { isCheckComplete } from '../../../session/course/check-results.ts';
+import { measureListedProgress } from '../../../session/course/listed-progress.ts';
+import { loadResult } from '../../../session/course/results.ts';
+import { chapterOf } from '../../../session/free-play/chapters.ts';
+import { casesAddress, experimentAddress } from '../../../session/free-play/preset-address.ts';
+import { INTRODUCTION, storyAddress } from '../../../session/routing/page-links.ts';
+import { slugOf } from '../../../text/slug.ts';
+import { listPracticeOn } from '../course/practice/list-practice.ts';
+
+/** Something to watch, read or do about a protocol. */
+export interface StudyLink {
+  readonly title: string;
+  readonly href: string;
+  readonly note?: string;
+  readonly isDone?: boolean;
+}
+
+/** One of the five steps on a protocol's page. */
+export interface StudyStep {
+  readonly id: 'watch' | 'break' | 'read' | 'practise' | 'quiz';
+  readonly links: readonly StudyLink[];
+}
+
+const listExperiments = ({
+  experiments = [],
+  id,
+  lacksCases,
+}: CatalogueProtocol): readonly StudyLink[] => [
+  { title: FREE_PLAY_TITLE, href: storyAddress(id, FREE_PLAY) },
+  ...experiments.map((each) => ({ title: each.title, href: experimentAddress(id, each.id) })),
+  ...(lacksCases
+    ? []
+    : [{ title: 'What if a server crashes?', href: casesAddress(id), note: 'Table' }]),
+];
+
+/** One of each kind comes first, so that a lab is not folded away behind the exercises. */
+const listPractice = (protocol: string): readonly StudyLink[] => {
+  const kinds = listPracticeOn(protocol);
+  return [
+    ...kinds.flatMap((each) => each.slice(0, 1)),
+    ...kinds.flatMap((each) => each.slice(1)),
+  ].map(({ href, kind, status, title }) => ({
+    title,
+    href,
+    note: capitalised(kind),
+    isDone: status === 'done',
+  }));
+};
+
+/** A unit's quiz is offered only if the unit has exercises on the protocol. */
+const findInCourse = (protocol: string): Record<'read' | 'quiz', readonly StudyLink[]> => {
+  const text = chapterTexts.find(({ id }) => id === chapterOf(protocol));
+  const { chapter, title = '' } = (text && loadBuiltInCourse().units[text.number - 1]) ?? {};
+  if (text === undefined || chapter === undefined) return { read: [], quiz: [] };
+  const address = chapterAddress(text.id);
+  const section = PROTOCOL_SECTIONS[protocol];
+  const reading =
+    section === undefined
+      ? { title: `Chapter ${text.number}: ${title}`, href: address, note: 'Background' }
+      : {
+          title: section,
+          href: `${address}?section=${slugOf(section)}`,
+          note: `Chapter ${text.number}`,
+        };
+  const quiz = { title, href: `#/${CHECK_PREFIX}${chapter}`, note: `Unit ${text.number}` };
+  const isAsked = exerciseKinds.some(
+    (kind) => kind.chapter === chapter && kind.protocols.includes(protocol),
+  );
+  return {
+    read: [{ ...reading, isDone: loadResult(chapterItem(address).key) !== null }],
+    quiz: isAsked ? [{ ...quiz, isDone: isCheckComplete(chapter) }] : [],
+  };
+};
+
+/** Returns whether the student has finished a protocol's introduction, as the course counts it. */
+export const hasWatched = async (protocol: string): Promise<boolean> => {
+  const key = `${protocol}/${INTRODUCTION}`;
+  if (!(key in storyIndex)) return false;
+  const { items } = await listCourse(parseCourse(`# Course: Introduction\n- ${key}`), {
+    stories: storyIndex,
+    challenges: [],
+    labs: [],
+  });
+  return (await measureListedProgress(items)).done > 0;
+};
+
+/** Lists the steps that have something for a protocol, with the student's stored progress. */
+export const listStudySteps = (
+  protocol: CatalogueProtocol,
+  isWatched: boolean,
+): readonly StudyStep[] => {
+  const { quiz, read } = findInCourse(protocol.id);
+  const watch = protocol.scenarios
+    .filter(({ id }) => id === INTRODUCTION)
+    .map(({ id, title }) => ({ title, href: storyAddress(protocol.id, id), isDone: isWatched }));
+  const steps: readonly StudyStep[] = [
+    { id: 'watch', links: watch },
+    { id: 'break', links: listExperiments(protocol) },
+    { id: 'read', links: read },
+    { id: 'practise', links: listPractice(protocol.id) },
+    { id: 'quiz', links: quiz },
+  ];
+  return steps.filter(({ links }) => links.length > 0);
+};

@@ -1,0 +1,35 @@
+import { array, is, object, optional, string } from 'valibot';
+import type { Visit } from '../../course/unit-progress.ts';
+import { readTable, writeRow } from './storage.ts';
+
+const ROW = 'visits';
+const KEPT_COUNT = 20;
+const schema = array(object({ key: string(), section: optional(string()) }));
+
+const readVisits = (): readonly Visit[] => {
+  const row = readTable('unfinished').get(ROW);
+  return is(schema, row) ? row : [];
+};
+
+/** Records where the student is working. It stays on this device, and counts towards nothing. */
+export const recordVisit = (visit: Visit): void =>
+  writeRow(
+    'unfinished',
+    ROW,
+    [visit, ...readVisits().filter(({ key }) => key !== visit.key)].slice(0, KEPT_COUNT),
+  );
+
+/** Lists what the student has worked on, the latest first. Older and imported work has only its results, which are stored in order. */
+export const listVisits = (): readonly Visit[] => [
+  ...readVisits(),
+  ...[...readTable('results').keys()].reverse().map((key) => ({ key })),
+];
+
+/** Forgets the visits to these items, and returns a function that restores them. */
+export const forgetVisits = (keys: readonly string[]): (() => void) => {
+  const visits = readVisits();
+  const store = (kept: readonly Visit[]): void =>
+    writeRow('unfinished', ROW, kept.length > 0 ? kept : null);
+  store(visits.filter(({ key }) => !keys.includes(key)));
+  return () => store(visits);
+};
