@@ -156,7 +156,7 @@ export const checks: SentenceChecks<
     ),
     discarded: discardedCheck(stores),
     'tag-reused': (claim) =>
-      claim.run.scenario.script.some(({ intervention }) => intervention.kind === 'wipe') &&
+      claim.run.scenario.script.some(({ intervention }) => intervention.kind === 'wipeDisk') &&
       claim.each((replica) => hasSeen(replica, claimedRequest(claim), claim)),
     read: (claim) => missedUpdates(claim).length === 0,
     unmerged: ({ running, state }) =>
