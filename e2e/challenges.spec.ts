@@ -56,8 +56,13 @@ test('a challenge is lost, undone, won, replayed and shared by keyboard', async 
     page.getByRole('heading', { name: 'The protection stops your attack' }),
   ).toBeVisible();
   await activate(button(page, 'Back to your solution'));
-  await activate(button(page, 'Copy solution link'));
+  await activate(button(page, 'Share'));
+  await expect(page.getByLabel('Link to this moment')).toHaveValue(page.url());
   await page.evaluate(() => localStorage.clear());
   await page.reload();
+  await expect(page.getByRole('heading', { name: 'Solved in 1 move' })).toBeVisible();
+  expect(await page.evaluate(() => localStorage.getItem('quorate.results'))).toBeNull();
+  await activate(button(page, 'Present'));
+  await expect(button(page, 'Share')).toBeHidden();
   await expect(page.getByRole('heading', { name: 'Solved in 1 move' })).toBeVisible();
 });

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { packText } from '../src/scenario/links/payload.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { button, download, upload } from './course-steps.ts';
 import { expect, test } from './fixtures.ts';
@@ -55,6 +56,7 @@ test('an impossible problem is solved by keyboard on a phone', async ({ page }) 
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#/design/ledger');
   await expectStatus(page, 'meets 1 of 2');
+  await expect(page.getByRole('list', { name: 'Requirements' })).toBeInViewport();
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
   await press(/^n2 in Dublin/);
   await page.getByRole('menuitem', { name: /^Move to Pune/ }).press('Enter');
@@ -77,7 +79,9 @@ test('a lecturer’s own problem is a link, and an assignment that is marked', a
   const limit = page.getByRole('textbox', { name: 'Limit in ms' });
   await limit.fill('0');
   await expect(page.getByRole('alert')).toContainText('from 1 to 10000 ms');
-  await limit.fill('25');
+  await button(page, 'Finish editing').click();
+  await expect(limit).toBeFocused();
+  await limit.fill('0,025 s');
   await button(page, 'Finish editing').click();
   await page.reload();
   await expect(page.getByRole('list', { name: 'Requirements' })).toContainText('at most 25 ms');
@@ -108,4 +112,61 @@ test('a lecturer’s own problem is a link, and an assignment that is marked', a
 
   await page.goto(link.slice(0, -10));
   await expect(page.getByRole('main')).toContainText('The design in this link is');
+});
+
+test('a record’s hints lead on, and the learner’s best design is kept', async ({ page }) => {
+  await page.goto('./#/design/bookings');
+  await button(page, 'Add a server in Tokyo').click();
+  await button(page, 'Add a server in Dublin').click();
+  await expectStatus(page, 'Yours: 378 ms. Best known: 129 ms');
+  await button(page, 'Hint').click();
+  await button(page, 'Show solution').click();
+  await expectStatus(page, 'Its time: 255 ms');
+  await button(page, 'Start again').click();
+  await page.reload();
+  await button(page, 'Restore your best: 378 ms').click();
+  await expectStatus(page, 'Yours: 378 ms');
+});
+
+test('a design’s link keeps the watched run and the table', async ({ page }) => {
+  const caption = page.getByRole('region', { name: 'Story' }).locator('p').first();
+  await page.goto('./#/design/ledger');
+  await expectStatus(page, 'meets 1 of 2');
+  await button(page, 'Watch it fail').click();
+  await expect(async () => {
+    if (await button(page, 'Next').isVisible())
+      await button(page, 'Next').click({ timeout: 2_000 });
+    await expect(caption).toContainText('had not left Virginia', { timeout: 1_000 });
+  }).toPass(JUDGING);
+  await page.getByRole('tab', { name: 'All failures' }).click();
+  await button(page, 'Hide the answers').click();
+  await button(page, 'Share').click();
+  const link = await page.getByLabel('Link to this moment').inputValue();
+  await page.goto(link);
+  await page.reload();
+  await expect(caption).toContainText('had not left Virginia', JUDGING);
+  await expect(button(page, 'Show the answers')).toBeVisible();
+  await page.goto(link.replace(/(run=.{30})[^&]*/, '$1'));
+  await expect(page.getByRole('alert')).toContainText('The run in this link cannot be opened');
+});
+
+test('a lecture neither shows nor stores a rehearsal, and its remote plays the failure', async ({
+  page,
+}) => {
+  const results = () => page.evaluate(() => localStorage.getItem('quorate.results'));
+  await page.goto('./#/design/blog');
+  await button(page, 'Add a server in Virginia').click();
+  await expectStatus(page, 'meets all 3');
+  await page.goto(`./#/course/1/${packText('# Course: Week 5\n- design/blog\n## The solution')}`);
+  await button(page, 'Present').click();
+  await button(page, '2 servers').waitFor();
+  const rehearsed = await results();
+  await page.keyboard.press('PageDown');
+  await button(page, 'Back to my design').click(JUDGING);
+  await button(page, 'Add a server in Virginia').click();
+  await button(page, 'Add a server in Virginia').click();
+  await expectStatus(page, 'meets all 3');
+  await page.keyboard.press('PageDown');
+  await expect(page.getByRole('heading', { name: 'The solution' })).toBeVisible();
+  expect(await results()).toBe(rehearsed);
 });

@@ -38,6 +38,7 @@ test('a handout prints every kind of slide in light colours, despite one that is
     ['A whole story', '[data-node]'],
     ['A whole story', '[data-question] li'],
     ['A whole story', '[data-answer]'],
+    ['A whole story', '[data-steps] li'],
     ['A diagram', 'img'],
     ['A wait', '[aria-label="What the client waited for"] svg'],
     ['Pseudocode', '[data-line]'],

@@ -31,6 +31,9 @@ const STARTS_FAIL = {
   scores: [0],
   seats: [0, 1],
   ledger: [1],
+  chat: [0, 1],
+  bookings: [0, 1],
+  permissions: [0],
 };
 
 const NEAR_MISSES = [
@@ -126,7 +129,8 @@ describe.each(PROBLEMS)('$title', (problem) => {
     expect(await unmetBy(problem, problem.start)).toEqual(STARTS_FAIL[problem.id]);
   });
 
-  it.each(problem.solutions)(
+  // Those with a time are judged together with it, in record-problems.test.ts.
+  it.each(problem.objective ? [] : problem.solutions)(
     'is solved by $design.protocol, dropping $dropped',
     async ({ design, dropped }) => {
       expect(await unmetBy(problem, design)).toEqual(dropped === undefined ? [] : [dropped]);

@@ -1,4 +1,6 @@
+import { dynamo, raft } from './common-designs.ts';
 import type { Design, PreparedProblem, Requirement } from './problem.ts';
+import { RECORD_PROBLEMS } from './record-problems.ts';
 
 const USERS = ['virginia', 'dublin'] as const;
 const THREE_REGIONS = ['virginia', 'dublin', 'california'] as const;
@@ -16,15 +18,6 @@ const serviceSurvives = (...failures: Requirement['failures']): Requirement => (
   requests: ['write', 'read'],
   users: USERS,
   failures,
-});
-
-const raft = (...servers: Design['servers']): Design => ({ protocol: 'raft', modes: {}, servers });
-
-/** Every server stores every key. */
-const dynamo = (R: number, W: number, ...servers: Design['servers']): Design => ({
-  protocol: 'dynamo',
-  modes: { N: servers.length, R, W, quorum: 'strict' },
-  servers,
 });
 
 const ASYNCHRONOUS_BACKUP: Design = {
@@ -256,4 +249,5 @@ export const PROBLEMS: readonly PreparedProblem[] = [
       },
     ],
   },
+  ...RECORD_PROBLEMS,
 ];

@@ -48,11 +48,9 @@ export interface Score {
   readonly better: TimedDesign | undefined;
 }
 
-const remarkOn = (gapMillis: number): string => {
+const remarkOn = (gapMillis: number, slowest = ''): string => {
   if (gapMillis < 0) return 'This beats the best known design.';
-  return gapMillis === 0
-    ? 'This matches the best known design. A faster one may exist.'
-    : `A design that is ${gapMillis} ms faster is known.`;
+  return gapMillis === 0 ? 'This matches the best known design. A faster one may exist.' : slowest;
 };
 
 /** Scores a draft, if its problem has an objective. */
@@ -74,7 +72,7 @@ export const scoreDraft = (
     remark:
       millis === undefined
         ? 'A time counts once every requirement is met.'
-        : remarkOn(millis - recordMillis),
+        : remarkOn(millis - recordMillis, report?.verdicts.at(-1)?.witness.claim),
     isRecord: millis !== undefined && millis <= recordMillis,
     hasRun: measuredMillis !== undefined,
     better: isBest ? undefined : best,

@@ -7,9 +7,12 @@ import {
 } from '../../course/design/address.ts';
 import { DESIGN_PROTOCOLS, type Design } from '../../course/design/problem.ts';
 import { PROBLEMS } from '../../course/design/problems.ts';
+import { mergeResults } from '../../course/merge-work.ts';
 import { loadResult } from '../course/results.ts';
 import { addServer, changeProtocol, moveServer, resizeDesign } from './edit-design.ts';
-import { setUsers } from './edit-problem.ts';
+import { parseLimitMillis, setUsers } from './edit-problem.ts';
+import { findHelp } from './score-view.ts';
+import { isKnownSolvable } from './shared-view.ts';
 import { createWorkbench } from './workbench.ts';
 
 const blog = PROBLEMS[0]!;
@@ -19,7 +22,12 @@ const open = (linked: LinkedProblem = { problem: blog }) => {
   const addresses: string[] = [];
   const workbench = createWorkbench(linked, (hash) => addresses.push(hash));
   const draft = () => workbench.store.getState().draft;
-  return { ...workbench, addresses, draft, solve: () => workbench.recordSolved(draft()) };
+  return {
+    ...workbench,
+    addresses,
+    draft,
+    solve: (millis?: number) => workbench.recordSolved(draft(), millis),
+  };
 };
 
 afterEach(() => localStorage.clear());
@@ -55,6 +63,70 @@ describe('the design page’s state', () => {
     expect(page.addresses.at(-1)).toBe(
       designAddress({ problem: blog, attempt: { design: three, dropped: [] } }),
     );
+  });
+});
+
+describe('a problem with a record', () => {
+  const chat = PROBLEMS.find(({ id }) => id === 'chat')!;
+  const [slow, fast, faster, fastest] = chat.solutions;
+
+  it('keeps the learner’s fastest design, and not a solution that was shown', () => {
+    const page = open({ problem: chat });
+    for (const { design, timeMillis } of [slow, fast, slow]) {
+      page.setDesign(design);
+      page.solve(timeMillis);
+    }
+    page.showSolution(faster);
+    page.solve(faster.timeMillis);
+    expect(findHelp(page.draft(), true, page.store.getState().reachedMillis).solution).toBe(
+      fastest,
+    );
+    const best = { design: fast.design, timeMillis: fast.timeMillis };
+    expect(page.store.getState().best).toEqual(best);
+    expect(open({ problem: chat }).store.getState()).toMatchObject({
+      best,
+      draft: { design: fast.design },
+    });
+  });
+
+  it('keeps the faster design when two copies of the work are merged', () => {
+    const better = { moves: ['short'], score: 1, timeMillis: 105 };
+    const worse = { moves: ['much longer'], score: 1, timeMillis: 213 };
+    expect([mergeResults(better, worse), mergeResults(worse, better)]).toEqual([better, better]);
+  });
+});
+
+it('stores a named conflict, and keeps it through Undo', () => {
+  const page = open({ problem: PROBLEMS.find(({ id }) => id === 'ledger')! });
+  page.setDesign(three);
+  page.setDesign(blog.start);
+  page.nameConflict([0, 1]);
+  page.undo();
+  expect(JSON.parse(loadResult('design/ledger').moves[0])).toEqual({
+    design: three,
+    dropped: [],
+    conflict: [0, 1],
+  });
+});
+
+describe('editing a problem', () => {
+  it('knows of a solution until the users or requirements change', () => {
+    const page = open();
+    page.editProblem(setUsers(blog, ['tokyo']));
+    expect(isKnownSolvable(page.store.getState())).toBe(false);
+    page.solve();
+    page.editProblem({ title: 'Tickets' });
+    page.startAgain();
+    expect(isKnownSolvable(page.store.getState())).toBe(true);
+    page.editProblem({ requirements: blog.requirements.slice(2) });
+    expect(isKnownSolvable(page.store.getState())).toBe(false);
+  });
+
+  it('reads a limit with or without a unit', () => {
+    for (const typed of ['100', '100ms', '100 ms', '0,1 s', '.1s'])
+      expect(parseLimitMillis(typed), typed).toBe(100);
+    for (const typed of ['', '0', '-5', '1.5', '11 s', 'fast'])
+      expect(parseLimitMillis(typed), typed).toBeNull();
   });
 });
 

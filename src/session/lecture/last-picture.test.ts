@@ -63,13 +63,50 @@ it('has only the questions inside an item’s span, with their answers', async (
   const excerpt = await lastPictureOf(
     `#/raft/first-visit?t=${seconds[1]}&tab=figure&end=${seconds[1]}`,
   );
-  expect(excerpt.predictions).toEqual([{ ...whole.predictions[1], number: 1 }]);
+  const { steps, view, ...second } = whole.predictions[1];
+  expect(excerpt.predictions).toMatchObject([{ ...second, number: 1, steps: steps.slice(-1) }]);
+  expect(view.playback.theRun().nowMicros / 1e6).toBe(seconds[1]);
 });
 
 it('has an experiment’s prediction, unless its item ends before the result', async () => {
   const link = '#/raft/free-play?try=lose-one-of-two-regions&tab=figure';
   expect((await lastPictureOf(link)).predictions).toMatchObject([
-    { answer: 'A. No: two of five are not a majority' },
+    {
+      answer: 'A. No: two of five are not a majority',
+      steps: [expect.stringContaining('two in Dublin')],
+    },
   ]);
   expect((await lastPictureOf(`${link}&end=0.1`)).predictions).toEqual([]);
+});
+
+it.each(['#/raft/figure-8', '#/two-phase-commit/first-visit'])(
+  'prints every caption of %s once, in order',
+  async (link) => {
+    const { caption, predictions, steps, view } = await lastPictureOf(link);
+    const printed = [
+      ...predictions.flatMap((each) => [...each.steps, each.question]),
+      ...steps,
+      caption,
+    ].join('\n');
+    const written = view.playback.theRun().scenario.captions.map(({ text }) => text);
+    const indices = written.map((text) => printed.indexOf(text));
+    expect(indices).not.toContain(-1);
+    expect(indices).toEqual(written.map((text) => printed.lastIndexOf(text)).sort((a, b) => a - b));
+  },
+);
+
+it('has a pair’s clusters as they are at its question', async () => {
+  const {
+    questions: [first],
+    sides,
+  } = await lastPictureOf('#/pair/who-answers');
+  const nowOf = ([{ view }]) => view.playback.theRun().nowMicros;
+  expect(first.steps).not.toEqual([]);
+  expect(nowOf(first.sides)).toBeLessThan(nowOf(sides));
+});
+
+it('leaves out an idle cluster, unless it was saved as a picture', async () => {
+  const link = '#/raft/free-play?t=1.5&tab=figure';
+  expect((await lastPictureOf(link)).isIdle).toBe(true);
+  expect((await lastPictureOf(`${link}&end=1.5`)).isIdle).toBe(false);
 });

@@ -33,6 +33,7 @@ export const SLOW_TESTS = [
   'src/course/design/arithmetic.test.ts',
   'src/course/design/problems.test.ts',
   'src/course/design/random-faults.test.ts',
+  'src/course/design/record-problems.test.ts',
   'src/course/export/openings.test.ts',
   'src/course/lecture/quoted-times.test.ts',
   'src/course/lecture/slide-block.test.ts',

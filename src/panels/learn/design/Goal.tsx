@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import { describeCoverage, describeDemand } from '../../../course/design/problem.ts';
 import { useCourseContext } from '../../../session/course/context.ts';
-import { shortenReason, summarise } from '../../../session/design/goal-view.ts';
+import { summarise } from '../../../session/design/goal-view.ts';
 import type { Help, Score } from '../../../session/design/score-view.ts';
 import type { Draft, Workbench } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -27,10 +27,11 @@ interface GoalProps {
 const listRows = ({ dropped, problem }: Draft, { error, report }: Judgement): RequirementRow[] =>
   problem.requirements.map((requirement, index) => {
     const verdict = report?.verdicts[index];
-    const reason = verdict ? shortenReason(verdict.reason) : '';
+    const reason = verdict?.reason ?? '';
     const row = {
       text: describeDemand(requirement),
       condition: describeCoverage(requirement),
+      caveat: verdict?.caveat?.label,
       hasRun: Boolean(verdict),
     };
     if (dropped.includes(index)) return { ...row, status: 'dropped', detail: `Dropped. ${reason}` };
@@ -49,6 +50,22 @@ export const NextRequirement = ({ draft, judgement }: Pick<GoalProps, 'draft' | 
     <div className={styles['next']}>
       <RequirementList rows={ranked.slice(0, 1)} isCompact />
     </div>
+  );
+};
+
+/** The requirement whose run is on the stage, while that run's diagram hides the list. */
+export const WatchedRequirement = ({
+  draft,
+  index,
+  judgement,
+}: Pick<GoalProps, 'draft' | 'judgement'> & { readonly index: number | undefined }) => {
+  const row = listRows(draft, judgement)[index ?? -1];
+  return (
+    row && (
+      <div className={styles['next']}>
+        <RequirementList rows={[row]} isCompact />
+      </div>
+    )
   );
 };
 
@@ -82,7 +99,7 @@ export const Goal = ({
   };
   const shownHints = hints.map(({ number, text }) => (
     <p key={number} ref={reveal} className={styles['hint']} data-spoken>
-      <b>Hint {number}.</b> {text}
+      <b>{score ? 'Hint.' : `Hint ${number}.`}</b> {text}
     </p>
   ));
   return (

@@ -18,7 +18,8 @@ export const ScoreCard = (props: ScoreCardProps) => {
       data-tone={isRecord ? 'good' : undefined}
     >
       <h2>{text}</h2>
-      <p>{`${goal} ${remark}`}</p>
+      <p>{goal}</p>
+      <small>{remark}</small>
       <p className={styles['links']}>
         <Button look="link" disabled={!hasRun} onClick={onWatch}>
           Watch the slowest
