@@ -1,5 +1,5 @@
 import { seriousAxeViolations } from './axe.ts';
-import { choose, openPaused } from './cluster.ts';
+import { choose, nodeOf, openPaused, slice, toldOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { buttonOf, captionOf, nextUntil } from './phases.ts';
 
@@ -16,7 +16,7 @@ test('the map moves a client by keyboard and by dragging, and its write is timed
   const expectWait = (text) => expect(page.getByText(text).first()).toBeVisible();
   await button('Around the world').click();
   await expectWait(/write takes 7\d ms instead of/);
-  await page.getByRole('group', { name: 'Leader in' }).getByText('Tokyo').press('Enter');
+  await page.getByRole('group', { name: 'First leader in' }).getByText('Tokyo').press('Enter');
   await expect(button('n3 in Tokyo, the first leader')).toBeVisible();
   await expectWait(/write takes 30\d ms instead of/);
   expect(await seriousAxeViolations(page)).toEqual([]);
@@ -33,6 +33,50 @@ test('the map moves a client by keyboard and by dragging, and its write is timed
   await expect(buttonOf(page, 'Heal')).toBeEnabled();
 });
 
+test('boxes show a cut and a loss in place, and nodes can be dragged between them', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPaused(page, '#/raft/free-play?t=1.5');
+  await buttonOf(page, /^Setup:/).click();
+  await buttonOf(page, 'Two regions').click();
+  await page.keyboard.press('Escape');
+  const names = page.locator('[data-region] > text');
+  await expect(names).toHaveText(['Virginia', 'Dublin']);
+  await expect(page.locator('[data-round-trip]')).toHaveText('74 ms round trip');
+  const dragTo = (id, name) =>
+    toldOf(page, id).dragTo(names.filter({ hasText: name }), { force: true, steps: 4 });
+  const places = () =>
+    page
+      .locator('[data-node]')
+      .evaluateAll((all) => all.map((each) => each.getAttribute('transform')));
+
+  const before = await places();
+  await slice(page, [0.5, 0.02], [0.5, 0.9]);
+  await expect(captionOf(page)).toContainText('Virginia and Dublin are cut off from each other');
+  expect(await places()).toEqual(before);
+  await dragTo('n1', 'Dublin');
+  await expect(page.locator('[data-side~="n1"][data-side~="n5"]')).toBeVisible();
+  await buttonOf(page, 'Heal').click();
+  await expect.poll(places).toEqual(before);
+  await dragTo('c1', 'Dublin');
+  await expect(names.last()).toHaveAttribute('data-tip', /c1/);
+
+  await buttonOf(page, 'Start again').click();
+  await buttonOf(page, /^Setup:/).click();
+  await buttonOf(page, 'Three regions').click();
+  await page.keyboard.press('Escape');
+  await choose(page, 'Partition', /^Cut off Virginia/);
+  await expect(names).toHaveText(['California', 'Virginia cut off', 'Dublin']);
+  const border = await page.locator('[data-region="virginia"] > path').boundingBox();
+  await page.mouse.click(border.x + 40, border.y + border.height);
+  await expect(names).toHaveText(['California', 'Virginia', 'Dublin']);
+  await choose(page, 'Crash…', /^Destroy Dublin/);
+  await expect(names.last()).toHaveText('Dublin destroyed');
+  await expect(nodeOf(page, 'n4')).not.toContainText('Destroyed');
+  expect(await seriousAxeViolations(page)).toEqual([]);
+});
+
 test('the guide’s write around the world keeps its times, diagram and map in Present and an embed', async ({
   page,
 }) => {
@@ -43,7 +87,7 @@ test('the guide’s write around the world keeps its times, diagram and map in P
   await buttonOf(page, /^Setup:/).click();
   await buttonOf(page, 'Around the world').click();
   await expect(page.getByText(/takes 76 ms/)).toBeVisible();
-  await page.getByRole('group', { name: 'Leader in' }).getByText('Tokyo').click();
+  await page.getByRole('group', { name: 'First leader in' }).getByText('Tokyo').click();
   await expect(page.getByText(/takes 301 ms/)).toBeVisible();
   await buttonOf(page, 'c1 in Virginia').dragTo(buttonOf(page, /^Tokyo \d/));
   const change = page.getByText(/takes 129 ms instead of 301 ms/);

@@ -43,7 +43,8 @@ export const describeRegionCut = (
     (one, other) => one.length - other.length,
   );
   if (few.length === 0) return undefined;
-  const [names, from] = many.length > 1 ? [few, ''] : [[...many, ...few], ' from each other'];
+  const [names, from] =
+    many.length > 1 ? [few, ''] : [nameRegions(scenario, groups).flat(), ' from each other'];
   return {
     label: `${formatList(names)} cut off${from}`,
     clause: `${formatList(names)} ${names.length > 1 ? 'are' : 'is'} cut off${from}`,

@@ -49,7 +49,7 @@ export const dynamo: Protocol = defineProtocol({
   revision: 3,
   title: 'Dynamo',
   summary:
-    'A leaderless store that replicates each key on N nodes of a hash ring. Writes wait for W replicas and reads for R.',
+    'A leaderless store that replicates each key on N nodes, by consistent hashing. Writes wait for W replicas and reads for R.',
   family: 'Quorum registers',
   paper: cite('section 4'),
   uncheckedSources: ['Preguiça et al. (2010)'],

@@ -99,7 +99,7 @@ it('names the map and the leader on the setup line, and says what a change did t
   leadIn('Dublin');
   expect(note()).toMatch(/^Compared with the leader in Virginia: c1’s write takes/);
   change((...cluster) => setParameters(...cluster, { preVote: true }));
-  expect(line()).toContain('the leader in Dublin');
+  expect(line()).toContain('the first leader in Dublin');
   place('One region');
   expect(note()).toContain('The leader is now in Virginia.');
 });

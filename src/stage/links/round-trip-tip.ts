@@ -1,4 +1,5 @@
 import { formatDuration } from '../../kit/presentation/words.ts';
+import { linkSettingsOf } from '../../session/network/link-settings.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
@@ -11,7 +12,7 @@ export const roundTripTip = (run: Run | null, from: NodeId, to: NodeId): string 
     (id) => world.nodeIds.includes(id) && regionNameOf(scenario.regions, id),
   );
   if (!one || !other) return undefined;
-  const [there, back] = [world.linkSettings(from, to), world.linkSettings(to, from)];
+  const [there, back] = [linkSettingsOf(run, from, to), linkSettingsOf(run, to, from)];
   const times = ([0, 1] as const).map((end) =>
     formatDuration(there.latencyMicros[end] + back.latencyMicros[end]),
   );

@@ -1,9 +1,8 @@
 import { formatList } from '../../kit/presentation/words.ts';
 import { formatRegion } from '../../sim/scenario/regions.ts';
 import { COUNT_LINE } from '../layout/count-lines.ts';
-import { type Box, boundsOf } from '../layout/geometry.ts';
+import { type Box, boundsOf, moveBox } from '../layout/geometry.ts';
 import type { ZoneLabel } from '../partitions/zone-labels.ts';
-import { widthOf } from '../sides/areas.ts';
 import { type Heading, labelHeadings, STATUS_HEIGHT } from '../sides/headings.ts';
 import type { SideStatus } from '../stage-view.ts';
 import type { ShownRegion } from './shown-region.ts';
@@ -41,11 +40,13 @@ export const reserveHeadings = (
     const nearest = own.filter(({ box }) =>
       isAbove ? box.top < all.top + 1 : box.bottom > all.bottom - 1,
     );
-    const { left } = nearest.length > 0 ? boundsOfRegions(nearest) : area;
-    const isRight = left > all.left;
-    const joint = isRight ? left : all.left + STATUS_SHARE * widthOf(all);
+    const beside = nearest.length > 0 ? nearest : own;
+    const { left } = boundsOfRegions(beside);
+    const isRight = beside.every(({ flank }) => flank > 0);
+    const first = isRight ? all.left : left;
+    const joint = isRight ? left : first + STATUS_SHARE * (all.right - first);
     const [start, end] = [
-      { ...all, right: joint },
+      { ...all, left: first, right: joint },
       { ...all, left: joint },
     ];
     return {
@@ -63,6 +64,12 @@ export const labelBoxes = (
 ): readonly ZoneLabel[] => {
   if (outlooks.length === 1 && outlooks[0]?.able === true) return [];
   const all = boundsOfRegions(regions);
+  // Below one box, the whole cluster's status would seem to be that region's.
+  if (outlooks.length === 1)
+    return labelHeadings(headings, outlooks).map(({ box, ...label }) => ({
+      ...label,
+      box: moveBox(box, { x: (all.right - box.right - INSET) / 2, y: 0 }),
+    }));
   const named = outlooks.map((outlook, side) => {
     const own = regions.filter((region) => region.side === side);
     const { bottom, top } = boundsOfRegions(own);

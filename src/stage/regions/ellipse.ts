@@ -2,7 +2,7 @@ import { clamp } from '../../sim/data/arithmetic.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { CHIP, MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
 import { DOCK_GAP, type Dock, partsAt } from '../layout/docks.ts';
-import { type Box, boundsOf, ORIGIN, type Point } from '../layout/geometry.ts';
+import { type Box, boundsOf, boxesOverlap, ORIGIN, type Point } from '../layout/geometry.ts';
 import { type NodeMetrics, SPACE_BETWEEN } from '../layout/node-metrics.ts';
 import { heightOf, widthOf } from '../sides/areas.ts';
 import { outlineReach, PADDING, type Seat } from '../sides/seats.ts';
@@ -25,11 +25,12 @@ interface UnitSeat extends Point {
 export const ROW_WIDTH = { least: 124, ample: 176 } as const;
 /** The least length of a link within a region and between two, and its least distance from a third disc. */
 const LINK = { local: 26, remote: 44, clearance: 6 };
-/** The half width that the ellipse takes if it can, as a fraction of the boxes' height. */
-const AMPLE_HALF_WIDTH = 0.5;
+/** The half width that the ellipse takes if it can, as a fraction of the boxes' height or width, whichever gives more. */
+const AMPLE_HALF_WIDTH = { ofHeight: 0.5, ofWidth: 0.17 };
 /** The ellipse may leave the middle by this fraction of the width, to make room for cards on one flank. */
 const MAX_SHIFT = 0.1;
-const MAX_SETBACK = 64;
+/** Further from its disc, a row would no longer seem to belong to it. */
+const MAX_SETBACK = 88;
 
 /** The highest and the lowest servers stand where they would on a regular polygon. */
 const unitSeatsOf = (tiers: readonly Tier[]): readonly UnitSeat[] => {
@@ -88,7 +89,7 @@ const setbackFor = (point: Point, other: Point, metrics: NodeMetrics): number =>
   if (outwards <= 0) return 0;
   const slope = outwards / Math.abs(other.y - point.y);
   const reach = outlineReach(metrics) * Math.hypot(1, slope) + (slope * CHIP.height) / 2;
-  return clamp(reach - metrics.radius - DOCK_GAP, 0, MAX_SETBACK);
+  return clamp(reach - metrics.radius - DOCK_GAP, 0, outwards);
 };
 
 /** Gives the rows the room between an ellipse of this half width and the cards or the edge. */
@@ -136,6 +137,18 @@ const stretchTo = (
   };
 };
 
+const hasClearRows = ({ rowWidth, seats }: Ellipse, metrics: NodeMetrics): boolean => {
+  const all = [...seats.values()];
+  const parts = all.map(({ dock, point }) => partsAt(metrics, point, dock));
+  return (
+    rowWidth >= ROW_WIDTH.least &&
+    all.every(({ dock: { setback = 0 } }) => setback <= MAX_SETBACK) &&
+    !parts.some((own, index) =>
+      parts[index + 1]?.some((other) => own.some((box) => boxesOverlap(box, other))),
+    )
+  );
+};
+
 /** Seats the servers on an ellipse through their levels. Returns null if that leaves no room for their rows. */
 export const fitEllipse = (
   tiers: readonly Tier[],
@@ -147,8 +160,12 @@ export const fitEllipse = (
   if (2 * least > widthOf(area)) return null;
   const narrow = stretchTo(least, units, area, metrics);
   if (narrow.rowWidth < ROW_WIDTH.least) return null;
-  const ample = AMPLE_HALF_WIDTH * heightOf(area);
-  if (narrow.rowWidth <= ROW_WIDTH.ample || least >= ample) return narrow;
+  const ample = Math.max(
+    least,
+    AMPLE_HALF_WIDTH.ofHeight * heightOf(area),
+    AMPLE_HALF_WIDTH.ofWidth * widthOf(area),
+  );
   const lack = Math.max(0, ROW_WIDTH.ample - stretchTo(ample, units, area, metrics).rowWidth);
-  return stretchTo(Math.max(least, ample - lack), units, area, metrics);
+  const wide = stretchTo(Math.max(least, ample - lack), units, area, metrics);
+  return [wide, narrow].find((ellipse) => hasClearRows(ellipse, metrics)) ?? null;
 };

@@ -1,12 +1,21 @@
 import type { Members } from '../../narration/cluster.ts';
+import { clamp } from '../../sim/data/arithmetic.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { formatRegion, type Regions } from '../../sim/scenario/regions.ts';
 import { MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
 import { textWidth } from '../labels/text-fit.ts';
 import { frameAt, type StageFrame } from '../layout/arrange-stage.ts';
 import { CARD_SIZES, SMALLEST_CARD } from '../layout/client-placement.ts';
-import { serverParts } from '../layout/docks.ts';
-import { type Box, convexHull, growBox, isClearOf, type Point } from '../layout/geometry.ts';
+import { partsAt, serverParts } from '../layout/docks.ts';
+import {
+  type Box,
+  boundsOf,
+  boxesOverlap,
+  convexHull,
+  growBox,
+  isClearOf,
+  type Point,
+} from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { nodeMetrics } from '../layout/node-metrics.ts';
 import { addCards, type Cards, type CardTarget } from '../layout/place-cards.ts';
@@ -34,10 +43,12 @@ const MIN_WIDTH = 640;
 const MARGIN = { x: 6, y: 2 };
 /** Two regions stand up to this far apart. */
 const WIDE_GAP = 72;
+/** The box at the top reaches this far to each side, which leaves room for its name and an added card. */
+const MIN_TOP_REACH = 270;
 const NAME = { inset: 12, type: 18 };
 
-/** The costs of each unit that a row lacks, and lacks of its ample width; of stacked cards; and the weight of a card's own cost. */
-const COSTS = { row: 0.3, shortRow: 1.4, stacked: 15, card: 1.5 };
+/** The costs of each unit that a row lacks, and of the square of what it lacks of its ample width; of stacked cards; and the weight of a card's own cost. */
+const COSTS = { row: 0.3, shortRow: 0.075, stacked: 15, card: 1.5 };
 const DISCS = [
   { metrics: nodeMetrics('full', 32), cost: 0 },
   { metrics: nodeMetrics('compact', 30), cost: 25 },
@@ -97,12 +108,19 @@ const assemble = (
   const area = areaOf(frame);
   const points = new Map([...seats].map(([id, { point }]) => [id, point]));
   const docks = new Map([...seats].map(([id, { dock }]) => [id, dock]));
-  const innermost = Math.min(...[...points.values()].map(({ x }) => Math.abs(x - centreX)));
-  const room = Math.min(WIDE_GAP / 2, innermost - outlineReach(metrics) - PADDING);
-  const halfGap = Math.max(BOX_GAP / 2, tiers.length === 2 ? room : 0);
   const regions = tiers.map(({ bottom, flank, group, top }) => {
-    const left = flank > 0 ? centreX + halfGap : area.left;
-    const right = flank < 0 ? centreX - halfGap : area.right;
+    const own = group.servers.flatMap((id) => seats.get(id) ?? []);
+    const innermost = Math.min(...own.map(({ point }) => Math.abs(point.x - centreX)));
+    const room = tiers.length === 2 ? innermost - outlineReach(metrics) - PADDING : 0;
+    const halfGap = clamp(room, BOX_GAP / 2, WIDE_GAP / 2);
+    // Without a card, the box at the top shrinks, which brings its name near its servers.
+    const held = boundsOf(own.flatMap(({ dock, point }) => partsAt(metrics, point, dock)));
+    const reach =
+      flank === 0 && group.clients.length === 0
+        ? Math.max(MIN_TOP_REACH, held.right - centreX, centreX - held.left) + PADDING
+        : frame.size.width;
+    const left = flank > 0 ? centreX + halfGap : Math.max(area.left, centreX - reach);
+    const right = flank < 0 ? centreX - halfGap : Math.min(area.right, centreX + reach);
     return { ...group, flank, box: { left, right, top, bottom } };
   });
   const reserved = [...frame.covered, ...regions.map(nameBoxOf)];
@@ -124,6 +142,15 @@ const isOffLinks = ({ layout, regions }: BoxPlan, box: Box): boolean =>
     layout.metrics.radius,
   );
 
+/** Whether the names and cards are clear of the servers and their links. */
+const hasClearWords = (plan: BoxPlan): boolean => {
+  const { layout, regions } = plan;
+  const parts = regions.flatMap(({ servers }) => servers.flatMap((id) => serverParts(layout, id)));
+  return [...regions.map(nameBoxOf), ...[...layout.clients.values()].map(({ box }) => box)].every(
+    (box) => isOffLinks(plan, box) && !parts.some((part) => boxesOverlap(part, box)),
+  );
+};
+
 /** Returns the plan with the largest contents that fit, or null. */
 const fitBoxes = (groups: readonly RegionGroup[], ring: StageFrame): BoxPlan | null => {
   const pixels = { width: ring.size.width * ring.scale, height: ring.size.height * ring.scale };
@@ -142,14 +169,10 @@ const fitBoxes = (groups: readonly RegionGroup[], ring: StageFrame): BoxPlan | n
       const cost =
         base +
         COSTS.row * (MAX_ROW_WIDTH - ellipse.rowWidth) +
-        COSTS.shortRow * Math.max(0, ROW_WIDTH.ample - ellipse.rowWidth);
+        COSTS.shortRow * Math.max(0, ROW_WIDTH.ample - ellipse.rowWidth) ** 2;
       if (cost >= least) continue;
       const plan = assemble(frame, tiers, ellipse, contents);
-      const texts = [
-        ...plan.regions.map(nameBoxOf),
-        ...[...plan.layout.clients.values()].map(({ box }) => box),
-      ];
-      if (texts.every((box) => isOffLinks(plan, box))) [best, least] = [plan, cost];
+      if (hasClearWords(plan)) [best, least] = [plan, cost];
     }
   }
   return best;

@@ -50,7 +50,7 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await step(page, 'Result', /is committed/);
     await press(page, /^Setup:/);
     await press(page, 'Around the world');
-    await page.getByRole('group', { name: 'Leader in' }).getByText('Tokyo').click();
+    await page.getByRole('group', { name: 'First leader in' }).getByText('Tokyo').click();
     await page.getByText('takes 301 ms').first().waitFor();
     await press(page, 'c1 in Virginia');
     await press(page, /^Move c1 to Tokyo/);
@@ -119,7 +119,7 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   },
   async algorithm(page) {
     await open(page, '#/paxos/free-play?t=1');
-    await step(page, /^Propose/, /c1/);
+    await step(page, /^Propose A/, /c1/);
     await step(page, 'Next', /sends PREPARE/);
     await step(page, 'Next', /promise/);
     await showTab(page, 'Algorithm');

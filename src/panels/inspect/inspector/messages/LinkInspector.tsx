@@ -1,3 +1,4 @@
+import { linkSettingsOf } from '../../../../session/network/link-settings.ts';
 import { useOwnSession } from '../../../../session/store.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { Run } from '../../../../sim/run/run.ts';
@@ -58,7 +59,7 @@ const Direction = ({ run, from, to }: LinkInspectorProps) => {
   const session = useOwnSession();
   const { world } = run;
   const isCut = world.isCut(from, to);
-  const settings: Required<LinkSettings> = { spread: 'even', ...world.linkSettings(from, to) };
+  const settings: Required<LinkSettings> = { spread: 'even', ...linkSettingsOf(run, from, to) };
   const whose = `${from} to ${to}`;
   const onWay = world
     .messages()
