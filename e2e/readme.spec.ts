@@ -43,8 +43,25 @@ test('a partition has two leaders, and only the majority’s word survives', asy
   await expect(nodeOf(page, 'c1')).toContainText('saved');
   await write('c2', 'milk');
   await expect(nodeOf(page, 'c2')).toContainText('gave up');
+  await expect(page.getByRole('region', { name: 'Verdicts' })).toContainText(
+    'Kept safe by Majority quorums',
+    { timeout: 30_000 },
+  );
   await buttonOf(page, 'Heal').click();
   await nextUntil(page, /x=milk was never acknowledged, and is discarded.*x=cocoa is kept/);
+  await page
+    .getByRole('row', { name: /milk/ })
+    .getByRole('button', { name: /^Play without/ })
+    .click();
+  const dialog = page.getByRole('dialog', { name: 'Majority quorums' });
+  const other = dialog.getByRole('group', { name: 'Without it' });
+  await dialog.getByRole('button', { name: 'Next' }).click();
+  await expect(other).toContainText('Without the rule, n3 commits index 2 (x=milk)');
+  await page.keyboard.press('End');
+  await expect(other).toContainText(/n3 applied x=milk.*violates “State machine safety”/);
+  await other.getByRole('button', { name: 'Open in the simulator' }).click();
+  await expect(nodeOf(page, 'c2')).toContainText('saved');
+  await expect(buttonOf(page, /^1 rule off from/)).toBeVisible();
 });
 
 test('the orders need a third region, which slows a write', async ({ page }) => {

@@ -65,7 +65,10 @@ const createParser = () =>
     .addOption(changeOption())
     .option('--captions', 'print the captions that Next shows instead of a report')
     .option('--waits', 'print what each request waited for instead of a report')
-    .option('--why', 'find, by replay, the faults and settings behind a bad result')
+    .option(
+      '--why',
+      'find, by replay, the causes of a bad result, and the rules that prevented one',
+    )
     .option('--trace', 'print the events as JSON lines instead of a report')
     .option('--json', 'print one line of JSON per seed')
     .option('--history <format>', 'print the client history as edn or json, for "quorate check"')

@@ -237,6 +237,16 @@ describe('the sim command', () => {
 });
 
 describe('--why', () => {
+  it('names the rule that kept a run safe', async () => {
+    const story = 'paxos/free-play?try=propose-two-values-at-once';
+    const { safeguards, why } = JSON.parse((await sim(story, '--until=2s', '--why', '--json')).out);
+    expect(why).toEqual([]);
+    expect(safeguards).toMatchObject([{ rule: 'paxos/keep-promise' }]);
+    const { out } = await sim(story, '--until=2s', '--why');
+    expect(out).toContain(`Kept safe by “${safeguards[0].title}”`);
+    expect(out).toContain(`Play without it: ${safeguards[0].link}`);
+  });
+
   it('gives the same cause and link in text and in JSON', async () => {
     const story = 'two-phase-commit/coordinator-dies';
     const [cause] = JSON.parse((await sim(story, '--why', '--json')).out).why[0].sets[0].causes;

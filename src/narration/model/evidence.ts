@@ -83,15 +83,17 @@ export const abilityOf = (
     world.servers.length,
     states,
   );
-  // A side's status is a label, which may lack its verb.
-  const phrase = part.text.replace(/^no /, 'has no ').replace(/^((un)?available)/, 'is $1');
   return {
     nodes: live.map(({ id }) => id),
-    phrase,
+    phrase: formatPartPhrase(part.text),
     isAble: part.able !== false,
     needsPartition: part.needsPartition === true,
   };
 };
+
+/** Turns a side's status, which is a label and may lack its verb, into a predicate. */
+export const formatPartPhrase = (text: string): string =>
+  text.replace(/^no /, 'has no ').replace(/^((un)?available)/, 'is $1');
 
 /** Returns the `key=value` that all of the servers show, or null. */
 const sharedValue = ({ protocol, world }: Cluster, nodes: readonly NodeId[], key: string) => {
@@ -159,5 +161,9 @@ export const holdsIn = (
     .filter(isServerId)
     .map(node)
     .filter(({ status }) => status !== 'removed');
-  return holds(evidence, { protocol, scenario, world: { node, servers } });
+  return holds(evidence, {
+    protocol,
+    scenario,
+    world: { node, nowMicros: world.nowMicros, servers },
+  });
 };

@@ -12,6 +12,7 @@ import { checkOrder } from '../../session/testing/check-order.ts';
 import { checkStop } from '../../session/testing/check-stop.ts';
 import { drawPlacement } from '../../session/testing/draw-placement.ts';
 import { resultOf } from '../../session/testing/experiment-result.ts';
+import { listRuleLines } from '../../session/testing/list-rules.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { walkAtRandom, walkExperiment, walkToolbar } from '../../session/testing/walks.ts';
 import { seconds } from '../../sim/data/time.ts';
@@ -72,7 +73,12 @@ export const tests: SharedTests = async (protocol, runs) => {
       const { run, session, shown } = await checked((see) =>
         walkExperiment(protocol, experiment, see),
       );
-      lines.push(`# ${title}: ${question}`, ...shown.map(lineOf), '');
+      lines.push(
+        `# ${title}: ${question}`,
+        ...shown.map(lineOf),
+        ...(await listRuleLines(run())),
+        '',
+      );
       expect(session.store.getState().actionError).toBeNull();
       expect.soft(shown[0].text).toContain(scene);
       expect(run().interventions.filter(({ skipped }) => skipped)).toEqual([]);

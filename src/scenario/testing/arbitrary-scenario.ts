@@ -374,6 +374,7 @@ export const arbitraryScenario: fc.Arbitrary<Scenario> = fc.record(
       { maxKeys: 6, noNullPrototype: true },
     ),
     rulesOff: fc.array(text(limits.identifier), { maxLength: 4 }),
+    rulesOffFromMicros: whole(10_000_000),
     network: linkSettings,
     diskMicros: range,
     diskSettings: fc.dictionary(node, diskSettings, { maxKeys: 3, noNullPrototype: true }),
