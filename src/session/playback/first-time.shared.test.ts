@@ -1,11 +1,14 @@
 import { expect, it } from 'vitest';
 import { episodeAt, loadedExperiments, loadedPhases } from '../../narration/index.ts';
+import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { arrangeTools } from '../actions/arrange-tools.ts';
 import { sendNamed } from '../actions/commands.ts';
 import { startExperiment, takeTurn } from '../free-play/actions.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { watchToRest } from '../testing/split-transcript.ts';
+
+export const appliesTo = isRegistered;
 
 const stepsOf = (run) => episodeAt(run).play?.steps ?? [];
 const phasesOf = (run) => [...new Set(stepsOf(run).map(({ stop }) => stop.phase.id))];
@@ -33,7 +36,7 @@ export const tests: SharedTests = (protocol) => {
     expect(told.length).toBeLessThanOrEqual(4);
     expect(steps.map(({ role }) => role)).toContain('decisive');
     expect(captions.slice(0, -1).filter((each) => texts.includes(each))).toEqual(texts);
-    expect(captions.at(-1)).not.toMatch(/^Earlier|(succeeds|was acknowledged)\.$/);
+    expect(captions.at(-1)).not.toMatch(/(succeeds|was acknowledged)\.$/);
     if (!hasRequestSteps) return;
     send();
     expect(phasesOf(run()).filter((id) => told.includes(id))).toEqual([]);

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { episodeAt } from '../../narration/index.ts';
+import { episodeAt, loadedExperiments } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { restartLastCrashed, toggleCrash, writeNow } from '../actions/commands.ts';
+import { startExperiment } from '../free-play/actions.ts';
 import { playFrame } from '../testing/hasty-walk.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { describeScreen, watchToRest } from '../testing/split-transcript.ts';
@@ -47,6 +48,15 @@ it.each([
   for (let left = 20; left > 0; left--) playFrame(play);
   act(play.session);
   expect(episodeAt(play.run()).play.steps).toEqual([]);
+});
+
+it('opens an experiment on its scene, before the forecast', async () => {
+  const { run, session } = await open('two-phase-commit');
+  const [experiment] = loadedExperiments(run().protocol);
+  session.animate();
+  session.onFrame(() => {});
+  startExperiment(session, experiment);
+  expect(session.store.getState().playCaption).toBe(experiment.scene);
 });
 
 it('leaves out a request’s steps at a speed that does not wait for them', async () => {
