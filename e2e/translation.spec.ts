@@ -60,7 +60,7 @@ for (const protocol of ['raft', 'dynamo'])
   }) => {
     await openPaused(page, `#/${protocol}/free-play?t=1`);
     await page.getByLabel('Data to send').fill('drink=Dr. Oolong, hot');
-    for (const name of [/^Write/, /^Result/, /^Read/, /^Result/])
+    for (const name of [/^Write drink/, /^Result/, /^Read/, /^Result/])
       await page.getByRole('button', { name }).first().click();
     await expect(captionOf(page)).toContainText('returned Dr. Oolong, hot');
     await translate(page, false);

@@ -18,7 +18,7 @@ const serverFor = (
   run: Run,
   client: NodeId,
   kind: OperationKind,
-  avoided: NodeId | undefined,
+  avoided: NodeId | null,
 ): NodeId | undefined => {
   const { scenario, world } = run;
   const usual = scenario.clients[Number(client.slice(1)) - 1]?.prefers;
@@ -35,11 +35,10 @@ const serverFor = (
 };
 
 /** Says why a client cannot send a request at this instant, if it cannot. */
-const obstacleOf = ({ world }: Run, client: NodeId, to: NodeId | undefined): string | null => {
+const obstacleOf = ({ world }: Run, client: NodeId, to: NodeId | null): string | null => {
   const { state, status } = world.node(client);
   if (status !== 'up') return `${client} is not running. Restart or resume it first.`;
-  if (to === undefined)
-    return `${client} cannot reach a running server. Heal or restart one first.`;
+  if (to === null) return `${client} cannot reach a running server. Heal or restart one first.`;
   return describeClient(state).open === null
     ? null
     : `${client} is still waiting for a reply. Try again once both clients are idle.`;
@@ -50,13 +49,13 @@ export const sendRace = (own: Session, requests: readonly NamedOperation[]): voi
   const run = own.playback.theRun();
   const { eventCount, nowMicros, operations, protocol, scenario } = run;
   const entries: ScriptEntry[] = [];
-  let avoided: NodeId | undefined;
+  let avoided: NodeId | null = null;
   for (const [index, client] of CLIENTS.entries()) {
     const named = requests[index];
     if (named === undefined) return;
-    const to = serverFor(run, client, named.kind, avoided);
+    const to: NodeId | null = serverFor(run, client, named.kind, avoided) ?? null;
     const obstacle = obstacleOf(run, client, to);
-    if (obstacle !== null || to === undefined) {
+    if (obstacle !== null) {
       own.showError(obstacle);
       return;
     }
@@ -68,7 +67,7 @@ export const sendRace = (own: Session, requests: readonly NamedOperation[]): voi
         : withLetter(next, operationFor(next, named, to));
     if (operation === null) return;
     // A placed client asks its nearest server.
-    const request = { client, operation, ...(!isPlaced(scenario) && { to }) };
+    const request = { client, operation, ...(to !== null && !isPlaced(scenario) && { to }) };
     entries.push({ atMicros: nowMicros, intervention: { kind: 'operation', ...request } });
     if (racesApart(run)) avoided = to;
   }

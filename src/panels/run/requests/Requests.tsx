@@ -37,24 +37,26 @@ export const Requests = () => {
   const latest = shortenHistory(all, Math.max(1, rowCount - Number(omitsOlder)));
   return (
     <div ref={observe} className={styles['docked']} data-view={view} data-size={size}>
-      <HistoryTable
-        run={run}
-        entries={showsAll ? all : latest}
-        omitsOlder={omitsOlder}
-        onStepThrough={stepThrough}
-      >
-        {(showsAll || latest.length < all.length) && (
-          <button
-            type="button"
-            className={styles['link']}
-            aria-expanded={showsAll}
-            onClick={() => setShowsAll(!showsAll)}
-          >
-            {showsAll ? 'Fewer' : `${all.length - latest.length} earlier`}
-          </button>
-        )}
-        {isWide && <SummaryButton className={styles['summary']} />}
-      </HistoryTable>
+      <div className={styles['scroller']}>
+        <HistoryTable
+          run={run}
+          entries={showsAll ? all : latest}
+          omitsOlder={omitsOlder}
+          onStepThrough={stepThrough}
+        >
+          {(showsAll || latest.length < all.length) && (
+            <button
+              type="button"
+              className={styles['link']}
+              aria-expanded={showsAll}
+              onClick={() => setShowsAll(!showsAll)}
+            >
+              {showsAll ? 'Fewer' : `${all.length - latest.length} earlier`}
+            </button>
+          )}
+          {isWide && <SummaryButton className={styles['summary']} />}
+        </HistoryTable>
+      </div>
     </div>
   );
 };
