@@ -19,10 +19,10 @@ export { evenRegions, MAX_REGIONS } from './setup/even-regions.ts';
 export { firstLeaderOf } from './setup/first-leader.ts';
 export {
   applicableRulesOf,
+  distinctValuesOf,
   mainModesOf,
   modesOf,
   sizesOf,
-  valuesOf,
   variantsOf,
 } from './setup/modes.ts';
 export { formatParameter, formatParameterValue } from './setup/parameter-text.ts';
@@ -34,6 +34,7 @@ export {
   withLeaderIn,
 } from './setup/place-scenario.ts';
 export {
+  countReplicas,
   findLeaderRegion,
   findReadyPlacement,
   isNewPlacement,
@@ -43,6 +44,7 @@ export {
   placeReady,
   READY_PLACEMENTS,
   serverRegionsOf,
+  THREE_REGIONS,
 } from './setup/placement.ts';
 export { rebaseScenario, type ScenarioChanges } from './setup/rebase.ts';
 export {
@@ -56,6 +58,7 @@ export {
   setupOf,
   spreadClients,
 } from './setup/setup.ts';
+export { explainThreeRegions, sizeOnThreeRegions } from './setup/three-regions.ts';
 export {
   hasManualTimeouts,
   manualValuesOf,

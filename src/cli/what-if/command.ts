@@ -9,11 +9,13 @@ import {
   FAULT_IDS,
   type Fault,
   failureQuestion,
+  failureScopeOf,
   findRole,
   formatOwnQuestion,
   formatQuestion,
   loadTables,
   offersFailures,
+  placedSetupOf,
   type Question,
   questionOf,
   SEQUEL_IDS,
@@ -161,9 +163,15 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
     );
   // The question may replace a setting, and a wrong value should not pass unnoticed.
   if (id !== undefined) checkScenario(protocol, setup);
+  const keepsSize = values.servers !== undefined && failureScopeOf(question);
   const table = await fillTable(
     protocol,
-    tableRequestOf(protocol, setup, question, tables),
+    tableRequestOf(
+      protocol,
+      keepsSize ? placedSetupOf(protocol, setup, true) : setup,
+      question,
+      tables,
+    ),
     (partial) => {
       if (role !== null && findRole(partial.roles, role) === undefined)
         throw new UsageError(

@@ -172,8 +172,8 @@ export const settingsOf = (protocol: Protocol, scenario: Scenario): readonly Cop
         id: parameter.name,
         kind: 'parameter',
         label: shortLabelOf(parameter),
-        value: formatParameterValue(parameter, data),
-        phrase: formatParameter(parameter, data),
+        value: formatParameterValue(parameter, data, values),
+        phrase: formatParameter(parameter, data, values),
         data,
         copyTo: (target) => setParameters(protocol, target, { [parameter.name]: data }),
       };

@@ -3,7 +3,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import { formatParameter } from './parameter-text.ts';
+import { formatParameter, formatParameterValue } from './parameter-text.ts';
 import type { ScenarioChanges } from './rebase.ts';
 import { canChange, setParameters } from './setup.ts';
 
@@ -45,10 +45,7 @@ export const modesOf = (protocol: Protocol): readonly ParameterSpecification[] =
 ];
 
 /** Lists a mode's values, except those that name a server which the cluster lacks. */
-export const valuesOf = (
-  mode: ParameterSpecification,
-  nodes: number,
-): readonly ParameterValue[] => {
+const valuesOf = (mode: ParameterSpecification, nodes: number): readonly ParameterValue[] => {
   if (mode.kind === 'switch') return [true, false];
   if (mode.kind === 'count')
     return range(mode.minimum, Math.min(mode.maximum, mode.minimum + MAX_LISTED_COUNTS - 1));
@@ -59,15 +56,30 @@ export const valuesOf = (
     : [];
 };
 
+/** Like `valuesOf`, with only one of the values that mean the same in a scenario: its own, or else the last. */
+export const distinctValuesOf = (
+  protocol: Protocol,
+  scenario: Scenario,
+  mode: ParameterSpecification,
+): readonly ParameterValue[] => {
+  const present = parametersOf(protocol, scenario);
+  const values = valuesOf(mode, scenario.nodes);
+  const labelOf = (value: ParameterValue): string => formatParameterValue(mode, value, present);
+  const ranked = [...values, present[mode.name] ?? mode.default];
+  return values.filter(
+    (value) => value === ranked.findLast((each) => labelOf(each) === labelOf(value)),
+  );
+};
+
 /** Returns every valid setup that differs from a scenario's in one mode, main modes first. */
 export const variantsOf = (protocol: Protocol, scenario: Scenario): readonly Variant[] =>
   modesOf(protocol)
     .flatMap((mode) =>
-      valuesOf(mode, scenario.nodes)
+      distinctValuesOf(protocol, scenario, mode)
         .filter((value) => value !== parametersOf(protocol, scenario)[mode.name])
         .map((value) => ({
           id: mode.name,
-          phrase: formatParameter(mode, value),
+          phrase: formatParameter(mode, value, parametersOf(protocol, scenario)),
           changes: setParameters(protocol, scenario, { [mode.name]: value }),
         })),
     )

@@ -2,6 +2,8 @@ import { formatDuration } from '../../kit/presentation/words.ts';
 import type { ParameterSpecification } from '../../sim/protocol/paper.ts';
 import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 
+type Values = Readonly<Record<string, ParameterValue>>;
+
 /** Lowers a label's first letter, unless the word is a name such as `PreVote` or `N`. */
 export const inSentence = (label: string): string =>
   label.replace(/^[A-Z][a-z-]+(?=\s|$)/, (word) => word.toLowerCase());
@@ -14,10 +16,14 @@ export const shortLabelOf = ({ label }: ParameterSpecification): string =>
 export const formatParameterValue = (
   parameter: ParameterSpecification,
   value: ParameterValue,
+  others: Values = {},
 ): string => {
   if (parameter.kind === 'switch') return value ? 'on' : 'off';
   if (parameter.kind === 'duration') return formatDuration(Number(value));
   if (parameter.kind !== 'choice') return String(value) || 'automatic';
+  const { labels, when } = parameter.relabel ?? {};
+  const special = when && others[when[0]] === when[1] && labels?.[`${value}`];
+  if (special) return special;
   const shorten = (label: string): string => label.replace(/(?:[:,] | \().*/, '');
   const label = parameter.choices.find((each) => each.value === value)?.label ?? String(value);
   const alike = parameter.choices.filter((each) => shorten(each.label) === shorten(label));
@@ -28,9 +34,10 @@ export const formatParameterValue = (
 export const formatParameter = (
   parameter: ParameterSpecification,
   value: ParameterValue,
+  others: Values = {},
 ): string => {
   const label = shortLabelOf(parameter);
-  const text = formatParameterValue(parameter, value);
+  const text = formatParameterValue(parameter, value, others);
   if (parameter.kind === 'choice') return `“${label}: ${text}”`;
   return `${inSentence(label)} ${parameter.kind === 'switch' ? '' : '= '}${text}`;
 };

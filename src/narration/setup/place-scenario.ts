@@ -6,7 +6,7 @@ import { type Placement, regionsFor, type WorldRegion } from '../../sim/scenario
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
 import { changePlacedSetup, followRegions, offersPlacement } from './change-placement.ts';
 import { firstLeaderOf } from './first-leader.ts';
-import { placementOf, serverRegionsOf, withServersIn } from './placement.ts';
+import { countReplicas, placementOf, serverRegionsOf, withServersIn } from './placement.ts';
 import type { ScenarioChanges } from './rebase.ts';
 import { changeSetup, findSetupProblem } from './setup.ts';
 import { hasManualTimeouts, scaleTimeouts } from './timeouts.ts';
@@ -33,20 +33,25 @@ const chosenLeaderOf = (protocol: Protocol, scenario: Scenario): NodeId | undefi
 export const leaderRegionOf = (protocol: Protocol, scenario: Scenario): WorldRegion | undefined =>
   isPlaced(scenario) ? placementOf(scenario)[chosenLeaderOf(protocol, scenario) ?? ''] : undefined;
 
-/** Lists the ways to shift the servers' names round, so that neighbours stay neighbours. In the first, `leader` begins a region. */
+/** Lists the ways to shift the servers' names round, so that neighbours stay neighbours and a controller stays. In the first, `leader` begins a region. */
 const listRotations = (
   protocol: Protocol,
   scenario: Scenario,
   leader: NodeId,
   region: WorldRegion,
 ): readonly Scenario[] => {
-  const regions = serverRegionsOf(scenario);
+  const all = serverRegionsOf(scenario);
+  const regions = all.slice(0, countReplicas(scenario));
   const start = regions.findIndex(
     (each, index) => each === region && regions.at(index - 1) !== region,
   );
   return regions.map((_, offset) => {
     const shift = (start + offset - serverIds(scenario).indexOf(leader)) % regions.length;
-    const moved = [...regions.slice(shift), ...regions.slice(0, shift)];
+    const moved = [
+      ...regions.slice(shift),
+      ...regions.slice(0, shift),
+      ...all.slice(regions.length),
+    ];
     const rotated = { ...scenario, regions: regionsFor(withServersIn(moved, scenario)) };
     return { ...rotated, clients: followRegions(protocol, rotated) };
   });
@@ -67,7 +72,7 @@ export const withLeaderIn = (
   scenario: Scenario,
   region: WorldRegion | undefined,
 ): Scenario => {
-  const regions = new Set(serverRegionsOf(scenario));
+  const regions = new Set(serverRegionsOf(scenario).slice(0, countReplicas(scenario)));
   if (!region || !regions.has(region) || regions.size === 1) return scenario;
   for (const seeded of seedsFrom(scenario)) {
     const leader = chosenLeaderOf(protocol, seeded);

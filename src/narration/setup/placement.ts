@@ -17,6 +17,8 @@ interface ReadyPlacement {
   readonly servers: readonly WorldRegion[];
   /** The region of every second client. The others are in Virginia. */
   readonly abroad: WorldRegion;
+  /** A further region for a controller, which would otherwise leave one region without a replica. */
+  readonly controller?: WorldRegion;
 }
 
 /** All regions, in an order in which each is near the next. */
@@ -30,11 +32,19 @@ const WORLD_TOUR: readonly WorldRegion[] = [
   'sydney',
 ];
 
+/** The placement that is meant to survive any one region. */
+export const THREE_REGIONS: ReadyPlacement = {
+  label: 'Three regions',
+  servers: ['virginia', 'dublin', 'california'],
+  abroad: 'dublin',
+  controller: 'saopaulo',
+};
+
 /** The placements that the map offers. */
 export const READY_PLACEMENTS: readonly ReadyPlacement[] = [
   { label: 'One region', servers: ['virginia'], abroad: 'virginia' },
   { label: 'Two regions', servers: ['virginia', 'dublin'], abroad: 'dublin' },
-  { label: 'Three regions', servers: ['virginia', 'dublin', 'california'], abroad: 'dublin' },
+  THREE_REGIONS,
   { label: 'Around the world', servers: WORLD_TOUR, abroad: 'tokyo' },
 ];
 
@@ -43,6 +53,17 @@ const spreadEvenly = ({ servers }: ReadyPlacement, nodes: number): readonly Worl
     { length: nodes },
     (_, index) => servers[Math.min(index, Math.floor((index * servers.length) / nodes))] ?? [],
   ).flat();
+
+/** Counts the servers that store data. A controller is the last server, and stores none. */
+export const countReplicas = ({ nodes, parameters }: Scenario): number =>
+  nodes - Number(parameters?.['failover'] === 'controller');
+
+const spreadServers = (ready: ReadyPlacement, scenario: Scenario): readonly WorldRegion[] => {
+  const count = countReplicas(scenario);
+  return ready.controller && count < scenario.nodes && count >= ready.servers.length
+    ? [...spreadEvenly(ready, count), ready.controller]
+    : spreadEvenly(ready, scenario.nodes);
+};
 
 /**
  * Servers that share a region get adjacent numbers, so that they are neighbours on the stage.
@@ -69,7 +90,7 @@ export const layOut = (
   ready: ReadyPlacement,
   scenario: Scenario,
 ): Placement => ({
-  ...withServersIn(arrange(protocol, spreadEvenly(ready, scenario.nodes)), scenario),
+  ...withServersIn(arrange(protocol, spreadServers(ready, scenario)), scenario),
   ...Object.fromEntries(
     clientIds(scenario).map((id, index) => [id, index % 2 === 0 ? 'virginia' : ready.abroad]),
   ),
@@ -111,13 +132,13 @@ export const isRenamedPlacement = (one: Scenario, other: Scenario): boolean =>
 
 /** Returns the ready placement that has as many servers in each region as a scenario, if any. */
 export const findReadyPlacement = (scenario: Scenario): ReadyPlacement | undefined =>
-  READY_PLACEMENTS.find((ready) => hasServersIn(scenario, spreadEvenly(ready, scenario.nodes)));
+  READY_PLACEMENTS.find((ready) => hasServersIn(scenario, spreadServers(ready, scenario)));
 
 /** Gives a protocol the placement of another's scenario. Its servers keep the regions that they have in `own`, if the numbers match. */
 export const adoptPlacement = (protocol: Protocol, own: Scenario, other: Scenario): Placement => {
   const regions = serverRegionsOf(other);
   if (hasServersIn(own, regions)) return withServersIn(serverRegionsOf(own), other);
-  const order = findReadyPlacement(other)?.servers ?? WORLD_TOUR;
+  const order = [...(findReadyPlacement(other)?.servers ?? []), ...WORLD_TOUR];
   const grouped = regions.toSorted((a, b) => order.indexOf(a) - order.indexOf(b));
   return withServersIn(arrange(protocol, grouped), other);
 };
@@ -135,9 +156,9 @@ export const findLeaderRegion = (
 export const describePlacement = (scenario: Scenario): string => {
   const [first = 'regions', ...others] = new Set(serverRegionsOf(scenario));
   const few = [formatRegion(first), 'two regions', 'three regions'][others.length];
-  return few && findReadyPlacement(scenario) !== READY_PLACEMENTS.at(-1)
-    ? `in ${few}`
-    : 'around the world';
+  const ready = findReadyPlacement(scenario);
+  if (ready === THREE_REGIONS && !few) return 'in three regions and a fourth site';
+  return few && ready !== READY_PLACEMENTS.at(-1) ? `in ${few}` : 'around the world';
 };
 
 /** Names the region of the only node that is elsewhere in another scenario: `n2 in Tokyo`. */

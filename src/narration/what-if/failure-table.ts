@@ -1,6 +1,8 @@
 /** Lays out the failures of a placed store as a table of cases. */
 
 import { formatAlternatives } from '../../kit/presentation/words.ts';
+import { systemNotesOf } from '../../scenario/real-system-notes.ts';
+import { findSystem } from '../../scenario/real-systems.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { clientIds } from '../../sim/world/nodes.ts';
@@ -14,15 +16,16 @@ import {
   listFailures,
 } from '../failures/failure.ts';
 import { testFailure } from '../failures/test-failure.ts';
+import { explainThreeRegions } from '../setup/three-regions.ts';
 import { trialOfFailure } from './failure-trial.ts';
 import { FAILURES_SCENE, formatQuestion } from './question.ts';
 import { type CaseResult, type CaseTable, formatSummary, type TableRequest } from './table.ts';
 
-/** Failures with the same results, one for each client. It has none until it has been run. */
+/** Failures with the same results. Once it has been run, each client has a result and perhaps a caveat. */
 interface FoldedRow {
   readonly names: readonly string[];
   readonly kind: Failure['kind'] | 'either';
-  readonly results: readonly CaseResult[];
+  readonly results: readonly (readonly CaseResult[])[];
   readonly runCount: number;
 }
 
@@ -43,11 +46,17 @@ const resultsOf = (
     const reason = cell.harms.length === 0 ? cell.service.reason : '';
     const claim = `${witness.claim} ${reason}`.trimEnd();
     const service = summary.tone === 'good' ? 'done' : 'blocked';
-    return {
+    const result: CaseResult = {
       ...summary,
       outcome: cell.harms.length > 0 ? 'damage' : service,
       trials: [trialOfFailure(protocol, row.failure, { ...witness, claim })],
     };
+    if (cell.caveat?.kind !== 'lost') return [result];
+    const trial = trialOfFailure(protocol, row.failure, cell.caveat.witness);
+    return [
+      result,
+      { label: cell.caveat.label, detail: '', tone: 'caution', outcome: 'damage', trials: [trial] },
+    ];
   });
 
 /** Joins each row to the first earlier one that has the same results and passes a test. Earlier rows keep their places. */
@@ -55,7 +64,8 @@ const fold = (
   rows: readonly FoldedRow[],
   mayJoin: (one: FoldedRow, other: FoldedRow) => boolean,
 ): readonly FoldedRow[] => {
-  const wordsOf = ({ results }: FoldedRow): string => results.map(formatSummary).join('\n');
+  const wordsOf = ({ results }: FoldedRow): string =>
+    results.map((cell) => cell.map(formatSummary)).join('\n');
   const folded: FoldedRow[] = [];
   for (const row of rows) {
     const earlier = folded.find((each) => mayJoin(each, row) && wordsOf(each) === wordsOf(row));
@@ -65,10 +75,14 @@ const fold = (
         names: [...new Set([...earlier.names, ...row.names])],
         kind: earlier.kind === row.kind ? row.kind : 'either',
         runCount: earlier.runCount + row.runCount,
-        results: earlier.results.map((result, index) => ({
-          ...result,
-          trials: [...result.trials, ...(row.results[index]?.trials ?? [])],
-        })),
+        results: earlier.results.map((cell, column) =>
+          cell.map(
+            (result, index): CaseResult => ({
+              ...result,
+              trials: [...result.trials, ...(row.results[column]?.[index]?.trials ?? [])],
+            }),
+          ),
+        ),
       };
   }
   return folded;
@@ -104,10 +118,16 @@ export const fillFailureTable = async (
     results: [],
     runCount: 0,
   }));
+  const system = findSystem(protocol.id, setup.freePlay?.system);
+  const notes = [
+    explainThreeRegions(protocol, setup),
+    system && systemNotesOf(system).inFailures,
+  ].flatMap((note) => note || []);
   const snapshot = (): CaseTable => ({
     ...request,
     title: formatQuestion(question),
     scene: FAILURES_SCENE,
+    notes,
     roles: [],
     columns,
     rows: foldRows(rows).map(({ kind, names, results, runCount }) => {
@@ -119,7 +139,7 @@ export const fillFailureTable = async (
         reason: null,
         // A row's runs serve all its cells.
         runCount: index === 0 ? runCount : 0,
-        results: results.slice(index, index + 1),
+        results: results[index] ?? [],
       }));
       return { label, detail: KINDS[kind], cells };
     }),

@@ -1,7 +1,12 @@
 import { freePlayOf } from '../../protocols/free-play.ts';
+import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { loadGuide } from '../episodes/load-guide.ts';
 import { endOnClaim } from '../experiments/case-claim.ts';
 import type { Failure, Witness } from '../failures/failure.ts';
+import { advanceToEnding } from './baseline.ts';
 import { FAILURE_QUESTIONS } from './question.ts';
 import type { Trial } from './table.ts';
 
@@ -25,4 +30,13 @@ export const trialOfFailure = (
     requests: [],
     text: claim,
   };
+};
+
+/** Returns the time at which such a run shows its claim. */
+export const findClaimMicros = async (protocol: Protocol, scenario: Scenario): Promise<Micros> => {
+  await loadGuide(protocol);
+  const run = Run.start(protocol, scenario, { monitors: false });
+  run.advanceTo(scenario.script.at(-1)?.atMicros ?? 0);
+  advanceToEnding(run);
+  return run.nowMicros;
 };

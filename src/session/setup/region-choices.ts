@@ -1,4 +1,5 @@
 import {
+  countReplicas,
   findLeaderRegion,
   findReadyPlacement,
   layOut,
@@ -8,6 +9,8 @@ import {
   READY_PLACEMENTS,
   type ScenarioChanges,
   serverRegionsOf,
+  sizeOnThreeRegions,
+  THREE_REGIONS,
   withLeaderIn,
 } from '../../narration/setup.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -40,14 +43,20 @@ export const regionChoicesOf = (
     isChosen: !scenario.regions,
     findChanges: () => ({ regions: NO_REGIONS }),
   },
-  ...READY_PLACEMENTS.map((ready) => ({ ready, placement: layOut(protocol, ready, scenario) }))
+  ...READY_PLACEMENTS.map((ready) => {
+    const nodes = ready === THREE_REGIONS ? sizeOnThreeRegions(protocol, scenario) : scenario.nodes;
+    return { nodes, ready, placement: layOut(protocol, ready, { ...scenario, nodes }) };
+  })
     .filter(({ placement }, index, all) => !isSameValue(placement, all[index - 1]?.placement))
-    .map(({ placement, ready }) => ({
+    .map(({ nodes, placement, ready }) => ({
       label: ready.label,
       isChosen: ready === findReadyPlacement(scenario),
       findChanges: () => {
         const region = findLeaderRegion(placement, leaderRegionOf(protocol, scenario));
-        return placementChangesOf(placeScenario(protocol, scenario, placement, region));
+        return {
+          ...placementChangesOf(placeScenario(protocol, scenario, placement, region)),
+          ...(nodes !== scenario.nodes && { nodes }),
+        };
       },
     })),
 ];
@@ -58,7 +67,9 @@ export const leaderChoicesOf = (
   scenario: Scenario,
   chosen?: string,
 ): readonly RegionChoice[] =>
-  WORLD_REGIONS.filter((region) => serverRegionsOf(scenario).includes(region)).map((region) => ({
+  WORLD_REGIONS.filter((region) =>
+    serverRegionsOf(scenario).slice(0, countReplicas(scenario)).includes(region),
+  ).map((region) => ({
     label: formatRegion(region),
     isChosen: formatRegion(region) === chosen,
     findChanges: () => placementChangesOf(withLeaderIn(protocol, scenario, region)),

@@ -36,7 +36,9 @@ export type Placement = Readonly<Record<string, WorldRegion>>;
 export const roundTripMicros = (from: WorldRegion, to: WorldRegion): Micros => {
   const offset = WORLD_REGIONS.indexOf(to) - WORLD_REGIONS.indexOf(from);
   const row: readonly number[] = ROUND_TRIP_MILLIS[offset > 0 ? from : to];
-  return 1_000 * (row[Math.abs(offset) - 1] ?? LOCAL_ROUND_TRIP_MILLIS);
+  const millis = from === to ? LOCAL_ROUND_TRIP_MILLIS : row[Math.abs(offset) - 1];
+  if (millis === undefined) throw new Error(`No round trip is listed from ${from} to ${to}.`);
+  return 1_000 * millis;
 };
 
 /** Returns the regions of a placement, in the order of their first nodes. One way takes half of the round trip. */

@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import {
+  explainThreeRegions,
   firstLeaderOf,
   moveNode,
   placementOf,
@@ -60,6 +61,7 @@ export const LeaderChooser = ({
 /** Chooses where the servers and clients are: a ready placement, or any other on the map. */
 export const RegionChooser = ({ protocol, scenario, onChoose }: RegionChooserProps) => {
   const scale = timeoutScaleOf(protocol, scenario);
+  const note = explainThreeRegions(protocol, scenario);
   const leader = useMemo(() => firstLeaderOf(protocol, scenario), [protocol, scenario]);
   return (
     <div className={styles['chooser']} role="group" aria-label="Regions">
@@ -72,6 +74,7 @@ export const RegionChooser = ({ protocol, scenario, onChoose }: RegionChooserPro
         }
       />
       <p className={styles['source']}>
+        {note && <b>{note} </b>}
         {`Median round trips between Azure regions, as measured by Microsoft in 2026. Within a region, 1 ms is assumed.${scale > 1 ? ` Timeouts are ${scale}× longer to match.` : ''}`}
       </p>
     </div>

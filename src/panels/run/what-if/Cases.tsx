@@ -107,6 +107,12 @@ const LoadedCases = ({
       )}
       {latest?.rows.length !== 0 && (
         <>
+          {!hidesAnswers &&
+            table?.notes?.map((note) => (
+              <p key={note} className={styles['hint']}>
+                {note}
+              </p>
+            ))}
           <div className={styles['hint']}>
             <span data-spoken="on-change">
               {hidesAnswers ? 'Predict a case, then choose it.' : invitation}

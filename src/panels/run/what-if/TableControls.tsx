@@ -2,24 +2,25 @@ import { useLayoutEffect, useMemo } from 'react';
 import { type CaseTable, cellsOf, listRepeats } from '../../../narration/what-if.ts';
 import { controls } from '../../../session/page/controls.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { useAction } from '../../common/use-async.ts';
 
 interface TableControlsProps {
   readonly table: CaseTable | null | undefined;
-  readonly protocolTitle: string;
+  readonly protocol: Protocol;
   readonly revealed: readonly number[] | undefined;
 }
 
 const download = async (
-  { protocolTitle, revealed, table }: TableControlsProps,
+  { protocol, revealed, table }: TableControlsProps,
   format: 'svg' | 'png',
 ): Promise<void> => {
   const [{ exportPicture }, { tablePicture }] = await Promise.all([
     import('../../inspect/picture/export-figure.tsx'),
     import('./table-picture.ts'),
   ]);
-  if (table) await exportPicture(tablePicture(table, protocolTitle, revealed), format);
+  if (table) await exportPicture(tablePicture(table, protocol, revealed), format);
 };
 
 /** Lets a remote reveal the page's table, and saves it as a picture. */

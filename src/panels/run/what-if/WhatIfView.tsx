@@ -53,9 +53,7 @@ export const WhatIfView = memo(({ protocol, scenario }: Pick<Run, 'protocol' | '
           pageLayout.showOnPhone('stage');
         }}
       >
-        {(table) => (
-          <TableControls table={table} protocolTitle={protocol.title} revealed={revealed} />
-        )}
+        {(table) => <TableControls table={table} protocol={protocol} revealed={revealed} />}
       </Cases>
     </section>
   );

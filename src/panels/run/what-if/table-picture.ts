@@ -1,6 +1,7 @@
 import type { FigureLayout } from '../../../figures/layout.ts';
 import { box, boxWidth, INK, label, type Shape } from '../../../figures/shapes.ts';
 import { FONT, textWidth, wrapText } from '../../../figures/text.ts';
+import { placementOf } from '../../../narration/setup.ts';
 import {
   type CaseTable,
   type Cell,
@@ -9,7 +10,11 @@ import {
   formatSummary,
   hasColumnHeadings,
 } from '../../../narration/what-if.ts';
+import { inProductWords, withProductSettings } from '../../../session/setup/product-settings.ts';
+import { shownSetupOf } from '../../../session/setup/shown-setup.ts';
 import type { FigureBox } from '../../../sim/protocol/figure.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { formatRegion } from '../../../sim/scenario/regions.ts';
 import type { Picture } from '../../inspect/picture/export-figure.tsx';
 
 const GAP = 6;
@@ -75,10 +80,22 @@ const layOutTable = (
   return { width, height: top, sections: [{ top: 0, width, height: top, shapes }] };
 };
 
+/** Gives the settings and regions that a table of failures depends on. */
+const describeSetup = (protocol: Protocol, { setup }: CaseTable): string => {
+  const settings = withProductSettings(protocol, setup, shownSetupOf(protocol, setup).settings)
+    .filter(({ kind }) => kind === 'parameter' || kind === 'leader')
+    .map((setting) => inProductWords(protocol, setup, setting))
+    .map(({ label, value }) => (label ? `${label}: ${value}` : value));
+  const nodes = Object.entries(placementOf(setup)).map(
+    ([id, region]) => `${id} in ${formatRegion(region)}`,
+  );
+  return `${[...settings, nodes.join(', ')].join('; ')}.`;
+};
+
 /** Returns a filled table as a picture. A hidden answer stays out of it, and out of its description. */
 export const tablePicture = (
   table: CaseTable,
-  protocolTitle: string,
+  protocol: Protocol,
   revealed: readonly number[] | undefined,
 ): Picture => {
   const cells = cellsOf(table);
@@ -92,12 +109,15 @@ export const tablePicture = (
           colour: tone,
           style: 'tinted',
         }));
+  const scene = table.notes
+    ? [describeSetup(protocol, table), table.scene, ...(revealed ? [] : table.notes)].join(' ')
+    : table.scene;
   return {
-    title: `${protocolTitle}: ${table.title}`,
+    title: `${shownSetupOf(protocol, table.setup).system ?? protocol.title}: ${table.title}`,
     description: cells.map(
       (cell) =>
         `${cell.name}: ${isHidden(cell) ? 'hidden' : cell.results.map(formatSummary).join(', or ')}`,
     ),
-    layOut: () => layOutTable(table, boxesOf),
+    layOut: () => layOutTable({ ...table, scene }, boxesOf),
   };
 };

@@ -1,0 +1,31 @@
+/** Three regions are chosen to survive the loss of one, which needs a replica of every key in each. */
+
+import { spellNumber } from '../../kit/presentation/why-not.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { formatRegion } from '../../sim/scenario/regions.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { parametersOf } from '../../sim/world/nodes.ts';
+import { findReadyPlacement, serverRegionsOf, THREE_REGIONS } from './placement.ts';
+
+/** Whether each key is on N neighbours of a ring, and not on every server. */
+const isRing = (protocol: Protocol, scenario: Scenario): boolean =>
+  protocol.replicasOfKey !== undefined &&
+  Number(parametersOf(protocol, scenario)['N']) < scenario.nodes;
+
+/** Returns a cluster's size on Three regions. A ring grows until the regions can take turns all the way round. */
+export const sizeOnThreeRegions = (protocol: Protocol, scenario: Scenario): number =>
+  isRing(protocol, scenario) ? 3 * Math.ceil(scenario.nodes / 3) : scenario.nodes;
+
+/** Says what Three regions has done for a ring or a controller, or returns the empty string. */
+export const explainThreeRegions = (protocol: Protocol, scenario: Scenario): string => {
+  if (findReadyPlacement(scenario) !== THREE_REGIONS) return '';
+  const regions = serverRegionsOf(scenario);
+  const { controller } = THREE_REGIONS;
+  if (controller && regions.at(-1) === controller)
+    return `The controller stores no data, so it has a fourth site, ${formatRegion(controller)}.`;
+  if (!isRing(protocol, scenario)) return '';
+  const ring = `The ring has ${spellNumber(scenario.nodes)} servers`;
+  return regions.every((region, index) => region === regions.at(index - 3))
+    ? `${ring}, so that any three neighbours are in three regions.`
+    : `${ring}, and the regions do not take turns all the way round, so a key can have two replicas in one region.`;
+};
