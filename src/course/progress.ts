@@ -45,7 +45,7 @@ const measureItem = async (
     const isPassOrFail = item.kind === 'lab' && !item.address.includes('credit=');
     const points = isPassOrFail ? Math.floor(score) : score;
     // A design that is only shown is done once it is opened.
-    const isShown = item.kind === 'design' && item.address.includes('?');
+    const isShown = item.kind === 'design' && item.address.includes('design=');
     const fallsShort =
       item.kind === 'check' ? !completesUnit(work) : !isShown && mustWin(item) && points < 1;
     const isFirstEdition = item.kind === 'check' && work.edition === undefined;

@@ -11,12 +11,47 @@ const USERS = ['virginia', 'dublin'];
 
 // Each function predicts one client's cell from counts and distances alone. An absent member is not predicted.
 // `side` is the servers that the client reaches, `gone` the destroyed ones, and `far` those across a cut.
+// `homes` lists a client's equally near servers, of which the worst counts.
 
 const majorityOf = ({ servers }) => Math.floor(servers.length / 2) + 1;
 
 /** The round trip from a server to the farthest of the nearest `count` of some servers. */
 const quorumTrip = ({ trip }, from, among, count) =>
   among.map((id) => (id === from ? 0 : trip(from, id))).sort((a, b) => a - b)[count - 1];
+
+const slowestOf = (servers, timeOf) => Math.max(...servers.map(timeOf));
+
+/** Whether a client can read at one of some servers after a write at another. */
+const readsElsewhere = ({ clients, homes }, readers, among) =>
+  readers.some((id) => clients.some((each) => homes(each, among).some((other) => other !== id)));
+
+const withController = (cell) => {
+  const { client, far, gone, homes, isHealthy, modes, others, servers, side, trip } = cell;
+  const [data, controller] = [servers.slice(0, -1), servers.at(-1)];
+  const waits = modes.acknowledge !== 'none';
+  const count = (group) => data.filter((id) => group.includes(id)).length;
+  // Only the controller can shrink the ISR or replace the primary.
+  const canWrite = (group) =>
+    group.includes(controller)
+      ? count(group) >= (waits ? modes.minInSync : 1)
+      : group.includes('n1') && (!waits || count(group) === data.length);
+  const isReplaced = [side, far].some((group) => !group.includes('n1') && canWrite(group));
+  const lost = waits ? count(gone) === data.length : gone.includes('n1') || isReplaced;
+  const backups = count(side) - Number(side.includes(controller));
+  const reads = side.includes('n1') || canWrite(side) || (modes.backupReads && backups > 0);
+  return {
+    writes: canWrite(side),
+    reads,
+    lost,
+    stale: isHealthy
+      ? modes.backupReads && !waits && homes(client, data).some((id) => id !== 'n1')
+      : (reads && canWrite(far) && others.length > 0) ||
+        (lost || modes.backupReads ? undefined : false),
+    ...(isHealthy && {
+      writeMicros: trip(client, 'n1') + quorumTrip(cell, 'n1', data, waits ? data.length : 1),
+    }),
+  };
+};
 
 const withLeader = (cell) => {
   const { client, gone, isHealthy, leader, servers, side, trip } = cell;
@@ -36,74 +71,70 @@ const PREDICTIONS = {
   raft: withLeader,
 
   zab: (cell) => {
-    const {
-      client,
-      clients,
-      far,
-      gone,
-      home,
-      isHealthy,
-      leader,
-      modes,
-      others,
-      servers,
-      side,
-      trip,
-    } = cell;
+    const { client, far, gone, homes, isHealthy, leader, modes, others, servers, side, trip } =
+      cell;
     const { lost, writeMicros, ...common } = withLeader(cell);
     const quorum = majorityOf(cell);
     const isDeposed = side.includes(leader) && far.length >= quorum && others.length > 0;
-    const contact = home(client);
+    const contacts = homes(client);
     return {
       ...common,
-      // A follower elsewhere stores the write that it forwards, unless the client tries another server in time.
-      lost: lost && !gone.includes(contact) ? undefined : lost,
+      // A follower elsewhere stores the write that it forwards.
+      lost: lost && contacts.some((id) => gone.includes(id)),
       // A sync reaches only the leader that the server knows. Without one, a read can be stale during any failure.
       stale: modes.syncBeforeRead
         ? isDeposed
         : isHealthy
-          ? contact !== leader && clients.some((each) => home(each) !== contact)
+          ? readsElsewhere(
+              cell,
+              contacts.filter((id) => id !== leader),
+            )
           : isDeposed || undefined,
       ...(isHealthy && {
-        writeMicros:
-          trip(client, contact) +
-          (contact === leader ? 0 : trip(contact, leader)) +
-          quorumTrip(cell, leader, servers, quorum),
+        writeMicros: slowestOf(
+          contacts,
+          (contact) =>
+            trip(client, contact) +
+            (contact === leader ? 0 : trip(contact, leader)) +
+            quorumTrip(cell, leader, servers, quorum),
+        ),
       }),
     };
   },
 
   abd: (cell) => {
-    const { client, gone, home, isHealthy, servers, side, trip } = cell;
+    const { client, gone, homes, isHealthy, servers, side, trip } = cell;
     const quorum = majorityOf(cell);
-    const contact = home(client);
+    const contacts = homes(client);
     return {
       writes: side.length >= quorum,
       reads: side.length >= quorum,
-      lost: gone.includes(contact) && gone.length >= quorum,
+      lost: contacts.some((id) => gone.includes(id)) && gone.length >= quorum,
       stale: false,
       ...(isHealthy && {
-        writeMicros: trip(client, contact) + 2 * quorumTrip(cell, contact, servers, quorum),
+        writeMicros: slowestOf(
+          contacts,
+          (id) => trip(client, id) + 2 * quorumTrip(cell, id, servers, quorum),
+        ),
       }),
     };
   },
 
   'primary-backup': (cell) => {
-    const { client, failed, far, home, isCutOff, isHealthy, modes, others, servers, side, trip } =
-      cell;
+    if (cell.modes.failover === 'controller') return withController(cell);
+    const { client, far, homes, isCutOff, isHealthy, modes, others, servers, side, trip } = cell;
     const quorum = majorityOf(cell);
     const copies = { none: 1, one: 2, majority: quorum, all: servers.length }[modes.acknowledge];
     const canLead = (group) => group.length >= (modes.failover === 'order' ? 1 : quorum);
     const canWrite = (group) => (group.includes('n1') || canLead(group)) && group.length >= copies;
+    // Either side of a partition can lose its last messages, and the primary's matter.
+    const failed = isCutOff ? [side, far].find((group) => group.includes('n1')) : cell.gone;
     const outside = servers.filter((id) => !failed.includes(id));
     const receivers = Math.max(0, copies - failed.length);
     const isBypassed = canLead(outside.slice(receivers));
     const lostWithPrimary = failed.includes('n1') && ((receivers === 0 && !isCutOff) || isBypassed);
     // Without an election, a backup that is cut off takes over and deposes the primary at the heal.
     const lostToRival = isCutOff && side.includes('n1') && canWrite(side) && canLead(far);
-    // In a fixed order, either side can have the higher epoch at the heal.
-    const isUncertain =
-      isCutOff && modes.failover === 'order' && !failed.includes('n1') && canWrite(side);
     // A backup that takes over answers no read until its epoch's first entry commits, so only the other backups do.
     const backups = side.length - (modes.failover === 'order' ? 1 : 0);
     const reads = side.includes('n1') || canWrite(side) || (modes.backupReads && backups > 0);
@@ -111,9 +142,9 @@ const PREDICTIONS = {
     return {
       writes: canWrite(side),
       reads,
-      lost: lostWithPrimary || lostToRival || (isUncertain ? undefined : false),
+      lost: lostWithPrimary || lostToRival,
       stale: isHealthy
-        ? modes.backupReads && home(client) !== 'n1' && copies < servers.length
+        ? modes.backupReads && homes(client).some((id) => id !== 'n1') && copies < servers.length
         : missesOthers || (lostWithPrimary || modes.backupReads ? undefined : false),
       ...(isHealthy && {
         writeMicros: trip(client, 'n1') + quorumTrip(cell, 'n1', servers, copies),
@@ -121,111 +152,103 @@ const PREDICTIONS = {
     };
   },
 
-  'multi-master': ({ client, clients, far, gone, home, isHealthy, modes, others, side, trip }) => ({
-    writes: side.length > 0,
-    reads: side.length > 0,
-    lost:
-      gone.includes(home(client)) ||
-      (modes.conflicts === 'last-writer-wins' &&
-        side.length > 0 &&
-        far.length > 0 &&
-        others.length > 0),
-    stale: isHealthy
-      ? clients.some((each) => home(each) !== home(client))
-      : (side.length > 0 && far.length > 0 && others.length > 0) || undefined,
-    ...(isHealthy && { writeMicros: trip(client, home(client)) }),
-  }),
+  'multi-master': (cell) => {
+    const { client, far, gone, homes, isHealthy, modes, others, servers, side, trip } = cell;
+    const masters = modes.masters === 'two' ? servers.slice(0, 2) : servers;
+    const canWrite = (group) => group.some((id) => masters.includes(id));
+    const hasRival = canWrite(far) && others.length > 0;
+    return {
+      writes: canWrite(side),
+      reads: side.length > 0,
+      lost:
+        homes(client, masters).some((id) => gone.includes(id)) ||
+        (modes.conflicts === 'last-writer-wins' && canWrite(side) && hasRival),
+      stale: isHealthy
+        ? readsElsewhere(cell, homes(client), masters)
+        : (side.length > 0 && hasRival) || undefined,
+      ...(isHealthy && { writeMicros: trip(client, homes(client, masters)[0]) }),
+    };
+  },
 
   dynamo: (cell) => {
-    const { client, clients, far, gone, home, isHealthy, modes, others, rings, side, trip } = cell;
+    const { client, far, gone, homes, isHealthy, modes, others, rings, side, trip } = cell;
     const { N, R, W, quorum, versions } = modes;
     const isStrict = quorum === 'strict';
     const count = (ring, group) => group.filter((id) => !isStrict || ring.includes(id)).length;
     const isSplit = (own) =>
       others.length > 0 && rings.some((ring) => count(ring, side) >= own && count(ring, far) >= W);
     const overlaps = isStrict && R + W > N;
+    // A fallback node is asked only after a timeout, which one failure does not give it.
     const isLost = rings.some(
-      (ring) => gone.includes(home(client, ring)) && count(ring, gone) >= W,
+      (ring) =>
+        homes(client, ring).some((id) => gone.includes(id)) &&
+        gone.filter((id) => ring.includes(id)).length >= W,
     );
-    const differ = rings.some((ring) =>
-      clients.some((each) => home(each, ring) !== home(client, ring)),
-    );
+    const differ = rings.some((ring) => readsElsewhere(cell, homes(client, ring), ring));
     return {
       writes: rings.every((ring) => count(ring, side) >= W),
       reads: rings.every((ring) => count(ring, side) >= R),
       lost: isLost || (versions === 'lww' && isSplit(W)),
-      // A sloppy quorum also misses a write if a slow link outlasts the coordinator's patience.
-      stale: overlaps ? false : (isHealthy ? R + W <= N && differ : isSplit(R)) || undefined,
+      stale: isHealthy ? R + W <= N && differ : !overlaps && (isSplit(R) || undefined),
       ...(isHealthy && {
-        writeMicros: Math.max(
-          ...rings.map(
-            (ring) =>
-              trip(client, home(client, ring)) + quorumTrip(cell, home(client, ring), ring, W),
-          ),
+        writeMicros: slowestOf(rings, (ring) =>
+          slowestOf(homes(client, ring), (id) => trip(client, id) + quorumTrip(cell, id, ring, W)),
         ),
       }),
     };
   },
 };
 
-/** The arithmetic covers the textbook's modes. */
-const inTextbookModes = (design) => {
-  const { failover, masters } = design.modes;
-  const modes = {
-    ...(failover === 'controller' && { failover: 'election' }),
-    ...(masters && { masters: 'all' }),
-  };
-  return { ...design, modes: { ...design.modes, ...modes } };
-};
-
 describe.each(Object.keys(PREDICTIONS))('the table of failures of %s', (id) => {
-  it.each(designSeeds(7))('agrees with quorum arithmetic on design %i', async (seed) => {
-    const protocol = await loadProtocol(id);
-    const built = buildDesign(protocol, { users: USERS }, inTextbookModes(drawDesign(id, seed)));
-    const { design, leader, scenario } = built;
-    const servers = design.servers.map((_, index) => `n${index + 1}`);
-    const regionOf = (node) => (node[0] === 'c' ? USERS : design.servers)[Number(node[1]) - 1];
-    const trip = (one, other) => roundTripMicros(regionOf(one), regionOf(other));
-    const home = (client, among = servers) =>
-      servers
-        .filter((each) => among.includes(each))
-        .toSorted((a, b) => trip(client, a) - trip(client, b))[0];
-    const { state } = Run.start(protocol, scenario).world.node('n1');
-    const rings = Array.from(
-      { length: 500 },
-      (_, index) => protocol.replicasOfKey?.(state, `k${index}`) ?? [],
-    );
-    const drill = prepareDrill(protocol, (await loadCaptions(protocol)).phases, scenario);
-    const disagreements = [];
-    for (const failure of listFailures(drill.setup, seed % 3 === 0 ? 'server' : 'region'))
-      for (const { client, harms, service } of testFailure(drill, failure).cells) {
-        const isInside = (each) => failure.clients.includes(each);
-        const isCutOff = failure.kind === 'cut-off';
-        const side = servers.filter((each) => failure.servers.includes(each) === isInside(client));
-        const { writeMicros, ...expected } = PREDICTIONS[id]({
-          ...{ client, home, isCutOff, leader, rings, servers, side, trip },
-          modes: design.modes,
-          clients: ['c1', 'c2'],
-          others: ['c1', 'c2'].filter((each) => isInside(each) !== isInside(client)),
-          isHealthy: failure.kind === 'none',
-          failed: failure.servers,
-          gone: isCutOff ? [] : failure.servers,
-          far: isCutOff ? servers.filter((each) => !side.includes(each)) : [],
-        });
-        const found = {
-          writes: service.writeMicros !== null,
-          reads: service.readMicros !== null,
-          lost: harms.some(({ kind }) => kind !== 'stale'),
-          stale: harms.some(({ kind }) => kind === 'stale'),
-        };
-        const where = `${failure.name} ${failure.kind}, ${client}`;
-        for (const [name, value] of Object.entries(expected))
-          if (value !== undefined && value !== found[name])
-            disagreements.push(`${where}: ${name} is ${found[name]}`);
-        // Disks add up to two milliseconds each.
-        const extra = service.writeMicros - (writeMicros ?? service.writeMicros);
-        if (extra < 0 || extra > 6_000) disagreements.push(`${where}: ${extra} µs more`);
-      }
-    expect(disagreements, `${JSON.stringify(design)}, led by ${leader}`).toEqual([]);
-  });
+  it.each(designSeeds(id === 'primary-backup' ? 14 : 7))(
+    'agrees with quorum arithmetic on design %i',
+    async (seed) => {
+      const protocol = await loadProtocol(id);
+      const built = buildDesign(protocol, { users: USERS }, drawDesign(id, seed));
+      const { design, leader, scenario } = built;
+      const servers = design.servers.map((_, index) => `n${index + 1}`);
+      const regionOf = (node) => (node[0] === 'c' ? USERS : design.servers)[Number(node[1]) - 1];
+      const trip = (one, other) => roundTripMicros(regionOf(one), regionOf(other));
+      const homes = (client, among = servers) =>
+        among.filter((each) => among.every((other) => trip(client, each) <= trip(client, other)));
+      const { state } = Run.start(protocol, scenario).world.node('n1');
+      const rings = Array.from(
+        { length: 500 },
+        (_, index) => protocol.replicasOfKey?.(state, `k${index}`) ?? [],
+      );
+      const drill = prepareDrill(protocol, (await loadCaptions(protocol)).phases, scenario);
+      const disagreements = [];
+      for (const failure of listFailures(drill.setup, seed % 3 === 0 ? 'server' : 'region'))
+        for (const { client, harms, service } of testFailure(drill, failure).cells) {
+          const isInside = (each) => failure.clients.includes(each);
+          const isCutOff = failure.kind === 'cut-off';
+          const side = servers.filter(
+            (each) => failure.servers.includes(each) === isInside(client),
+          );
+          const { writeMicros, ...expected } = PREDICTIONS[id]({
+            ...{ client, homes, isCutOff, leader, rings, servers, side, trip },
+            modes: design.modes,
+            clients: ['c1', 'c2'],
+            others: ['c1', 'c2'].filter((each) => isInside(each) !== isInside(client)),
+            isHealthy: failure.kind === 'none',
+            gone: isCutOff ? [] : failure.servers,
+            far: isCutOff ? servers.filter((each) => !side.includes(each)) : [],
+          });
+          const found = {
+            writes: service.writeMicros !== null,
+            reads: service.readMicros !== null,
+            lost: harms.some(({ kind }) => kind !== 'stale'),
+            stale: harms.some(({ kind }) => kind === 'stale'),
+          };
+          const where = `${failure.name} ${failure.kind}, ${client}`;
+          for (const [name, value] of Object.entries(expected))
+            if (value !== undefined && value !== found[name])
+              disagreements.push(`${where}: ${name} is ${found[name]}`);
+          // Disks add up to two milliseconds each.
+          const extra = service.writeMicros - (writeMicros ?? service.writeMicros);
+          if (extra < 0 || extra > 6_000) disagreements.push(`${where}: ${extra} µs more`);
+        }
+      expect(disagreements, `${JSON.stringify(design)}, led by ${leader}`).toEqual([]);
+    },
+  );
 });

@@ -13,7 +13,7 @@ import { designSeeds, drawDesign } from './testing/random-design.ts';
 const USERS = ['virginia', 'dublin'];
 const CLIENTS = ['c1', 'c2'];
 const TRIALS = 4;
-const IMPOSSIBLE = PROBLEMS.slice(-2);
+const IMPOSSIBLE = PROBLEMS.filter(({ id }) => ['seats', 'ledger'].includes(id));
 
 const GENERAL = COVERED_FAILURES.flatMap((failure) => [
   { kind: 'service', requests: ['write', 'read'], users: USERS, failures: [failure] },

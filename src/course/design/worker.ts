@@ -12,11 +12,17 @@ export interface DesignRequest {
 export const judgeRequest = async (
   { design, problem }: DesignRequest,
   report: (progress: DesignReport) => void,
+  isEnough?: (progress: DesignReport) => boolean,
 ): Promise<DesignReport> => {
   const protocol = await loadProtocol(design.protocol);
   if (protocol === null) throw new Error(`There is no protocol "${design.protocol}".`);
-  return judgeDesign(protocol, problem, design, report);
+  return judgeDesign(protocol, problem, design, report, isEnough);
 };
 
 /** The worker's part in design problems. */
-export type DesignProblemApi = { readonly judgeDesign: typeof judgeRequest };
+export type DesignProblemApi = {
+  readonly judgeDesign: (
+    request: DesignRequest,
+    report: (progress: DesignReport) => void,
+  ) => Promise<DesignReport>;
+};

@@ -32,6 +32,11 @@ const formatTimes = ({ readMicros, writeMicros }: Service): readonly string[] =>
   ...(readMicros === null ? [] : [`reads in ${formatLatency(readMicros)}`]),
 ];
 
+const formatUntil = (kind: Failure['kind'], { awaitsOperator }: Service): string => {
+  if (kind === 'cut-off') return `until the heal${awaitsOperator ? ' or a promotion' : ''}`;
+  return awaitsOperator ? 'until an operator promotes a backup' : '';
+};
+
 /** Words a cell. A failure's cell is compared with the same client's `healthy` one. */
 export const summariseCell = (
   { kind }: Failure,
@@ -52,10 +57,11 @@ export const summariseCell = (
   if (kind === 'none' && !gap)
     return words(times[0] ?? '', ...times.slice(1), worst !== undefined && 'can be stale');
   const changed = isSameSpeed(service, healthy.service) ? [] : times;
-  const lack = gap && kind === 'cut-off' ? `${gap} until the heal` : gap;
+  const until = formatUntil(kind, service);
+  const lack = gap && until ? `${gap} ${until}` : gap;
   const outage = service.outageMicros > 0 && `back after ${formatLatency(service.outageMicros)}`;
   if (worst) return words(HARM_LABELS[worst.kind], lack.toLowerCase(), outage, ...changed);
-  if (gap) return words(gap, kind === 'cut-off' && 'until the heal', ...times);
+  if (gap) return words(gap, until, ...times);
   if (outage) return words(outage, ...times);
   const [label = 'No change', ...rest] = changed;
   const { timeoutMicros } = service;

@@ -28,25 +28,31 @@ export const selectDistinct = (
   servers: readonly NodeId[],
   special: readonly (NodeId | null | undefined)[],
 ): readonly NodeId[] => {
-  const kinds = servers.map((id) => (special.includes(id) ? id : regionNameOf(setup.regions, id)));
-  return servers.filter((_, index) => kinds.findIndex((kind) => kind === kinds[index]) === index);
+  const kindOf = (id: NodeId) => (special.includes(id) ? id : regionNameOf(setup.regions, id));
+  return servers.filter((id, index) => servers.map(kindOf).indexOf(kindOf(id)) === index);
 };
+
+/** Whether a server is a master or controller, which stores no data and only redirects. */
+export const isManager = ({ protocol, world }: Run, id: NodeId): boolean =>
+  protocol.replicaData?.(world.node(id).state).length === 0;
 
 /** Keeps the servers that store an operation's key and accept its kind. */
 const selectAble = (
-  { protocol, world }: Run,
+  run: Run,
   servers: readonly NodeId[],
   operation: Operation,
 ): readonly NodeId[] =>
   servers.filter((id) => {
+    const { protocol, world } = run;
     const { state } = world.node(id);
     return (
+      !isManager(run, id) &&
       (protocol.replicasOfKey?.(state, keyOf(operation) ?? '').includes(id) ?? true) &&
       (isRead(operation.kind) || !descriptionOf(protocol, state).isReadOnly)
     );
   });
 
-/** Lists the equally near servers that a client may ask first. As in the engine, it prefers those that can serve it. */
+/** Lists the equally near servers that a client may ask first. It prefers those that can serve it. */
 export const listContacts = (
   { setup }: Drill,
   run: Run,

@@ -71,7 +71,9 @@ export const describeStaleRead = (
     : `an earlier read returned ${forgotten ? wordOf(forgotten) : 'a newer value'}`;
   const late = run.scenario.script
     .slice(drill.setup.script.length)
-    .flatMap(({ intervention }) => (intervention.kind === 'setLink' ? intervention.to : []));
+    .flatMap(({ intervention }) =>
+      intervention.kind === 'setLink' ? (intervention.to ?? []) : [],
+    );
   const slow =
     failure.kind === 'none' && late.length > 0
       ? ` Nothing has failed, but messages to ${formatList([...new Set(late)])} are slow.`

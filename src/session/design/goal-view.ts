@@ -3,10 +3,9 @@
 import type { LinkedProblem } from '../../course/design/address.ts';
 import type { DesignAttempt } from '../../course/design/attempt.ts';
 import { findConflicts } from '../../course/design/conflicts.ts';
-import type { DesignReport, Verdict } from '../../course/design/judge-design.ts';
+import type { DesignReport } from '../../course/design/judge-design.ts';
 import { PROBLEMS } from '../../course/design/problems.ts';
 import { formatCount, formatList } from '../../kit/presentation/words.ts';
-import type { FailureRow } from '../../narration/failures.ts';
 import { formatRegion } from '../../sim/scenario/regions.ts';
 import type { Draft } from './workbench.ts';
 
@@ -54,27 +53,6 @@ export const summarise = (
     text: isDecided ? verdict : 'Quorate is trying to break this design…',
   };
 };
-
-/** About two lines of the list. */
-const MAX_REASON_CHARACTERS = 125;
-
-/** Keeps as many sentences of a reason as fit, and at least one. Its run ends on all of them. */
-export const shortenReason = (reason: string): string => {
-  const sentences = reason.split(/(?<=\.) /);
-  const fitting = sentences.filter(
-    (_, index) =>
-      index === 0 || sentences.slice(0, index + 1).join(' ').length <= MAX_REASON_CHARACTERS,
-  );
-  return fitting.join(' ');
-};
-
-/** Returns the row of the failure in which a verdict's run was made. */
-export const findRowOf = ({ rows }: DesignReport, { witness }: Verdict): FailureRow | undefined =>
-  rows.find(({ cells }) =>
-    cells.some(({ harms, service }) =>
-      [service, ...harms].some((each) => each.witness === witness),
-    ),
-  );
 
 /** Says that a prepared solution needs fewer servers, if one does. A problem with an objective is about time instead. */
 export const compareSize = (problem: AnyProblem, { design, dropped }: DesignAttempt): string => {

@@ -6,6 +6,7 @@ import {
   type OwnProblem,
 } from '../../course/design/address.ts';
 import { type DesignAttempt, formatAttempt, parseAttempt } from '../../course/design/attempt.ts';
+import { listJudged } from '../../course/design/objective.ts';
 import type { Design, Solution } from '../../course/design/problem.ts';
 import type { ItemWork } from '../../course/work.ts';
 import type { Trial } from '../../narration/what-if.ts';
@@ -15,6 +16,7 @@ import { loadResult, recordAttempt } from '../course/results.ts';
 import { playTrial } from '../free-play/play-case.ts';
 import { recordsAnswers } from '../lecture/slides.ts';
 import { createSession, type Session } from '../store.ts';
+import { LATEST_WAIT } from '../view/wait-tab.ts';
 import { editProblem } from './edit-problem.ts';
 
 /** A problem and the attempt at it: one step of the undo history. */
@@ -31,6 +33,8 @@ export interface WatchedRun {
   readonly trial: Trial;
   /** The index of the requirement that it is about, if any. */
   readonly requirement?: number | undefined;
+  /** Whether that requirement is a time, so that the run shows what its last request waits for. */
+  readonly isTimed: boolean;
 }
 
 /** A design that solves a problem with an objective. */
@@ -166,7 +170,11 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
     watch(protocol: Protocol, trial: Trial, requirement?: number): void {
       const session = get().watched?.session ?? createSession();
       playTrial(session, protocol, trial);
-      set({ watched: { session, protocol, trial, requirement } });
+      const isTimed = listJudged(get().draft.problem)[requirement ?? -1]?.kind === 'time';
+      session.store.setState({
+        sideView: isTimed ? LATEST_WAIT : session.store.getInitialState().sideView,
+      });
+      set({ watched: { session, protocol, trial, requirement, isTimed } });
     },
 
     stopWatching(): void {

@@ -37,7 +37,7 @@ const Explanation = ({
 };
 
 /** What one request waited for, in place of the Messages tab's diagram. It is withheld while a question is open. */
-export const WaitView = ({ onClose }: { readonly onClose: MouseEventHandler }) => {
+export const WaitView = ({ onClose }: { readonly onClose?: MouseEventHandler }) => {
   const session = useOwnSession();
   const [isText, setIsText] = useState(false);
   const isAsking = useIsAsking();
@@ -62,9 +62,11 @@ export const WaitView = ({ onClose }: { readonly onClose: MouseEventHandler }) =
         <Button look="link" disabled={wait === null} onClick={() => setIsText(!isText)}>
           {isText ? 'As picture' : 'As text'}
         </Button>
-        <Button look="link" tip="All recent messages in order, not to scale" onClick={onClose}>
-          By step
-        </Button>
+        {onClose && (
+          <Button look="link" tip="All recent messages in order, not to scale" onClick={onClose}>
+            By step
+          </Button>
+        )}
       </div>
       {wait && <Explanation wait={wait} isSpoken={isSpoken} isText={isText} />}
       {!wait && !isSeeking && (

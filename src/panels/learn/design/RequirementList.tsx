@@ -9,6 +9,8 @@ export interface RequirementRow {
   readonly status: keyof typeof STATUSES;
   /** Says why it is met or not. */
   readonly detail: string;
+  /** Qualifies a tick. It is always shown, and the row's run is then the one that shows it. */
+  readonly caveat?: string | undefined;
   /** Whether there is a run to watch. */
   readonly hasRun: boolean;
 }
@@ -34,7 +36,7 @@ interface RequirementListProps {
 /** A list of requirements, each with its verdict and reason. A row that has a run plays it. */
 export const RequirementList = ({ isCompact, onWatch, rows, watched }: RequirementListProps) => (
   <ul className={styles['list']} aria-label="Requirements" data-compact={isCompact}>
-    {rows.map(({ condition = '', detail, hasRun, status, text }, index) => (
+    {rows.map(({ caveat, condition = '', detail, hasRun, status, text }, index) => (
       <li
         // biome-ignore lint/suspicious/noArrayIndexKey: two rows can have the same text
         key={index}
@@ -50,13 +52,14 @@ export const RequirementList = ({ isCompact, onWatch, rows, watched }: Requireme
         <p>
           <b>{text}</b>
           {condition} {!isCompact && <span>{detail}</span>}
+          {caveat && <small>{` ${caveat}.`}</small>}
         </p>
         {onWatch && (
           <button
             type="button"
             className={styles['watch']}
             aria-label={`${status === 'unmet' ? 'Watch it fail' : 'Watch a run'}: ${text}${condition}`}
-            aria-description={`${STATUSES[status].name}. ${detail}`}
+            aria-description={`${STATUSES[status].name}. ${detail}${caveat ? ` ${caveat}.` : ''}`}
             disabled={!hasRun}
             onClick={() => onWatch(index)}
           >

@@ -5,6 +5,7 @@ import { playTrial } from '../../../session/free-play/play-case.ts';
 import type { Commands } from '../../../session/page/controls.ts';
 import { type SessionState, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { WaitView } from '../../inspect/wait/WaitView.tsx';
 import { Clock, PlayButton } from '../../run/playback/playback-controls.tsx';
 import styles from './Design.module.css';
 
@@ -54,17 +55,29 @@ export const WatchingSteps = ({ onReturn, watched }: WatchingStepsProps) => {
   );
 };
 
+const LastWait = () =>
+  useSession(hasEnded) && (
+    <div className={styles['wait']}>
+      <WaitView />
+    </div>
+  );
+
 interface WatchedStageProps {
   readonly stage: ReactNode;
   readonly timeline: ReactNode;
+  /** Set if the last request's diagram covers the stage at the end, because there is no room beside it. */
+  readonly endsOnWait: boolean;
   /** The buttons that follow the timeline. */
   readonly children: ReactNode;
 }
 
 /** The ordinary stage and its timeline, for the session in context. */
-export const WatchedStage = ({ children, stage, timeline }: WatchedStageProps) => (
+export const WatchedStage = ({ children, endsOnWait, stage, timeline }: WatchedStageProps) => (
   <>
-    <div className={styles['stage']}>{stage}</div>
+    <div className={styles['stage']}>
+      {stage}
+      {endsOnWait && <LastWait />}
+    </div>
     <section className={styles['foot']} aria-label="Time">
       <PlayButton />
       <Clock />

@@ -28,21 +28,26 @@ const createJudgingJob = () =>
 
 /** Builds a draft's design, and judges it in a worker. */
 export const useJudgement = ({ design, problem }: Draft): Judgement => {
-  const { users } = problem;
+  const { judge, users } = problem;
   const loaded = useAsync(useCallback(() => loadProtocol(design.protocol), [design.protocol]));
   const protocol = loaded.value;
   const building = useMemo((): Judgement => {
     try {
-      return protocol ? { built: { ...buildDesign(protocol, { users }, design), protocol } } : {};
+      return protocol
+        ? { built: { ...buildDesign(protocol, { judge, users }, design), protocol } }
+        : {};
     } catch (error) {
       if (error instanceof ScenarioError)
         return { error: `This design cannot run. ${error.message}` };
       throw error;
     }
-  }, [protocol, users, design]);
+  }, [protocol, judge, users, design]);
   const [job] = useState(createJudgingJob);
   // A new title needs no new verdicts.
-  const request = { problem: { title: '', users, requirements: listJudged(problem) }, design };
+  const request = {
+    problem: { title: '', judge, users, requirements: listJudged(problem) },
+    design,
+  };
   const { error, progress, restart, result } = useKeptJob(job, building.built && request);
   if (loaded.error !== undefined)
     return {

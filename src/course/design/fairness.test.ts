@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest';
+import { loadProtocol } from '../../protocols/index.ts';
+import { Run } from '../../sim/run/run.ts';
+import { rolesOf } from './offers.ts';
+import { DESIGN_PROTOCOLS } from './problem.ts';
+import { designSeeds, drawDesign, drawUsers } from './testing/random-design.ts';
+import { runFailures, summariseRows } from './testing/run-failures.ts';
+
+const MAX_SERVERS = 4;
+
+/** Replays a harm, and lists the parts of its claim that the run contradicts. */
+const checkClaim = (protocol, failure, { claim, requests, scenario, untilMicros }) => {
+  const run = Run.start(protocol, scenario, { monitors: false });
+  run.advanceTo(untilMicros);
+  const { answeredBy, completedAtMicros, operation } = run.operations.find(
+    ({ id }) => id === requests[0],
+  );
+  const timeOf = (kind) =>
+    scenario.script.find((each) => each.intervention.kind === kind)?.atMicros;
+  // A server has had a write if another server has sent it that word.
+  const receivers = [...run.records]
+    .filter(
+      ({ kind, message }) =>
+        kind === 'deliver' &&
+        message.from[0] === 'n' &&
+        JSON.stringify(message.message).includes(`"${operation.value}"`),
+    )
+    .map(({ node }) => node)
+    .filter((id) => id[0] === 'n');
+  const checks = [
+    [/reads .* at (n\d)/, (id) => id === answeredBy],
+    [/only (.*) had it/, (list) => list.match(/n\d/g).every((id) => receivers.includes(id))],
+    [/had not left/, () => receivers.every((id) => failure.servers.includes(id))],
+    [/(n\d) took over/, (id) => protocol.describeNode(run.world.node(id).state).leads],
+    [/just before/, () => completedAtMicros <= timeOf('partition')],
+    [
+      /while .* cut off/,
+      () => completedAtMicros > timeOf('partition') && !(completedAtMicros > timeOf('heal')),
+    ],
+  ];
+  return checks.flatMap(([pattern, holds]) => {
+    const found = pattern.exec(claim);
+    return found && !holds(found[1]) ? `${found[0]}: ${claim}` : [];
+  });
+};
+
+describe.each(DESIGN_PROTOCOLS)('a random design of %s', (id) => {
+  const seeds = designSeeds(id === 'primary-backup' ? 6 : 2);
+
+  it.each(seeds)(
+    'has true reasons, and the same results with other names and another seed (%i)',
+    async (seed) => {
+      const protocol = await loadProtocol(id);
+      const drawn = drawDesign(id, 2_000 + seed);
+      const design = {
+        ...drawn,
+        servers: drawn.servers.slice(0, MAX_SERVERS),
+        leader: drawn.servers[0],
+      };
+      const renamed = ['order', 'ring'].includes(rolesOf(design))
+        ? design
+        : { ...design, servers: design.servers.toReversed() };
+      const problem = { users: drawUsers(seed) };
+      const scope = seed % 4 === 0 ? 'server' : 'region';
+      const summarise = (rows) =>
+        (scope === 'server' ? [rows] : rows.map((row) => [row])).map(summariseRows);
+      const rows = await runFailures(protocol, problem, design, scope);
+      expect(
+        summarise(await runFailures(protocol, problem, renamed, scope, 100 + seed)),
+        JSON.stringify([design, problem]),
+      ).toEqual(summarise(rows));
+      for (const { cells, failure } of rows)
+        for (const { witness } of cells.flatMap(({ caveat = [], harms }) => harms.concat(caveat)))
+          expect(checkClaim(protocol, failure, witness)).toEqual([]);
+    },
+  );
+
+  it.each(seeds)('has one result for one partition, whichever side names it (%i)', async (seed) => {
+    const users = ['virginia', 'dublin'];
+    const drawn = drawDesign(id, 3_000 + seed);
+    const servers = drawn.servers
+      .slice(0, MAX_SERVERS)
+      .map((each) => (each === 'virginia' ? each : 'dublin'));
+    const rows = await runFailures(
+      await loadProtocol(id),
+      { users },
+      { ...drawn, servers },
+      'region',
+    );
+    const [one, other] = rows.filter(({ failure }) => failure.kind === 'cut-off');
+    expect(summariseRows([one])).toEqual(summariseRows([other]));
+  });
+});

@@ -1,0 +1,72 @@
+/** Explains why a client has no service. */
+
+import { uncapitalised } from '../../scenario/wording.ts';
+import { keyOf, type OperationRecord } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { ClusterView } from '../../sim/protocol/phases.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { descriptionOf } from '../cluster/descriptions.ts';
+import { phasesFor } from '../endings/factual-phases.ts';
+import { conditionOf, fatesOf } from '../endings/fates.ts';
+import { formatPartPhrase } from '../model/evidence.ts';
+import { type Drill, reachableServers } from './drill.ts';
+import type { Failure, Service } from './failure.ts';
+import { clusterOf } from './findings.ts';
+
+/** The cluster as a whole may work, so the protocol is asked about one side of it. */
+const viewOfSide = (cluster: ClusterView<never>, side: readonly NodeId[]): ClusterView<never> => ({
+  ...cluster,
+  running: cluster.running.filter(({ id }) => side.includes(id)),
+  where: (test) => cluster.where(test).filter((id) => side.includes(id)),
+});
+
+/** Says what some servers lack, for a protocol that does not call them blocked. */
+const describeLack = (
+  { protocol, servers }: Drill,
+  { world }: Run,
+  side: readonly NodeId[],
+  key: string,
+  where: 'left' | 'on that side',
+): string | undefined => {
+  const states = side.map((id) => world.node(id).state);
+  if (protocol.replicasOfKey?.(world.node('n1').state, key).every((id) => !side.includes(id)))
+    return `No replica of ${key} is ${where}.`;
+  if (states.every((state) => descriptionOf(protocol, state).isReadOnly))
+    return `No server that accepts writes is ${where}.`;
+  const { able, text } = protocol.describePart(side.length, servers.length, states);
+  return able === false
+    ? `${where === 'left' ? 'The cluster' : 'That side'} ${formatPartPhrase(text)}.`
+    : undefined;
+};
+
+/** Returns the cause of an unanswered request, in the protocol's words where it has any. */
+export const explainOutage = (
+  drill: Drill,
+  run: Run,
+  failure: Failure,
+  { client, id, operation }: OperationRecord,
+): Pick<Service, 'awaitsOperator' | 'reason'> => {
+  const side = reachableServers(drill, failure, client);
+  const where = failure.kind === 'cut-off' ? 'on that side' : 'left';
+  const cluster = clusterOf(run);
+  if (side.length === 0 || !cluster) return { reason: `No server is ${where}.` };
+  const phases = phasesFor(run, drill.phases);
+  const condition = conditionOf(phases, viewOfSide(cluster, side));
+  if (condition?.harm === 'blocked') {
+    const isGeneral = condition.text === conditionOf(phases, cluster)?.text;
+    return {
+      reason: isGeneral ? condition.text : `On that side, ${uncapitalised(condition.text)}`,
+      awaitsOperator: condition.advice?.kind === 'promote',
+    };
+  }
+  const stuck = fatesOf(drill.protocol, phases, cluster).find(
+    ({ request, source }) => request.id === id && source === 'fate',
+  );
+  return {
+    reason:
+      describeLack(drill, run, side, keyOf(operation) ?? '', where) ??
+      stuck?.brief ??
+      stuck?.text ??
+      `${client} reaches ${side.length} of the ${drill.servers.length} servers, and gets no answer.`,
+  };
+};
