@@ -164,7 +164,7 @@ test('a lab speaks its verdict without the running count, and each run says why 
   });
   await activate(page.getByRole('button', { name: 'Check', exact: true }));
   const heard = () => page.evaluate(() => sessionStorage['heard'] ?? '');
-  await expect.poll(heard, { timeout: 60_000 }).toMatch(/Not passed: \d+ checks failed\./);
+  await expect.poll(heard, { timeout: 60_000 }).toMatch(/Not passed: \d+ checks? failed\./);
   await expect.poll(heard).toContain('n3 delivered “answer”');
   expect(await heard()).not.toContain('so far');
   await expect(button(page, 'Showing')).toHaveAccessibleDescription(

@@ -131,3 +131,23 @@ test('a chapter leads to its own unit, and a released link to a unit keeps its m
   await page.getByRole('link', { name: 'Practise unit 9' }).click();
   await expect(openUnit).toContainText('Transactions and isolation');
 });
+
+test('Continue returns from the home page to the section being read, until the chapter’s end', async ({
+  page,
+}) => {
+  await page.goto('./#/chapter/paxos');
+  const heading = page.getByRole('heading', { name: 'Why Paxos is safe' });
+  await heading.evaluate((element) => element.scrollIntoView());
+  await expect
+    .poll(() => page.evaluate(() => localStorage['quorate.unfinished']))
+    .toContain('is safe');
+  await page.goto('./');
+  await page.getByRole('link', { name: /^Continue the course Why Paxos is safe/ }).click();
+  await expect(heading).toBeInViewport();
+  await expect(async () => {
+    await page.getByRole('link', { name: 'Next chapter' }).scrollIntoViewIfNeeded();
+    expect(await page.evaluate(() => localStorage['quorate.results'])).toContain('chapter/paxos');
+  }).toPass();
+  await page.goto('./#/course');
+  await expect(page.getByRole('link', { name: 'Continue: Paxos in five minutes' })).toBeVisible();
+});

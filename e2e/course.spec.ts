@@ -182,6 +182,7 @@ test('a unit is complete only at its pass mark, the best attempt counts, and mis
     await button(page, 'Check answers').waitFor();
   };
   await page.goto('./#/course');
+  await page.getByRole('heading', { name: /^System models/ }).click();
   await link(page, /^Quiz: System models/).click();
   await expect(page.getByRole('heading', { level: 1, name: /System models/ })).toBeFocused();
   await button(page, 'Check answers').click();

@@ -232,3 +232,26 @@ hosted.describe('with the service worker', () => {
     },
   );
 });
+
+test('a missed deadline names its check and the terms, blames no line and holds back the other checks', async ({
+  page,
+}) => {
+  await page.goto('./#/labs/raft-election');
+  await write(
+    page,
+    `import { defineProtocol, ms } from 'quorate';
+export default defineProtocol<any>({
+  initialState: () => ({ currentTerm: 0 }),
+  durable: ['currentTerm'],
+  start: (node) => node.setTimer('tick', ms(300)),
+  states: { follower: { tick(node) { node.state.currentTerm++; node.setTimer('tick', ms(300)); } }, leader: {} },
+});`,
+  );
+  await button(page, 'Check').click();
+  await expect(checksOf(page)).toContainText(/1 check failed.*6 terms in 2 s/);
+  await expect(page.getByText('Failed: Elects a leader')).toBeVisible();
+  await expect(stepOf(page)).toContainText('no single step failed');
+  await expect(page.locator('.line-ran')).toHaveCount(0);
+  await button(page, 'Run the other checks').click();
+  await expect(checksOf(page)).toContainText(/\d+ checks failed/);
+});

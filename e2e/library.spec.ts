@@ -145,3 +145,30 @@ test('comparisons and sweeps are tabs of the library, and search leads to a tabl
     .evaluateAll((tabs) => tabs.map((tab) => tab.getBoundingClientRect().top));
   expect(new Set(tops).size).toBe(1);
 });
+
+test('a protocol’s page plays its introduction, shows why a rule is needed and prints its summary', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#/library?page=paxos');
+  const steps = page.getByRole('list', { name: 'Steps' });
+  await expect(steps.getByRole('heading')).toHaveText([
+    'Watch',
+    'Break it',
+    'Read',
+    'Practise',
+    'Quiz',
+  ]);
+  const figure = page.getByRole('figure', { name: 'Introduction' });
+  await expect(figure.getByRole('button', { name: 'Next' })).toBeInViewport();
+  await figure.getByRole('button', { name: 'Next' }).press('Enter');
+  await expect(figure).toContainText(/2 of 10/);
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Show why: Adopt an accepted value' }).click();
+  await expect(page.getByRole('group', { name: 'Without it' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByRole('region', { name: 'Pseudocode' })).toBeVisible();
+  await expect(steps).toBeHidden();
+});

@@ -27,8 +27,7 @@ test('a story waits at its first stop, and Next leads from stop to stop to its e
   await page.keyboard.press('ArrowLeft');
   await expect(band).toContainText('only candidate in term 2');
   await jumpToNextStop(page);
-  await jumpToNextStop(page);
-  await expect(band).toContainText('The end.');
+  await expect(band).toContainText(/The end\..*n1 wins term 2/);
   const nextStory = band.getByRole('button', { name: 'Next story' });
   const title = (await nextStory.textContent())?.replace(/^Next story /, '') ?? '';
   await nextStory.click();

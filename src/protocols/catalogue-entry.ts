@@ -111,8 +111,6 @@ export interface CatalogueScenario {
   readonly rulesOff: readonly string[];
   /** Titles of the properties that it is expected to violate. */
   readonly breaks: readonly string[];
-  /** Whether all of the protocol's properties are expected to hold. */
-  readonly keepsAll: boolean;
   readonly captions: readonly Pick<Caption, 'atMicros' | 'text'>[];
   /** Absent if it asks none. */
   readonly questionCount?: number;

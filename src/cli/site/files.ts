@@ -49,11 +49,7 @@ export const createOverlay = async (
     : '';
   const script = `export default ${code}\n${mapComment}`;
   const url = `assets/custom-${contentHash(script)}.js`;
-  const catalogue = (await Promise.all(protocols.map(describeProtocol))).map((entry) => ({
-    ...entry,
-    // These scenarios have not been run, so the library must not say that their properties hold.
-    scenarios: entry.scenarios.map((scenario) => ({ ...scenario, keepsAll: false })),
-  }));
+  const catalogue = await Promise.all(protocols.map(describeProtocol));
   const site: CustomSite = { url, catalogue, ...(statusUrl && { statusUrl }) };
   const json = JSON.stringify(site).replaceAll('<', '\\u003c');
   const html = read('index.html').replace(

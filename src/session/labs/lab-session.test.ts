@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { blankLab } from '../../labs/blank.ts';
 import { failureLink } from '../../labs/grading/failure-link.ts';
+import { scoreOf } from '../../labs/grading/points.ts';
 import { answers as paxosAnswers } from '../../labs/ladder/paxos/answers.testing.ts';
 import { answers } from '../../labs/ladder/two-phase-commit/answers.testing.ts';
 import { type LabLink, readLabAddress } from '../../labs/link.ts';
@@ -11,6 +12,7 @@ import { linkHere } from '../routing/address.ts';
 import { session } from '../store.ts';
 import { labStatus, loadLabDraft, saveLabDraft } from './drafts.ts';
 import { createLabSession } from './lab-session.ts';
+import { failedCheckOf } from './protocol.ts';
 import { codeErrorOf } from './stage.ts';
 import { linesOf, shownCodeStep, stepThroughCode } from './steps.ts';
 
@@ -256,4 +258,24 @@ describe('code from elsewhere', () => {
     expect(lab.store.getState().problem).toBeNull();
     expect(page().run?.protocol.title).toBe('Mine');
   });
+});
+
+it('stops at a failed basic check, and earns the same when the rest are run', async () => {
+  const own = await open({ lab: 'unique-ids' });
+  own.edit(`import { defineProtocol } from 'quorate';
+export default defineProtocol({ initialState: () => ({}), states: { running: { request() { throw new Error('oops'); } } } });`);
+  const summarise = () => {
+    const { grade } = own.store.getState().graded;
+    return [
+      grade.checks.filter(({ status }) => status !== 'skipped').length,
+      scoreOf(own.lab, grade).points,
+    ];
+  };
+  await own.check();
+  expect(summarise()).toEqual([1, 0]);
+  expect(failedCheckOf(page().run).title).toBe(own.lab.checks[0].title);
+  await own.checkAll();
+  expect(summarise()).toEqual([own.lab.checks.length, 0]);
+  await own.play();
+  expect(failedCheckOf(page().run)).toBeUndefined();
 });

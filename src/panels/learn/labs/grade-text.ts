@@ -94,11 +94,11 @@ export interface FailureNews {
   readonly warnings: readonly string[];
 }
 
-/** Finds what each failed check adds, by its ID. One mistake shows at other servers and times in each run, so numbers are ignored. */
+/** Finds what each failed check adds, by its ID. One mistake shows at other servers, keys and times in each run, so those are ignored. */
 export const findNews = (checks: readonly CheckResult[]): ReadonlyMap<string, FailureNews> => {
   const seen = new Set<string>();
   const isNew = (key: string): boolean => !seen.has(key) && seen.add(key).has(key);
-  const shapeOf = (text: string): string => text.replace(/\d[\d.,]*( m?s\b)?/g, '');
+  const shapeOf = (text: string): string => text.replace(/\d[\d.,]*( m?s\b)?|\b[a-z]\b/g, '');
   const news = new Map<string, FailureNews>();
   for (const { failure, id } of checks) {
     if (failure === null) continue;

@@ -150,3 +150,14 @@ it('opens a chapter’s question with its answer', async () => {
     () => document.activeElement?.querySelector('details[open]')?.textContent,
   ).toContain('Majorities intersect');
 });
+
+it('leads from a protocol’s last story to its page', async () => {
+  const page = await openPage('#/fast-paxos/too-few-for-fast?t=99');
+  await page.press('Learn more');
+  await eventually(() => location.hash).toBe('#/library?page=fast-paxos');
+});
+
+it('dates the last caption when the picture has moved on from it', async () => {
+  await openPage('#/send-to-all/two-writers?t=99');
+  await expectText('region', 'Story').toMatch(/The end\. Earlier, at .*c2 reads x=1/);
+});
