@@ -126,13 +126,14 @@ test('the first offer plays on, also after Share, and no button moves', { tag: '
   await expect(buttonOf(page, 'Play')).toBeVisible();
 });
 
-test('Play tells the reply to an update', async ({ page }) => {
+test('Play tells an update’s steps, and rests on its result', async ({ page }) => {
   await openLink(page, '#/crdt/free-play?t=1');
   await page
     .getByRole('button', { name: /^Increment/ })
     .first()
     .click();
-  await expect(captionOf(page)).toContainText('succeeds');
+  for (const text of ['to its own copy', 'The merge keeps', 'has reached all its replicas'])
+    await expect(captionOf(page)).toContainText(text);
 });
 
 test('a phone’s More has Speed and Keep writing, which starts a link playing', async ({ page }) => {
