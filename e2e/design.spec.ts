@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test';
+import { courseAddress } from '../src/course/address.ts';
+import { createAssignment } from '../src/course/course.ts';
 import { packText } from '../src/scenario/links/payload.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { button, download, upload } from './course-steps.ts';
@@ -49,6 +51,46 @@ test('a design fails on the stage, is repaired on the map, and counts as solved'
   await expect(page.getByRole('button', { name: /^n\d in Tokyo/ })).toBeVisible();
   await page.goto('./#/design');
   await expect(page.getByRole('link', { name: /^Blog/ })).toContainText('Solved');
+});
+
+test('a slow write stops on its route and diagram, and a caveat tells of its cut', async ({
+  page,
+}) => {
+  const story = page.getByRole('region', { name: 'Story' });
+  await page.goto('./#/design/scores');
+  await button(page, 'Watch it fail').click(JUDGING);
+  await expect(story).toContainText('write x=tea', JUDGING);
+  await button(page, 'Play').click();
+  await expect(story).toContainText('It travels Virginia → Dublin → Virginia', JUDGING);
+  await expect(button(page, 'Play')).toBeVisible(JUDGING);
+  await expect(page.getByRole('heading', { name: /^c1 waited 76 ms/ })).toBeVisible();
+
+  await page.goto('./#/design/ledger');
+  await button(page, 'Add a server in California').click();
+  for (const [from, to] of [
+    ['Failover by fixed order', /a controller/],
+    ['Wait for no backup', /all in-sync replicas/],
+    ['Minimum in sync 2', /sync 1/],
+  ] as const) {
+    await button(page, from).click();
+    await choose(page, to);
+  }
+  const run = page.getByRole('button', { name: /^Watch a run: No saved write/ });
+  await expect(run).toHaveAccessibleDescription(/^Met.*Lost if Virginia is first cut off/, JUDGING);
+  await run.click();
+  await expect(story).toContainText(/\bcut\b/, JUDGING);
+});
+
+test('an assignment that names no judge keeps the first, also under a plain link', async ({
+  page,
+}) => {
+  await page.goto(`./${courseAddress(createAssignment('Week 1', ['#/design/prices']))}`);
+  await page.getByRole('link', { name: /^Start/ }).click();
+  await expect(page).toHaveURL(/prices\?judge=1/);
+  await page.goto('./#/design/prices');
+  await page.reload();
+  await button(page, 'Add a server in Virginia').click();
+  await expect(page).toHaveURL(/prices\?judge=1&design=/);
 });
 
 test('an impossible problem is solved by keyboard on a phone', async ({ page }) => {

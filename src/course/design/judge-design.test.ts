@@ -55,7 +55,10 @@ it.each([
 it('says that reads are fresh only because every user asks one server', async () => {
   expect(await judge(designOf('multi-master', 'va ca'), FRESH)).toMatchObject({
     isMet: true,
-    caveat: { label: expect.stringMatching(/every user asks n1: a read at n2 in California/) },
+    caveat: {
+      label: 'Only because every user asks n1',
+      detail: expect.stringContaining('n2 in California'),
+    },
   });
   expect((await judge(designOf('abd', 'va ca ca'), FRESH)).caveat).toBeUndefined();
 });

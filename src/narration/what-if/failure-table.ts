@@ -55,7 +55,13 @@ const resultsOf = (
     const trial = trialOfFailure(protocol, row.failure, cell.caveat.witness);
     return [
       result,
-      { label: cell.caveat.label, detail: '', tone: 'caution', outcome: 'damage', trials: [trial] },
+      {
+        label: cell.caveat.label,
+        detail: cell.caveat.detail,
+        tone: 'caution',
+        outcome: 'damage',
+        trials: [trial],
+      },
     ];
   });
 

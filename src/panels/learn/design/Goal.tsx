@@ -31,7 +31,7 @@ const listRows = ({ dropped, problem }: Draft, { error, report }: Judgement): Re
     const row = {
       text: describeDemand(requirement),
       condition: describeCoverage(requirement),
-      caveat: verdict?.caveat?.label,
+      caveat: verdict?.caveat && `${verdict.caveat.label}, ${verdict.caveat.detail}`,
       hasRun: Boolean(verdict),
     };
     if (dropped.includes(index)) return { ...row, status: 'dropped', detail: `Dropped. ${reason}` };
