@@ -11,9 +11,13 @@ const currentPath = (): string => location.hash.replace(/\?.*/, '');
 /** Keeps an attempt's moves in the page's address. Returns a function that stops. */
 export const keepMovesInAddress = ({ store }: Attempt): (() => void) => {
   const path = currentPath();
-  return store.subscribe((state, before) => {
+  const write = (): void => {
+    const hash = path + movesQuery(playedMoves(store.getState()));
     // Play can make a move while the next page is loading.
-    if (state.game !== before.game && path.startsWith('#/challenge') && currentPath() === path)
-      replaceAddress(path + movesQuery(playedMoves(state)));
-  });
+    if (path.startsWith('#/challenge') && currentPath() === path && location.hash !== hash)
+      replaceAddress(hash);
+  };
+  // A link whose moves were refused stays as it is.
+  if (location.hash === path) write();
+  return store.subscribe(write);
 };
