@@ -15,7 +15,10 @@ const LECTURE = `# Course: Distances
 const ITEMS = [
   ['The old value', ['serves the read', /took \d+ ms and was stale/]],
   ['Yes: every majority', ['c2 asks', 'was acknowledged', 'heals', /took \d+ ms and survived/]],
-  ['No: two of five', ['is committed', 'crashes', 'no leader', 'c2 asks', /took \d+ ms/]],
+  [
+    'No: two of five',
+    ['is committed', 'Virginia goes down', 'no leader', 'c2 asks', /took \d+ ms/],
+  ],
 ] as const;
 
 test('an exported lecture asks, runs and marks the questions on regions by Page Down', async ({

@@ -1,5 +1,5 @@
 import { seriousAxeViolations } from './axe.ts';
-import { choose, nodeOf, openPaused, slice, toldOf } from './cluster.ts';
+import { choose, nodeOf, openPaused, slice } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { buttonOf, captionOf, nextUntil } from './phases.ts';
 
@@ -45,7 +45,10 @@ test('boxes show a cut and a loss in place, and nodes can be dragged between the
   await expect(names).toHaveText(['Virginia', 'Dublin']);
   await expect(page.locator('[data-round-trip]')).toHaveText('74 ms round trip');
   const dragTo = (id, name) =>
-    toldOf(page, id).dragTo(names.filter({ hasText: name }), { force: true, steps: 4 });
+    nodeOf(page, id)
+      .getByRole('button')
+      .first()
+      .dragTo(names.filter({ hasText: name }), { force: true, steps: 4 });
   const places = () =>
     page
       .locator('[data-node]')

@@ -56,7 +56,7 @@ export const reserveHeadings = (
   });
 };
 
-/** Writes each side's status. One that cannot stand next to its own boxes names them. A healthy cluster has none. */
+/** Writes each side's status. Both are named if neither line touches the boxes that are cut off. A healthy cluster has none. */
 export const labelBoxes = (
   regions: readonly ShownRegion[],
   headings: readonly Heading[],
@@ -70,11 +70,15 @@ export const labelBoxes = (
       ...label,
       box: moveBox(box, { x: (all.right - box.right - INSET) / 2, y: 0 }),
     }));
+  const cutOff = regions.filter(({ isCutOff, side }) => isCutOff && side >= 0);
+  const { bottom, top } = boundsOfRegions(cutOff);
+  if (cutOff.length === 0 || top < all.top + 1 || bottom > all.bottom - 1)
+    return labelHeadings(headings, outlooks);
   const named = outlooks.map((outlook, side) => {
-    const own = regions.filter((region) => region.side === side);
-    const { bottom, top } = boundsOfRegions(own);
-    if (top < all.top + 1 || bottom > all.bottom - 1) return outlook;
-    const names = formatList(own.map(({ name }) => formatRegion(name)));
+    const names =
+      side === cutOff[0]?.side
+        ? formatList(cutOff.map(({ name }) => formatRegion(name)))
+        : 'Others';
     return {
       ...outlook,
       brief: `${names}, ${outlook.brief}`,

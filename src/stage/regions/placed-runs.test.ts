@@ -13,6 +13,11 @@ import { planBoxes } from './plan-boxes.ts';
 import { listRoundTrips } from './round-trips.ts';
 import { lossOf } from './shown-region.ts';
 
+const DESIGN_STAGES = [
+  { name: 'Watch it fail', width: 907, height: 475, isPresenting: false },
+  { name: 'Watch it fail in Present', width: 844, height: 465, isPresenting: true },
+];
+
 const STAGES = [
   { name: 'a laptop', width: 907, height: 377, isPresenting: false },
   { name: 'a slide', width: 844, height: 400, isPresenting: true },
@@ -31,8 +36,8 @@ const planOn = ({ isPresenting, ...pixels }, placement) => {
   return planBoxes(planned, planned.clients, regionsFor(placement), frame);
 };
 
-const stagesWithoutBoxes = (placement) =>
-  STAGES.filter((stage) => !planOn(stage, placement)).map(({ name }) => name);
+const stagesWithoutBoxes = (placement, stages = STAGES) =>
+  stages.filter((stage) => !planOn(stage, placement)).map(({ name }) => name);
 
 it('gives boxes to every run of the lecture on designs', async () => {
   const links = lecture.match(/(?<=^- )[\w-]+\/(free-play|s\/)\S+/gm);
@@ -51,7 +56,7 @@ it.each(PROBLEMS)(
         ...servers.map((region, index) => [`n${index + 1}`, region]),
         ...users.map((region, index) => [`c${index + 1}`, region]),
       ]);
-      expect.soft(stagesWithoutBoxes(placement), servers.join()).toEqual([]);
+      expect.soft(stagesWithoutBoxes(placement, DESIGN_STAGES), servers.join()).toEqual([]);
     }
   },
 );

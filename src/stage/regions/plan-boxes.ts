@@ -6,14 +6,16 @@ import { MAX_ROW_WIDTH } from '../chips/chip-geometry.ts';
 import { textWidth } from '../labels/text-fit.ts';
 import { frameAt, type StageFrame } from '../layout/arrange-stage.ts';
 import { CARD_SIZES, SMALLEST_CARD } from '../layout/client-placement.ts';
-import { partsAt, serverParts } from '../layout/docks.ts';
+import { partsAt, rolePoint, serverParts } from '../layout/docks.ts';
 import {
   type Box,
   boundsOf,
   boxesOverlap,
   convexHull,
+  distance,
   growBox,
   isClearOf,
+  ORIGIN,
   type Point,
 } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
@@ -49,6 +51,8 @@ const NAME = { inset: 12, type: 18 };
 
 /** The costs of each unit that a row lacks, and of the square of what it lacks of its ample width; of stacked cards; and the weight of a card's own cost. */
 const COSTS = { row: 0.3, shortRow: 0.075, stacked: 15, card: 1.5 };
+/** The usual width of a role, and the cost of each unit by which it is nearer to a neighbour's disc than to its own. */
+const ROLE = { width: 52, strayCost: 4 };
 const DISCS = [
   { metrics: nodeMetrics('full', 32), cost: 0 },
   { metrics: nodeMetrics('compact', 30), cost: 25 },
@@ -151,6 +155,19 @@ const hasClearWords = (plan: BoxPlan): boolean => {
   );
 };
 
+/** Returns by how much, at most, a role is nearer to another server of its region than to its own. */
+const strayOfRoles = ({ layout, regions }: BoxPlan): number => {
+  const pointOf = (id: NodeId): Point => layout.points.get(id) ?? ORIGIN;
+  const strays = regions.flatMap(({ servers }) =>
+    servers.flatMap((id) => {
+      const { x, y } = rolePoint(layout, id, ROLE.width);
+      const role = { x: pointOf(id).x + x, y: pointOf(id).y + y };
+      return servers.map((other) => distance(role, pointOf(id)) - distance(role, pointOf(other)));
+    }),
+  );
+  return Math.max(...strays);
+};
+
 /** Returns the plan with the largest contents that fit, or null. */
 const fitBoxes = (groups: readonly RegionGroup[], ring: StageFrame): BoxPlan | null => {
   const pixels = { width: ring.size.width * ring.scale, height: ring.size.height * ring.scale };
@@ -172,7 +189,8 @@ const fitBoxes = (groups: readonly RegionGroup[], ring: StageFrame): BoxPlan | n
         COSTS.shortRow * Math.max(0, ROW_WIDTH.ample - ellipse.rowWidth) ** 2;
       if (cost >= least) continue;
       const plan = assemble(frame, tiers, ellipse, contents);
-      if (hasClearWords(plan)) [best, least] = [plan, cost];
+      const total = cost + ROLE.strayCost * strayOfRoles(plan);
+      if (total < least && hasClearWords(plan)) [best, least] = [plan, total];
     }
   }
   return best;

@@ -98,7 +98,15 @@ const fillTier = (
   const pitch = Math.min(room / Math.max(1, levels - 1), Math.max(MAX_PITCH, room / (levels + 1)));
   const spare = room - pitch * (levels - 1);
   const firstY = top + above + (hasCardsAtFoot ? 0 : stacked) + SPARE_ABOVE[position] * spare;
-  const cardsTop = hasCardsAtFoot ? bottom - cards : top + NAME_HEIGHT;
+  // The button on a small card's corner would touch the name.
+  const drop =
+    contents.card.form === 'full'
+      ? 0
+      : Math.min(
+          PADDING,
+          stacked > 0 ? SPARE_ABOVE[position] * spare : bottom - top - NAME_HEIGHT - cards,
+        );
+  const cardsTop = hasCardsAtFoot ? bottom - cards : top + NAME_HEIGHT + drop;
   const { width, height } = cardOf(contents.card);
   return {
     group,

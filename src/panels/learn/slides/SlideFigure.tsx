@@ -15,9 +15,9 @@ import { useContentSize } from '../../common/use-content-size.ts';
 import { FigureText } from '../../inspect/figure/FigureText.tsx';
 import { matchCopies } from '../../inspect/figure/match-copies.ts';
 import { paletteOf } from '../../run/caption/mention-colours.ts';
+import { StillMap } from '../../run/setup/StillMap.tsx';
 import styles from './Still.module.css';
 import { StillHistory } from './StillHistory.tsx';
-import { StillMap } from './StillMap.tsx';
 import { StillQuorums } from './StillQuorums.tsx';
 import { StageContext } from './stage-context.ts';
 

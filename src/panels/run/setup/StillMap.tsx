@@ -3,9 +3,9 @@ import { formatDuration } from '../../../kit/presentation/words.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import { roundTripMicros, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
-import chooser from '../../run/setup/RegionChooser.module.css';
-import { RegionMap } from '../../run/setup/RegionMap.tsx';
-import styles from './Still.module.css';
+import chooser from './RegionChooser.module.css';
+import { RegionMap } from './RegionMap.tsx';
+import styles from './StillMap.module.css';
 
 /** The map of regions with a placement, and without its controls. */
 export const StillMap = ({ figure }: { readonly figure: MapFigure }) => {
