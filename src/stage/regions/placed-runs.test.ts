@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { PROBLEMS } from '../../course/design/problems.ts';
-import { loadSlideRun } from '../../course/lecture/figures/slide-run.ts';
-import lecture from '../../course/lecture/texts/choosing-a-design.txt?raw';
-import { placementOf } from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import {
+  listDesignPlacements,
+  loadLecturePlacements,
+} from '../../session/testing/course-placements.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { Run } from '../../sim/run/run.ts';
 import { regionsFor } from '../../sim/scenario/world-regions.ts';
@@ -40,26 +40,18 @@ const stagesWithoutBoxes = (placement, stages = STAGES) =>
   stages.filter((stage) => !planOn(stage, placement)).map(({ name }) => name);
 
 it('gives boxes to every run of the lecture on designs', async () => {
-  const links = lecture.match(/(?<=^- )[\w-]+\/(free-play|s\/)\S+/gm);
-  expect(links.length).toBeGreaterThan(5);
-  for (const link of links)
-    expect
-      .soft(stagesWithoutBoxes(placementOf((await loadSlideRun(link)).scenario)), link)
-      .toEqual([]);
+  const placements = await loadLecturePlacements();
+  expect(placements.length).toBeGreaterThan(5);
+  for (const placement of placements)
+    expect.soft(stagesWithoutBoxes(placement), JSON.stringify(placement)).toEqual([]);
 });
 
-it.each(PROBLEMS)(
-  'gives boxes to the first design and the solutions of $title',
-  ({ solutions, start, users }) => {
-    for (const { servers } of [start, ...solutions.map(({ design }) => design)]) {
-      const placement = Object.fromEntries([
-        ...servers.map((region, index) => [`n${index + 1}`, region]),
-        ...users.map((region, index) => [`c${index + 1}`, region]),
-      ]);
-      expect.soft(stagesWithoutBoxes(placement, DESIGN_STAGES), servers.join()).toEqual([]);
-    }
-  },
-);
+it('gives boxes to the first design and the solutions of every problem', () => {
+  for (const placement of listDesignPlacements())
+    expect
+      .soft(stagesWithoutBoxes(placement, DESIGN_STAGES), JSON.stringify(placement))
+      .toEqual([]);
+});
 
 const start = async () => {
   const placement = { n1: 'virginia', n2: 'virginia', n3: 'dublin' };

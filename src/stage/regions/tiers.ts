@@ -26,7 +26,7 @@ export interface Contents {
 export type Flank = -1 | 0 | 1;
 
 /** A server's place, but for its distance from the middle. */
-export interface Level {
+interface Level {
   readonly id: NodeId;
   readonly flank: Flank;
   readonly y: number;
