@@ -1,5 +1,4 @@
 // Release 1.3.0 (f81e6c70) wrote these files and gave these results. Never regenerate them.
-import Papa from 'papaparse';
 import { expect, it } from 'vitest';
 import { readCourse } from '../../course/address.ts';
 import { parseChapter } from '../../course/chapters/chapter.ts';
@@ -59,11 +58,13 @@ it('gives the hand-ins the same marks, with no notes', async () => {
     `course mark assignment.txt ${handIns.join(' ')} --csv -`,
     files,
   );
+  // The columns up to Notes hold no comma. File has a temporary path.
   const marksIn = (csv) =>
-    Papa.parse(csv.trim(), { header: true }).data.map((row) => [
-      ...Object.values(row).slice(0, 6),
-      row.Notes,
-    ]);
+    csv
+      .trim()
+      .split('\n')
+      .slice(1)
+      .map((row) => row.split(',').slice(0, 9).toSpliced(7, 1));
   expect(marksIn(output)).toEqual(marksIn(files['marks.csv']));
 });
 

@@ -4,6 +4,7 @@ import { kitFaults } from './kit.ts';
 import { narrationFaults } from './narration.ts';
 import { regressionFaults } from './regressions.ts';
 import { sampledFaults } from './sampled.ts';
+import { teachingFaults } from './teaching.ts';
 
 const run = inFile('src/sim/run/run.ts', 'src/sim/run/seeking');
 const past = inFile('src/sim/run/event-history.ts', 'src/sim/run/seeking');
@@ -508,4 +509,5 @@ export const faults: readonly Fault[] = [
   ...narrationFaults,
   ...regressionFaults,
   ...sampledFaults,
+  ...teachingFaults,
 ];
