@@ -52,11 +52,11 @@ test('the library opens free play, where Paxos offers a new decision', async ({ 
   await page.getByRole('link', { name: /^Free play/ }).click();
   await pause(page);
   await page.getByRole('button', { name: /^Propose two values at once Which/ }).click();
-  await nextUntil(page, /The value 2 is chosen/);
+  await nextUntil(page, /The value B is chosen/);
   await page.getByRole('tab', { name: 'Try this' }).click();
   await buttonOf(page, 'New decision').click();
   await expect(page).toHaveURL(/#\/(s|paxos)\//);
-  await expect(captionOf(page)).not.toContainText('2 is chosen');
+  await expect(captionOf(page)).not.toContainText('B is chosen');
   await expect(page.getByRole('region', { name: 'Try this' })).toBeVisible();
 });
 

@@ -5,6 +5,7 @@ import type { FreePlayExperiment, UserTurn } from '../../sim/protocol/free-play.
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type AdaptedExperiment, adaptExperiment } from './adapt.ts';
+import { withLetteredSetup } from './lettered.ts';
 import { parseActions } from './set-up.ts';
 import { isAskedAtOnce, remainingTurns } from './turns.ts';
 
@@ -55,15 +56,17 @@ export const loadExperiments = async ({
 }: Protocol): Promise<readonly FreePlayExperiment[]> =>
   (await freePlay?.loadExperiments?.()) ?? DEFAULT_EXPERIMENTS;
 
-/** Returns the experiment that a run's script begins with, adapted to the run's setup, or null. */
+/** Returns the experiment that a run's script begins with, as written and as adapted to the run's setup, or null. */
 export const findExperiment = (
   { protocol, scenario }: Run,
   experiments: readonly FreePlayExperiment[],
-): AdaptedExperiment | null => {
+): (AdaptedExperiment & { readonly written: FreePlayExperiment }) | null => {
   if (scenario.freePlay?.experiment === undefined) return null;
   const named = experiments.filter((each) => beganWith(scenario, each));
   // An ID that was derived from a reworded title names nothing, but the actions still identify the experiment.
-  for (const written of named.length > 0 ? named : experiments) {
+  const candidates = named.length > 0 ? named : experiments;
+  const forms = new Set(candidates.flatMap((each) => [withLetteredSetup(protocol, each), each]));
+  for (const written of forms) {
     const adapted = adaptExperiment(protocol, written, scenario);
     const script = adapted?.run.scenario.script ?? [];
     const isPrefix = script.every(
@@ -72,7 +75,7 @@ export const findExperiment = (
         isSameValue(intervention, scenario.script[index].intervention),
     );
     if (isPrefix && (named.length > 0 || script.some(({ atMicros }) => atMicros > 0)))
-      return adapted;
+      return adapted && { ...adapted, written };
   }
   return null;
 };

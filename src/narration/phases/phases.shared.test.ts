@@ -18,6 +18,7 @@ import { walkAtRandom, walkExperiment, walkToolbar } from '../../session/testing
 import { seconds } from '../../sim/data/time.ts';
 import { headlineOf, omittedFrom } from '../endings/headline.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
+import { withLetteredSetup } from '../experiments/lettered.ts';
 import { outcomesOf } from '../outcomes/run-outcomes.ts';
 
 const checkFiles = import.meta.glob('../../protocols/*/testing/claims.testing.ts');
@@ -69,7 +70,7 @@ export const tests: SharedTests = async (protocol, runs) => {
   it('shows what each experiment expects, and follows the toolbar’s actions to their endings', async () => {
     const lines = [];
     for (const experiment of experiments) {
-      const { expects = {}, question, scene, title } = experiment;
+      const { expects = {}, question, scene, title } = withLetteredSetup(protocol, experiment);
       const { run, session, shown } = await checked((see) =>
         walkExperiment(protocol, experiment, see),
       );

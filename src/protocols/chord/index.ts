@@ -70,7 +70,7 @@ export const chord: Protocol = defineProtocol({
   loadGlossary: async () => (await import('./teaching/glossary.ts')).glossary,
   clients: {
     namedOperations: [
-      { label: 'Look up', kind: 'lookup(key)', key: '54', opensForm: true, canServe: isMember },
+      { label: 'Look up', kind: 'lookup(key)', key: '54', canServe: isMember },
       {
         label: 'Join',
         kind: 'join()',

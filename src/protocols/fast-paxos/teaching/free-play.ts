@@ -31,7 +31,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       answer: 'chosen',
       notes: ['learned'],
       withoutNotes: ['collision'],
-      replies: ['1'],
+      replies: ['A'],
     },
   },
   {
@@ -51,7 +51,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       stops: ['collision', 'pick-value'],
       answer: 'chosen',
       notes: ['collision', 'pick-value', 'learned'],
-      replies: ['1', '1'],
+      replies: ['A', 'A'],
     },
   },
   {

@@ -44,7 +44,7 @@ export const experiments: readonly FreePlayExperiment<PaxosNode>[] = [
       stops: ['promise', 'accept'],
       answer: 'chosen',
       notes: ['learn'],
-      replies: ['2', '2'],
+      replies: ['B', 'B'],
     },
   },
   {
@@ -74,7 +74,7 @@ export const experiments: readonly FreePlayExperiment<PaxosNode>[] = [
       const sentence = say`No. ${{ node }} found ${{ value }} among the promises and had to propose it instead of ${{ ownValue: ownValue ?? '' }}, so ${{ value }} is chosen.`;
       return { kind: 'adopted', nodes: [node], value, ...sentence };
     },
-    expects: { stops: ['adopt'], answer: 'adopted', notes: ['adopt-value'], replies: ['1', '1'] },
+    expects: { stops: ['adopt'], answer: 'adopted', notes: ['adopt-value'], replies: ['A', 'A'] },
   },
   {
     id: 'propose-on-both-sides-of-a-partition',

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { paxos } from '../../protocols/paxos/index.ts';
+import { loadGuide } from '../episodes/load-guide.ts';
+import { setupOf } from '../setup/setup.ts';
+import { askAgain } from './ask-again.ts';
+import { findExperiment } from './experiment.ts';
+import { withLetteredSetup } from './lettered.ts';
+import { setUpExperiment } from './set-up.ts';
+
+const { experiments } = await loadGuide(paxos);
+const race = experiments.find(({ id }) => id === 'propose-two-values-at-once');
+
+it.each([
+  ['1', '2', race],
+  ['A', 'B', withLetteredSetup(paxos, race)],
+])(
+  'recognises an experiment with %s and %s, and keeps them in another setup',
+  (one, other, form) => {
+    const run = setUpExperiment(paxos, form);
+    expect(findExperiment(run, experiments).experiment.scene).toBe(
+      `c1 proposes ${one} through n2, and c2 proposes ${other} through n4.`,
+    );
+    const { scenario } = askAgain(run, { ...setupOf(run.scenario), seed: 7 }).run;
+    expect(scenario.freePlay.experiment).toBe(race.id);
+    expect(scenario.script.map(({ intervention }) => intervention.operation.value)).toEqual([
+      one,
+      other,
+    ]);
+  },
+);
