@@ -1,15 +1,22 @@
 import type { Exercise } from '../exercises/exercise.ts';
-import { isAssessable } from './difficulty.ts';
+import { askProposals } from '../exercises/kinds/paxos-ballot.ts';
+import { isAssessable, withoutFreeAnswers } from './difficulty.ts';
 import { type Assessment, assessments } from './objectives.ts';
 
 /** The questions that the papers of one version ask. */
 export interface Blueprint {
   readonly assessments: Readonly<Record<string, Assessment>>;
   readonly isSuitable: typeof isAssessable;
+  /** Returns the fields that are asked about an instance. */
+  readonly fieldsOf: (kind: string, exercise: Exercise) => Exercise['fields'];
 }
 
 /** Version 2 asks the kinds as the objectives list them. */
-export const VERSION_2: Blueprint = { assessments, isSuitable: isAssessable };
+export const VERSION_2: Blueprint = {
+  assessments,
+  isSuitable: isAssessable,
+  fieldsOf: (kind, { fields }) => withoutFreeAnswers(kind, fields),
+};
 
 /** How often version 3 asks a kind, where that differs. A unit's central rule carries more marks than a pass can spare. */
 const COUNTS: Readonly<Record<string, number>> = {
@@ -32,15 +39,11 @@ const withCounts = (assessment: Assessment): Assessment =>
     ]),
   );
 
-/** Whether the promises report rival values, so that neither counting them nor taking any one finds the answer. */
-const needsHighestBallot = ({ fields: [asked], tables: [acceptors] }: Exercise): boolean => {
-  const reported = (acceptors?.rows ?? []).filter(
-    ([id = '', ballot]) => asked?.label.includes(id) && Number(ballot) > 0,
+/** Whether giving one value for every majority earns at most half of the marks. */
+const hasVariedProposals = (exercise: Exercise): boolean =>
+  askProposals(exercise).every(
+    ({ answer }, _, all) => 2 * all.filter((each) => each.answer === answer).length <= all.length,
   );
-  return (
-    reported.length > 1 && reported.filter(([, , value]) => value === asked?.answer).length === 1
-  );
-};
 
 /** Version 3 cannot be passed without a unit's central rule. */
 export const VERSION_3: Blueprint = {
@@ -48,5 +51,7 @@ export const VERSION_3: Blueprint = {
     Object.entries(assessments).map(([chapter, each]) => [chapter, withCounts(each)]),
   ),
   isSuitable: (kind, exercise) =>
-    isAssessable(kind, exercise) && (kind !== 'paxos-value' || needsHighestBallot(exercise)),
+    isAssessable(kind, exercise) && (kind !== 'paxos-value' || hasVariedProposals(exercise)),
+  fieldsOf: (kind, exercise) =>
+    kind === 'paxos-value' ? askProposals(exercise) : VERSION_2.fieldsOf(kind, exercise),
 };

@@ -8,6 +8,7 @@ import { textIdOf } from '../chapters/library.ts';
 import { itemBlocksOf } from '../course.ts';
 import { createRandom } from '../exercises/generator.ts';
 import { exerciseKinds, generateExercise, taskKinds } from '../exercises/library.ts';
+import { runProof, sentMessages } from '../exercises/proof.ts';
 import { solve } from '../exercises/testing/solvers.ts';
 import { ruleBasedKinds } from '../exercises/units/index.ts';
 import { linkFromStart } from '../items/story.ts';
@@ -60,14 +61,23 @@ const CENTRAL_RULES = {
   final: [],
 };
 
-it.each([1, 2, 3])('fails a proposer who never adopts a value, on Paxos paper %i', async (seed) => {
-  const { questions } = await drawPaper(checkAt('#/exercise/check/paxos'), seed, readChapter);
-  const responses = questions.map((each) => [
-    each.id,
-    each.source.id === 'paxos-value' ? rightAnswers(each).with(0, 'Z') : rightAnswers(each),
-  ]);
-  expect(isPass(markPaper(questions, Object.fromEntries(responses)).score)).toBe(false);
-});
+it.each([1, 2, 3])(
+  'fails a student who ignores which acceptors promised, on Paxos paper %i',
+  async (seed) => {
+    const { questions } = await drawPaper(checkAt('#/exercise/check/paxos'), seed, readChapter);
+    const responses = questions.map((each) => {
+      const answers = rightAnswers(each);
+      return [each.id, each.source.id === 'paxos-value' ? answers.fill(answers[0]) : answers];
+    });
+    expect(isPass(markPaper(questions, Object.fromEntries(responses)).score)).toBe(false);
+  },
+);
+
+/** Returns the values that the engine's proposer sends in the runs behind a question. */
+const proposalsIn = ({ fields }) =>
+  Promise.all(
+    fields.map(async ({ proof }) => sentMessages(await runProof(proof), 'accept')[0].message.value),
+  );
 
 describe.each(checks)('the check $id', (check) => {
   it('asks only generated questions from its own chapters, and marks them', async () => {
@@ -91,11 +101,12 @@ describe.each(checks)('the check $id', (check) => {
     // This student works each answer out from the text of the question.
     // The tasks have many answers, and solvers of their own.
     const perfect = {};
-    for (const { id, source } of questions) {
+    for (const { exercise, id, source } of questions) {
       const whole = await findQuestion(id);
       perfect[id] = taskKinds.includes(source)
         ? rightAnswers(whole)
         : withoutFreeAnswers(source.id, solve(source.id, whole.exercise));
+      if (source.id === 'paxos-value') perfect[id] = await proposalsIn(exercise);
     }
     expect(markPaper(questions, perfect)).toEqual({ score: 1, mistakes: [] });
     expect(markPaper(questions, {})).toEqual({ score: 0, mistakes: ids });

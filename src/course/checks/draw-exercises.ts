@@ -1,7 +1,8 @@
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { Random } from '../exercises/generator.ts';
 import type { ExerciseKind } from '../exercises/library.ts';
-import { isAssessable, withoutFreeAnswers } from './difficulty.ts';
+import type { Blueprint } from './blueprints.ts';
+import { isAssessable } from './difficulty.ts';
 import { type ExerciseQuestion, exerciseQuestion } from './questions.ts';
 
 /** Lower seeds are the course's practice exercises, whose answers the student has seen. */
@@ -34,11 +35,11 @@ export const drawMarkedExercises = async (
   kind: ExerciseKind,
   count: number,
   random: Random,
-  isSuitable = isAssessable,
+  { fieldsOf, isSuitable }: Blueprint,
 ): Promise<readonly ExerciseQuestion[]> =>
   (await drawExercises(kind, count, random, isSuitable)).map(({ exercise, ...question }) => ({
     ...question,
-    exercise: { ...exercise, fields: withoutFreeAnswers(kind.id, exercise.fields) },
+    exercise: { ...exercise, fields: fieldsOf(kind.id, exercise) },
   }));
 
 /** Returns the address of an exercise to practise on. No paper draws its seed. */

@@ -40,7 +40,7 @@ export const drawPaper = async (
   { id, chapters }: Check,
   seed: number,
   loadChapter: ChapterLoader,
-  { assessments, isSuitable } = VERSION_3,
+  blueprint = VERSION_3,
 ): Promise<Paper> => {
   // Later versions share this stream, so a quiz whose table is unchanged keeps its papers.
   const random = createRandom(`check ${id} version 2`, seed);
@@ -49,17 +49,19 @@ export const drawPaper = async (
   );
   const objectives: TestedObjective[] = [];
   for (const chapter of chapters) {
-    const listed = Object.entries(assessments[chapter] ?? {});
+    const listed = Object.entries(blueprint.assessments[chapter] ?? {});
     for (const [objective, ids] of id === chapter ? listed : [random.pick(listed)]) {
       const asked = id === chapter ? ids : [random.pick(ids)];
       const kinds = [...new Set(asked)].map(exerciseKindOf);
       const questions: ExerciseQuestion[] = [];
       for (const kind of kinds) {
         const count = asked.filter((each) => each === kind.id).length;
-        questions.push(...(await drawMarkedExercises(kind, count, random, isSuitable)));
+        questions.push(...(await drawMarkedExercises(kind, count, random, blueprint)));
       }
       for (const task of taskKinds.filter(({ follows }) => id === chapter && ids.includes(follows)))
-        questions.push(...(await drawMarkedExercises(task, 1, createRandom(task.id, seed))));
+        questions.push(
+          ...(await drawMarkedExercises(task, 1, createRandom(task.id, seed), blueprint)),
+        );
       const teaching = await Promise.all(
         [...new Set(kinds.map(({ section }) => textIdOf(chapter, section)))].map(loadChapter),
       );

@@ -30,9 +30,7 @@ export const drawSample = async (kind: string, size: number, seed: number): Prom
   const random = createRandom(`sample ${kind}`, seed);
   const sample: ExerciseQuestion[] = [];
   while (sample.length < size)
-    sample.push(
-      ...(await drawMarkedExercises(exerciseKindOf(kind), 1, random, VERSION_3.isSuitable)),
-    );
+    sample.push(...(await drawMarkedExercises(exerciseKindOf(kind), 1, random, VERSION_3)));
   return sample;
 };
 

@@ -1,14 +1,14 @@
 import { formatList } from '../../../kit/presentation/words.ts';
-import { type Generator, type Random, serverNames, upTo, yesOrNo } from '../generator.ts';
+import { type Generator, type Random, serverNames, yesOrNo } from '../generator.ts';
 import { runProof, sentMessages } from '../proof.ts';
-
-interface Acceptor {
-  readonly id: string;
-  readonly accepted: { readonly number: number; readonly value: string } | null;
-}
-
-const LAST_BALLOT = 4;
-const OWN_VALUE = 'Z';
+import {
+  type Acceptor,
+  askProposal,
+  ballotProof,
+  LAST_BALLOT,
+  MAJORITIES,
+  OWN_VALUE,
+} from './paxos-ballot.ts';
 
 /** Draws a state that Paxos can reach: each ballot completes phase 1 and reaches few acceptors in phase 2. */
 const drawAcceptors = (random: Random): readonly Acceptor[] => {
@@ -28,13 +28,7 @@ const drawAcceptors = (random: Random): readonly Acceptor[] => {
 };
 
 const runBallot = async (acceptors: readonly Acceptor[], quorum: readonly string[]) => {
-  const proof = {
-    atMillis: 75,
-    story: `on paxos
-      with latency 10 ms, disks 0 ms
-      ${acceptors.map(({ accepted, id }) => `with disk ${id} ${JSON.stringify({ accepted, promised: LAST_BALLOT })}`).join('\n')}
-      10 ms isolate ${quorum.join(' ')}, c1 propose ${OWN_VALUE} to ${quorum[0]}`,
-  };
+  const proof = ballotProof(acceptors, quorum);
   const [accept] = sentMessages<{ value: string }>(await runProof(proof), 'accept');
   return { proof, quorum: formatList(quorum), value: accept?.message.value };
 };
@@ -44,10 +38,7 @@ export const paxosValue: Generator = async (random) => {
   const acceptors = drawAcceptors(random);
   const values = [...new Set(acceptors.flatMap(({ accepted }) => accepted?.value ?? []))].sort();
   if (values.length < 2) return null;
-  const quorums = upTo(31)
-    .map((bits) => serverNames(5).filter((_, index) => bits & (1 << index)))
-    .filter(({ length }) => length === 3);
-  const ballots = await Promise.all(quorums.map((quorum) => runBallot(acceptors, quorum)));
+  const ballots = await Promise.all(MAJORITIES.map((quorum) => runBallot(acceptors, quorum)));
   const asked = random.pick(ballots);
   const options = [...values, OWN_VALUE];
   return {
@@ -66,13 +57,7 @@ export const paxosValue: Generator = async (random) => {
       },
     ],
     fields: [
-      {
-        label: `Which value does it propose if the promises come from ${asked.quorum}?`,
-        options,
-        answer: asked.value ?? '',
-        explanation: `It proposes ${asked.value}. A proposer adopts the value of the highest ballot in the promises, and uses its own only if they report none.`,
-        proof: asked.proof,
-      },
+      askProposal(asked.quorum, asked.value ?? '', options, asked.proof),
       ...options.map((value) => {
         const witness = ballots.find((ballot) => ballot.value === value);
         const obstacle =
