@@ -210,6 +210,14 @@ test.each([
   expect(problem).toMatch(new RegExp(`^Line ${2 + lines.split('\n').length}: .*(?:${message})`));
 });
 
+test.each([
+  ['design/orders', 'as an item of its own'],
+  ['map design/orders', 'as an item of its own'],
+  ['map london n1', 'The regions are california, virginia'],
+])('says what to write instead of "%s"', async (figure, advice) => {
+  await expect(load(figure)).rejects.toThrow(advice);
+});
+
 test('draws the experiment or the real system that a link names', async () => {
   const { played, protocol } = await load('raft/free-play?try=split-the-vote stage');
   const experiment = (await loadExperiments(protocol)).find(

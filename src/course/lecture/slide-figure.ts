@@ -111,6 +111,7 @@ export const loadSlidePicture = async (typed: string, isDraft = false): Promise<
   } catch (error) {
     if (isDraft || without !== undefined || !(error instanceof CourseError)) throw error;
     // Stored slides were written while a link's experiment or system was ignored, and must still open.
-    return draw(await loadFigureRun({ source: { kind: 'link', link: target } }));
+    const plain = loadFigureRun({ source: { kind: 'link', link: target } });
+    return draw(await plain.catch(() => Promise.reject(error)));
   }
 };

@@ -75,7 +75,7 @@ const readPlacement = (text: string): Source => {
     if (!peekWorldRegion(reader) && !closestName(reader.word() ?? '', WORLD_REGIONS)) {
       const labels = READY_PLACEMENTS.map(({ label }) => label.toLowerCase());
       throw new CourseError(
-        `${unknownName('placement', text, labels)} You can also give a link, or list the nodes, as in "map virginia n1 c1 | dublin n2 n3".`,
+        `${unknownName('placement', text, labels)} You can also give a link, or list the nodes, as in "map virginia n1 c1 | dublin n2 n3". The regions are ${formatList(WORLD_REGIONS)}.`,
       );
     }
     const placement = listedPlacement(readWorld(reader, undefined));

@@ -1,4 +1,5 @@
 import { loadExperiments, setUpExperiment } from '../../../narration/setup.ts';
+import { loadProtocol } from '../../../protocols/index.ts';
 import { experimentId } from '../../../scenario/experiment-id.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../../scenario/real-systems.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -30,6 +31,12 @@ const loadSystem = (protocol: Protocol, typed: string): Scenario => {
 /** Loads the run of a slide's figure: a rule's counterexample, or a link with the experiment or real system that it names. Throws a `CourseError`. */
 export const loadSlideRun = async (target: string, isRule = false): Promise<FigureRun> => {
   if (isRule) return loadFigureRun({ source: { kind: 'rule', rule: target } });
+  const [, page = ''] = itemLink(target).split('/');
+  // A custom protocol can have such an ID.
+  if (['design', 'challenge', 'exercise', 'labs'].includes(page) && !(await loadProtocol(page)))
+    throw new CourseError(
+      'A figure cannot show a design problem, challenge, exercise or lab. Add its link as an item of its own, or draw a placement with "figure: map".',
+    );
   const run = await loadFigureRun({ source: { kind: 'link', link: target } });
   const { protocol } = run;
   const query = new URLSearchParams(/\/free-play\?(.*)/i.exec(itemLink(target))?.[1]);
