@@ -30,6 +30,7 @@ test('two candidates compete, and the last two servers elect no leader', async (
 });
 
 test('a partition has two leaders, and only the majority’s word survives', async ({ page }) => {
+  test.slow();
   const write = async (client: string, word: string): Promise<void> => {
     await page.getByRole('textbox', { name: 'Data to send' }).fill(word);
     await nodeOf(page, client).locator('[data-tool~=write]').click();

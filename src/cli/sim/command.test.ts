@@ -238,11 +238,11 @@ describe('the sim command', () => {
 
 describe('--why', () => {
   it('names the rule that kept a run safe', async () => {
-    const story = 'paxos/free-play?try=propose-two-values-at-once';
-    const { safeguards, why } = JSON.parse((await sim(story, '--until=2s', '--why', '--json')).out);
+    const story = 'causal-broadcast/first-visit';
+    const { safeguards, why } = JSON.parse((await sim(story, '--why', '--json')).out);
     expect(why).toEqual([]);
-    expect(safeguards).toMatchObject([{ rule: 'paxos/keep-promise' }]);
-    const { out } = await sim(story, '--until=2s', '--why');
+    expect(safeguards).toMatchObject([{ rule: 'causal-broadcast/wait-for-past' }]);
+    const { out } = await sim(story, '--why');
     expect(out).toContain(`Kept safe by “${safeguards[0].title}”`);
     expect(out).toContain(`Play without it: ${safeguards[0].link}`);
   });

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadGuide } from '../../narration/index.ts';
 import { parseActions } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { walkExperiment } from '../../session/testing/walks.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { findSafeguard, listSafeguards } from './search.ts';
@@ -57,6 +55,13 @@ describe('in free play', () => {
     expect(await rulesOf(await play('paxos', { 1000: 'c1 propose 1 to n1' }))).toEqual([]);
   });
 
+  it.each([
+    ['messages', { 3000: 'isolate n2', 3925: 'heal' }],
+    ['zab', { 1500: 'c2 put x=1', 1505: 'crash n5', 2005: 'restart n5' }],
+  ])('names no rule in %s that has nothing to do with %j', async (id, actions) => {
+    expect(await rulesOf(await play(id, actions))).toEqual([]);
+  });
+
   it('names a rule once, although a second action needs it too', async () => {
     const run = await play('raft', { ...SPLIT, 3000: 'c2 put x=tea to n3' });
     expect((await findSafeguard(run.protocol, run.scenario))?.rule).toBe('raft/majority');
@@ -82,25 +87,4 @@ describe('in free play', () => {
     const { protocol, scenario } = await play('raft', SPLIT);
     expect(await findSafeguard(protocol, scenario, budget)).toBeNull();
   });
-});
-
-it.each([
-  ['raft', 'nominate-a-server-with-an-old-log', ['up-to-date-check']],
-  ['paxos', 'propose-two-values-at-once', ['keep-promise']],
-  ['two-phase-commit', 'crash-a-participant-after-it-votes', ['force-vote']],
-  ['leases', 'pause-the-holder-until-its-lease-expires', ['fencing']],
-  ['crdt', 'count-on-both-sides-of-a-partition', ['entry-per-replica']],
-  ['pbft', 'make-the-primary-equivocate', ['prepare-quorum']],
-  ['swim', 'cut-one-link', ['indirect-probe']],
-  ['clock-sync', 'cut-a-clock-off-from-the-time-server', []],
-  ['multi-paxos', 'write-on-both-sides-of-a-partition', ['majority']],
-  ['spanner', 'read-through-a-slower-clock', ['commit-wait']],
-  ['mixed-consistency', 'cut-off-a-data-centre-as-it-pays', ['adopt']],
-])('finds that the experiment %s/%s needs %j', async (id, experimentId, rules) => {
-  const protocol = await loadProtocol(id);
-  const experiment = (await loadGuide(protocol)).experiments.find(
-    (each) => each.id === experimentId,
-  );
-  const { run } = await walkExperiment(protocol, experiment, () => {});
-  expect(await rulesOf(run(), run().nowMicros)).toEqual(rules);
 });

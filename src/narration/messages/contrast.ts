@@ -65,12 +65,15 @@ export const describeContrast = (
     .map((each) => each.taken);
   const missing = notes.missing ?? (sends.missing && `sends ${sends.missing}`);
   const lead = `${sides.taken}, ${taken.node}`;
-  const contrast = `${sides.original}, it ${missing ?? 'would not do that here'}.`;
+  const contrast =
+    missing === undefined && sides.isOriginalShown
+      ? ''
+      : ` ${sides.original}, it ${missing ?? 'would not do that here'}.`;
   if (notes.own.length > 0)
-    return `${lead} ${[...notes.own, ...losses.slice(0, 1)].join('. It ')}. ${contrast}`;
+    return `${lead} ${[...notes.own, ...losses.slice(0, 1)].join('. It ')}.${contrast}`;
   const occasion = listNotes(taken)[0] ?? describeTrigger(protocol, taken);
   if (sends.own.length > 0)
-    return `${lead} ${formatList([...losses.slice(0, 1), `sends ${sends.own.join(', and ')}`])} when it ${occasion}. ${contrast}`;
+    return `${lead} ${formatList([...losses.slice(0, 1), `sends ${sends.own.join(', and ')}`])} when it ${occasion}.${contrast}`;
   if (fields.length > 0 && missing === undefined) {
     const [own, other] = (['taken', 'original'] as const).map((side) =>
       formatList(fields.slice(0, MAX_FACTS).map((each) => each[side])),
@@ -78,7 +81,7 @@ export const describeContrast = (
     return `${lead} ${own} when it ${occasion}. ${sides.original}, ${other}.`;
   }
   if (notes.missing)
-    return `${lead} ${losses[0] ?? 'omits a step'} when it ${occasion}. ${contrast}`;
+    return `${lead} ${losses[0] ?? 'omits a step'} when it ${occasion}.${contrast}`;
   const skipped = sends.missing ? `send ${sends.missing}` : subtract(listChores).missing;
   return skipped ? `${lead} does not ${skipped} when it ${occasion}.` : null;
 };

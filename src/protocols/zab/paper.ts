@@ -54,7 +54,7 @@ export const rules = defineRules('zab', cite, {
     title: 'Majority quorums',
     section: '§II',
     claim:
-      'Every phase needs a majority. With smaller quorums, both sides of a partition can establish a leader.',
+      'Every phase needs a majority. With smaller quorums, here a single server, both sides of a partition can establish a leader.',
   },
   'promise-epoch': {
     title: 'Never return to an earlier epoch',

@@ -75,7 +75,7 @@ export const note = defineChangeableNotes({
     quorum: ['queryReply'],
     rule: 'abd/write-back',
     text: (data: Progress) =>
-      `reads ${copyText(data)} and writes it back to a majority before replying`,
+      `reads ${copyText(data)} and writes it back to a quorum before replying`,
     values: copyText,
     fact: (data: Progress) => `reads ${copyText(data)} and writes it back`,
   },

@@ -57,6 +57,7 @@ const properties = defineProperties('dynamo', cite, {
   'no-false-sibling': {
     cases: { noun: 'stored item' },
     title: 'No false siblings',
+    isInternal: true,
     section: 'Preguiça et al., versions and their dots',
     claim: 'A replica never keeps two versions as siblings if one descends from the other.',
   },

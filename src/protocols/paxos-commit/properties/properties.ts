@@ -50,6 +50,7 @@ const statements = defineProperties('paxos-commit', cite, {
   'one-value': {
     cases: { noun: 'batch of accepted votes', plural: 'batches of accepted votes' },
     title: 'Each instance chooses one value',
+    isInternal: true,
     section: '4.1',
     claim:
       'No Paxos instance chooses both Prepared and Aborted. A value is chosen once F + 1 acceptors accept it in one ballot.',

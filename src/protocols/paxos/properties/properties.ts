@@ -53,6 +53,7 @@ const statements = defineProperties('paxos', cite, {
   'chosen-for-good': {
     cases: { noun: 'acceptance' },
     title: 'Only one value is chosen',
+    isInternal: true,
     section: '§2.2, P2',
     claim:
       'Once a majority has accepted a proposal, no majority ever accepts one with another value.',

@@ -56,6 +56,7 @@ const statements = defineProperties('zab', cite, {
   'one-leader-per-epoch': {
     cases: { noun: 'established epoch', result: 'one leader in each' },
     title: 'One leader per epoch',
+    isInternal: true,
     section: '§VI',
     claim: 'At most one server becomes the established leader of an epoch.',
   },

@@ -27,6 +27,8 @@ const length = ({ server }: EmittedNote<Server>): number => server.history.lengt
 
 /** Says why the servers that follow a prospective leader preferred it. One that joined after the vote may be ahead of it. */
 const explainWin = ({ cluster, node, server }: Step): string => {
+  // A server that is a quorum by itself has won before anyone voted.
+  if (server.self.rules['zab/majority'] === false) return '';
   const margins = cluster.running
     .filter(({ id, state }) => id !== node && state.vote.leader === node)
     .map(({ id, state }) => ({

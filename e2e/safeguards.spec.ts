@@ -1,0 +1,28 @@
+import { seriousAxeViolations } from './axe.ts';
+import { openLink } from './cluster.ts';
+import { expect, test } from './fixtures.ts';
+import { buttonOf } from './phases.ts';
+
+test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } });
+
+test('a remote plays an experiment without its rule, and then goes on', async ({ page }) => {
+  test.slow();
+  const main = page.getByRole('region', { name: 'Story' }).locator('[data-main-action]');
+  const verdicts = page.getByRole('region', { name: 'Verdicts' });
+  await openLink(page, '#/spanner/free-play?try=read-through-a-slower-clock');
+  const box = await verdicts.boundingBox();
+  await buttonOf(page, 'Result').click();
+  await expect(verdicts).toContainText('Kept safe by Commit wait', { timeout: 30_000 });
+  expect(await verdicts.boundingBox()).toEqual(box);
+  expect(await seriousAxeViolations(page)).toEqual([]);
+  await buttonOf(page, 'Present').click();
+  await expect(main).toHaveText('Play without the rule');
+  await page.keyboard.press('PageDown');
+  const dialog = page.getByRole('dialog', { name: 'Commit wait' });
+  await expect(dialog).toContainText('Up to here, both runs are the same.');
+  await page.keyboard.press('End');
+  await expect(dialog).toContainText('This violates “Strict serializability”');
+  await page.keyboard.press('PageDown');
+  await expect(dialog).toBeHidden();
+  await expect(main).toHaveText(/^Set a clock back/);
+});
