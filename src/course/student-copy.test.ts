@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 import { hashOf } from '../sim/run/fingerprint.ts';
 import { courseAddress, readCourseAddress } from './address.ts';
+import { challengeAddress } from './challenges/address.ts';
+import { loadChallenge } from './challenges/library.ts';
+import { withoutSolution } from './challenges/without-solution.ts';
 import { itemBlocksOf } from './course.ts';
 import { formatCourse, parseCourse } from './course-text.ts';
 import { checksumOf } from './student-copy.ts';
@@ -35,4 +38,12 @@ it('keeps the answers in the lecturer’s editor, and in a lecture', () => {
   const lecture = parseCourse(`# Course: Week 5${ITEMS}`);
   for (const address of [courseAddress(assignment, 'edit'), courseAddress(lecture)])
     expect(formatCourse(readCourseAddress(address))).toContain(ITEMS);
+});
+
+it('leaves out the solution that is stored in a lecturer’s own challenge', async () => {
+  const { scenario } = await loadChallenge('attack-alone');
+  expect(scenario.challenge.solution).not.toHaveLength(0);
+  const own = parseCourse(`# Assignment: Week 5\n- ${challengeAddress(scenario)}`);
+  const [{ link }] = itemBlocksOf(readCourseAddress(courseAddress(own)));
+  expect(link).toBe(challengeAddress(withoutSolution(scenario)));
 });

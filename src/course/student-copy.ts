@@ -1,3 +1,4 @@
+import { packText, unpackText } from '../scenario/links/payload.ts';
 import { hashOf } from '../sim/run/fingerprint.ts';
 import type { Course } from './course.ts';
 import { formatCourse } from './course-text.ts';
@@ -12,6 +13,19 @@ export const linkIn = ({ kind }: Course, link: string): string => {
   const kept = parameters.filter((each) => /^(credit|grader|judge)=/.test(each));
   return [path, kept.join('&')].filter(Boolean).join('?');
 };
+
+/** Removes the solution from a link that holds a lecturer's own challenge. Loading it reports any damage. */
+const omitSolution = (link: string): string =>
+  link.replace(/(?<=^#\/challenge\/s\/\d+\/)[\w-]+/, (payload) => {
+    const unpacked = unpackText(payload);
+    try {
+      const content = unpacked.kind === 'text' && JSON.parse(unpacked.text);
+      const { solution, ...challenge } = content.challenge;
+      return solution ? packText(JSON.stringify({ ...content, challenge })) : payload;
+    } catch {
+      return payload;
+    }
+  });
 
 /** A slide's tab or soft break counts as a space, as it does in hand-ins that are already stored. */
 const hashText = ({ copyOf: _, ...course }: Course): string =>
@@ -29,7 +43,7 @@ export const copyForStudents = (course: Course): Course => {
   const units = course.units.map((unit) => ({
     ...unit,
     blocks: unit.blocks.map((block) =>
-      block.kind === 'item' ? { ...block, link: linkIn(course, block.link) } : block,
+      block.kind === 'item' ? { ...block, link: omitSolution(linkIn(course, block.link)) } : block,
     ),
   }));
   const ownHash = hashText({ ...course, units });
