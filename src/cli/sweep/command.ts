@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { CompareApi } from '../../compare/jobs/jobs.ts';
 import { runSweep, type SweepResult } from '../../compare/sweeps/run-sweep.ts';
-import { SweepError } from '../../compare/sweeps/sweep.ts';
+import { listSourceNotices, SweepError } from '../../compare/sweeps/sweep.ts';
 import { readSweepHash, SWEEP_PREFIX, sweepNotices } from '../../compare/sweeps/sweep-address.ts';
 import { readSweep } from '../../compare/sweeps/sweep-file.ts';
 import { findSweep, loadSweepGroups, type SweepGroup } from '../../compare/sweeps/sweeps.ts';
@@ -110,7 +110,10 @@ const loadSweep = async (
   if (text === null)
     return `There is no file ${name}, and no sweep of that name; --help lists them.`;
   const read = readSweep(text);
-  return read.kind === 'sweep' ? read.sweep : `${name}: ${read.sentence}`;
+  if (read.kind !== 'sweep') return `${name}: ${read.sentence}`;
+  for (const notice of await listSourceNotices(read.sweep, loadProtocol))
+    writeError(`${name}: ${notice}\n`);
+  return read.sweep;
 };
 
 /** Runs `quorate sweep`. */

@@ -73,6 +73,17 @@ const sourceText = async (
   return found.scenario;
 };
 
+/** Returns the notices of the story or JSON inside a sweep's file, unless the sweep states the engine's revision. */
+export const listSourceNotices = async (
+  { engineRevision, scenario: source }: Sweep,
+  loadProtocol: LoadProtocol,
+): Promise<readonly string[]> => {
+  if (engineRevision !== undefined || isStoryBase(source)) return [];
+  const text = typeof source === 'string' ? source : JSON.stringify(source);
+  const read = await readScenarioFile(text, loadProtocol);
+  return read.kind === 'scenario' ? (read.notices ?? []).map(({ sentence }) => sentence) : [];
+};
+
 const scenarioOf = async (
   source: Sweep['scenario'],
   parts: Map<string, Json>,

@@ -12,7 +12,9 @@ import { packText } from '../../scenario/links/payload.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { endFingerprint } from '../../scenario/pins/fingerprints.ts';
 import links from './released/engine-9a1875c5.json';
+import files from './released/files-f81e6c70.json';
 import savedFile from './released/saved-file-9a1875c5.json';
+import { runCommand } from './testing/command.ts';
 
 const open = async (hash) => {
   const link = decodeLink(hash);
@@ -117,4 +119,11 @@ it('falls back to revision 1 for a saved run whose dropped message exists only t
   const { notices, scenario } = await read(JSON.stringify({ ...savedFile, untilMicros: 9e6 }));
   expect(scenario.engineRevision).toBe(1);
   expect(notices.join()).toMatch(/passes only under revision 1/);
+});
+
+it('says which revision the story in a sweep’s file runs under', async () => {
+  const scenario = files['engine-1.story'].replace(/(, |with )engine-revision 1/, '');
+  const sweep = JSON.stringify({ ...JSON.parse(files['sweep-unmarked.json']), scenario });
+  const { errors } = await runCommand('sweep a.json --trials 1 --workers 1', { 'a.json': sweep });
+  expect(errors).toContain('states no revision of the engine');
 });
