@@ -91,3 +91,30 @@ describe.each(DESIGN_PROTOCOLS)('a random design of %s', (id) => {
     expect(summariseRows([one])).toEqual(summariseRows([other]));
   });
 });
+
+it('times a read at a new primary that cannot commit, whichever server that is', async () => {
+  const modes = { acknowledge: 'all', backupReads: true };
+  const design = { protocol: 'primary-backup', modes, servers: Array(3).fill('virginia') };
+  const protocol = await loadProtocol(design.protocol);
+  const results = [];
+  for (const seed of [1, 2, 3])
+    results.push(
+      ...summariseRows(await runFailures(protocol, { users: ['sydney'] }, design, 'server', seed)),
+    );
+  expect([...new Set(results)]).toHaveLength(1);
+});
+
+it('lets a lone Zab server succeed, although the others are a quorum in one region', async () => {
+  const sites = ['pune', 'california', 'california', 'california', 'virginia'];
+  for (const servers of [sites, sites.toReversed()]) {
+    const design = { protocol: 'zab', modes: {}, servers, leader: 'pune' };
+    const rows = await runFailures(
+      await loadProtocol('zab'),
+      { users: ['sydney'] },
+      design,
+      'region',
+    );
+    const { cells } = rows.find(({ failure }) => failure.name === 'Pune');
+    expect(cells[0].service.witness.claim).toContain('in Virginia has taken over');
+  }
+});

@@ -1,6 +1,5 @@
 /** Explains why a client has no service. */
 
-import { uncapitalised } from '../../scenario/wording.ts';
 import { keyOf, type OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
@@ -9,6 +8,7 @@ import { descriptionOf } from '../cluster/descriptions.ts';
 import { phasesFor } from '../endings/factual-phases.ts';
 import { conditionOf, fatesOf } from '../endings/fates.ts';
 import { formatPartPhrase } from '../model/evidence.ts';
+import { inSentence } from '../setup/parameter-text.ts';
 import { type Drill, reachableServers } from './drill.ts';
 import type { Failure, Service } from './failure.ts';
 import { clusterOf } from './findings.ts';
@@ -55,7 +55,7 @@ export const explainOutage = (
   if (condition?.harm === 'blocked') {
     const isGeneral = condition.text === conditionOf(phases, cluster)?.text;
     return {
-      reason: isGeneral ? condition.text : `On that side, ${uncapitalised(condition.text)}`,
+      reason: isGeneral ? condition.text : `On that side, ${inSentence(condition.text)}`,
       awaitsOperator: condition.advice?.kind === 'promote',
     };
   }

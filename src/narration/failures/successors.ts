@@ -23,6 +23,9 @@ import type { Failure } from './failure.ts';
 /** Each heartbeat draws new timeouts, so a later failure is a new chance. */
 const MAX_ATTEMPTS = 16;
 
+/** Longer than the disk writes of a leader and a follower. */
+const DISK_MICROS = 3_000;
+
 interface Election {
   readonly drill: Drill;
   readonly failure: Failure;
@@ -78,11 +81,25 @@ const getAhead = ({ client, drill, failure, leader, survivors }: Election, node:
   send(run, client, nextWrite(run, key), leader);
   wait(
     run,
-    Math.ceil(tripBetween(setup, client, leader) / 2 + 0.75 * tripBetween(setup, leader, node)),
+    DISK_MICROS +
+      Math.ceil(tripBetween(setup, client, leader) / 2 + 0.75 * tripBetween(setup, leader, node)),
   );
   fail(drill, run, failure);
   return run;
 };
+
+/** Like `getAhead`, and all survivors then time out together, so that no quorum decides before it hears of that log. */
+const voteTogether = (election: Election, node: NodeId): Run => {
+  const run = getAhead(election, node);
+  for (const id of election.survivors) {
+    const timer = run.world.node(id).timers.find(({ name }) => name === run.protocol.ringTimer);
+    if (timer) run.intervene({ kind: 'fireTimer', node: id, timer: timer.name });
+  }
+  return run;
+};
+
+/** The first attempts, plainest first. The later ones are all timeouts. */
+const TACTICS = [timeOutFirst, timeOutFirst, getAhead, voteTogether];
 
 const elect = (election: Election, node: NodeId): Run | null => {
   const { client, drill, survivors } = election;
@@ -95,7 +112,7 @@ const elect = (election: Election, node: NodeId): Run | null => {
     );
   };
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-    const run = attempt === 2 ? getAhead(election, node) : timeOutFirst(election, node, attempt);
+    const run = (TACTICS[attempt] ?? timeOutFirst)(election, node, attempt);
     if (run === null || hasWon(run)) return run;
   }
   return null;
