@@ -57,6 +57,7 @@ export const proofOf = (
           (have.length === 0 && !each.have.includes(from)),
       ),
     )
+    .filter(({ messageType = message.type }) => messageType === message.type)
     .map(({ note: _, ...meter }) =>
       meter.have.includes(from) || meter.of?.includes(from) === false
         ? meter

@@ -36,7 +36,7 @@ export const tests: SharedTests = (protocol) => {
     expect(told.length).toBeLessThanOrEqual(4);
     expect(steps.map(({ role }) => role)).toContain('decisive');
     expect(captions.slice(0, -1).filter((each) => texts.includes(each))).toEqual(texts);
-    expect(captions.at(-1)).not.toMatch(/(succeeds|was acknowledged)\.$/);
+    expect(captions.at(-1)).not.toMatch(/^Earlier, at|(succeeds|was acknowledged)\.$/);
     if (!hasRequestSteps) return;
     send();
     expect(phasesOf(run()).filter((id) => told.includes(id))).toEqual([]);

@@ -50,8 +50,11 @@ export const nextServerOf = (state: SessionState, id: NodeId): NodeId | null => 
 const contactRoleOf = (state: SessionState, id: NodeId): string => {
   const role = state.run?.protocol.contactRole;
   if (role === undefined || contactOf(state).server !== id) return '';
-  const servers = stageViewOf(state)?.summary.servers ?? [];
-  return servers.some(({ description }) => description.leads || description.role === role)
+  const view = stageViewOf(state);
+  return view?.summary.servers.some(
+    ({ description, id: other }) =>
+      description.leads || description.role === role || view.labels.get(other)?.role === role,
+  )
     ? ''
     : role;
 };

@@ -45,7 +45,7 @@ export const phases: TypedPhases<Aggregator> = {
       maxStops: 1,
       when: ({ server }) => server.epoch === EXPLAINED_EPOCH,
       text: ({ nodes, server }) =>
-        `${formatServers(nodes, 'starts', 'start')} epoch ${server.epoch} with a fresh sum s and weight w. In every round, a node sends half of both to a random node.`,
+        `${formatServers(nodes, 'starts', 'start')} epoch ${server.epoch} with a fresh sum s and weight w, and the estimate s/w. In every round, a node sends half of both to a random node.`,
     },
     mix: {
       ...once,

@@ -34,14 +34,20 @@ const metersOf = (server: Server): readonly QuorumMeter[] => {
   const { echoes, readies, delivered } = latestInstance(server);
   const { id, peers } = server.self;
   const { echo, deliver } = thresholdsOf(server);
-  const [name, votes, needed] =
-    id in readies ? (['READY', readies, deliver] as const) : (['ECHO', echoes, echo] as const);
+  const [messageType, votes, needed] =
+    id in readies ? (['ready', readies, deliver] as const) : (['echo', echoes, echo] as const);
   const [value] = Object.values(votes).sort(
     (a, b) => votersFor(votes, b).length - votersFor(votes, a).length,
   );
   if (delivered !== null || value === undefined) return [];
   return [
-    { label: `${name} ${value}`, have: votersFor(votes, value), needed, total: peers.length + 1 },
+    {
+      label: `${messageType.toUpperCase()} ${value}`,
+      messageType,
+      have: votersFor(votes, value),
+      needed,
+      total: peers.length + 1,
+    },
   ];
 };
 

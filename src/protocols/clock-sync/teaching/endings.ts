@@ -8,6 +8,7 @@ import {
 } from '../../../kit/internal.ts';
 import { formatMillis, formatOffset, readClock } from '../algorithm/clock.ts';
 import { type Server, SOURCE } from '../algorithm/state.ts';
+import { accuracyOf } from '../paper.ts';
 
 type Cluster = ClusterView<Server>;
 
@@ -38,12 +39,15 @@ export const condition = (cluster: Cluster): Condition | null => {
       value,
       text: `${formatServers(nodes, 'gets', 'get')} no corrections, so nothing limits the drift. ${skew} so far.`,
     };
+  // The skew changes at every instant, whereas its bound stays true.
+  const boundMicros = 2 * accuracyOf(first.state.self.parameters);
+  const bound = `The running clocks agree to within the bound 2D = ${formatMillis(boundMicros)}`;
   return {
     kind: 'polling',
     label: 'Synchronised',
     harm: null,
     value,
-    text: `${skew}. Polling never ends, because clocks drift again after every correction.`,
+    text: `${skewMicros <= boundMicros ? bound : skew}. Polling never ends, because clocks drift again after every correction.`,
   };
 };
 

@@ -13,10 +13,11 @@ const statesTrueSkew = ({ run, running, text }: Claim): boolean => {
     .readAll(run.nowMicros)
     .filter(({ id }) => running.includes(id))
     .map(({ errorMicros }) => errorMicros / 1000);
-  return (
-    Math.abs(Math.max(...errors) - Math.min(...errors) - Number(/up to (\S+) ms/.exec(text)?.[1])) <
-    0.1
-  );
+  const skewMillis = Math.max(...errors) - Math.min(...errors);
+  const bound = /2D = (\S+) ms/.exec(text);
+  return bound
+    ? skewMillis <= Number(bound[1])
+    : Math.abs(skewMillis - Number(/up to (\S+) ms/.exec(text)?.[1])) < 0.1;
 };
 const hasCorrected = ({ each, value }: Claim): boolean =>
   each(({ clock, skewMicros }) => (clock.offsetMicros - skewMicros) / Number(value) > 0);

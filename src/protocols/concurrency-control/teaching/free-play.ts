@@ -19,6 +19,36 @@ const inTurn = (...steps: readonly string[]) => steps.flatMap((step) => [step, {
 /** The experiments that free play offers. */
 export const experiments: readonly FreePlayExperiment<Server>[] = [
   {
+    id: 'prevent-a-lost-update-with-locks',
+    title: 'Prevent a lost update with locks',
+    question: 'Can T2 miss T1’s deposit?',
+    scene: 'Under two-phase locking, T1 has read x=100 and written x=120, but has not committed.',
+    parameters: { method: 'two-phase-locking' },
+    setup: inTurn('c1 read x', 'c1 write x=120'),
+    turns: [
+      { prompt: 'Let c2 read x, to add a deposit of its own.', action: 'c2 read x' },
+      { prompt: 'Let c1 commit.', action: 'c1 commit' },
+    ],
+    answer(cluster) {
+      const result = cluster.requests[2]?.result;
+      return cluster.requests.length === 4 &&
+        cluster.notes('wait').length > 0 &&
+        result?.kind === 'value' &&
+        result.value === '120'
+        ? {
+            kind: 'prevented',
+            value: result.value,
+            text: 'No. T1’s lock made T2 wait until T1 had committed, so T2 read 120 instead of 100. Its deposit will add to T1’s, as if they had run one after the other.',
+          }
+        : null;
+    },
+    expects: {
+      stops: ['wait', 'commit', 'read'],
+      answer: 'prevented',
+      replies: ['100', 'ok', '120', 'ok'],
+    },
+  },
+  {
     id: 'lose-an-update-under-read-committed',
     title: 'Lose an update under read committed',
     question: 'What happens to T1’s deposit if T2 also writes x?',
@@ -73,6 +103,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
     id: 'overdraw-two-accounts-under-snapshot-isolation',
     title: 'Overdraw under snapshot isolation',
     question: 'Can both withdrawals commit?',
+    isFolded: true,
     scene:
       'T1 and T2 each saw that x and y add up to 200, and each has taken 150 from a different key.',
     parameters: { method: 'snapshot-isolation' },

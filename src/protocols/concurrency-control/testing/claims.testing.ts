@@ -48,6 +48,12 @@ export const checks: ClaimChecks<Server> = {
     resending: ({ later }) => later('n1', seconds(2)).isRetrying,
     open: ({ state, value }) => state('n1').active.length === `${value}`.split(',').length,
     idle: isSettled,
+    prevented: (claim) =>
+      hasEnded('committed')({ ...claim, value: 'T1' }) &&
+      claim.run.operations.some(
+        ({ client, result }) =>
+          client === 'c2' && result?.kind === 'value' && result.value === claim.value,
+      ),
     anomaly: isSettled,
     detected: ({ run }) => run.operations.some(({ reason }) => reason?.includes('cycle')),
   },

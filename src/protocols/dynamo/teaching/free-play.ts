@@ -21,6 +21,9 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       const holders = inNodeOrder([
         ...new Set(notesIn(cluster, 'hint-kept').map(({ node }) => node)),
       ]);
+      const repair = notesIn(cluster, 'synchronise').at(-1);
+      if (!handoff && repair && holders.length > 0 && cluster.requests.length === 1)
+        return say`${{ holders }} stored it in place of the unreachable replicas, with a hint. Anti-entropy brought it to ${{ home: repair.node }} before a handoff did; ${withVerb({ lacking: nodes }, 'still lacks', 'still lack')} it.`;
       return handoff && cluster.requests.length === 1
         ? say`${{ holders }} stored it in place of the unreachable replicas, with a hint. ${{ from: handoff.data.from }} handed it off when ${{ home: handoff.node }} returned; ${withVerb({ lacking: nodes }, 'still lacks', 'still lack')} it.`
         : null;

@@ -25,7 +25,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       if (history?.[1]?.depth !== 0 || cluster.notes('order-commands').length > 0) return null;
       return {
         kind: 'commute',
-        text: 'No. Writes to different keys commute, so both orders count as the same history. Both were chosen in the fast ballot, without a leader.',
+        text: 'No. Writes to different keys commute, so both orders count as the same history. Both were chosen in the fast ballot, bypassing the leader.',
       };
     }),
     expects: {

@@ -49,7 +49,7 @@ export const phases: TypedPhases<Server> = {
       when: isAppended,
       subject: ({ data }: Note) => data.history.length,
       text: (step: Step) =>
-        `In a fast ballot, each acceptor appends commands as they arrive, without a leader: ${formatVotes(step)}.`,
+        `In a fast ballot, each acceptor appends commands as they arrive, bypassing the leader: ${formatVotes(step)}.`,
     },
     collision: {
       subject: ballot,

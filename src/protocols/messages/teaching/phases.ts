@@ -2,7 +2,6 @@ import {
   type ClusterView,
   type Condition,
   type EmittedNote,
-  formatList,
   formatServers,
   type NodeId,
   seconds,
@@ -43,7 +42,7 @@ const condition = (cluster: ClusterView<Server>): Condition | null => {
     kind: 'clocks',
     label: 'Running',
     harm: null,
-    text: `The vector clocks read ${formatList(cluster.running.map(({ id, state }) => `${formatVector(state.latest.vector)} at ${id}`))}. A process learns of other events only through messages.`,
+    text: 'A vector clock counts the events that its process knows of. It learns of another process’s events only through messages, so its count of them can lag but never lead.',
   };
 };
 

@@ -9,8 +9,12 @@ export const checks: ClaimChecks<Server> = {
   stops: { local: showsClock, send: haveSent('message'), receive: showsClock },
   endings: {
     reset: ({ each, run }) => each((_, id) => run.world.node(id).incarnation > 0),
-    clocks: ({ running, state, text }) =>
-      running.every((id) => text.includes(`[${state(id).latest.vector}] at ${id}`)),
+    clocks: ({ running, servers, state }) =>
+      running.every((owner) => {
+        const countAt = (id: string): number =>
+          state(id).latest.vector[servers.indexOf(owner)] ?? 0;
+        return running.every((id) => countAt(id) <= countAt(owner));
+      }),
     ordered: ({ state, text }) =>
       text.includes('a happened before') && state('n3').latest.vector.every((count) => count > 0),
   },

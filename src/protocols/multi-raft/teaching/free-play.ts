@@ -20,13 +20,19 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
         .notes<{ group: string }>('elected')
         .find(({ data }) => data.group === own?.data.group);
       if (!other || !own || !election || other.atMicros > election.atMicros) return null;
-      const [fast, slow] = [other, own].map(({ atMicros }) =>
-        formatDuration(atMicros - cluster.firstActedAtMicros),
-      );
+      const [fast, slow] = ['x', 'b'].map((key) => {
+        const request = cluster.requests.find(
+          ({ operation }) => operation.kind === 'put' && operation.key === key,
+        );
+        return request?.outcome === 'ok' && request.completedAtMicros !== null
+          ? formatDuration(request.completedAtMicros - request.invokedAtMicros)
+          : null;
+      });
+      if (!fast || !slow) return null;
       return {
         kind: 'independent',
         value: `${other.data.group},${own.data.group}`,
-        text: `No. ${other.data.group} committed x after ${fast}. Only b had to wait, for ${slow}, because its group ${own.data.group} first had to elect a leader.`,
+        text: `No. ${other.data.group} acknowledged x after ${fast}. Only b had to wait, for ${slow}, because its group ${own.data.group} first had to elect a leader.`,
       };
     },
     expects: {

@@ -15,6 +15,7 @@ import {
   blockOf,
   commonAncestor,
   formatBlock,
+  hasExecuted,
   recentBlocks,
 } from '../algorithm/chain.ts';
 import { type Miner, transactionId } from '../algorithm/miner.ts';
@@ -53,6 +54,21 @@ const ownBranch = ({
   server: { tree },
 }: EmittedNote<Miner, AboutBlock>): readonly Block[] =>
   ancestry(tree, before.tip, commonAncestor(tree, before.tip, data.block.name).height);
+
+/** Names the writes that a switch of chains undoes, or else those that both branches contain. */
+const describeUndone = (note: EmittedNote<Miner, AboutBlock>): string => {
+  const tip = blockOf(note.server.tree, note.data.block.name);
+  const branch = ownBranch(note);
+  const lost = formatWrites(
+    branch.map((block) => ({
+      ...block,
+      commands: block.commands.filter((each) => !hasExecuted(tip, each)),
+    })),
+  );
+  if (lost) return `, and so ${lost}`;
+  const kept = formatWrites(branch);
+  return kept && `, but the new chain also has ${kept}`;
+};
 
 /** Two empty blocks collide now and then whatever the user does, and nothing depends on the winner. */
 const isAtStake = (note: EmittedNote<Miner, AboutBlock>): boolean =>
@@ -117,8 +133,7 @@ export const phases: TypedPhases<Miner> = {
       when: isAtStake,
       maxStops: 2,
       text(step: PhaseStep<Miner, AboutBlock & Count>) {
-        const writes = formatWrites(ownBranch(step));
-        return `Longest chain rule: ${formatServers(step.nodes, 'switches', 'switch')} to the chain that ends in ${formatBlock(step.data.block)}. At ${step.node}, this undoes ${formatCount(step.data.count, 'block')}${writes && `, and so ${writes}`}.`;
+        return `Longest chain rule: ${formatServers(step.nodes, 'switches', 'switch')} to the chain that ends in ${formatBlock(step.data.block)}. At ${step.node}, this undoes ${formatCount(step.data.count, 'block')}${describeUndone(step)}.`;
       },
     },
     withhold: {

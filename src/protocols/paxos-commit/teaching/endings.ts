@@ -7,16 +7,27 @@ import {
   type OperationRecord,
 } from '../../../kit/internal.ts';
 import { describeIdle, describeTransaction } from '../../families/commit/endings.ts';
+import { coordinatorOf, shardOf, writesOf } from '../../families/commit/transactions.ts';
 import { findManagerState } from '../algorithm/log.ts';
 import type { Server } from '../algorithm/server.ts';
 
 /** Says where a transaction has committed or aborted. */
-export const fate = (request: OperationRecord, cluster: ClusterView<Server>): Fate | null =>
-  describeTransaction(request, cluster, {
+export const fate = (request: OperationRecord, cluster: ClusterView<Server>): Fate | null => {
+  const claim = describeTransaction(request, cluster, {
     notes: ['request-votes', 'begin-commit', 'commit-locally', 'abort-without-vote'],
     decisionAt: findManagerState,
     isOpenAt: ({ open }, transaction) => open.has(transaction),
   });
+  if (claim?.kind !== 'committed') return claim;
+  const leader = coordinatorOf(`${claim.value}`);
+  const managers = cluster.servers[0]?.state.configuration.managers ?? [];
+  const isParticipant = writesOf(request.operation)?.some(
+    ({ key }) => shardOf(key, managers) === leader,
+  );
+  return isParticipant || !claim.nodes?.includes(leader)
+    ? claim
+    : { ...claim, text: `${claim.text} ${leader} began it, but stores none of its keys.` };
+};
 
 /** Names the servers that wait for a quorum of acceptors. */
 export const condition = (cluster: ClusterView<Server>): Condition | null => {

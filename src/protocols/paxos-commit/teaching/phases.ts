@@ -59,7 +59,7 @@ export const phases: TypedPhases<Server> = {
       when: ({ data, node, server }: EmittedNote<Server, About>) =>
         node !== firstLeaderOf(server.configuration, data.transaction),
       text: ({ data, nodes }: Step) =>
-        `${formatServers(nodes, 'votes', 'vote')} Prepared on ${nameOf(data)}. A vote goes to the acceptors, as 2a of ballot 0, so that it can outlive the leader.`,
+        `${formatServers(nodes, 'votes', 'vote')} Prepared on ${nameOf(data)}. A vote goes to the acceptors, as a Paxos proposal (2a), so that it can outlive the leader.`,
     },
     'vote-aborted': {
       subject,
@@ -74,7 +74,7 @@ export const phases: TypedPhases<Server> = {
     committed: {
       subject,
       text: ({ data, node, server }: Step<{ acceptors: readonly NodeId[] }>) =>
-        `${node} has 2b from ${formatServers(inNodeOrder(data.acceptors))}, and commits ${nameOf(data)}.${ifSound(server, 'Every instance has chosen Prepared, so any later leader would commit too.')}`,
+        `${node} has acceptances (2b) from ${formatServers(inNodeOrder(data.acceptors))}, and commits ${nameOf(data)}.${ifSound(server, 'Every instance has chosen Prepared, so any later leader would commit too.')}`,
     },
     aborted: {
       subject,

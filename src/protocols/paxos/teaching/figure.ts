@@ -22,11 +22,13 @@ const statusOf = ({ isChosen, isPromisedByMajority }: BallotRow): string => {
   return isPromisedByMajority ? 'prepared' : '';
 };
 
-/** Returns the latest ballots. The one that chose the value stays, however many have failed since. */
+/** Returns the ballot that chose the value and then the latest ones, because a short panel shows only the top row. */
 const recentRows = (rows: readonly BallotRow[]): readonly BallotRow[] => {
-  const recent = rows.slice(-RECENT_PROPOSALS);
   const chosen = rows.find(({ isChosen }) => isChosen);
-  return chosen === undefined || recent.includes(chosen) ? recent : [chosen, ...recent.slice(1)];
+  return [...new Set([...(chosen ? [chosen] : []), ...rows.toReversed()])].slice(
+    0,
+    RECENT_PROPOSALS,
+  );
 };
 
 /** The two phases, and what each acceptor has promised and accepted in each ballot. */

@@ -20,7 +20,8 @@ const shownRole = (node: ReturnType<typeof paxosNode.of>): string | undefined =>
   const { chosen, ownValue, proposal, role, self } = node;
   if (chosen === null && ownValue !== null)
     return role === 'proposing' && proposal ? `Proposes ${proposal.value}` : `Wants ${ownValue}`;
-  return self.parameters.roles === 'apart' ? roleOf(node) : undefined;
+  if (self.parameters.roles === 'apart') return roleOf(node);
+  return ownValue === null ? undefined : 'Proposer';
 };
 
 /** An acceptor holds the value that it accepted last. Only a server that has learned the choice fills it. */

@@ -6,7 +6,7 @@ import {
   nodeHeading,
 } from '../../../kit/internal.ts';
 import { randomisedNode } from '../algorithm/node.ts';
-import { phaseOf, quorumOf, roundOf } from '../algorithm/rounds.ts';
+import { phaseOf, phasesOf, quorumOf, roundOf } from '../algorithm/rounds.ts';
 import { ABSTAIN, type Server } from '../algorithm/state.ts';
 
 const SHOWN_ROWS = 6;
@@ -80,7 +80,7 @@ export const figures: Figures = (input) => {
     const hasDetails = isCurrent || step >= steps - 2;
     return {
       label: `round ${roundOf(first, step)}`,
-      detail: isCurrent ? `${phaseOf(first, step)}s` : 'result',
+      detail: isCurrent ? `step ${(step % phasesOf(first).length) + 1}` : 'result',
       isHighlighted: step === steps - 1,
       cells: servers.map((server, index) => {
         const box = isByzantine(index)

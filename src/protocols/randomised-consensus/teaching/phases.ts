@@ -36,7 +36,7 @@ export const phases: TypedPhases<Server> = {
   fate,
   condition,
   commonStops: [],
-  play: { tossed: 'whole', decided: 'brief', begin: 'skip', adopted: 'skip' },
+  play: { propose: 'whole', adopted: 'whole', tossed: 'whole', decided: 'whole', begin: 'skip' },
   stops: {
     'late-proposal': {
       // A client's retry of the proposal that started the round is no news.
@@ -69,14 +69,14 @@ export const phases: TypedPhases<Server> = {
       ...earlyRounds,
       text: ofCorrect(
         (step: Step) =>
-          `Round ${subject(step)}: ${formatBits(step, 'proposes', 'propose')}.${ifSound(step.server, 'A server proposes a bit only if a majority of all servers reported it.')}`,
+          `Round ${subject(step)}: ${formatBits(step, 'proposes', 'propose')}.${ifSound(step.server, 'A server proposes a bit if it hears that bit from a majority of all servers, and otherwise “?”.')}`,
       ),
     },
     adopted: {
       ...earlyRounds,
       text: ofCorrect(
         (step: Step) =>
-          `${formatBits(step, 'adopts', 'adopt')} for round ${subject(step) + 1}. The proposals received were too few to decide, but another server may have received more.`,
+          `${formatBits(step, 'adopts', 'adopt')} for round ${subject(step) + 1}. A server adopts a bit that it saw proposed too few times to decide, because another may have seen enough.`,
       ),
     },
     tossed: {

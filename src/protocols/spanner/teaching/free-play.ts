@@ -5,6 +5,29 @@ import { fate, type Stamped } from './endings.ts';
 /** The experiments that free play offers. */
 export const experiments: readonly FreePlayExperiment<Server>[] = [
   {
+    id: 'read-through-a-slower-clock',
+    title: 'Read through a slower clock',
+    question: 'Does the client see its own write?',
+    scene:
+      'n2’s clock is behind n1’s, but within the error bound ε. c1 writes a=1 through n1, and will read a through n2 as soon as it has the reply.',
+    setup: ['c1 put a=1 to n1, c1 get a to n2'],
+    answer(cluster) {
+      const [decided] = cluster.notes<Stamped>('decide');
+      const [announced] = cluster.notes('commit');
+      const [, read, other] = cluster.requests;
+      if (!decided || !announced || announced.atMicros === decided.atMicros) return null;
+      if (other || read?.outcome !== 'ok' || fate(read, cluster)?.kind === 'stale') return null;
+      const value = decided.data.timestamp;
+      return {
+        kind: 'waited',
+        nodes: [decided.node],
+        value,
+        text: `Yes. ${decided.node} held back its reply until ${value} had certainly passed, so even the slower clock gave the read a later timestamp.`,
+      };
+    },
+    expects: { stops: ['decide', 'commit', 'start-read'], answer: 'waited', replies: ['ok', '1'] },
+  },
+  {
     id: 'commit-across-two-shards',
     title: 'Commit across two shards',
     question: 'Why does the coordinator wait before it replies?',
@@ -34,29 +57,6 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
       notes: ['decide', 'commit'],
       replies: ['ok'],
     },
-  },
-  {
-    id: 'read-through-a-slower-clock',
-    title: 'Read through a slower clock',
-    question: 'Does the client see its own write?',
-    scene:
-      'n2’s clock is behind n1’s, but both are within ε. c1 writes a=1 through n1, and will read a through n2 as soon as it has the reply.',
-    setup: ['c1 put a=1 to n1, c1 get a to n2'],
-    answer(cluster) {
-      const [decided] = cluster.notes<Stamped>('decide');
-      const [announced] = cluster.notes('commit');
-      const [, read, other] = cluster.requests;
-      if (!decided || !announced || announced.atMicros === decided.atMicros) return null;
-      if (other || read?.outcome !== 'ok' || fate(read, cluster)?.kind === 'stale') return null;
-      const value = decided.data.timestamp;
-      return {
-        kind: 'waited',
-        nodes: [decided.node],
-        value,
-        text: `Yes. ${decided.node} held back its reply until ${value} had certainly passed, so even the slower clock gave the read a later timestamp.`,
-      };
-    },
-    expects: { stops: ['decide', 'commit', 'start-read'], answer: 'waited', replies: ['ok', '1'] },
   },
   {
     id: 'set-a-clock-back-by-more-than-ε',

@@ -8,7 +8,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
     id: 'deposit-and-add-interest-at-once',
     title: 'Deposit and add interest at once',
     question: 'Do all servers apply them in the same order?',
-    scene: 'n1 is asked for a deposit while n2 is asked to add interest.',
+    scene: 'On a fresh account, n1 is asked for a deposit while n2 is asked to add interest.',
     setup: ['c1 deposit to n1, c2 interest to n2'],
     answer(cluster) {
       const result = condition(cluster);

@@ -17,7 +17,7 @@ export const replicaData = defineReplica(twoGeneralsNode, ({ begunAt, decision, 
 const earlierDecision = (decision: 'attack' | 'stay'): Copy => {
   const verb = decision === 'attack' ? 'attacked' : 'stayed';
   return valueCopy(decision, 'applied', {
-    label: `${verb} earlier`,
+    label: `last: ${verb}`,
     shortLabel: 'earlier',
     colour: 'neutral',
   });
