@@ -4,7 +4,8 @@ import { packText, unpackText } from '../scenario/links/payload.ts';
 import { cleanText } from '../text/clean-text.ts';
 import { COURSE_HOME, loadBuiltInCourse } from './built-in-address.ts';
 import { COURSE_VERSION, type Course, CourseError, courseLimits } from './course.ts';
-import { formatCourse, parseCourse } from './course-text.ts';
+import { parseCourse } from './course-text.ts';
+import { formatCourse } from './format-course.ts';
 import { loadLesson } from './lessons/load-lesson.ts';
 import { copyForStudents } from './student-copy.ts';
 

@@ -3,8 +3,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { courseAddress, readCourse, readCourseAddress } from './address.ts';
 import { createAssignment, EMPTY_UNIT, itemBlocksOf } from './course.ts';
-import { formatCourse, parseCourse } from './course-text.ts';
+import { parseCourse } from './course-text.ts';
 import { addItem, moveBlock } from './edits.ts';
+import { formatCourse } from './format-course.ts';
 import { loadCourse } from './load-course.ts';
 import { HOMEWORK, OWN_STORY, storyLink } from './testing/homework.ts';
 

@@ -1,6 +1,6 @@
 import { formatInteger } from '../kit/presentation/words.ts';
 import { normalizeLink } from '../scenario/links/link-text.ts';
-import { capitalised, quoted } from '../scenario/wording.ts';
+import { quoted } from '../scenario/wording.ts';
 import { unknownName } from '../story/names.ts';
 import { cleanText } from '../text/clean-text.ts';
 import { isFence } from '../text/document.ts';
@@ -15,7 +15,7 @@ import {
   type SlideBlock,
   type Unit,
 } from './course.ts';
-import { extractSlides, formatSlide } from './lecture/slide-block.ts';
+import { extractSlides } from './lecture/slide-block.ts';
 import { widgetNames } from './lessons/widget-names.ts';
 
 const KINDS = ['course', 'assignment', 'lesson'] as const;
@@ -26,7 +26,7 @@ const COPY_LINE = /^\/\/ copy (\w{8}) of (\w{8})\s*$/m;
 const BULLET = /^(?:[-*+•–—] |\d+[.)] |[-•](?=[\w#]+[/:]))/;
 const BARE_LINK = /^(?:\S*#\/|[\w-]+\/)[\w-][\w/?=&:,.%-]*(?: ?\|.*)?$/;
 
-const oneLine = (text: string): string =>
+export const oneLine = (text: string): string =>
   text
     .replace(/[\u200b\ufeff]/g, '')
     .replace(/[\s\p{Cc}]+/gu, ' ')
@@ -39,7 +39,7 @@ const chapterIn = (line: string): string | undefined => {
   return reference !== undefined && isChapterReference(reference) ? reference : undefined;
 };
 
-const isProse = (line: string): boolean =>
+export const isProse = (line: string): boolean =>
   chapterIn(line) === undefined &&
   ![/^(?:#|\/\/|\\|```|~~~)/, FIELD, BULLET, BARE_LINK].some((pattern) => pattern.test(line));
 
@@ -198,33 +198,3 @@ export const parseCourse = (
   checkLimit('items', itemBlocksOf(course).length);
   return course;
 };
-
-const filledLines = (lines: readonly string[]): readonly string[] =>
-  lines.map(oneLine).filter((line) => line !== '');
-
-const formatParagraphs = (text: string): readonly string[] =>
-  filledLines(text.split('\n')).map((line) => `${isProse(line) ? '' : '\\'}${line}\n`);
-
-const formatBlock = (block: Block): readonly string[] => {
-  if (block.kind === 'text') return formatParagraphs(block.text);
-  if (block.kind === 'slide') return formatSlide(block);
-  if (block.kind === 'widget') return [`widget: ${block.name}`];
-  return [`- ${filledLines([block.link.slice(2), block.title]).join(' | ')}`];
-};
-
-/** Formats a course as the text that `parseCourse` reads. */
-export const formatCourse = ({ kind, title, description, units, copyOf }: Course): string =>
-  [
-    oneLine(`# ${capitalised(kind)}: ${title}`),
-    `version: ${COURSE_VERSION}\n`,
-    ...(copyOf ? [`// copy ${copyOf.ownHash} of ${copyOf.checksum}`] : []),
-    ...formatParagraphs(description),
-    ...units.flatMap((unit) => [
-      oneLine(`## ${unit.title}`),
-      ...(unit.chapter === undefined ? [] : [`chapter: ${unit.chapter}`]),
-      ...filledLines(unit.objectives).map((text) => `objective: ${text}`),
-      ...filledLines(unit.readings).map((text) => `reading: ${text}`),
-      ...unit.blocks.flatMap(formatBlock),
-      '',
-    ]),
-  ].join('\n');

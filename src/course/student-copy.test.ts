@@ -5,7 +5,8 @@ import { challengeAddress } from './challenges/address.ts';
 import { loadChallenge } from './challenges/library.ts';
 import { withoutSolution } from './challenges/without-solution.ts';
 import { itemBlocksOf } from './course.ts';
-import { formatCourse, parseCourse } from './course-text.ts';
+import { parseCourse } from './course-text.ts';
+import { formatCourse } from './format-course.ts';
 import { checksumOf } from './student-copy.ts';
 
 const ITEMS = `

@@ -1,7 +1,7 @@
 import { packText, unpackText } from '../scenario/links/payload.ts';
 import { hashOf } from '../sim/run/fingerprint.ts';
 import type { Course } from './course.ts';
-import { formatCourse } from './course-text.ts';
+import { formatCourse } from './format-course.ts';
 
 /** Matches a link that holds a design, a challenge's moves or a lab's code. */
 const ANSWERED_LINK = /^#\/(design|challenge|labs)\/.*[?&](design|moves|code|steps)=/;

@@ -9,7 +9,7 @@ import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.
 import { counterexampleOf } from '../scenario/stories/counterexample.ts';
 import { optionOrder } from '../scenario/stories/option-order.ts';
 import { timeoutNotices } from '../scenario/timeout-notices.ts';
-import { writeNow } from '../session/actions/commands.ts';
+import { writeNow } from '../session/actions/instant-requests.ts';
 import { shownSetupOf } from '../session/setup/shown-setup.ts';
 import { storyAfter } from '../session/story/story-state.ts';
 import { garbleProtocol, withGarbledNotes } from '../session/testing/garble.ts';

@@ -3,7 +3,8 @@ import { currentOutcome, loadGuide } from '../narration/index.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import { seconds } from '../sim/data/time.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
-import { sendOperation, writeNow } from './actions/commands.ts';
+import { sendOperation } from './actions/commands.ts';
+import { writeNow } from './actions/instant-requests.ts';
 import { createSession } from './store.ts';
 import { historyEntriesOf } from './view/request-rows.ts';
 

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Operation } from '../../sim/clients/operation.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { serviceEventsIn, unavailability } from './availability.ts';
+import { unavailability } from './availability.ts';
+import { serviceEventsIn } from './service-events.ts';
 
 const base = { cause: -1, operation: null, before: null, after: null, sent: [], node: 'c1' };
 

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createAssignment } from '../../course/course.ts';
-import { formatCourse } from '../../course/course-text.ts';
+import { formatCourse } from '../../course/format-course.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { measureProgress } from '../../course/progress.ts';
 import { submissionText } from '../../course/testing/homework.ts';

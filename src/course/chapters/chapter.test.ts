@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { formatCourse, parseCourse } from '../course-text.ts';
+import { parseCourse } from '../course-text.ts';
+import { formatCourse } from '../format-course.ts';
 import { parseChapter } from './chapter.ts';
 import { ownChapterAddress, readOwnChapter } from './link.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { openingMicrosOf, timeoutScaleOf } from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { returnsElement } from '../../sim/clients/elements.ts';
+import { returnsElement } from '../../sim/clients/returned-elements.ts';
 import { draw, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { buildDesign } from './build-design.ts';

@@ -3,9 +3,10 @@ import { expect, test } from 'vitest';
 import { detectFileKind } from '../../scenario/files/file-kind.ts';
 import { courseAddress, readCourse, readCourseAddress } from '../address.ts';
 import { EMPTY_UNIT, slideBlocksOf } from '../course.ts';
-import { formatCourse, parseCourse } from '../course-text.ts';
+import { parseCourse } from '../course-text.ts';
 import { addItem, moveBlock } from '../edits.ts';
 import { openingOfLecture } from '../export/openings.ts';
+import { formatCourse } from '../format-course.ts';
 import { loadCourse } from '../load-course.ts';
 // The file and its link stand for those that users already have. Never regenerate them.
 import FILE from '../testing/slides-version-1.txt?raw';

@@ -8,15 +8,7 @@ import type {
   ReplicaVersions,
 } from '../../sim/protocol/replica-data.ts';
 import { entryColour } from '../figures/colours.ts';
-import {
-  DECISION,
-  indexPlace,
-  keyCopy,
-  operationCopies,
-  type RequestedOperation,
-  slotPlace,
-  valueCopy,
-} from './copy.ts';
+import { DECISION, indexPlace, keyCopy, operationCopies, slotPlace, valueCopy } from './copy.ts';
 
 /** The number of copies listed from the end of a log or of a list of deliveries. */
 export const LISTED_COPIES = 24;
@@ -31,21 +23,6 @@ interface List<Item> {
 export const lastItems = <Item>(list: List<Item>, count = LISTED_COPIES): readonly Item[] =>
   list.slice(Math.max(0, list.length - count));
 
-/** Returns holdings that have no empty slots, such as a server's variables. Nulls are left out. */
-export const plainHoldings = (...copies: readonly (Copy | null)[]): Holdings => ({
-  copies: copies.filter((copy) => copy !== null),
-  places: [],
-});
-
-/** Returns the holdings of a server with one decision: the value that it has decided, and any other that it holds. */
-export const decisionHoldings = (decided: string | null, held: Copy | null): Holdings => ({
-  ...plainHoldings(
-    decided === null ? null : valueCopy(decided, 'applied'),
-    held?.value === decided ? null : held,
-  ),
-  places: [DECISION],
-});
-
 /** Returns the holdings of a key-value store, with its pending writes. By default it owns every key. */
 export const storeHoldings = (
   values: Iterable<readonly [key: string, value: string | null]>,
@@ -56,26 +33,6 @@ export const storeHoldings = (
   places: [],
   ownsKey,
 });
-
-/** Returns the holdings of a store whose copies have versions or notes. It owns every key. */
-export const keyHoldings = (...copies: readonly (readonly Copy[])[]): Holdings =>
-  storeHoldings([], copies.flat());
-
-/** Returns the holdings of a server that should get every broadcast, in any order. */
-export const deliveryHoldings = (copies: readonly Copy[]): Holdings => ({
-  copies,
-  places: [],
-  ownsEverySlot: true,
-});
-
-/** Returns the copies of commands that have no position in a log yet. They share the slot with that name. */
-export const unorderedCopies = (
-  name: string,
-  commands: readonly RequestedOperation[],
-): readonly Copy[] =>
-  lastItems(commands).flatMap((command) =>
-    operationCopies(command, 'held', { place: slotPlace(name), note: name }),
-  );
 
 /** Returns the copy of a log entry or block. */
 export const entryCopy = (entry: ReplicaEntry, place: Place, state: CopyState): Copy => {
@@ -126,27 +83,6 @@ export const logHoldings = (log: HeldLog, more: readonly Copy[] = []): Holdings 
   copies.push(...more);
   return { copies, places: log.length === 0 ? [indexPlace(1, log.name)] : [], logs: [log] };
 };
-
-/** Returns a server's messages in order of delivery, followed by its hold-back queue and its variables. */
-export const queueHoldings = <Item>(
-  delivered: { readonly length: number; at(index: number): Item | undefined },
-  queue: readonly Item[],
-  copyOf: (item: Item, state: CopyState) => Copy,
-  ...variables: readonly Copy[]
-): Holdings =>
-  logHoldings(
-    {
-      length: delivered.length + queue.length,
-      queued: queue.length,
-      copyAt: (index) => {
-        const isDelivered = index >= 1 && index <= delivered.length;
-        const item = isDelivered ? delivered.at(index - 1) : queue[index - delivered.length - 1];
-        if (item === undefined) return undefined;
-        return { ...copyOf(item, isDelivered ? 'applied' : 'held'), place: indexPlace(index) };
-      },
-    },
-    variables,
-  );
 
 /** The ID of the copy that stands for an entry that a snapshot has replaced. It conflicts with no entry. */
 export const SNAPSHOT = 'snapshot';
@@ -238,10 +174,3 @@ export const replicaHoldings = (
     ownsKey: parts.find(({ ownsKey }) => ownsKey)?.ownsKey,
   };
 };
-
-/** Adds `unorderedCopies` to a log. While any server has some, all have their slot, so that the rows line up. */
-export const withUnordered = (log: Holdings, unordered: readonly Copy[]): Holdings => ({
-  ...log,
-  copies: [...log.copies, ...unordered],
-  ownsEverySlot: true,
-});

@@ -2,7 +2,6 @@ import type { Operation } from '../../sim/clients/operation.ts';
 import { formatValue } from '../../sim/data/format-value.ts';
 import type { WireMessage } from '../../sim/machine/effect.ts';
 import type { MessageDescription, NodeDescription } from '../../sim/protocol/descriptions.ts';
-import { invariant } from '../../sim/scenario/errors.ts';
 import { isObject } from '../node/values.ts';
 import { lastCells } from '../presentation/explain.ts';
 import { commandText } from '../presentation/words.ts';
@@ -18,22 +17,6 @@ export interface StateFields<Name extends string = string> {
 }
 
 type Fields = Readonly<Record<string, unknown>>;
-
-const ROLES = ['term', 'log', 'commitIndex'];
-
-/** Throws if `presentation.fields` has an unknown key, or names a field that a server's state lacks. */
-export const checkStateFields = (fields: StateFields, state?: object): void => {
-  for (const [role, name] of Object.entries(fields)) {
-    invariant(
-      ROLES.includes(role),
-      `Unknown option presentation.fields.${role}. Use one of: ${ROLES.join(', ')}.`,
-    );
-    invariant(
-      name === undefined || !isObject(state) || name in state,
-      `presentation.fields.${role} is "${name}", but initialState returns no such field.`,
-    );
-  }
-};
 
 const numberOr = (value: unknown, fallback: number): number =>
   typeof value === 'number' ? value : fallback;

@@ -1,4 +1,3 @@
-import { listResult } from '../../sim/clients/elements.ts';
 import type { OperationOutcome } from '../../sim/clients/operation.ts';
 
 /** The outcome of a successful write. */
@@ -8,15 +7,6 @@ export const done: OperationOutcome = { kind: 'ok', result: { kind: 'done' } };
 export const found = (value: string | null | undefined): OperationOutcome => ({
   kind: 'ok',
   result: { kind: 'value', value: value ?? null },
-});
-
-/** Returns the outcome of a read that found siblings, or the members of a set or sequence. */
-export const foundAll = (
-  elements: readonly string[],
-  collection?: 'set' | 'text',
-): OperationOutcome => ({
-  kind: 'ok',
-  result: listResult(elements, collection),
 });
 
 /** Returns the outcome of an operation that has not taken effect and never will. */

@@ -1,4 +1,4 @@
-import { returnsElement } from '../../sim/clients/elements.ts';
+import { returnsElement } from '../../sim/clients/returned-elements.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { formatTime } from '../presentation/words.ts';
 import { describeHealth, Health, reportMiss } from './health.ts';

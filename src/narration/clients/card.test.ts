@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
-import { listResult } from '../../sim/clients/elements.ts';
+import { listResult } from '../../sim/clients/returned-elements.ts';
 import { Run } from '../../sim/run/run.ts';
 import { loadedTags, loadGuide } from '../index.ts';
 import { clientCardOf, formatCard } from './card.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
-import { writeNow } from '../../session/actions/commands.ts';
+import { writeNow } from '../../session/actions/instant-requests.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { holderStateOf, requestRowsOf } from '../../session/view/request-rows.ts';
 import { HEADLINE_CHARACTERS, headlineOf, omittedFrom } from './headline.ts';

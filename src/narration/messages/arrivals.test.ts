@@ -5,7 +5,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { zab } from '../../protocols/zab/index.ts';
 import { readScenarioFile } from '../../scenario/files/read-file.ts';
-import { writeNow } from '../../session/actions/commands.ts';
+import { writeNow } from '../../session/actions/instant-requests.ts';
 import { explainMessage } from '../../session/messages/explain-message.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { messageIdOf } from '../../sim/run/record.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareReplicas } from '../../check/replicas/comparison.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { writeNow } from '../../session/actions/commands.ts';
+import { writeNow } from '../../session/actions/instant-requests.ts';
 import { checkReplicas } from '../../session/testing/check-claims.ts';
 import { openPlayground } from '../../session/testing/open-playground.ts';
 import { performExperiment } from '../../session/testing/standard-experiments.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { writeNow } from '../../session/actions/commands.ts';
+import { writeNow } from '../../session/actions/instant-requests.ts';
 import { openPlayground } from '../../session/testing/open-playground.ts';
 import { nextWrite } from '../cluster/next-operation.ts';
 import { currentOutcome } from '../stops/current-stop.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readNow, writeNow } from '../../session/actions/commands.ts';
+import { readNow, writeNow } from '../../session/actions/instant-requests.ts';
 import { openPlayground } from '../../session/testing/open-playground.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { currentOutcome } from '../stops/current-stop.ts';

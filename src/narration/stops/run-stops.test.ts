@@ -6,7 +6,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import { sendToAll } from '../../protocols/send-to-all/index.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { viewstampedReplication } from '../../protocols/viewstamped-replication/index.ts';
-import { readNow, writeNow } from '../../session/actions/commands.ts';
+import { readNow, writeNow } from '../../session/actions/instant-requests.ts';
 import { startExperiment, takeTurn } from '../../session/free-play/actions.ts';
 import { pressNext } from '../../session/free-play/next-step.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
-import { writeNow } from '../../session/actions/commands.ts';
+import { writeNow } from '../../session/actions/instant-requests.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 
 const afterWrite = async (id: string, presses: number) => {

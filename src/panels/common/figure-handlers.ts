@@ -3,7 +3,7 @@ import type { Subject } from '../../figures/shapes.ts';
 import type { Selection } from '../../session/state.ts';
 import type { Session } from '../../session/store.ts';
 import { clusterSummaryOf } from '../../session/view/cluster-summary.ts';
-import { copiesInBox } from '../../session/view/hovered-copy.ts';
+import { copiesInBox } from '../../session/view/hovered-box.ts';
 
 const selectionOf = ({ message, nodes: [id] }: Subject): Selection | null => {
   if (message !== undefined) return { kind: 'message', id: message };

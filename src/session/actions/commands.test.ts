@@ -19,7 +19,8 @@ import { historyOf } from '../history/run-history.ts';
 import { readerOf } from '../history/run-reader.ts';
 import { session } from '../store.ts';
 import { withOneMoreClient } from './add-client.ts';
-import { lastCrashed, readNow, restartLastCrashed, toggleCrash, writeNow } from './commands.ts';
+import { lastCrashed, restartLastCrashed, toggleCrash } from './commands.ts';
+import { readNow, writeNow } from './instant-requests.ts';
 import { defaultServerText } from './request-routing.ts';
 
 const scenario: Scenario = {

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { namedOperationsOf, operationFor } from '../../narration/cluster.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { writeNow } from './commands.ts';
 import { defaultWrite, withLetter } from './default-request.ts';
+import { writeNow } from './instant-requests.ts';
 
 const open = async (id: string) => {
   const { run, session } = await openFreePlay(await loadProtocol(id));

@@ -10,7 +10,6 @@ import {
   canFork,
   currentBranch,
   forkBranch,
-  fromSharedTree,
   inTreeOrder,
   removeBranch,
   renameBranch,
@@ -19,6 +18,7 @@ import {
   toSharedTree,
   withScenario,
 } from './branches.ts';
+import { fromSharedTree } from './rebuild-tree.ts';
 import { switchEntry } from './script.ts';
 import { deleteEntry, moveEntry } from './script-edits.ts';
 

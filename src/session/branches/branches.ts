@@ -71,7 +71,7 @@ export const currentBranch = (tree: BranchTree): Branch => {
   return branch;
 };
 
-const changed = (tree: BranchTree, id: number, change: Partial<Branch>): BranchTree => ({
+export const changed = (tree: BranchTree, id: number, change: Partial<Branch>): BranchTree => ({
   ...tree,
   branches: tree.branches.map((branch) => (branch.id === id ? { ...branch, ...change } : branch)),
 });
@@ -86,15 +86,11 @@ export const partnerOf = (tree: BranchTree): Partner | undefined => {
   return partner && isFreePlay(scenario) ? partner : undefined;
 };
 
-/** Sets or removes the current branch's second cluster. */
-export const withPartnerIn = (tree: BranchTree, partner: Partner | undefined): BranchTree =>
-  changed(tree, tree.current, { partner });
-
 /** Matches invisible characters and bidirectional controls. */
 const UNSEEN = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
 
 /** Puts a name on one line and truncates it at a character boundary if it is too long. */
-const clipped = (name: string, most: number = MAXIMUM_BRANCH_NAME): string => {
+export const clipped = (name: string, most: number = MAXIMUM_BRANCH_NAME): string => {
   const line = name.replace(UNSEEN, ' ').trim();
   if (line.length <= most) return line;
   let kept = '';
@@ -109,7 +105,7 @@ const clipped = (name: string, most: number = MAXIMUM_BRANCH_NAME): string => {
 const NUMBER_CHARACTERS = 4;
 
 /** Appends a number to a name if another branch already has it. */
-const freeName = (
+export const freeName = (
   branches: readonly Branch[],
   wanted: string,
   own: number | null = null,
@@ -259,25 +255,6 @@ export const toSharedTree = (tree: BranchTree): SharedTree => {
     })),
     current: placeOf.get(tree.current) ?? 0,
   };
-};
-
-/**
- * Restores a tree from a link. All script entries count as authored, and empty or duplicate names are
- * corrected.
- */
-export const fromSharedTree = ({ branches, current }: SharedTree): BranchTree => {
-  const received: Branch[] = [];
-  for (const [id, branch] of branches.entries()) {
-    received.push({
-      ...branch,
-      id,
-      name: freeName(received, clipped(branch.name) || `branch ${id + 1}`),
-      isNamed: true,
-      authored: branch.scenario.script,
-      edited: null,
-    });
-  }
-  return { branches: received, current };
 };
 
 /** Returns the user's latest intervention up to the current time, or null. */

@@ -1,13 +1,8 @@
-import {
-  healAll,
-  readNow,
-  restartLastCrashed,
-  toggleCrash,
-  writeNow,
-} from '../actions/commands.ts';
+import { healAll, restartLastCrashed, toggleCrash } from '../actions/commands.ts';
+import { readNow, writeNow } from '../actions/instant-requests.ts';
 import type { Commands, Direction } from '../page/controls.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
-import { viewExit } from '../page/stepping.ts';
+import { viewExit } from '../page/step-key.ts';
 import type { Session } from '../store.ts';
 import type { ComparisonPlayer } from './player.ts';
 

@@ -1,5 +1,6 @@
 import { type Block, type Course, CourseError } from '../../course/course.ts';
-import { formatCourse, parseCourse } from '../../course/course-text.ts';
+import { parseCourse } from '../../course/course-text.ts';
+import { formatCourse } from '../../course/format-course.ts';
 import type { Draft } from './drafts.ts';
 
 /** A stored version of a course, with work that the editor does not show. */

@@ -4,8 +4,9 @@ import { countQuestions, type LoadedCourse } from '../../course/load-course.ts';
 import { decodeState, encodeScores, encodeState } from '../../course/platforms/saved-state.ts';
 import type { PlatformReport } from '../../course/platforms/scorm.ts';
 import { measureProgress, withFinalAnswers } from '../../course/progress.ts';
-import { useWorkStorage, watchWork } from './storage.ts';
+import { useWorkStorage } from './storage.ts';
 import { mergeWork, readWork } from './stored-work.ts';
+import { watchWork } from './watch-work.ts';
 
 /** Platforms store a percentage with two decimals. */
 export const SCORE_ROUNDING = 0.0001;

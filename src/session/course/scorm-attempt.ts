@@ -10,8 +10,9 @@ import {
 import { formatPoints } from '../../course/progress.ts';
 import { measureReport, reportChanges, SCORE_ROUNDING } from './platform.ts';
 import { closeAttempt, markAttemptUsed } from './recovery.ts';
-import { readTable, useWorkStorage, watchWork, writeRow } from './storage.ts';
+import { readTable, useWorkStorage, writeRow } from './storage.ts';
 import { readWork } from './stored-work.ts';
+import { watchWork } from './watch-work.ts';
 
 /** A student's attempt at a SCORM package, which stays open until they finish it. */
 export interface Attempt {

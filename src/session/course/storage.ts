@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { STORAGE_WARNING, saveText } from '../storage/device.ts';
+import { saveText } from '../storage/device.ts';
 import { parseStored, readStored, writeStored } from '../storage/local.ts';
 import { requestPersistence } from '../storage/persistence.ts';
 import { useCourseContext } from './context.ts';
@@ -7,7 +7,7 @@ import { useCourseContext } from './context.ts';
 /** A row whose value is null has been deleted. */
 type Row = readonly [name: string, value: unknown];
 
-interface WorkStorage {
+export interface WorkStorage {
   /** The rows of each table that the browser does not hold, because it refused or only a platform keeps them. */
   readonly pendingRows: Readonly<Record<string, readonly Row[]>>;
   /** On a platform, ends the keys of this student's attempt on the device. Null if the device keeps no copy. */
@@ -30,23 +30,6 @@ export const useWorkStorage = create<WorkStorage>(() => ({
   platformProblem: null,
   hasUnsentWork: false,
 }));
-
-/** Returns a warning if the student's work is at risk, or else null. */
-export const storageProblemOf = ({
-  pendingRows,
-  isOnPlatform,
-  platformProblem,
-}: WorkStorage): string | null =>
-  isOnPlatform || Object.keys(pendingRows).length === 0 ? platformProblem : STORAGE_WARNING;
-
-/** Makes the browser ask before it unloads a page whose work the platform has refused. Returns a function that stops. */
-export const guardUnsavedWork = (): (() => void) => {
-  const ask = (event: BeforeUnloadEvent): void => {
-    if (useWorkStorage.getState().hasUnsentWork) event.preventDefault();
-  };
-  window.addEventListener('beforeunload', ask);
-  return () => window.removeEventListener('beforeunload', ask);
-};
 
 /** The tables that hold a student's work. `unfinished` has what is typed but not yet marked. */
 export type TableName = 'answers' | 'predictions' | 'results' | 'unfinished';
@@ -89,28 +72,4 @@ export const writeRow = (table: TableName, name: string, value: object | number 
   useWorkStorage.setState({
     pendingRows: isSaved ? others : { ...others, [key]: [...new Map(pending).set(name, value)] },
   });
-};
-
-/** Calls a listener when work changes in this tab or another. Returns a function that stops. */
-export const subscribeToWork = (listener: () => void): (() => void) => {
-  const unsubscribe = useWorkStorage.subscribe(listener);
-  window.addEventListener('storage', listener);
-  return () => {
-    unsubscribe();
-    window.removeEventListener('storage', listener);
-  };
-};
-
-/** Like `subscribeToWork`, but calls once for each batch of changes. */
-export const watchWork = (listener: () => void): (() => void) => {
-  let isQueued = false;
-  const notify = (): void => {
-    if (isQueued) return;
-    isQueued = true;
-    queueMicrotask(() => {
-      isQueued = false;
-      listener();
-    });
-  };
-  return subscribeToWork(notify);
 };

@@ -1,5 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react';
-import { subscribeToWork } from './storage.ts';
+import { subscribeToWork } from './watch-work.ts';
 
 /** Reads plain data from the student's work, and renders again when this tab or another changes it. */
 export const useWork = <Value extends object | null>(read: () => Value): Value => {

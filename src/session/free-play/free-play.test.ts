@@ -11,7 +11,7 @@ import { seconds } from '../../sim/data/time.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { printStory } from '../../story/print-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
-import { writeNow } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { partitionNodes, withTheirClients } from '../network/create-partition.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { setTraffic, startExperiment, startNewDecision, takeTurn } from './actions.ts';

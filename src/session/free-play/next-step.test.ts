@@ -7,7 +7,7 @@ import { protocols } from '../../protocols/index.ts';
 import { paxos } from '../../protocols/paxos/index.ts';
 import { primaryBackup } from '../../protocols/primary-backup/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
-import { writeNow } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { clearActions, startExperiment } from './actions.ts';
 import { chapterOf } from './chapters.ts';

@@ -11,7 +11,8 @@ import { raft } from '../../protocols/raft/index.ts';
 import { threePhaseCommit } from '../../protocols/three-phase-commit/index.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
 import { Run } from '../../sim/run/run.ts';
-import { sendOperation, writeNow } from '../actions/commands.ts';
+import { sendOperation } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { checkStop } from '../testing/check-stop.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 

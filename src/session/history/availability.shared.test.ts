@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { overdueMicrosOf, ServiceLog, serviceEventsIn } from '../../check/metrics/availability.ts';
+import { ServiceLog } from '../../check/metrics/availability.ts';
+import { overdueMicrosOf, serviceEventsIn } from '../../check/metrics/service-events.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { Run } from '../../sim/run/run.ts';
 

@@ -1,4 +1,4 @@
-import { overdueMicrosOf } from '../../check/metrics/availability.ts';
+import { overdueMicrosOf } from '../../check/metrics/service-events.ts';
 import { type LifelineStatus, statusAfter } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';

@@ -9,7 +9,7 @@ import { decodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { InvariantError, ScenarioError } from '../../sim/scenario/errors.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import { fromSharedTree } from '../branches/branches.ts';
+import { fromSharedTree } from '../branches/rebuild-tree.ts';
 import { pageLayout } from '../page/layout.ts';
 import { session } from '../store.ts';
 import { firstStopMicros, isStory } from '../story/story-state.ts';

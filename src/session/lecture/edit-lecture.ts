@@ -5,8 +5,9 @@ import {
   type ItemBlock,
   itemBlocksOf,
 } from '../../course/course.ts';
-import { formatCourse, parseCourse } from '../../course/course-text.ts';
+import { parseCourse } from '../../course/course-text.ts';
 import { addItem } from '../../course/edits.ts';
+import { formatCourse } from '../../course/format-course.ts';
 import { textSlidesOf } from '../../course/lecture/text-slides.ts';
 import { loadItem } from '../../course/load-course.ts';
 import { isComparisonLink, readView } from '../../scenario/links/view.ts';

@@ -1,5 +1,5 @@
 import { type Course, isLecture } from '../../course/course.ts';
-import { formatCourse } from '../../course/course-text.ts';
+import { formatCourse } from '../../course/format-course.ts';
 import { createDraftSaver, idOf, listDrafts, unusedTitle } from '../course/drafts.ts';
 import { tryParseCourse } from '../course/other-version.ts';
 

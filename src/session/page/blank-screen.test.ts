@@ -3,7 +3,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { controls, toggleBlank } from './controls.ts';
 import { usePageLayout } from './layout.ts';
-import { step } from './stepping.ts';
+import { step } from './step-key.ts';
 
 it('only restores a blank screen at Next, so that the audience misses no step', () => {
   const next = vi.fn();

@@ -6,7 +6,8 @@ import { bulletinsSince, episodeAt, loadedPhases } from '../../narration/index.t
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { toggleCrash, writeNow } from '../actions/commands.ts';
+import { toggleCrash } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { playFrame } from '../testing/hasty-walk.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { describeScreen, playToRest, watchToRest } from '../testing/split-transcript.ts';

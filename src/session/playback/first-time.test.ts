@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { episodeAt, loadedExperiments } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { restartLastCrashed, toggleCrash, writeNow } from '../actions/commands.ts';
+import { restartLastCrashed, toggleCrash } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { startExperiment } from '../free-play/actions.ts';
 import { playFrame } from '../testing/hasty-walk.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';

@@ -8,7 +8,7 @@ import {
 import { loadProtocol } from '../../protocols/index.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { writeNow } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { describeScreen } from '../testing/split-transcript.ts';
 import { requestRowsOf } from '../view/request-rows.ts';

@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
-import { toggleCrash, writeNow } from '../actions/commands.ts';
+import { toggleCrash } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { clearActions, startNewDecision } from '../free-play/actions.ts';
 import type { Session } from '../store.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { actAtRandom, createPick } from '../testing/walks.ts';
 import { openForPair } from '../two-clusters/testing/open-pair.ts';
-import { rememberSharedRun, watchSharedRun } from './shared-run.ts';
+import { rememberSharedRun } from './remember-shared-run.ts';
+import { watchSharedRun } from './shared-run.ts';
 
 const MAX_FRAMES = 3_000;
 

@@ -5,7 +5,7 @@ import { loadedExperiments } from '../../narration/stops/guide.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readScenarioFile } from '../../scenario/files/read-file.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
-import { writeNow } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { serverActions } from '../actions/stage-menus.ts';
 import { startExperiment } from '../free-play/actions.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';

@@ -9,7 +9,7 @@ import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { blanksOf } from '../../sim/changes/blank.ts';
 import { printStory, storyOfScenario } from '../../story/print-story.ts';
-import { writeNow } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { changedListingOf } from '../algorithm/changed-listing.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { applySetup, changeBlank } from './apply-setup.ts';

@@ -11,7 +11,7 @@ import {
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import { writeNow } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { partnerOf } from '../branches/branches.ts';
 import { regionCrashes } from '../network/region-faults.ts';
 import { openForPair } from '../two-clusters/testing/open-pair.ts';

@@ -6,7 +6,7 @@ import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { cardOperations, sendFrom } from '../actions/client-requests.ts';
-import { writeNow } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { partnerOf } from '../branches/branches.ts';
 import { regionCrashes, regionPartitions } from '../network/region-faults.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { setParameters } from '../../narration/setup/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { writeNow } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { applySetup, switchRule } from './apply-setup.ts';
 import { wantedScenarioOf } from './wanted-scenario.ts';

@@ -45,26 +45,6 @@ export const loadText = (key: string): string | null =>
 const hasUnsavedText = ({ unsaved } = useDeviceStorage.getState()): boolean =>
   Object.keys(unsaved).length > 0;
 
-/** Calls a listener when another tab may have saved something. Returns a function that stops. */
-export const watchOtherTabs = (listener: () => void): (() => void) => {
-  // A page that Back restores from the browser's cache has missed the storage events.
-  const types = ['storage', 'pageshow'];
-  for (const type of types) window.addEventListener(type, listener);
-  return () => {
-    for (const type of types) window.removeEventListener(type, listener);
-  };
-};
-
-/** Calls a listener when this tab or another saves something. Returns a function that stops. */
-export const watchStorage = (listener: () => void): (() => void) => {
-  const unsubscribe = useDeviceStorage.subscribe(listener);
-  const stop = watchOtherTabs(listener);
-  return () => {
-    unsubscribe();
-    stop();
-  };
-};
-
 /** Warns when work cannot be stored, and makes the browser ask before it unloads the page. */
 export const guardUnsavedText = (warn: (text: string) => void): void => {
   useDeviceStorage.subscribe((now, before) => {

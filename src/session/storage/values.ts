@@ -1,7 +1,8 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { type GenericSchema, safeParse } from 'valibot';
-import { loadText, saveText, watchStorage } from './device.ts';
+import { loadText, saveText } from './device.ts';
 import { parseStored } from './local.ts';
+import { watchStorage } from './watch-storage.ts';
 
 type Schema<Value> = GenericSchema<unknown, Value>;
 

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { Run } from '../../sim/run/run.ts';
-import { afterwardsInRun, captionInRun, questionContextOf } from './changed-story.ts';
+import { afterwardsInRun, captionInRun } from './changed-story.ts';
+import { questionContextOf } from './question-context.ts';
 
 const raft = await loadProtocol('raft');
 const { scenario } = raft.scenarios.find(({ id }) => id === 'figure-8');

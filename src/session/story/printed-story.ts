@@ -5,7 +5,7 @@ import { solutionOf } from '../../scenario/stories/run-question.ts';
 import type { StoryStop } from '../../scenario/stories/story-stops.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
-import { questionContextOf, shownStopsOf } from './changed-story.ts';
+import { questionContextOf, shownStopsOf } from './question-context.ts';
 
 /** A question with its options in the order in which the page shows them. */
 export interface PrintedQuestion {

@@ -3,7 +3,7 @@ import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { RuleScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Caption } from '../../sim/scenario/scenario.ts';
-import { shownStopsOf } from './changed-story.ts';
+import { shownStopsOf } from './question-context.ts';
 
 /** Returns those captions of a story that is told with its rule on which stay true without it. */
 export const listTrueCaptions = (protocol: Protocol, entry: RuleScenario): readonly Caption[] => {

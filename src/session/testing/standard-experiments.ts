@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { writeNow } from '../actions/commands.ts';
+import { writeNow } from '../actions/instant-requests.ts';
 import { partitionNodes, withTheirClients } from '../network/create-partition.ts';
 import { createSession } from '../store.ts';
 

@@ -11,7 +11,8 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { readNow, sendOperation, writeNow } from '../actions/commands.ts';
+import { sendOperation } from '../actions/commands.ts';
+import { readNow, writeNow } from '../actions/instant-requests.ts';
 import { startExperiment, takeTurn } from '../free-play/actions.ts';
 import { type FreePlay, openFreePlay, type StopListener } from './open-free-play.ts';
 

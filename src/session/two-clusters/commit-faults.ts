@@ -5,7 +5,8 @@ import { Run } from '../../sim/run/run.ts';
 import type { Intervention, ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { rewritten } from '../actions/scenario-edits.ts';
-import { currentBranch, partnerOf, withPartnerIn } from '../branches/branches.ts';
+import { currentBranch, partnerOf } from '../branches/branches.ts';
+import { withPartnerIn } from '../branches/rebuild-tree.ts';
 import type { Session } from '../store.ts';
 
 const COORDINATOR = 'n1';

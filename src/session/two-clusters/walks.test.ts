@@ -4,13 +4,8 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { clientSettingsOf, serverIds } from '../../sim/world/nodes.ts';
-import {
-  healAll,
-  readNow,
-  restartLastCrashed,
-  toggleCrash,
-  writeNow,
-} from '../actions/commands.ts';
+import { healAll, restartLastCrashed, toggleCrash } from '../actions/commands.ts';
+import { readNow, writeNow } from '../actions/instant-requests.ts';
 import { partnerOf } from '../branches/branches.ts';
 import { partitionNodes, withTheirClients } from '../network/create-partition.ts';
 import { linkTo } from '../routing/address.ts';

@@ -5,7 +5,8 @@ import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../sim/run/run.ts';
 import { summariseCluster } from './cluster-summary.ts';
 import { isSameWrite } from './columns.ts';
-import { copiesInBox, isBoxHovered, isCopyHovered } from './hovered-copy.ts';
+import { copiesInBox, isBoxHovered } from './hovered-box.ts';
+import { isCopyHovered } from './hovered-copy.ts';
 
 const raft = await loadProtocol('raft');
 

@@ -1,7 +1,6 @@
-import { indexPlace } from '../../kit/copies/copy.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { SessionState } from '../state.ts';
-import { copiesAt, type Holder, hasWrite, isSameWrite } from './columns.ts';
+import { hasWrite, isSameWrite } from './columns.ts';
 
 /** Returns whether a copy belongs to the write that the user points at, anywhere on the page. */
 export const isCopyHovered = (
@@ -18,33 +17,8 @@ export const isCopyHovered = (
 };
 
 /** A box of a figure: its servers, its text and, in a log, its index. */
-interface FigureSubject {
+export interface FigureSubject {
   readonly nodes: readonly string[];
   readonly text?: string | undefined;
   readonly entry?: number | undefined;
 }
-
-/** Returns the copies that a box of a figure shows. */
-export const copiesInBox = (
-  { entry, nodes, text }: FigureSubject,
-  servers: readonly Holder[],
-): readonly Copy[] =>
-  servers
-    .filter(({ id }) => nodes.includes(id))
-    .flatMap(
-      ({ holdings }) =>
-        (entry === undefined ? undefined : copiesAt(holdings, indexPlace(entry))) ??
-        holdings.copies.filter(({ label, value }) => text === label || text === value),
-    );
-
-/** Returns whether a box of a figure shows the hovered write. A box that is no server's copy is known only by its text. */
-export const isBoxHovered = (
-  hoveredCopy: Copy,
-  box: FigureSubject,
-  servers: readonly Holder[],
-): boolean => {
-  const copies = copiesInBox(box, servers);
-  return copies.length > 0
-    ? copies.some((copy) => isSameWrite(copy, hoveredCopy))
-    : box.text === hoveredCopy.label && !hoveredCopy.isNoOp;
-};

@@ -10,7 +10,8 @@ import type { SharedTests } from '../../protocols/testing/every-folder/shared-ru
 import { scriptedWrites } from '../../scenario/scripted-writes.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
-import { readNow, sendOperation } from '../actions/commands.ts';
+import { sendOperation } from '../actions/commands.ts';
+import { readNow } from '../actions/instant-requests.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { createPick, drawSetup } from '../testing/walks.ts';
 import { historyEntriesOf } from './request-rows.ts';

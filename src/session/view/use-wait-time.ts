@@ -2,7 +2,7 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { formatWait, waitMicrosOf } from '../../narration/results.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { useOwnSession } from '../store.ts';
-import { useIsNearQuestion } from '../story/use-is-asking.ts';
+import { useIsNearQuestion } from '../story/use-is-near-question.ts';
 
 /** A counter that changed on every frame would be unreadable, and would slow playback. */
 const FRAMES_PER_COUNT = 6;

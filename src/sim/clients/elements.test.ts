@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { hashOf } from '../run/fingerprint.ts';
-import { elementsOf, listResult } from './elements.ts';
+import { elementsOf } from './elements.ts';
+import { listResult } from './returned-elements.ts';
 
 it('lists siblings without changing a result’s hash or JSON', () => {
   const [listed, released] = [listResult(['a', 'b']), { kind: 'value', value: 'a,b' }];

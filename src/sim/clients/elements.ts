@@ -1,11 +1,3 @@
-import {
-  keysOf,
-  type OperationRecord,
-  type OperationResult,
-  TOMBSTONE,
-  writtenBy,
-} from './operation.ts';
-
 /** A value as released, with commas between any siblings or members, and the same as a list where that is known. */
 export interface ListedValue {
   readonly value: string | null;
@@ -14,17 +6,6 @@ export interface ListedValue {
 
 /** A typed value has at most 64 characters, and so at most this many parts between commas. */
 const MAX_PARTS = 65;
-
-/** Returns the result of a read that found siblings, or the members of a set or sequence. */
-export const listResult = (
-  elements: readonly string[],
-  collection?: 'set' | 'text',
-): OperationResult =>
-  // The list is not enumerable, so fingerprints, message sizes and JSON see only the released text.
-  Object.defineProperties(
-    { kind: 'value', value: elements.length === 0 ? null : elements.join(',') } as const,
-    { elements: { value: elements }, collection: { value: collection } },
-  );
 
 /** Splits text at commas, but not inside a written value. */
 const parseElements = (text: string, written: ReadonlySet<string>): readonly string[] => {
@@ -62,28 +43,3 @@ export const elementsOf = (
   { elements, value }: ListedValue,
   written: ReadonlySet<string> = new Set(),
 ): readonly string[] => elements ?? (value === null ? [] : parseElements(value, written));
-
-/** Returns the siblings or members that a request returned for one of its keys. A deleted sibling is `TOMBSTONE`. */
-export const returnedElements = (
-  { operation, result }: Pick<OperationRecord, 'operation' | 'result'>,
-  history: readonly Pick<OperationRecord, 'operation'>[],
-  keyIndex = 0,
-): readonly string[] => {
-  if (result?.kind !== 'value' && result?.kind !== 'values') return [];
-  const found: ListedValue =
-    result.kind === 'value' ? result : { value: result.values[keyIndex] ?? null };
-  if (found.elements || !found.value?.includes(',')) return elementsOf(found);
-  const key = keysOf(operation)[keyIndex];
-  const written = history
-    .flatMap((each) => writtenBy(each.operation))
-    .flatMap((write) => (key === undefined || write.key === key ? write.value : []));
-  return elementsOf(found, new Set([TOMBSTONE, ...written]));
-};
-
-/** Whether a reply lists an element. Text such as `a,b` can have several readings, of which one is enough. */
-export const returnsElement = (
-  { result }: Pick<OperationRecord, 'result'>,
-  element: string,
-): boolean =>
-  result?.kind === 'value' &&
-  (result.elements?.includes(element) ?? `,${result.value ?? ''},`.includes(`,${element},`));

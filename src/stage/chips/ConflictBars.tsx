@@ -1,5 +1,5 @@
 import { useSession } from '../../session/store.ts';
-import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { conflictsOf } from '../nodes/marked-replicas.ts';
 import { stageViewOf } from '../use-stage.ts';

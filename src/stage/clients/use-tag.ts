@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'react';
 import type { ReplyTag } from '../../narration/results.ts';
 import { useOwnSession } from '../../session/store.ts';
-import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { OperationId } from '../../sim/data/identifiers.ts';
 import { stageViewOf } from '../use-stage.ts';
 import { shownTags } from './shown-tags.ts';

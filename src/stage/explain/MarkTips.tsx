@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useMemo, useState } from 'react';
 import { useOwnSession } from '../../session/store.ts';
-import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import { loadTerms } from '../../session/view/load-terms.ts';
 import type { GlossaryTerm } from '../../sim/protocol/glossary.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';

@@ -215,28 +215,6 @@ export const laneX = (lane: Lane, share: number): number => coordinateAt(lane, s
 /** Returns the y coordinate at a fraction of a lane. */
 export const laneY = (lane: Lane, share: number): number => coordinateAt(lane, share, 'y');
 
-/** Returns the part of a lane up to a fraction of it. */
-export const laneUpTo = (lane: Lane, share: number): Lane => {
-  const end = { x: laneX(lane, share), y: laneY(lane, share) };
-  if (lane.via === undefined)
-    return { ...lane, control: interpolate(lane.start, lane.control, share), end };
-  const passed = lane.via.slice(0, Math.ceil(share * (lane.via.length - 1)));
-  return { ...lane, control: passed.at(-2) ?? lane.start, end, via: [...passed, end] };
-};
-
-const END_SHARES = Array.from({ length: 24 }, (_, step) => 1 - step / 48);
-
-/** Returns a lane without the end that runs behind any of the boxes, so that its arrowhead shows. */
-export const laneShortOf = (lane: Lane, boxes: readonly Box[]): Lane => {
-  const share = END_SHARES.find((each) => {
-    const [x, y] = [laneX(lane, each), laneY(lane, each)];
-    return !boxes.some(
-      ({ left, right, top, bottom }) => x > left && x < right && y > top && y < bottom,
-    );
-  });
-  return share === undefined ? lane : laneUpTo(lane, share);
-};
-
 /** The lane as SVG path data. */
 export const lanePath = ({ start, control, end, via }: Lane): string =>
   via === undefined

@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react';
 import { useOwnSession, useSession } from '../../session/store.ts';
-import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import { textWidth } from '../labels/text-fit.ts';
 import { badgeDirection } from '../layout/docks.ts';
 import type { StageLayout } from '../layout/layout.ts';

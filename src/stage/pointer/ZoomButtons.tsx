@@ -1,7 +1,7 @@
 import { useOwnSession, useSession } from '../../session/store.ts';
 import { MAX_SCALE } from '../../session/view/camera.ts';
+import { FitIcon, MinusIcon, PlusIcon } from '../../ui/control-icons.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
-import { FitIcon, MinusIcon, PlusIcon } from '../../ui/icons.tsx';
 import styles from './ZoomButtons.module.css';
 import type { Corner } from './zoom-corner.ts';
 

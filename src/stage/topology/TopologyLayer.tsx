@@ -4,7 +4,8 @@ import type { GraphTopology, RingTopology } from '../../sim/protocol/topology.ts
 import { Arrow, Pill } from '../labels/Marks.tsx';
 import type { Box } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { lanePath, laneShortOf, lineAroundServers, lineBetween } from '../links/lanes.ts';
+import { lanePath, lineAroundServers, lineBetween } from '../links/lanes.ts';
+import { laneShortOf } from '../links/partial-lanes.ts';
 import { useStageView } from '../use-stage.ts';
 import { ringGeometry } from './ring-geometry.ts';
 import styles from './TopologyLayer.module.css';

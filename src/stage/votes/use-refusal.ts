@@ -1,5 +1,5 @@
 import { useSession } from '../../session/store.ts';
-import { useIsNearQuestion } from '../../session/story/use-is-asking.ts';
+import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { explainRefusal } from './refusals.ts';
 

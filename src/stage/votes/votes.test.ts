@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
-import { writeNow } from '../../session/actions/commands.ts';
+import { writeNow } from '../../session/actions/instant-requests.ts';
 import { loadPreset } from '../../session/free-play/preset.ts';
 import { type FreePlay, openFreePlay } from '../../session/testing/open-free-play.ts';
 import { describeStage } from '../description/describe-stage.ts';

@@ -2,7 +2,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { readCourse } from '../../course/address.ts';
 import { itemBlocksOf } from '../../course/course.ts';
-import { formatCourse } from '../../course/course-text.ts';
+import { formatCourse } from '../../course/format-course.ts';
 import { listBuiltInLectures } from '../../course/lecture/library.ts';
 import { textSlidesOf } from '../../course/lecture/text-slides.ts';
 import { copyLecture, listLectures } from '../../session/lecture/stored-lectures.ts';

@@ -67,6 +67,7 @@ const availability = inFile(
   'src/session/history/service-history.ts',
   'src/panels/inspect/availability',
 );
+const downtime = inFile('src/session/history/downtime.ts', 'src/panels/inspect/availability');
 const replay = inFile('src/hunt/replay.ts', 'src/hunt/replay');
 
 /** Realistic mutations of the engine, the views, the kit and the checkers. */
@@ -479,9 +480,9 @@ export const faults: readonly Fault[] = [
     'const share = atCut ? cutShare(from, to) : 1;',
   ),
   picking('picks the last line in reach instead of the nearest', '      distance = away;\n', ''),
-  availability(
+  downtime(
     'availability is not recomputed after rewinding',
-    '    if (eventCount < this.#toldOf) this.#logs = new Logs(this.#overdueMicros);\n',
+    ' && cached.eventCount <= eventCount',
     '',
   ),
   availability(

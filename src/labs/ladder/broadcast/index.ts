@@ -6,7 +6,7 @@ import {
   seconds,
 } from '../../../kit/internal.ts';
 import { formatTime } from '../../../kit/presentation/words.ts';
-import { returnsElement } from '../../../sim/clients/elements.ts';
+import { returnsElement } from '../../../sim/clients/returned-elements.ts';
 import { allSucceed, atMostMessages } from '../../grading/requirements.ts';
 import { type GuestTypes, guestNode } from '../../guest/node.ts';
 import type { Lab, LabCheck, Requirement } from '../../lab.ts';

@@ -2,7 +2,7 @@ import { citing, defineProperties, type Monitor } from '../../../kit/internal.ts
 import { formatDuration, formatList, formatTime } from '../../../kit/presentation/words.ts';
 import { watchHistory } from '../../../kit/specifications/history.ts';
 import { createSetReader } from '../../../kit/specifications/set-reader.ts';
-import { returnsElement } from '../../../sim/clients/elements.ts';
+import { returnsElement } from '../../../sim/clients/returned-elements.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { type Micros, seconds } from '../../../sim/data/time.ts';
 import { Calm } from '../progress/calm.ts';

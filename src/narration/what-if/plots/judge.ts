@@ -1,6 +1,6 @@
 import { resultText } from '../../../kit/presentation/words.ts';
-import { returnedElements } from '../../../sim/clients/elements.ts';
 import { isRead, type Operation } from '../../../sim/clients/operation.ts';
+import { returnedElements } from '../../../sim/clients/returned-elements.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { Phases } from '../../../sim/protocol/phases.ts';
 import type { CaseOutcome } from '../../../sim/protocol/tables.ts';

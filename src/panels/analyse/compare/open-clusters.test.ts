@@ -5,7 +5,7 @@ import {
   readComparison,
   replicationComparison,
 } from '../../../compare/table/address.ts';
-import { readNow, writeNow } from '../../../session/actions/commands.ts';
+import { readNow, writeNow } from '../../../session/actions/instant-requests.ts';
 import { comparisonWith } from '../../../session/routing/page-links.ts';
 import { openClusters } from './open-clusters.ts';
 import releasedSteps from './released-steps.json';

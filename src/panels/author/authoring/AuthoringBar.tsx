@@ -1,7 +1,7 @@
 import { useEffect, useSyncExternalStore } from 'react';
 import { challengeAddress } from '../../../course/challenges/address.ts';
 import { isAssignedItem, useCourseContext } from '../../../session/course/context.ts';
-import { watchStorage } from '../../../session/storage/device.ts';
+import { watchStorage } from '../../../session/storage/watch-storage.ts';
 import { useSession } from '../../../session/store.ts';
 import { setAuthoring, useAuthoring } from '../../../session/story/authoring.ts';
 import { Button } from '../../../ui/Button.tsx';

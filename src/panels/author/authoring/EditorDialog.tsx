@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view';
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { watchStorage } from '../../../session/storage/device.ts';
 import { loadDraft } from '../../../session/storage/drafts.ts';
+import { watchStorage } from '../../../session/storage/watch-storage.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { StoryProblem } from '../../../story/story.ts';

@@ -1,5 +1,5 @@
 import { session, useSession } from '../../../session/store.ts';
-import { useIsNearQuestion } from '../../../session/story/use-is-asking.ts';
+import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { Status } from '../../../ui/Status.tsx';

@@ -1,8 +1,9 @@
 import { type Course, CourseError } from '../../../course/course.ts';
-import { formatCourse, parseCourse } from '../../../course/course-text.ts';
+import { parseCourse } from '../../../course/course-text.ts';
 import { openingOfLecture, openingOfRun } from '../../../course/export/openings.ts';
 import { formatSize } from '../../../course/export/size.ts';
 import { exportHtml } from '../../../course/export/standalone-html.ts';
+import { formatCourse } from '../../../course/format-course.ts';
 import { readCustomSite } from '../../../custom/site.ts';
 import { partnerOf } from '../../../session/branches/branches.ts';
 import { linkTo } from '../../../session/routing/address.ts';

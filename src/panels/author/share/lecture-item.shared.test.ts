@@ -5,7 +5,7 @@ import { isRegistered } from '../../../protocols/testing/every-folder/selected.t
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { storyRun } from '../../../protocols/testing/scenario-runs.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';
-import { writeNow } from '../../../session/actions/commands.ts';
+import { writeNow } from '../../../session/actions/instant-requests.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { startExperiment } from '../../../session/free-play/actions.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';

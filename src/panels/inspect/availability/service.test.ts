@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { chainReplication } from '../../../protocols/chain-replication/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
+import { downtimeOf } from '../../../session/history/downtime.ts';
 import { readerOf } from '../../../session/history/run-reader.ts';
 import { ServiceRecords } from '../../../session/history/service-history.ts';
 import { feedEvents } from '../../../session/testing/records.ts';
@@ -105,7 +106,7 @@ it('reports each client’s read and write downtime', () => {
   const service = readerOf(run).eventIndex(() => new ServiceRecords());
   const microsOf = (name: string) => {
     while (!readerOf(run).read(100));
-    const { reads, writes } = service.until(run.eventCount, run.nowMicros);
+    const { reads, writes } = downtimeOf(service, run.eventCount, run.nowMicros);
     return [reads, writes].map(
       (part) => part.clients.find(({ client }) => client === name)?.micros ?? null,
     );
@@ -123,12 +124,12 @@ it('gives the same result after seeking back and after a change in the past', ()
   const service = readerOf(run).eventIndex(() => new ServiceRecords());
   const told = (): Service => {
     while (!readerOf(run).read(100));
-    return structuredClone(service.until(run.eventCount, run.nowMicros));
+    return structuredClone(downtimeOf(service, run.eventCount, run.nowMicros));
   };
   const toldAnew = (): Service => {
     const anew = new ServiceRecords();
     feedEvents(anew, run.records);
-    return anew.until(run.eventCount, run.nowMicros);
+    return downtimeOf(anew, run.eventCount, run.nowMicros);
   };
   const waited = ({ writes }: Service) =>
     writes.clients.find(({ client }) => client === 'c1')?.micros ?? null;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { plainHoldings } from '../../../kit/copies/common-holdings.ts';
 import { indexPlace, keyCopy } from '../../../kit/copies/copy.ts';
-import { plainHoldings } from '../../../kit/copies/holdings.ts';
 import { matchCopies } from './match-copies.ts';
 
 const stylesOf = (cells, copies, log) => {

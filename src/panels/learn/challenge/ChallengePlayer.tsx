@@ -12,7 +12,7 @@ import { type AttemptView, createAttemptView } from '../../../session/challenge/
 import { loadResult, recordChallenge } from '../../../session/course/results.ts';
 import { recordsAnswers } from '../../../session/lecture/slides.ts';
 import type { Commands } from '../../../session/page/controls.ts';
-import { viewExit } from '../../../session/page/stepping.ts';
+import { viewExit } from '../../../session/page/step-key.ts';
 import { SessionProvider, useSession } from '../../../session/store.ts';
 import { useAuthoring } from '../../../session/story/authoring.ts';
 import { lockQuestions } from '../../../session/story/lock-questions.ts';

@@ -9,7 +9,6 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { whenPainted } from '../../../ui/when-idle.ts';
 import { ProtocolLinks } from '../../common/ProtocolLinks.tsx';
 import type { MarkedText } from '../glossary/TextWithTerms.tsx';
-import { widgets } from '../lessons/widgets.ts';
 import frame from './Frame.module.css';
 import { StepLink } from './ItemLink.tsx';
 import styles from './Units.module.css';
@@ -26,6 +25,10 @@ const TextWithTerms = lazyComponent<MarkedText>(
 
 const SlideCard = lazyComponent(async () => (await import('../slides/SlideCard.tsx')).SlideCard);
 
+const LessonWidget = lazyComponent(
+  async () => (await import('../lessons/LessonWidget.tsx')).LessonWidget,
+);
+
 interface UnitProps {
   readonly view: CourseView;
   readonly standing: UnitProgress;
@@ -39,10 +42,12 @@ const BlockView = ({ block, standing, view }: UnitProps & { readonly block: Bloc
       </p>
     );
   if (block.kind === 'slide') return <SlideCard text={block.text} />;
-  if (block.kind === 'widget') {
-    const Widget = widgets[block.name];
-    return <div className={frame['card']}>{Widget && <Widget />}</div>;
-  }
+  if (block.kind === 'widget')
+    return (
+      <div className={frame['card']}>
+        <LessonWidget name={block.name} />
+      </div>
+    );
   const step =
     standing.items[standing.unit.blocks.filter(({ kind }) => kind === 'item').indexOf(block)];
   return step && <StepLink step={step} view={view} />;

@@ -17,7 +17,7 @@ import {
   type WorldRegion,
 } from '../../../sim/scenario/world-regions.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
-import { PlusIcon } from '../../../ui/icons.tsx';
+import { PlusIcon } from '../../../ui/control-icons.tsx';
 import type { MenuGroups } from '../../../ui/Menu.tsx';
 import { offsetsBetween, regionAt, SITES } from '../../run/setup/map-geometry.ts';
 import outline from '../../run/setup/outline.json' with { type: 'json' };

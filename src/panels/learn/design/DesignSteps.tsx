@@ -4,7 +4,7 @@ import { useCourseContext } from '../../../session/course/context.ts';
 import { introduce } from '../../../session/design/goal-view.ts';
 import type { Help } from '../../../session/design/score-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
-import { viewExit } from '../../../session/page/stepping.ts';
+import { viewExit } from '../../../session/page/step-key.ts';
 import { Button } from '../../../ui/Button.tsx';
 
 interface DesignStepsProps extends Help {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useCourseContext } from '../../../session/course/context.ts';
 import type { Workbench, WorkbenchState } from '../../../session/design/workbench.ts';
-import { viewExit } from '../../../session/page/stepping.ts';
+import { viewExit } from '../../../session/page/step-key.ts';
 import { useCommands } from '../../common/use-commands.ts';
 import { watchingCommands } from './WatchedStage.tsx';
 

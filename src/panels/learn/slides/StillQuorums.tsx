@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import type { QuorumFigure } from '../../../course/lecture/figures/quorum-figure.ts';
-import { QuorumRow } from '../lessons/quorums/QuorumRow.tsx';
+import { QuorumRow } from './QuorumRow.tsx';
 import styles from './Still.module.css';
 
 /** Two named quorums, with the servers that they must share. */

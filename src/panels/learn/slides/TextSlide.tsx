@@ -2,7 +2,7 @@ import { type ReactNode, useEffect } from 'react';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { slidesOf, useSlideIndex } from '../../../session/lecture/slides.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
-import { step } from '../../../session/page/stepping.ts';
+import { step } from '../../../session/page/step-key.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import styles from './TextSlide.module.css';

@@ -13,7 +13,7 @@ import {
   type Palette,
 } from '../../../ui/epoch.ts';
 
-type ShownRun = Pick<SessionState, 'run' | 'revision' | 'subject'>;
+export type ShownRun = Pick<SessionState, 'run' | 'revision' | 'subject'>;
 
 /** A mention with its CSS colour; null if the picture gives it none. */
 export type ColouredMention = Mention & { readonly colour: string | null };
@@ -27,26 +27,6 @@ export const paletteOf = (state: ShownRun): Palette => {
         summary.colouredValues,
       )
     : EMPTY_PALETTE;
-};
-
-/** Returns a function that gives the colour of the first value in a label, or null if colours follow epochs. */
-export const createValueColourer = (state: ShownRun): ((label: string) => string | null) => {
-  const summary = clusterSummaryOf(state);
-  if (summary === null) return () => null;
-  const palette = paletteOf(state);
-  const known = {
-    nodes: [],
-    values: summary.colouredValues,
-    epochWord: '',
-    writes: scriptedWrites(state.run?.scenario ?? { script: [] }),
-  };
-  return (label) => {
-    const mention = findMentions(label, known).find(({ kind }) => kind === 'value');
-    const colour = mention && colourOfValue(summary, mention.text);
-    return colour && typeof colour === 'object' && 'value' in colour
-      ? cssColour(colour, palette)
-      : null;
-  };
 };
 
 /** Finds the nodes, values and epochs in a text, with the colours that they have on the stage. */

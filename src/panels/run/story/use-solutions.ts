@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { runOptions } from '../../../scenario/run-options.ts';
 import type { Solution } from '../../../scenario/stories/run-question.ts';
 import { useSession } from '../../../session/store.ts';
-import { questionContextOf } from '../../../session/story/changed-story.ts';
+import { questionContextOf } from '../../../session/story/question-context.ts';
 import type { Prediction, Scenario } from '../../../sim/scenario/scenario.ts';
 import { useAction } from '../../common/use-async.ts';
 

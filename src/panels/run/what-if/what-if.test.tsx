@@ -5,7 +5,7 @@ import { episodeAt } from '../../../narration/stops/guide.ts';
 import { findDecidingStep } from '../../../narration/what-if/deciding-step.ts';
 import { fillTable } from '../../../narration/what-if/fill-table.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { writeNow } from '../../../session/actions/commands.ts';
+import { writeNow } from '../../../session/actions/instant-requests.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { SessionProvider, useSession } from '../../../session/store.ts';
 import { openFreePlay } from '../../../session/testing/open-free-play.ts';

@@ -2,7 +2,7 @@ import { useSession } from '../../../session/store.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import type { ComparisonPictures } from '../../analyse/comparison/ComparisonDialog.tsx';
-import { LazyLibrary } from '../../learn/library/LazyLibrary.tsx';
+import { LazyLibrary } from '../../learn/contents/LazyLibrary.tsx';
 
 const KeysDialog = lazyComponent(async () => (await import('./KeysDialog.tsx')).default);
 

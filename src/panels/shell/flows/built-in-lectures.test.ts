@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 
 import { afterEach, expect, it } from 'vitest';
-import { formatCourse } from '../../../course/course-text.ts';
 import { PROBLEMS } from '../../../course/design/problems.ts';
+import { formatCourse } from '../../../course/format-course.ts';
 import { listBuiltInLectures } from '../../../course/lecture/library.ts';
 import { fitsInFile } from '../../../course/lecture/omitted.ts';
 import { textSlidesOf } from '../../../course/lecture/text-slides.ts';

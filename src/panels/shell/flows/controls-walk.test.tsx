@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, it, vi } from 'vitest';
-import { writeNow } from '../../../session/actions/commands.ts';
+import { writeNow } from '../../../session/actions/instant-requests.ts';
 import { session } from '../../../session/store.ts';
 import { createPick } from '../../../session/testing/walks.ts';
 import { eventually, find, openPage } from '../../testing/open-page.tsx';

@@ -2,7 +2,8 @@
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { courseAddress } from '../../../course/address.ts';
-import { formatCourse, parseCourse } from '../../../course/course-text.ts';
+import { parseCourse } from '../../../course/course-text.ts';
+import { formatCourse } from '../../../course/format-course.ts';
 import { loadLab } from '../../../labs/load.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { createDraftSaver, listDrafts } from '../../../session/course/drafts.ts';

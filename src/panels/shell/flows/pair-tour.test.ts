@@ -3,7 +3,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { WRITTEN_STOPS } from '../../../narration/pairs/written-stops.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { isSlideRequested, openSlide } from '../../../session/lecture/slides.ts';
-import { step } from '../../../session/page/stepping.ts';
+import { step } from '../../../session/page/step-key.ts';
 import { linkTo } from '../../../session/routing/address.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { session } from '../../../session/store.ts';

@@ -1,5 +1,5 @@
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
-import { step } from '../../../session/page/stepping.ts';
+import { step } from '../../../session/page/step-key.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { PresentButtons } from '../../run/playback/Presentation.tsx';
 import { PlayButton } from '../../run/playback/playback-controls.tsx';

@@ -1,5 +1,5 @@
 import { type Course, CourseError } from '../../../../course/course.ts';
-import { formatCourse, parseCourse } from '../../../../course/course-text.ts';
+import { parseCourse } from '../../../../course/course-text.ts';
 import { formatGift } from '../../../../course/export/gift.ts';
 import {
   createScormPackage,
@@ -8,6 +8,7 @@ import {
 } from '../../../../course/export/scorm-package.ts';
 import { formatSize, UPLOAD_ADVICE } from '../../../../course/export/size.ts';
 import { formatWorksheet } from '../../../../course/export/worksheet.ts';
+import { formatCourse } from '../../../../course/format-course.ts';
 import { describeUnprinted } from '../../../../course/lecture/omitted.ts';
 import { type LoadedCourse, loadCourse } from '../../../../course/load-course.ts';
 import { readCustomSite } from '../../../../custom/site.ts';

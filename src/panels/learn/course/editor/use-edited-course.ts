@@ -2,11 +2,12 @@ import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { courseAddress } from '../../../../course/address.ts';
 import type { Course } from '../../../../course/course.ts';
-import { formatCourse, parseCourse } from '../../../../course/course-text.ts';
+import { parseCourse } from '../../../../course/course-text.ts';
+import { formatCourse } from '../../../../course/format-course.ts';
 import { loadCourse } from '../../../../course/load-course.ts';
 import { createCourseEditor } from '../../../../session/course/course-editor.ts';
 import { replaceAddress } from '../../../../session/routing/browser-history.ts';
-import { watchStorage } from '../../../../session/storage/device.ts';
+import { watchStorage } from '../../../../session/storage/watch-storage.ts';
 import { useAsync } from '../../../common/use-async.ts';
 
 /** Edits a course, keeps it in the address, and loads it as a student's link would. */

@@ -12,9 +12,9 @@ import { Slider } from '../../../../ui/Slider.tsx';
 import { Stale } from '../../../../ui/Stale.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import { useAsync } from '../../../common/use-async.ts';
+import { QuorumRow } from '../../slides/QuorumRow.tsx';
 import layout from '../Layout.module.css';
 import { WatchStory } from '../WatchStory.tsx';
-import { QuorumRow } from './QuorumRow.tsx';
 import styles from './Quorums.module.css';
 
 /** Kept outside the widget, so that the settings survive a visit to the stage. */

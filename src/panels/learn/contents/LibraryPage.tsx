@@ -7,9 +7,9 @@ import { catalogue } from '../../common/catalogue.ts';
 import { LibraryNavigation } from '../../shell/top-bar/LibraryNavigation.tsx';
 import { TopBar } from '../../shell/top-bar/TopBar.tsx';
 import type { Pictures } from '../chapter/LiveFigure.tsx';
+import { StartingPoints } from '../library/StartingPoints.tsx';
 import { Contents, SHARED_PAGES } from './Contents.tsx';
 import styles from './Library.module.css';
-import { StartingPoints } from './StartingPoints.tsx';
 
 const ProtocolPage = lazyComponent(
   async () => (await import('../protocol/ProtocolPage.tsx')).ProtocolPage,

@@ -15,19 +15,27 @@ import { session, useSession } from '../../../session/store.ts';
 import { isComposing } from '../../../ui/is-composing.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { catalogue } from '../../common/catalogue.ts';
-import { FamilyMap } from './FamilyMap.tsx';
+import { FamilyMap } from '../library/FamilyMap.tsx';
+import { ProtocolList } from '../library/ProtocolList.tsx';
+import { ResultsPane } from '../library/ResultsPane.tsx';
+import { useSearch } from '../library/use-search.ts';
 import styles from './Library.module.css';
-import { ProtocolList } from './ProtocolList.tsx';
-import { ResultsPane } from './ResultsPane.tsx';
-import { useSearch } from './use-search.ts';
 
-const Comparisons = lazyComponent(async () => (await import('./Comparisons.tsx')).Comparisons);
-const GlossaryPane = lazyComponent(async () => (await import('./GlossaryPane.tsx')).GlossaryPane);
+const Comparisons = lazyComponent(
+  async () => (await import('../library/Comparisons.tsx')).Comparisons,
+);
+const GlossaryPane = lazyComponent(
+  async () => (await import('../library/GlossaryPane.tsx')).GlossaryPane,
+);
 const ProtocolEntry = lazyComponent(
   async () => (await import('../protocol/ProtocolEntry.tsx')).ProtocolEntry,
 );
-const SystemsTable = lazyComponent(async () => (await import('./SystemsTable.tsx')).SystemsTable);
-const StoryMatrix = lazyComponent(async () => (await import('./StoryMatrix.tsx')).StoryMatrix);
+const SystemsTable = lazyComponent(
+  async () => (await import('../library/SystemsTable.tsx')).SystemsTable,
+);
+const StoryMatrix = lazyComponent(
+  async () => (await import('../library/StoryMatrix.tsx')).StoryMatrix,
+);
 
 /** The IDs of the pages that cover all protocols. No protocol ID has a colon. */
 export const SHARED_PAGES = {

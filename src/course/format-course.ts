@@ -1,0 +1,34 @@
+import { capitalised } from '../scenario/wording.ts';
+import { type Block, COURSE_VERSION, type Course } from './course.ts';
+import { isProse, oneLine } from './course-text.ts';
+import { formatSlide } from './lecture/slide-block.ts';
+
+const filledLines = (lines: readonly string[]): readonly string[] =>
+  lines.map(oneLine).filter((line) => line !== '');
+
+const formatParagraphs = (text: string): readonly string[] =>
+  filledLines(text.split('\n')).map((line) => `${isProse(line) ? '' : '\\'}${line}\n`);
+
+const formatBlock = (block: Block): readonly string[] => {
+  if (block.kind === 'text') return formatParagraphs(block.text);
+  if (block.kind === 'slide') return formatSlide(block);
+  if (block.kind === 'widget') return [`widget: ${block.name}`];
+  return [`- ${filledLines([block.link.slice(2), block.title]).join(' | ')}`];
+};
+
+/** Formats a course as the text that `parseCourse` reads. */
+export const formatCourse = ({ kind, title, description, units, copyOf }: Course): string =>
+  [
+    oneLine(`# ${capitalised(kind)}: ${title}`),
+    `version: ${COURSE_VERSION}\n`,
+    ...(copyOf ? [`// copy ${copyOf.ownHash} of ${copyOf.checksum}`] : []),
+    ...formatParagraphs(description),
+    ...units.flatMap((unit) => [
+      oneLine(`## ${unit.title}`),
+      ...(unit.chapter === undefined ? [] : [`chapter: ${unit.chapter}`]),
+      ...filledLines(unit.objectives).map((text) => `objective: ${text}`),
+      ...filledLines(unit.readings).map((text) => `reading: ${text}`),
+      ...unit.blocks.flatMap(formatBlock),
+      '',
+    ]),
+  ].join('\n');

@@ -1,0 +1,7 @@
+import { widgets } from './widgets.ts';
+
+/** Shows the widget that a lesson names. */
+export const LessonWidget = ({ name }: { readonly name: string }) => {
+  const Widget = widgets[name];
+  return Widget ? <Widget /> : null;
+};

@@ -1,0 +1,25 @@
+import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
+import { clusterSummaryOf, colourOfValue } from '../../../session/view/cluster-summary.ts';
+import { findMentions } from '../../../session/view/mentions.ts';
+import { cssColour } from '../../../ui/epoch.ts';
+import { paletteOf, type ShownRun } from './mention-colours.ts';
+
+/** Returns a function that gives the colour of the first value in a label, or null if colours follow epochs. */
+export const createValueColourer = (state: ShownRun): ((label: string) => string | null) => {
+  const summary = clusterSummaryOf(state);
+  if (summary === null) return () => null;
+  const palette = paletteOf(state);
+  const known = {
+    nodes: [],
+    values: summary.colouredValues,
+    epochWord: '',
+    writes: scriptedWrites(state.run?.scenario ?? { script: [] }),
+  };
+  return (label) => {
+    const mention = findMentions(label, known).find(({ kind }) => kind === 'value');
+    const colour = mention && colourOfValue(summary, mention.text);
+    return colour && typeof colour === 'object' && 'value' in colour
+      ? cssColour(colour, palette)
+      : null;
+  };
+};

@@ -1,0 +1,33 @@
+import { namedOperationsOf, nextRead, operationFor } from '../../narration/cluster.ts';
+import type { Session } from '../store.ts';
+import { objectOperation } from './chosen-object.ts';
+import { openRun, selected, sendNamed, sendOperation } from './commands.ts';
+import { defaultWrite } from './default-request.ts';
+import { nextSends } from './process-events.ts';
+import type { RequestEndpoints } from './request-routing.ts';
+
+/** Writes the typed or next value, by default to the selected node or the leader. */
+export const writeNow = (asked: RequestEndpoints | undefined, own: Session): void => {
+  const run = openRun(own);
+  if (run === null) return;
+  const endpoints = asked ?? selected(run, own);
+  const named = own.store.getState().typedRequest?.named ?? objectOperation(own, false);
+  const operation = defaultWrite(run);
+  const [send] = nextSends(run, endpoints.server);
+  if (named !== undefined) sendNamed(run, named, endpoints, own);
+  else if (operation !== null) sendOperation(run, operation, endpoints, 'stage', own);
+  else if (send !== undefined) own.intervene(send);
+  else own.announce(`${run.protocol.title} does not support writes.`);
+};
+
+/** Reads the key of the Read button, in the same way. */
+export const readNow = (asked: RequestEndpoints | undefined, own: Session): void => {
+  const run = openRun(own);
+  if (run === null) return;
+  const named =
+    objectOperation(own, true) ??
+    namedOperationsOf(run.protocol).find(({ kind }) => kind === 'get');
+  const operation = named === undefined ? nextRead(run) : operationFor(run, named, null);
+  if (operation === null) own.announce(`${run.protocol.title} does not support reads.`);
+  else sendOperation(run, operation, asked ?? selected(run, own), 'stage', own);
+};

@@ -1,0 +1,26 @@
+import type { SharedTree } from '../../scenario/links/branch-tree.ts';
+import type { Partner } from '../../scenario/links/partner-link.ts';
+import { type Branch, type BranchTree, changed, clipped, freeName } from './branches.ts';
+
+/** Sets or removes the current branch's second cluster. */
+export const withPartnerIn = (tree: BranchTree, partner: Partner | undefined): BranchTree =>
+  changed(tree, tree.current, { partner });
+
+/**
+ * Restores a tree from a link. All script entries count as authored, and empty or duplicate names are
+ * corrected.
+ */
+export const fromSharedTree = ({ branches, current }: SharedTree): BranchTree => {
+  const received: Branch[] = [];
+  for (const [id, branch] of branches.entries()) {
+    received.push({
+      ...branch,
+      id,
+      name: freeName(received, clipped(branch.name) || `branch ${id + 1}`),
+      isNamed: true,
+      authored: branch.scenario.script,
+      edited: null,
+    });
+  }
+  return { branches: received, current };
+};

@@ -1,0 +1,32 @@
+import { isSlideRequested } from '../lecture/slides.ts';
+import { session } from '../store.ts';
+import { controls, type Direction } from './controls.ts';
+import { pageLayout, usePageLayout } from './layout.ts';
+import { type Leave, lectureExit, stepRun } from './stepping.ts';
+
+/** Returns what lies beyond the first and last step of any view: a lecture's other items, or a deck's other slides. */
+export const viewExit = (): Leave | undefined => lectureExit() ?? controls.getState().deck?.leave;
+
+/** Scrolls a page of text, such as a chapter, by most of its height. Returns false at its edge. */
+const scrollPage = (direction: Direction): boolean => {
+  const main = document.querySelector('main');
+  if (main === null) return false;
+  const before = main.scrollTop;
+  main.scrollBy({
+    top: (direction === 'next' ? 0.85 : -0.85) * main.clientHeight,
+    behavior: 'instant',
+  });
+  return main.scrollTop !== before;
+};
+
+/** Steps whatever is shown. A blank screen is only restored, so that the audience misses no step. */
+export const step = (direction: Direction): void => {
+  const { view } = controls.getState();
+  const { compared, isOpeningLink, route, run } = session.store.getState();
+  if (isOpeningLink || isSlideRequested()) return;
+  if (usePageLayout.getState().isBlack) pageLayout.setBlack(false);
+  // A comparison has no commands until its code has loaded.
+  else if (view !== null || compared !== null || route.kind === 'compare')
+    view?.commands[direction]?.();
+  else if (run !== null || !lectureExit() || !scrollPage(direction)) stepRun(direction, viewExit());
+};

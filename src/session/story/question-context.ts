@@ -1,0 +1,42 @@
+import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
+import { type StoryStop, stopsOf } from '../../scenario/stories/story-stops.ts';
+import { isChanged } from '../../sim/changes/changes.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
+import { captionInRun, changeOf, type QuestionContext, withCondition } from './changed-story.ts';
+
+/**
+ * Returns the context of a question. The library's premises, options and replies describe its own run. If the runs
+ * part before the outcome is shown, the question names its condition, and the library's run answers it.
+ */
+export const questionContextOf = (
+  story: Pick<Run, 'protocol' | 'scenario'>,
+  ask: Prediction,
+): QuestionContext => {
+  const own: QuestionContext = { scenario: story.scenario, qualify: (text) => text };
+  const change = changeOf(story);
+  const index = change?.written.findIndex((stop) => stop.ask?.question === ask.question) ?? -1;
+  if (change === null || index < 0) return own;
+  // Whether a property holds depends on the whole run.
+  const outcome = ask.answer.kind === 'holds' ? undefined : change.written[index + 1];
+  const isUnchanged = outcome !== undefined && outcome.atMicros < change.partedMicros;
+  return {
+    scenario: change.played,
+    qualify: isUnchanged ? own.qualify : (text) => withCondition(story.scenario, text),
+  };
+};
+
+/** Lists a story's stops with the captions that the page shows at them. */
+export const shownStopsOf = (protocol: Protocol, scenario: Scenario): readonly StoryStop[] => {
+  const stops = stopsOf(scenario.captions);
+  if (!scenario.rulesOff?.length && !isChanged(scenario)) return stops;
+  const run = Run.start(
+    protocol,
+    withAwaitedActionsUntil(protocol, scenario, stops.at(-1)?.atMicros ?? 0),
+  );
+  return stops.map((stop) => {
+    run.advanceTo(stop.atMicros);
+    return captionInRun(run, stop);
+  });
+};

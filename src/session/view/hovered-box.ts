@@ -1,0 +1,29 @@
+import { indexPlace } from '../../kit/copies/copy.ts';
+import type { Copy } from '../../sim/protocol/copies.ts';
+import { copiesAt, type Holder, isSameWrite } from './columns.ts';
+import type { FigureSubject } from './hovered-copy.ts';
+
+/** Returns the copies that a box of a figure shows. */
+export const copiesInBox = (
+  { entry, nodes, text }: FigureSubject,
+  servers: readonly Holder[],
+): readonly Copy[] =>
+  servers
+    .filter(({ id }) => nodes.includes(id))
+    .flatMap(
+      ({ holdings }) =>
+        (entry === undefined ? undefined : copiesAt(holdings, indexPlace(entry))) ??
+        holdings.copies.filter(({ label, value }) => text === label || text === value),
+    );
+
+/** Returns whether a box of a figure shows the hovered write. A box that is no server's copy is known only by its text. */
+export const isBoxHovered = (
+  hoveredCopy: Copy,
+  box: FigureSubject,
+  servers: readonly Holder[],
+): boolean => {
+  const copies = copiesInBox(box, servers);
+  return copies.length > 0
+    ? copies.some((copy) => isSameWrite(copy, hoveredCopy))
+    : box.text === hoveredCopy.label && !hoveredCopy.isNoOp;
+};
