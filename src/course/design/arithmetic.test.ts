@@ -9,6 +9,9 @@ import { designSeeds, drawDesign } from './testing/random-design.ts';
 
 const USERS = ['virginia', 'dublin'];
 
+/** Designs that lose a write at the heal or only seem to, and rings that are too long to search for a fallback node. */
+const RARE_SEEDS = { 'primary-backup': [38], dynamo: [12, 30, 32] };
+
 // Each function predicts one client's cell from counts and distances alone. An absent member is not predicted.
 // `side` is the servers that the client reaches, `gone` the destroyed ones, and `far` those across a cut.
 // `homes` lists a client's equally near servers, of which the worst counts.
@@ -135,6 +138,12 @@ const PREDICTIONS = {
     const lostWithPrimary = failed.includes('n1') && ((receivers === 0 && !isCutOff) || isBypassed);
     // Without an election, a backup that is cut off takes over and deposes the primary at the heal.
     const lostToRival = isCutOff && side.includes('n1') && canWrite(side) && canLead(far);
+    // A cut-off candidate forces an election at the heal, which a majority without the latest write can win.
+    const lostAtHeal =
+      isCutOff &&
+      modes.failover === 'election' &&
+      outside.length > 0 &&
+      canLead(servers.slice(copies));
     // A backup that takes over answers no read until its epoch's first entry commits, so only the other backups do.
     const backups = side.length - (modes.failover === 'order' ? 1 : 0);
     const reads = side.includes('n1') || canWrite(side) || (modes.backupReads && backups > 0);
@@ -142,7 +151,7 @@ const PREDICTIONS = {
     return {
       writes: canWrite(side),
       reads,
-      lost: lostWithPrimary || lostToRival,
+      lost: lostWithPrimary || lostToRival || lostAtHeal,
       stale: isHealthy
         ? modes.backupReads && homes(client).some((id) => id !== 'n1') && copies < servers.length
         : missesOthers || (lostWithPrimary || modes.backupReads ? undefined : false),
@@ -171,10 +180,16 @@ const PREDICTIONS = {
   },
 
   dynamo: (cell) => {
-    const { client, far, gone, homes, isHealthy, modes, others, rings, side, trip } = cell;
+    const { client, far, gone, homes, isHealthy, modes, others, rings, servers, side, trip } = cell;
     const { N, R, W, quorum, versions } = modes;
     const isStrict = quorum === 'strict';
     const count = (ring, group) => group.filter((id) => !isStrict || ring.includes(id)).length;
+    // A forwarded write waits three timeouts and a suspicion lasts ten, so it gets past at most four silent servers.
+    const findsCoordinator = ([first]) =>
+      [...servers, ...servers]
+        .slice(servers.indexOf(first))
+        .slice(0, N + 4)
+        .some((id) => side.includes(id));
     const isSplit = (own) =>
       others.length > 0 && rings.some((ring) => count(ring, side) >= own && count(ring, far) >= W);
     const overlaps = isStrict && R + W > N;
@@ -186,7 +201,7 @@ const PREDICTIONS = {
     );
     const differ = rings.some((ring) => readsElsewhere(cell, homes(client, ring), ring));
     return {
-      writes: rings.every((ring) => count(ring, side) >= W),
+      writes: rings.every((ring) => count(ring, side) >= W && findsCoordinator(ring)),
       reads: rings.every((ring) => count(ring, side) >= R),
       lost: isLost || (versions === 'lww' && isSplit(W)),
       stale: isHealthy ? R + W <= N && differ : !overlaps && (isSplit(R) || undefined),
@@ -200,55 +215,52 @@ const PREDICTIONS = {
 };
 
 describe.each(Object.keys(PREDICTIONS))('the table of failures of %s', (id) => {
-  it.each(designSeeds(id === 'primary-backup' ? 14 : 7))(
-    'agrees with quorum arithmetic on design %i',
-    async (seed) => {
-      const protocol = await loadProtocol(id);
-      const built = buildDesign(protocol, { users: USERS }, drawDesign(id, seed));
-      const { design, leader, scenario } = built;
-      const servers = design.servers.map((_, index) => `n${index + 1}`);
-      const regionOf = (node) => (node[0] === 'c' ? USERS : design.servers)[Number(node[1]) - 1];
-      const trip = (one, other) => roundTripMicros(regionOf(one), regionOf(other));
-      const homes = (client, among = servers) =>
-        among.filter((each) => among.every((other) => trip(client, each) <= trip(client, other)));
-      const { state } = Run.start(protocol, scenario).world.node('n1');
-      const rings = Array.from(
-        { length: 500 },
-        (_, index) => protocol.replicasOfKey?.(state, `k${index}`) ?? [],
-      );
-      const drill = prepareDrill(protocol, (await loadCaptions(protocol)).phases, scenario);
-      const disagreements = [];
-      for (const failure of listFailures(drill.setup, seed % 3 === 0 ? 'server' : 'region'))
-        for (const { client, harms, service } of testFailure(drill, failure).cells) {
-          const isInside = (each) => failure.clients.includes(each);
-          const isCutOff = failure.kind === 'cut-off';
-          const side = servers.filter(
-            (each) => failure.servers.includes(each) === isInside(client),
-          );
-          const { writeMicros, ...expected } = PREDICTIONS[id]({
-            ...{ client, homes, isCutOff, leader, rings, servers, side, trip },
-            modes: design.modes,
-            clients: ['c1', 'c2'],
-            others: ['c1', 'c2'].filter((each) => isInside(each) !== isInside(client)),
-            isHealthy: failure.kind === 'none',
-            gone: isCutOff ? [] : failure.servers,
-            far: isCutOff ? servers.filter((each) => !side.includes(each)) : [],
-          });
-          const found = {
-            writes: service.writeMicros !== null,
-            reads: service.readMicros !== null,
-            lost: harms.some(({ kind }) => kind !== 'stale'),
-            stale: harms.some(({ kind }) => kind === 'stale'),
-          };
-          const where = `${failure.name} ${failure.kind}, ${client}`;
-          for (const [name, value] of Object.entries(expected))
-            if (value !== undefined && value !== found[name])
-              disagreements.push(`${where}: ${name} is ${found[name]}`);
-          // Disks add up to two milliseconds each.
-          const extra = service.writeMicros - (writeMicros ?? service.writeMicros);
-          if (extra < 0 || extra > 6_000) disagreements.push(`${where}: ${extra} µs more`);
-        }
-      expect(disagreements, `${JSON.stringify(design)}, led by ${leader}`).toEqual([]);
-    },
-  );
+  it.each([
+    ...new Set([...designSeeds(id === 'primary-backup' ? 14 : 7), ...(RARE_SEEDS[id] ?? [])]),
+  ])('agrees with quorum arithmetic on design %i', async (seed) => {
+    const protocol = await loadProtocol(id);
+    const built = buildDesign(protocol, { users: USERS }, drawDesign(id, seed));
+    const { design, leader, scenario } = built;
+    const servers = design.servers.map((_, index) => `n${index + 1}`);
+    const regionOf = (node) => (node[0] === 'c' ? USERS : design.servers)[Number(node[1]) - 1];
+    const trip = (one, other) => roundTripMicros(regionOf(one), regionOf(other));
+    const homes = (client, among = servers) =>
+      among.filter((each) => among.every((other) => trip(client, each) <= trip(client, other)));
+    const { state } = Run.start(protocol, scenario).world.node('n1');
+    const rings = Array.from(
+      { length: 500 },
+      (_, index) => protocol.replicasOfKey?.(state, `k${index}`) ?? [],
+    );
+    const drill = prepareDrill(protocol, (await loadCaptions(protocol)).phases, scenario);
+    const disagreements = [];
+    for (const failure of listFailures(drill.setup, seed % 3 === 0 ? 'server' : 'region'))
+      for (const { client, harms, service } of testFailure(drill, failure).cells) {
+        const isInside = (each) => failure.clients.includes(each);
+        const isCutOff = failure.kind === 'cut-off';
+        const side = servers.filter((each) => failure.servers.includes(each) === isInside(client));
+        const { writeMicros, ...expected } = PREDICTIONS[id]({
+          ...{ client, homes, isCutOff, leader, rings, servers, side, trip },
+          modes: design.modes,
+          clients: ['c1', 'c2'],
+          others: ['c1', 'c2'].filter((each) => isInside(each) !== isInside(client)),
+          isHealthy: failure.kind === 'none',
+          gone: isCutOff ? [] : failure.servers,
+          far: isCutOff ? servers.filter((each) => !side.includes(each)) : [],
+        });
+        const found = {
+          writes: service.writeMicros !== null,
+          reads: service.readMicros !== null,
+          lost: harms.some(({ kind }) => kind !== 'stale'),
+          stale: harms.some(({ kind }) => kind === 'stale'),
+        };
+        const where = `${failure.name} ${failure.kind}, ${client}`;
+        for (const [name, value] of Object.entries(expected))
+          if (value !== undefined && value !== found[name])
+            disagreements.push(`${where}: ${name} is ${found[name]}`);
+        // Disks add up to two milliseconds each.
+        const extra = service.writeMicros - (writeMicros ?? service.writeMicros);
+        if (extra < 0 || extra > 6_000) disagreements.push(`${where}: ${extra} µs more`);
+      }
+    expect(disagreements, `${JSON.stringify(design)}, led by ${leader}`).toEqual([]);
+  });
 });

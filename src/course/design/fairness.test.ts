@@ -118,3 +118,67 @@ it('lets a lone Zab server succeed, although the others are a quorum in one regi
     expect(cells[0].service.witness.claim).toContain('in Virginia has taken over');
   }
 });
+
+it.each([
+  ['sydney', false, 2, true],
+  ['virginia', false, 2, true],
+  ['sydney', true, 2, false],
+  ['sydney', false, 1, false],
+])(
+  'lets a Zab user in %s miss a neighbour’s write (sync %s, judge %i): %s',
+  async (user, syncBeforeRead, judge, isStale) => {
+    const design = {
+      protocol: 'zab',
+      modes: { syncBeforeRead },
+      servers: Array(3).fill('virginia'),
+    };
+    const protocol = await loadProtocol('zab');
+    for (const seed of [1, 2, 3]) {
+      const [healthy] = await runFailures(
+        protocol,
+        { judge, users: [user] },
+        design,
+        'region',
+        seed,
+      );
+      expect(healthy.cells[0].harms.map(({ kind }) => kind)).toEqual(isStale ? ['stale'] : []);
+    }
+  },
+);
+
+it('lets a user miss a neighbour’s write once the Zab leader beside them is destroyed', async () => {
+  const design = {
+    protocol: 'zab',
+    modes: { syncBeforeRead: false },
+    servers: ['virginia', 'dublin', 'california'],
+  };
+  const [healthy, destroyed] = await runFailures(
+    await loadProtocol('zab'),
+    { users: ['virginia'] },
+    design,
+    'region',
+  );
+  expect(healthy.cells[0].harms).toEqual([]);
+  expect(destroyed.cells[0].harms).toMatchObject([{ kind: 'stale' }]);
+});
+
+it.each([
+  ['none', true],
+  ['majority', false],
+])(
+  'loses a write with acknowledge = %s to a returning candidate, with any seed: %s',
+  async (acknowledge, isLost) => {
+    const design = {
+      protocol: 'primary-backup',
+      modes: { acknowledge, failover: 'election' },
+      servers: ['virginia', 'virginia', 'dublin'],
+    };
+    const protocol = await loadProtocol(design.protocol);
+    for (const seed of [1, 2, 3, 4]) {
+      const rows = await runFailures(protocol, { users: ['virginia'] }, design, 'region', seed);
+      expect(rows.at(-1).cells[0].harms.map(({ witness }) => witness.claim)).toEqual(
+        isLost ? [expect.stringMatching(/Dublin was reconnected.*n3 took over without it/)] : [],
+      );
+    }
+  },
+);

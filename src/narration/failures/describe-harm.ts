@@ -131,6 +131,8 @@ export const describeLoss = (
   const cause =
     takeover ||
     (rival ? `${formatPlaced(drill, rival.client)} wrote ${wordOf(rival)} on the other side` : '');
+  if (drill.version > 1 && write.invokedAtMicros >= timeOfFirst(run, 'heal'))
+    return `${saved} just as ${name} was reconnected, and is lost in the election that the heal caused${cause && `: ${cause}`}.`;
   const isEarlier = (write.completedAtMicros ?? 0) <= timeOfFirst(run, 'partition');
   const fate = endsAfterHeal(run, write)
     ? `A write of ${wordOf(write)} waited while ${name} was cut off. It is saved after the heal, but discarded`

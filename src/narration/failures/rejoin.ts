@@ -1,0 +1,76 @@
+/** Without pre-vote, a cut-off candidate raises its epoch and deposes the leader at the heal, which is thus a bad moment too. */
+
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { milliseconds } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { descriptionOf } from '../cluster/descriptions.ts';
+import { currentLeader } from '../cluster/leader.ts';
+import { slowDown } from './bad-moment.ts';
+import {
+  ask,
+  type Drill,
+  fail,
+  longestTrip,
+  nextWrite,
+  openRun,
+  replay,
+  tripBetween,
+  wait,
+} from './drill.ts';
+import type { Failure } from './failure.ts';
+
+/** Returns a partition just before one of some servers stands again, or null unless they campaign in vain while the leader stays. */
+const awaitCandidate = (
+  drill: Drill,
+  failure: Failure,
+  leader: NodeId,
+  far: readonly NodeId[],
+): Run | null => {
+  const { protocol, stepMicros } = drill;
+  const run = openRun(drill);
+  fail(drill, run, failure);
+  wait(run, 3 * stepMicros);
+  const epochOf = (id: NodeId): number =>
+    descriptionOf(protocol, run.world.node(id).state).epoch ?? 0;
+  const dueMicros = far
+    .filter((id) => epochOf(id) > epochOf(leader))
+    .flatMap((id) => run.world.node(id).timers)
+    .flatMap(({ firesAtMicros, name }) => (name === protocol.ringTimer ? firesAtMicros : []));
+  if (dueMicros.length === 0 || currentLeader(run)?.id !== leader) return null;
+  run.advanceTo(Math.max(run.nowMicros, Math.min(...dueMicros) - 1));
+  return run;
+};
+
+/** Yields a run for each writer whose write a minority around the leader saves, while a returning candidate reaches the others first. */
+export function* listRejoins(
+  drill: Drill,
+  failure: Failure,
+  key: string,
+  writers: readonly NodeId[],
+): Generator<Run> {
+  const { leader, servers, setup, stepMicros, version } = drill;
+  if (version === 1 || !leader || writers.length === 0) return;
+  const far = servers.filter(
+    (id) => failure.servers.includes(id) !== failure.servers.includes(leader),
+  );
+  const neighbours = servers.filter((id) => id !== leader && !far.includes(id));
+  const minority = [leader, ...neighbours].slice(0, Math.ceil(servers.length / 2) - 1);
+  const voters = servers.filter((id) => !minority.includes(id));
+  const cut = minority.length > 0 && awaitCandidate(drill, failure, leader, far);
+  if (!cut) return;
+  for (const writer of writers) {
+    const run = replay(drill, cut.scenario, cut.nowMicros);
+    const journeyMicros = Math.ceil(tripBetween(setup, writer, leader) / 2);
+    const delayMicros = journeyMicros + longestTrip(setup, servers) + milliseconds(20);
+    const delay = (sign: 1 | -1): void => {
+      slowDown(run, [leader], voters, sign * delayMicros);
+      slowDown(run, voters, minority, sign * delayMicros);
+    };
+    run.intervene({ kind: 'heal' });
+    delay(1);
+    if (!ask(run, writer, nextWrite(run, key), delayMicros + journeyMicros, leader)) continue;
+    delay(-1);
+    wait(run, 3 * stepMicros);
+    yield run;
+  }
+}
