@@ -24,5 +24,5 @@ test('a remote plays an experiment without its rule, and then goes on', async ({
   await expect(dialog).toContainText('This violates “Strict serializability”');
   await page.keyboard.press('PageDown');
   await expect(dialog).toBeHidden();
-  await expect(main).toHaveText(/^Set a clock back/);
+  await expect(main).toHaveText(/^Commit across two shards/);
 });
