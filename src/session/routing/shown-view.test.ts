@@ -67,7 +67,7 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
     'greeting',
   ],
   playback: ['mode', 'ended', 'playCaption', 'stoppedAt', 'pendingSeek', 'stoppedSeek'],
-  derived: ['revision', 'opening', 'subject', 'eventOfMessage', 'isOpeningLink'],
+  derived: ['revision', 'opening', 'subject', 'eventOfMessage', 'isOpeningLink', 'safeguards'],
 };
 
 it('either shares each field of the session or declares it private', () => {

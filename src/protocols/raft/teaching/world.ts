@@ -115,7 +115,7 @@ export const worldExperiments: readonly FreePlayExperiment<Server>[] = [
         ...say`The first write took ${{ firstMillis: millisOf(first) }} ms: ${before}. The last took ${{ lastMillis: millisOf(last) }} ms${detour}: it crossed to another region, and ${after}.`,
       };
     }),
-    expects: { stops: ['commit', 'vote'], answer: 'cost', replies: ['ok', 'ok', 'ok'] },
+    expects: { stops: ['commit', 'vote'], answer: 'cost', replies: ['ok', 'ok'] },
   },
   {
     id: 'lose-one-of-two-regions',
