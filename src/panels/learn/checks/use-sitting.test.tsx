@@ -18,7 +18,7 @@ const visit = (): number => {
 it('keeps a paper and its version before the first answer, until one with answers arrives', () => {
   const seed = visit();
   expect(visit()).toBe(seed);
-  expect(loadSitting(KEY)).toMatchObject({ seed, version: 2 });
+  expect(loadSitting(KEY)).toMatchObject({ seed, version: 3 });
   writeRow('results', KEY, { paper: { seed: 7, responses: { q: ['1'] }, savedAtMillis: 1 } });
   expect(visit()).toBe(7);
 });
