@@ -2,17 +2,25 @@ import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { depthInGate, GATE_SHARED_TESTS, GATE_SPECS, GATE_UNIT_TESTS } from './gate.mjs';
 import { listTestFiles } from './process.mjs';
-import { SLOW_TESTS } from './slow-tests.mjs';
+import times from './test-times.json';
 import {
+  assignTiers,
   browserFilter,
   describeOmitted,
   isInTier,
   QUICK_SHARED_TESTS,
-  QUICK_TESTS,
   vitestOptions,
 } from './tiers.mjs';
 
 const files = listTestFiles();
+const byCost = Object.keys(times).sort((a, b) => times[a] - times[b]);
+
+it('assigns tiers by cost alone, and alike on a slower machine', () => {
+  for (const factor of [1, 3]) {
+    const tiers = assignTiers({ slow: 900 * factor, cheap: factor, medium: 99 * factor });
+    expect(Object.fromEntries(tiers)).toEqual({ cheap: 'quick', medium: 'gate', slow: 'rest' });
+  }
+});
 
 it('puts every test file in the quick tier or the rest, except those that run the shared tests', () => {
   const wrong = files.filter((path) => isInTier(path, 'quick') === isInTier(path, 'rest'));
@@ -23,14 +31,15 @@ it('puts every test file in the quick tier or the rest, except those that run th
 it('runs a new unit test and the compatibility tests before a change lands', () => {
   const paths = [
     'src/new.test.ts',
+    'src/cli/new.test.ts',
     ...files.filter((path) => /compatibility\/|pins\/|released/.test(path)),
   ];
   expect(paths.filter((path) => !isInTier(path, 'quick') && !isInTier(path, 'gate'))).toEqual([]);
 });
 
 it('names only test files that exist', () => {
-  const named = [...SLOW_TESTS, ...QUICK_SHARED_TESTS, ...QUICK_TESTS, ...GATE_UNIT_TESTS];
-  expect(named.filter((start) => !files.some((path) => path.startsWith(start)))).toEqual([]);
+  const named = [...byCost, ...QUICK_SHARED_TESTS, ...GATE_UNIT_TESTS];
+  expect(named.filter((part) => !files.some((path) => path.includes(part)))).toEqual([]);
   expect(
     GATE_SHARED_TESTS.filter((name) => !files.some((path) => path.includes(`/${name}.shared.`))),
   ).toEqual([]);
@@ -38,7 +47,7 @@ it('names only test files that exist', () => {
 });
 
 it('gives Vitest the ordinary files of a tier, and the shards its shared tests', () => {
-  const paths = [QUICK_TESTS[0], 'src/a.shared.test.ts', `${SLOW_TESTS[0]}a.test.ts`];
+  const paths = [byCost[0], 'src/a.shared.test.ts', byCost.at(-1)];
   expect(vitestOptions(paths, 'rest')).toEqual({
     include: [paths[2]],
     env: { QUORATE_SHARED: 'src/a.shared.test.ts' },
@@ -63,7 +72,7 @@ it('divides the browser tests by tags, and retries only in the gate', () => {
 
 it('counts what the quick tier leaves out', () => {
   const paths = [
-    QUICK_TESTS[0],
+    byCost[0],
     'src/a.test.ts',
     'src/a.shared.test.ts',
     'src/b.shared.test.ts',
