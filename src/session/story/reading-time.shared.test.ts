@@ -3,6 +3,8 @@ import { isRegistered, storiesUnderTest } from '../../protocols/testing/every-fo
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { readingMillis, stopsOf } from '../../scenario/stories/story-stops.ts';
 import { session } from '../store.ts';
+import { cacheCommentary } from './added-stops.ts';
+import { computeCommentary } from './commentary.ts';
 import { story } from './story.ts';
 import { awaitsUser, firstStopMicros, isStory, storyPositionOf } from './story-state.ts';
 
@@ -11,11 +13,14 @@ const FRAME_MILLIS = 50;
 export const appliesTo = isRegistered;
 
 export const tests: SharedTests = (protocol) => {
-  it('gives every stop enough reading time during playback', () => {
+  it('gives every stop enough reading time during playback', async () => {
     // A frozen clock: no budget ever runs out, however slow the machine.
     vi.spyOn(performance, 'now').mockReturnValue(0);
     for (const entry of storiesUnderTest(protocol).filter(({ scenario }) => isStory(scenario))) {
-      session.open(protocol, entry.scenario, firstStopMicros(entry.scenario) ?? 0);
+      // A copy shares no cached commentary with other tests.
+      const scenario = { ...entry.scenario };
+      await cacheCommentary(scenario, () => computeCommentary(protocol, scenario));
+      session.open(protocol, scenario, firstStopMicros(entry.scenario) ?? 0);
       session.setSpeed(1);
       const shownMillis = new Map<string, number>();
       session.play();
@@ -39,6 +44,15 @@ export const tests: SharedTests = (protocol) => {
           session.play();
         }
         shownMillis.set(text, (shownMillis.get(text) ?? 0) + FRAME_MILLIS);
+        session.frame(FRAME_MILLIS);
+      }
+      // A story that ends on its last caption must stay on that frame while it is read.
+      const { atMicros, text: last } = stopsOf(entry.scenario.captions).at(-1);
+      while (
+        session.playback.theRun().nowMicros === atMicros &&
+        (shownMillis.get(last) ?? 0) < readingMillis(last)
+      ) {
+        shownMillis.set(last, (shownMillis.get(last) ?? 0) + FRAME_MILLIS);
         session.frame(FRAME_MILLIS);
       }
       // Pressing Play dismisses the first stop.
