@@ -1,10 +1,11 @@
 import { Select as Base } from '@base-ui/react/select';
+import type { ReactNode } from 'react';
 import styles from './Field.module.css';
 import { ChevronIcon } from './icons.tsx';
 
 interface SelectProps<Value extends string> {
   readonly label: string;
-  readonly choices: readonly { readonly value: Value; readonly label: string }[];
+  readonly choices: readonly { readonly value: Value; readonly label: ReactNode }[];
   readonly value: Value;
   readonly onChange: (value: Value) => void;
 }

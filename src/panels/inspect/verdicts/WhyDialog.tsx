@@ -159,7 +159,7 @@ const Why = ({ run }: { readonly run: Run }) => {
         {chosen && choices.length > 1 ? (
           <Select
             label="Result to explain"
-            choices={choices}
+            choices={choices.map(({ label, value }) => ({ label: <Prose text={label} />, value }))}
             value={chosen.value}
             onChange={session.openWhy}
           />
