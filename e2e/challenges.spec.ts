@@ -23,7 +23,8 @@ test('a challenge is won on a phone’s stage', async ({ page }) => {
   }
   await expect(page.getByRole('heading', { name: 'Solved in 3 moves' })).toBeInViewport();
   expect(await seriousAxeViolations(page)).toEqual([]);
-  await page.getByRole('link', { name: 'Challenges', exact: true }).click();
+  await button(page, 'Menu').click();
+  await page.getByRole('menuitem', { name: 'Challenges' }).click();
   await expect(page.getByText('Solved', { exact: true })).toHaveCount(1);
 });
 
