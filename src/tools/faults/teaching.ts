@@ -14,7 +14,7 @@ export const teachingFaults: readonly Fault[] = [
     file: 'src/narration/failures/drill.ts',
     find: 'keys: listKeys(run),',
     replace: 'keys: listKeys(run).slice(0, 1),',
-    tests: ['src/narration/what-if/failure-table.test.ts'],
+    tests: ['src/narration/failures/drill.test.ts'],
   },
   {
     name: 'an old placed link with only a partition gets the new engine',
