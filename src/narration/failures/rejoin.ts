@@ -19,7 +19,7 @@ import {
 } from './drill.ts';
 import type { Failure } from './failure.ts';
 
-/** Returns a partition just before one of some servers stands again, or null unless they campaign in vain while the leader stays. */
+/** Returns a partition just before one of some servers stands again, or null unless they keep losing elections while the leader stays. */
 const awaitCandidate = (
   drill: Drill,
   failure: Failure,
