@@ -79,7 +79,7 @@ it('quotes the latency of the write whose diagram it shows', async () => {
 });
 
 it('quotes the latency before and after a failover', async () => {
-  const [before, after] = await play('raft', 'fail-over-around-the-world');
+  const [before, , after] = await play('raft', 'fail-over-around-the-world');
   expect(lecture).toContain(`from ${formatLatency(before)} to ${formatLatency(after)}`);
 });
 

@@ -100,6 +100,7 @@ export const worldExperiments: readonly FreePlayExperiment<Server>[] = [
     turns: [
       { prompt: 'Crash the leader n3.', action: 'crash n3' },
       { prompt: 'Write from c1.', action: 'c1 put x=milk' },
+      { prompt: 'Write from c1 again, now that it knows the leader.', action: 'c1 put x=cocoa' },
     ],
     answer: unlessRuleOff<Server>((cluster) => {
       const [first, ...later] = savedWrites(cluster).filter(({ client }) => client === 'c1');
@@ -115,7 +116,7 @@ export const worldExperiments: readonly FreePlayExperiment<Server>[] = [
         ...say`The first write took ${{ firstMillis: millisOf(first) }} ms: ${before}. The last took ${{ lastMillis: millisOf(last) }} ms${detour}: it crossed to another region, and ${after}.`,
       };
     }),
-    expects: { stops: ['commit', 'vote'], answer: 'cost', replies: ['ok', 'ok'] },
+    expects: { stops: ['commit', 'vote'], answer: 'cost', replies: ['ok', 'ok', 'ok'] },
   },
   {
     id: 'lose-one-of-two-regions',
