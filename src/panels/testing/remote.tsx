@@ -99,7 +99,7 @@ const isBusy = (): boolean =>
   document.querySelector('[aria-busy="true"]') !== null ||
   read(PARTS.Reason).endsWith('…');
 
-/** The stage loads this when the browser is idle. Without it, a rival's count would depend on earlier tests. */
+/** The stage loads this when the browser is idle. A transcript must not depend on when that is. */
 const loadVotes = async (): Promise<void> => {
   const { run } = session.store.getState();
   if (!run?.protocol.loadElection || voteCodeOf({ run })) return;

@@ -1,6 +1,7 @@
 import { formatViolation } from '../../narration/text.ts';
 import { type StoryStop, stopsOf } from '../../scenario/stories/story-stops.ts';
 import { parseSubject } from '../../scenario/stories/subject.ts';
+import { LoadCache } from '../../sim/data/load-cache.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Finding, Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -21,32 +22,33 @@ export interface Commentary {
   readonly selectsViolations?: boolean;
 }
 
-const commentaries = new WeakMap<Scenario, Commentary | Promise<void>>();
+/** Each scenario's commentary, or its pending computation. */
+export const commentaries = new LoadCache<Scenario, Commentary | Promise<void>>();
 
 /** Computes a scenario's commentary once. If that fails, the story still has its captions and its monitors. */
 export const cacheCommentary = async (
   scenario: Scenario,
   compute: () => Promise<Commentary>,
 ): Promise<void> => {
-  if (!commentaries.has(scenario))
-    commentaries.set(
+  if (!commentaries.entries.has(scenario))
+    commentaries.entries.set(
       scenario,
       compute().then(
-        (commentary) => void commentaries.set(scenario, commentary),
-        () => void commentaries.delete(scenario),
+        (commentary) => void commentaries.entries.set(scenario, commentary),
+        () => void commentaries.entries.delete(scenario),
       ),
     );
-  await commentaries.get(scenario);
+  await commentaries.entries.get(scenario);
 };
 
 /** Returns the computation that a story waits for, or null. */
 export const pendingCommentary = ({ scenario }: Run): Promise<void> | null => {
-  const entry = commentaries.get(scenario);
+  const entry = commentaries.entries.get(scenario);
   return entry instanceof Promise ? entry : null;
 };
 
 const commentaryOf = ({ scenario }: Run): Commentary | undefined => {
-  const entry = commentaries.get(scenario);
+  const entry = commentaries.entries.get(scenario);
   return entry instanceof Promise ? undefined : entry;
 };
 

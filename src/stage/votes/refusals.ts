@@ -3,7 +3,7 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Refusal } from '../../sim/protocol/election.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { loadedElection } from './load-election.ts';
+import { loadedElection } from './loaded-votes.ts';
 
 /** Returns the step that asked to send a message. One disk write may hold back the replies of several steps. */
 const sendingStepOf = ({ records }: Run, sent: MessageInFlight): EventRecord | undefined => {

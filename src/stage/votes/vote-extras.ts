@@ -1,6 +1,5 @@
 // The code that only an election needs, which loads once the browser is idle.
 export { withCandidates } from '../quorums/with-candidates.ts';
-export { loadElection } from './load-election.ts';
 export { hasOpenElection, placedVotesOf } from './place-votes.ts';
 export { refusalOf } from './refusals.ts';
 export { VoteMarks } from './VoteMarks.tsx';

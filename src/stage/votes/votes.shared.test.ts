@@ -8,8 +8,8 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { StageViewBuilder } from '../stage-view.ts';
-import { loadElection } from './load-election.ts';
 import { refusalOf } from './refusals.ts';
+import { loadVoteCode } from './vote-code.ts';
 import { type Votes, votesOf } from './votes.ts';
 
 export const appliesTo = (protocol: Protocol): boolean => protocol.loadElection !== undefined;
@@ -268,7 +268,7 @@ export const tests: SharedTests = (protocol) => {
   const createSeen = (): Seen => ({ counts: 0, votes: 0, reasons: new Set() });
 
   it('shows the counts, votes and reasons of its stories and of a crash as the messages have them', async () => {
-    await loadElection(protocol);
+    await loadVoteCode(protocol);
     const seen = createSeen();
     for (const { scenario } of protocol.scenarios)
       if (scenario.clients.every(({ workload }) => !workload))
@@ -285,7 +285,7 @@ export const tests: SharedTests = (protocol) => {
     'counts, votes and reasons agree with the messages, on a walk',
     { count: 2 },
     async (seeds) => {
-      await loadElection(protocol);
+      await loadVoteCode(protocol);
       for (const seed of seeds) {
         const { nowMicros, scenario } = (await walkAtRandom(protocol, seed, () => {})).run();
         const { marks, run } = checkEveryEvent(protocol, scenario, nowMicros, createSeen());
@@ -305,7 +305,7 @@ export const tests: SharedTests = (protocol) => {
     'counts, votes and reasons agree with the messages, under any fault',
     { count: 2 },
     async (seeds) => {
-      await loadElection(protocol);
+      await loadVoteCode(protocol);
       for (const seed of seeds) {
         const scenario = randomRun(protocol, seed);
         checkEveryEvent(protocol, scenario, scenario.untilMicros, createSeen());

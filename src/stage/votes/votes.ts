@@ -6,7 +6,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { reuseIfEqual } from '../appearance.ts';
 import { colourOf } from '../quorums/quorum-colour.ts';
 import type { StageView } from '../stage-view.ts';
-import { loadedElection } from './load-election.ts';
+import { loadedElection } from './loaded-votes.ts';
 import { standingAnswers } from './vote-log.ts';
 
 /** A server that is gathering support, with its own count. */

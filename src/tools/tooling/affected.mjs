@@ -14,7 +14,8 @@ const REGISTRY = 'src/protocols/index.ts';
 const SHARED_RUNNER = 'src/protocols/testing/every-folder/shard.ts';
 
 /** Changes to these can affect any test: configuration, setup files and the shared tests' runner. */
-const GLOBAL = /^(?!src\/|e2e\/|.*\.md$)|\/(seed-properties|reset-work)\.ts$|\/every-folder\/shard/;
+const GLOBAL =
+  /^(?!src\/|e2e\/|.*\.md$)|\/(seed-properties|reset-state)\.ts$|\/every-folder\/shard/;
 
 const READS_FILES = /readFile|readdir|cpSync|spawn|execFile|import\.meta\.glob/;
 

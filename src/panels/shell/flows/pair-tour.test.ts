@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
-import { afterEach, expect, it, vi } from 'vitest';
+import { createElement } from 'react';
+import { afterEach, expect, it } from 'vitest';
 import { WRITTEN_STOPS } from '../../../narration/pairs/written-stops.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { isSlideRequested, openSlide } from '../../../session/lecture/slides.ts';
@@ -11,10 +12,9 @@ import { compareWith } from '../../../session/two-clusters/choose-partner.ts';
 import { lectureItem } from '../../author/share/lecture-item.ts';
 import { eventually, find, openPage } from '../../testing/open-page.tsx';
 
-vi.mock('../../../stage/Stage.tsx', async () => {
-  const { createElement } = await import('react');
-  return { Stage: () => createElement('div', { 'data-node': '' }) };
-});
+/** These tests read only the captions, so they draw no stage. */
+const open = (hash, layout) =>
+  openPage(hash, layout, () => createElement('div', { 'data-node': '' }));
 
 afterEach(() => useCourseContext.setState(NO_COURSE));
 
@@ -61,7 +61,7 @@ const lecture = async (address) => {
   await eventually(() => state().companion !== null).toBe(true);
 };
 
-const present = () => openPage('#/raft/free-play?t=1.5', { isPresenting: true });
+const present = () => open('#/raft/free-play?t=1.5', { isPresenting: true });
 
 const leaveAndReturn = async () => {
   const before = fingerprints();
@@ -90,7 +90,7 @@ it.each(Object.keys(WRITTEN_STOPS))('the remote plays %s to its table, and back'
 
 it('outside a lecture the main button takes the repair, which Undo and links follow', async () => {
   const [question, answer] = textsOf('who-answers').slice(-3);
-  const page = await openPage('#/pair/who-answers?t=4.3');
+  const page = await open('#/pair/who-answers?t=4.3');
   await page.press('Heal the network');
   await settle();
   await eventually(caption).toBe(answer);
@@ -111,7 +111,7 @@ it.each([
   ['another seed', () => applySetup(session, { seed: 3 })],
 ])('%s ends the written captions until it is undone', async (_, change) => {
   const texts = textsOf('sloppy-quorum');
-  await openPage('#/pair/sloppy-quorum?t=1.5');
+  await open('#/pair/sloppy-quorum?t=1.5');
   await expectCaptions('next', texts.slice(1, 3));
   change();
   await settle();
@@ -125,7 +125,7 @@ it.each([
 
 it('a rehearsed part has its introduction, but neither the repair nor the conclusion', async () => {
   const texts = textsOf('who-answers');
-  await openPage('#/pair/who-answers?t=4.3', { isPresenting: true });
+  await open('#/pair/who-answers?t=4.3', { isPresenting: true });
   await lecture((await lectureItem('until-now', 'branch')).link);
   await eventually(caption).toBe(texts[0]);
   await expectCaptions('next', texts.slice(1, -2));
@@ -136,7 +136,7 @@ it('a rehearsed part has its introduction, but neither the repair nor the conclu
 });
 
 it('the user’s own pair ends on its table, also if its second cluster takes longer', async () => {
-  await openPage('#/multi-master/free-play?t=1.5', { isPresenting: true });
+  await open('#/multi-master/free-play?t=1.5', { isPresenting: true });
   session.intervene({ kind: 'kill', node: 'n1' });
   await compareWith(session, { protocol: 'raft', title: 'Raft' });
   await settle();

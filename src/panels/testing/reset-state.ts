@@ -1,0 +1,48 @@
+/* Test files share modules for speed. This setup file keeps a file's state from reaching the next one. */
+import { afterAll, beforeEach, vi } from 'vitest';
+import type { StoreApi } from 'zustand';
+import { accountSources, guides } from '../../narration/stops/guide.ts';
+import { useChosenLine } from '../../session/algorithm/chosen-line.ts';
+import { useFormulaDrafts } from '../../session/algorithm/formula-drafts.ts';
+import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
+import { useWorkStorage } from '../../session/course/storage.ts';
+import { controls } from '../../session/page/controls.ts';
+import { usePageLayout } from '../../session/page/layout.ts';
+import { useShortcuts } from '../../session/page/shortcuts.ts';
+import { usePublicSite } from '../../session/routing/public-site.ts';
+import { useDeviceStorage } from '../../session/storage/device.ts';
+import { session } from '../../session/store.ts';
+import { commentaries } from '../../session/story/added-stops.ts';
+import { useAuthoring } from '../../session/story/authoring.ts';
+import { useVerdicts } from '../../session/verdicts/verdict-store.ts';
+import { loadedVotes } from '../../stage/votes/loaded-votes.ts';
+
+const reset = <State>(store: StoreApi<State>): void =>
+  store.setState(store.getInitialState(), true);
+
+// Without local storage, answers stay in memory and would reach the next test.
+beforeEach(() => {
+  reset(useWorkStorage);
+  reset(useDeviceStorage);
+  useCourseContext.setState(NO_COURSE);
+});
+
+afterAll(async () => {
+  vi.useRealTimers();
+  // Opening a run starts imports, and one that its file's end cuts off fails in later files.
+  await vi.dynamicImportSettled();
+  for (const cache of [guides, accountSources, commentaries, loadedVotes]) cache.clear();
+  reset(session.store);
+  reset(controls);
+  reset(useAuthoring);
+  reset(useChosenLine);
+  reset(useFormulaDrafts);
+  reset(usePageLayout);
+  reset(usePublicSite);
+  reset(useShortcuts);
+  reset(useVerdicts);
+  if (typeof document === 'undefined') return;
+  vi.unstubAllGlobals();
+  localStorage.clear();
+  sessionStorage.clear();
+});

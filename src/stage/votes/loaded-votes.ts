@@ -1,0 +1,16 @@
+import { LoadCache } from '../../sim/data/load-cache.ts';
+import type { Election } from '../../sim/protocol/election.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+
+interface LoadedVotes {
+  readonly election: Election | undefined;
+  /** The module that draws votes. It imports this one, so only `vote-code.ts` names its type. */
+  readonly code: unknown;
+}
+
+/** The elections that have loaded. */
+export const loadedVotes = new LoadCache<Protocol, LoadedVotes>();
+
+/** Returns a protocol's election, if it has one and that has loaded. */
+export const loadedElection = (protocol: Protocol): Election | undefined =>
+  loadedVotes.entries.get(protocol)?.election;
