@@ -19,8 +19,9 @@ import {
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { PlusIcon } from '../../../ui/control-icons.tsx';
 import type { MenuGroups } from '../../../ui/Menu.tsx';
-import { offsetsBetween, regionAt, SITES } from '../../run/setup/map-geometry.ts';
+import { offsetsBetween, regionAt } from '../../run/setup/map-geometry.ts';
 import outline from '../../run/setup/outline.json' with { type: 'json' };
+import { RegionMap } from '../../run/setup/RegionMap.tsx';
 import styles from './DesignMap.module.css';
 import { ServerToken } from './ServerToken.tsx';
 
@@ -106,23 +107,74 @@ export const DesignMap = ({ design, healthy, onChange, servers, users }: DesignM
   };
   const regionUnder = (x: number, y: number): WorldRegion | undefined =>
     map.current ? regionAt(map.current, x, y) : undefined;
+  const overlay = (
+    <>
+      {routes.map(([from, to]) => {
+        const [{ x: x1, y: y1 }, { x: x2, y: y2 }] = [outline.sites[from], outline.sites[to]];
+        return <line key={from + to} {...{ x1, x2, y1, y2 }} />;
+      })}
+      {[...new Set(design.servers)].map((region) => (
+        <circle key={region} cx={outline.sites[region].x} cy={outline.sites[region].y} r={9} />
+      ))}
+    </>
+  );
+  const siteAttributes = (region: WorldRegion) => ({
+    role: 'group',
+    'aria-label': formatRegion(region),
+    'data-region': region,
+    'data-used': design.servers.includes(region) || users.includes(region),
+    'data-target': region === target,
+  });
+  const renderSite = (region: WorldRegion) => (
+    <>
+      <span className={styles['name']}>
+        <b>{formatRegion(region)}</b>
+        {region !== origin && (
+          <small data-tip={`The round trip from ${formatRegion(origin)}`}>
+            {formatTrip(origin, region)}
+          </small>
+        )}
+      </span>
+      <span className={styles['servers']}>
+        {servers
+          .filter((server) => server.region === region)
+          .map((server) => (
+            <ServerToken
+              key={server.id}
+              server={server}
+              menu={menuOf(server)}
+              onRemove={() => remove(server)}
+              onDrag={(point) => setTarget(point && regionUnder(...point))}
+              onDrop={(x, y) => {
+                setTarget(undefined);
+                move(server, regionUnder(x, y));
+              }}
+            />
+          ))}
+        <button
+          type="button"
+          className={styles['add']}
+          aria-label={`Add a server in ${formatRegion(region)}`}
+          aria-disabled={isFull}
+          {...(isFull &&
+            tipAttributes({ tip: `A design has at most ${DESIGN_SIZES.maximum} servers` }))}
+          onClick={() => isFull || onChange(addServer(design, region))}
+        >
+          <PlusIcon />
+        </button>
+      </span>
+      {users.includes(region) && <UserTimes cell={healthy?.[users.indexOf(region)]} />}
+    </>
+  );
   return (
     <div className={styles['frame']}>
-      <div ref={map} className={styles['map']} role="group" aria-label="Map">
-        <svg
-          className={styles['world']}
-          viewBox={`0 0 ${outline.width} ${outline.height}`}
-          aria-hidden="true"
-        >
-          <path d={outline.land} />
-          {routes.map(([from, to]) => {
-            const [{ x: x1, y: y1 }, { x: x2, y: y2 }] = [outline.sites[from], outline.sites[to]];
-            return <line key={from + to} {...{ x1, x2, y1, y2 }} />;
-          })}
-          {[...new Set(design.servers)].map((region) => (
-            <circle key={region} cx={outline.sites[region].x} cy={outline.sites[region].y} r={9} />
-          ))}
-        </svg>
+      <RegionMap
+        ref={map}
+        role="group"
+        aria-label="Map"
+        classes={styles}
+        {...{ overlay, renderSite, siteAttributes }}
+      >
         {routes.map(([from, to]) => (
           <span
             key={from + to}
@@ -135,62 +187,7 @@ export const DesignMap = ({ design, healthy, onChange, servers, users }: DesignM
             {formatTrip(from, to)}
           </span>
         ))}
-        {SITES.map(({ isAbove, offsets, region }) => {
-          const name = formatRegion(region);
-          const isUsed = design.servers.includes(region) || users.includes(region);
-          return (
-            <div
-              key={region}
-              className={styles['site']}
-              style={offsets}
-              role="group"
-              aria-label={name}
-              data-region={region}
-              data-above={isAbove}
-              data-used={isUsed}
-              data-target={region === target}
-            >
-              <span className={styles['name']}>
-                <b>{name}</b>
-                {region !== origin && (
-                  <small data-tip={`The round trip from ${formatRegion(origin)}`}>
-                    {formatTrip(origin, region)}
-                  </small>
-                )}
-              </span>
-              <span className={styles['servers']}>
-                {servers
-                  .filter((server) => server.region === region)
-                  .map((server) => (
-                    <ServerToken
-                      key={server.id}
-                      server={server}
-                      menu={menuOf(server)}
-                      onRemove={() => remove(server)}
-                      onDrag={(point) => setTarget(point && regionUnder(...point))}
-                      onDrop={(x, y) => {
-                        setTarget(undefined);
-                        move(server, regionUnder(x, y));
-                      }}
-                    />
-                  ))}
-                <button
-                  type="button"
-                  className={styles['add']}
-                  aria-label={`Add a server in ${name}`}
-                  aria-disabled={isFull}
-                  {...(isFull &&
-                    tipAttributes({ tip: `A design has at most ${DESIGN_SIZES.maximum} servers` }))}
-                  onClick={() => isFull || onChange(addServer(design, region))}
-                >
-                  <PlusIcon />
-                </button>
-              </span>
-              {users.includes(region) && <UserTimes cell={healthy?.[users.indexOf(region)]} />}
-            </div>
-          );
-        })}
-      </div>
+      </RegionMap>
     </div>
   );
 };

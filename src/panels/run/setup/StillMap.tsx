@@ -39,7 +39,7 @@ export const StillMap = ({ figure }: { readonly figure: MapFigure }) => {
   );
   return (
     <div className={styles['map']}>
-      <RegionMap renderSite={renderSite} />
+      <RegionMap classes={chooser} renderSite={renderSite} />
       <p>{legend}</p>
     </div>
   );
