@@ -21,6 +21,7 @@ import type { EventRecord, InterventionRecord, MessageInFlight } from '../../sim
 import { messageIdOf } from '../../sim/run/record.ts';
 import { isDestruction } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { withCurrentRules } from '../../sim/world/late-rules.ts';
 import { ClusterModel } from '../cluster/cluster-model.ts';
 import { delayOf } from '../cluster/delay.ts';
 import { linkKey } from '../cluster/partitions.ts';
@@ -194,14 +195,16 @@ export class OutcomeLog implements sentences.Situation {
     } else if (record.kind === 'lost') this.#takeLosses([record.message]);
     else if (record.kind === 'deliver') this.#deliveries.take(record.message);
     else if (record.kind === 'start' && record.incarnation > 0) this.#takeRestart(record);
-    this.quorums.takeStep(record);
+    const before = record.before && withCurrentRules(this, record.before);
+    const step = before === record.before ? record : ({ ...record, before } as EventRecord);
+    this.quorums.takeStep(step);
     if (record.node === null || record.effects.length === 0) return;
     if (this.scenario.changes) this.#takeDecidingSteps(record);
     const { ends, invocations, notes } = effectsByKind(record.effects);
     const note = notes.find(({ outcome }) => outcome) ?? notes.find(({ important }) => important);
-    const proof = proofOf(this.protocol, record, notes, this.#deliveries);
+    const proof = proofOf(this.protocol, step, notes, this.#deliveries);
     if (proof !== undefined) this.proofs.set(record.index, proof);
-    this.quorums.takeNotes(record, notes, proof);
+    this.quorums.takeNotes(step, notes, proof);
     this.effects.take(record, notes, proof !== undefined);
     if (note !== undefined) this.#takeNote(record, record.node, note, proof);
     if (proof !== undefined && note?.outcome === undefined)

@@ -3,6 +3,7 @@ import { isChanged } from '../../sim/changes/changes.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Candidacy, Election, LogEnd } from '../../sim/protocol/election.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { withCurrentRules } from '../../sim/world/late-rules.ts';
 import { reuseIfEqual } from '../appearance.ts';
 import { colourOf } from '../quorums/quorum-colour.ts';
 import type { StageView } from '../stage-view.ts';
@@ -91,7 +92,7 @@ const readVotes = (run: Run, view: StageView, election: Election): Votes => {
   const servers = view.summary.servers.flatMap((server) =>
     server.status === 'down' || view.nodes.get(server.id)?.traitor
       ? []
-      : { ...server, state: run.world.node(server.id).state },
+      : { ...server, state: withCurrentRules(run, run.world.node(server.id).state) },
   );
   const candidates = candidatesOf(view, election, servers);
   const candidateAt = (id: NodeId) => candidates.find(({ quorum }) => quorum.node === id);

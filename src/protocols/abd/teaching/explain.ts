@@ -33,7 +33,7 @@ export const describeNode = (state: NodeState) => {
     ...(open.length > 0 ? { tone: 'active' } : {}),
     belief:
       open.length > 0
-        ? `coordinates ${formatCount(open.length, 'operation')} and waits for a majority`
+        ? `coordinates ${formatCount(open.length, 'operation')} and waits for a ${self.rules['abd/majority'] === false ? 'quorum' : 'majority'}`
         : `stores ${formatCount(copies.size, 'register')}`,
     log: kept.map(([key, { stamp, value }], place) => ({
       index: place + 1,

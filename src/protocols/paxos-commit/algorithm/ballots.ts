@@ -130,7 +130,12 @@ export const onPhase1b = (node: Node, { from, message }: Received<'phase1b'>): v
   const values = Object.fromEntries(rms.map((rm) => [rm, valueFor(node, rm, replies)]));
   const free = rms.filter((rm) => ![...replies.values()].some((accepted) => rm in accepted));
   const value = values[free[0] ?? ''];
-  if (value === undefined) note(node, 'propose-forced', { transaction, to: [...replies.keys()] });
+  if (value === undefined)
+    note(node, 'propose-forced', {
+      transaction,
+      to: [...replies.keys()],
+      ...(!node.ruleEnabled('paxos-commit/highest-accepted') && { ignoresVotes: true }),
+    });
   else note(node, 'propose-free', { transaction, free, value });
   setBallot(node.state, {
     ...ballot,

@@ -172,8 +172,10 @@ export const note = defineNotes({
   'await-promises': { values: formatReplies },
   'propose-forced': {
     rule: 'paxos-commit/highest-accepted',
-    text: (data: Addressed) =>
-      `proposes the previously accepted votes for ${nameOf(data)}, with promises from ${formatList(data.to)}`,
+    text: (data: Addressed & { readonly ignoresVotes?: boolean }) =>
+      data.ignoresVotes
+        ? `proposes Aborted for ${nameOf(data)}, ignoring the accepted votes`
+        : `proposes the previously accepted votes for ${nameOf(data)}, with promises from ${formatList(data.to)}`,
   },
   'propose-free': {
     rule: 'paxos-commit/free-means-abort',
