@@ -41,7 +41,11 @@ export const tests: SharedTests = ({ id }) => {
       session.intervene(action);
       texts.push(currentOutcome(run()).text, next().text, next().text);
     }
-    expect(texts[0]).toMatch(/^n1.* crashes\. With \d+ of \d+ servers, the cluster \w/);
+    expect(texts[0]).toMatch(
+      id === 'two-generals'
+        ? /^n1.* crashes\. Alone, n2 \w/
+        : /^n1.* crashes\. With \d+ of \d+ servers, the cluster \w/,
+    );
     expect(
       texts.filter((text) => !/[.?]$/.test(text) || /undefined|NaN|\[object|\.\./.test(text)),
     ).toEqual([]);
