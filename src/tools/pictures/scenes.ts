@@ -43,6 +43,7 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
       await step(page, 'Result', result);
     }
     await fieldOf(page).blur();
+    await page.getByText('Kept safe by').first().waitFor();
   },
   async world(page) {
     await open(page, '#/raft/free-play?t=1');
