@@ -73,7 +73,9 @@ const Simulator = ({ stage }: Pick<LayoutProps, 'stage'>) => {
       </div>
       <div className={phone['strip']}>
         <QuestionSlot className={phone['question']} />
-        <ToolSlot />
+        <div className={phone['belowQuestion']}>
+          <ToolSlot />
+        </div>
       </div>
       <section className={styles['time']} aria-label="Time">
         <PlayButton />
