@@ -3,9 +3,10 @@ import { expect, test } from './fixtures.ts';
 
 /** About 15% above the measured counts, which differ by a few percent between runs. */
 const BUDGETS = {
-  write: { restyled: 1_100, forcedLayouts: 8, paints: 275 },
-  election: { restyled: 820, forcedLayouts: 5, paints: 180 },
-  partition: { restyled: 1_670, forcedLayouts: 13, paints: 270 },
+  write: { restyled: 1_010, forcedLayouts: 8, paints: 275 },
+  ending: { restyled: 260, forcedLayouts: 3, paints: 80 },
+  election: { restyled: 770, forcedLayouts: 5, paints: 180 },
+  partition: { restyled: 1_670, forcedLayouts: 13, paints: 310 },
   pair: { restyled: 980, forcedLayouts: 5, paints: 385 },
 };
 

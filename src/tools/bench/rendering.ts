@@ -13,6 +13,8 @@ const MENU_ITEM = 'the first menu item';
 const VISITS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   '#/raft/free-play?t=1': {
     write: ['Write', 50, '?Play', 4_200],
+    // Play explains the first write, which must end before the crash.
+    ending: [1_600],
     election: ['Crash', 6_500],
     partition: [
       'Restart',
