@@ -129,16 +129,17 @@ test('a chapter opens at its heading, and its figure is described and spoken', a
 test('a reset figure shares a plain container with its tabs, so Orca keeps its place', async ({
   page,
 }) => {
-  await page.goto('./#/chapter/raft?section=who-can-win-an-election');
-  const figure = page
-    .getByRole('figure')
-    .filter({ has: page.getByRole('switch', { name: 'Election restriction' }) });
+  await page.goto('./#/chapter/raft?section=committing-entries-from-earlier-terms');
+  const figure = page.getByRole('figure').filter({ hasText: 'n1 and n5 each append an entry' });
   const container = figure.locator('> [aria-live="off"]');
+  await container.getByRole('tablist').waitFor();
+  const opening = await container.locator('p[data-spoken]').textContent();
   await container.getByRole('switch').press('Space');
-  await expect(speechOf(page)).toContainText('n5 gets only its own vote');
+  // The switch loads every checker and judges two runs.
+  await expect(speechOf(page)).toContainText('so a committed entry is lost', { timeout: 90_000 });
   const reset = container.getByRole('button', { name: 'Reset' });
   await activate(reset);
-  await expect(speechOf(page)).toContainText(/^n1 has committed x=1.* 1 of \d$/);
+  await expect(speechOf(page)).toContainText(`${opening} 1 of 8`);
   await expect(container.getByRole('tablist')).toBeAttached();
   await expect(reset).toBeFocused();
 });
