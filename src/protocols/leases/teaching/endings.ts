@@ -14,10 +14,11 @@ export const fate = ({ client, id, outcome }: OperationRecord, cluster: Cluster)
   const stored = cluster
     .notes<{ key: string; value: string; token: number; request: string }>('store')
     .find(({ data }) => data.request === id);
-  // A crash can still erase a write that has not been acknowledged.
-  const isKept = cluster.running.some(
-    ({ state }) => (state.sessions.get(client) ?? 0) >= (stored?.server.sessions.get(client) ?? 1),
-  );
+  // A crash can still erase a write that has not reached the disk.
+  const isKept = cluster.servers.some(({ durable, state, status }) => {
+    const kept = status === 'down' ? (durable as Partial<Server> | null) : state;
+    return (kept?.sessions?.get(client) ?? 0) >= (stored?.server.sessions.get(client) ?? 1);
+  });
   if (!stored || !(isKept || outcome === 'ok')) return null;
   const { key, token, value } = stored.data;
   const text = `Your write was stored as ${key}=${value} under token ${token}`;
