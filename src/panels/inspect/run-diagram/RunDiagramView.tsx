@@ -1,0 +1,29 @@
+import { Sections } from '../../../figures/Sections.tsx';
+import type { RunDrawing } from './drawing.ts';
+
+/** Leaves room for strokes at the edges. */
+const MARGIN = 4;
+
+interface RunDiagramViewProps {
+  readonly drawing: RunDrawing;
+  readonly className?: string | undefined;
+}
+
+/** A run's message diagram. It has its natural size, and scales to any that its class gives it. */
+export const RunDiagramView = ({ className, drawing }: RunDiagramViewProps) => {
+  const { description, layout } = drawing;
+  const [width, height] = [layout.width + 2 * MARGIN, layout.height + 2 * MARGIN];
+  return (
+    <svg
+      className={className}
+      role="img"
+      aria-label="Message diagram"
+      width={width}
+      height={height}
+      viewBox={`${-MARGIN} ${-MARGIN} ${width} ${height}`}
+    >
+      <desc>{description.join('\n')}</desc>
+      <Sections layout={layout} />
+    </svg>
+  );
+};
