@@ -48,6 +48,9 @@ test('a link holds all branches with their names, or only the one shown', async 
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('radio', { name: 'At this moment' }).check();
   const field = page.getByRole('textbox', { name: 'Link to this moment' });
+  await expect(field).toHaveValue(/#\/raft\/(s|wrong-side)\/\d\//);
+  await page.getByRole('combobox', { name: 'Branches to include' }).click();
+  await page.getByRole('option', { name: /^Both branches/ }).click();
   await expect(field).toHaveValue(/#\/[\w-]+\/b\/2\//);
   const context = await browser.newContext();
   const theirs = await context.newPage();
