@@ -77,7 +77,7 @@ test('the text of an author’s own story stays text in its file', async ({ page
   await page.keyboard.press('PageDown');
   await expect(page.getByRole('region', { name: 'Feedback' })).toContainText('Answer: No');
   await page.keyboard.press('Escape');
-  await choose(page, 'Menu', 'Print story');
+  await choose(page, 'Menu', 'Slides');
   expect(await printPages(page)).toBe(3);
   await expect(page.getByRole('region', { name: 'Answers' })).toContainText(
     'B. NoA commit needs <u>two</u>.',
@@ -96,7 +96,7 @@ test('a file from Share has free play, verdicts and the search, and no way to a 
   await expect(page.getByRole('banner').getByRole('link')).toHaveCount(0);
   await button(page, 'Menu').click();
   await expect(page.getByRole('menuitem')).toHaveText([
-    /Print story/,
+    /Slides/,
     /licence notices/,
     /Keyboard/,
     /System/,
@@ -157,7 +157,7 @@ test('a story prints with one stop to a page and its answers last', async ({ pag
   await openLink(page, '#/raft/first-visit');
   const stops = Number(/1 of (\d+)/.exec((await captionOf(page).textContent()) ?? '')?.[1]);
   await button(page, 'Share').click();
-  await button(page, 'Print story').click();
+  await button(page, 'Slides').click();
   const pages = page.getByRole('region', { name: /^Stop \d+$/ });
   for (const format of ['Handout', 'Slides']) {
     await page.getByRole('radio', { name: format }).check();

@@ -12,6 +12,8 @@ export interface MenuItem {
   readonly isCurrent?: boolean;
   /** Makes a group's first item its heading. */
   readonly isHeading?: boolean;
+  /** Makes it one of its group's radio buttons, which leave the menu open. */
+  readonly isChecked?: boolean;
   readonly onSelect: () => void;
 }
 
@@ -87,26 +89,34 @@ export const Menu = ({ groups, anchor, side, onClose }: MenuProps) => {
                   className={styles['group']}
                   aria-label={items[0]?.isHeading ? items[0].label : undefined}
                 >
-                  {items.map(({ label, detail, isCurrent, isHeading, shortcut, onSelect }) => (
-                    <Base.Item
-                      key={label}
-                      className={styles['item']}
-                      aria-current={isCurrent || undefined}
-                      data-heads={isHeading || undefined}
-                      onClick={() => {
-                        close();
-                        onSelect();
-                      }}
-                    >
-                      {label}
-                      {detail !== undefined && <span className={styles['detail']}> {detail}</span>}
-                      {shortcut !== undefined && (
-                        <span className={styles['key']} translate="no" aria-hidden="true">
-                          {shortcut}
-                        </span>
-                      )}
-                    </Base.Item>
-                  ))}
+                  {items.map(
+                    ({ label, detail, isChecked, isCurrent, isHeading, shortcut, onSelect }) => (
+                      <Base.Item
+                        key={label}
+                        className={styles['item']}
+                        aria-current={isCurrent || undefined}
+                        data-heads={isHeading || undefined}
+                        {...(isChecked !== undefined && {
+                          role: 'menuitemradio',
+                          'aria-checked': isChecked,
+                        })}
+                        onClick={() => {
+                          if (isChecked === undefined) close();
+                          onSelect();
+                        }}
+                      >
+                        {label}
+                        {detail !== undefined && (
+                          <span className={styles['detail']}> {detail}</span>
+                        )}
+                        {shortcut !== undefined && (
+                          <span className={styles['key']} translate="no" aria-hidden="true">
+                            {shortcut}
+                          </span>
+                        )}
+                      </Base.Item>
+                    ),
+                  )}
                 </Base.Group>
               ))}
           </Base.Popup>

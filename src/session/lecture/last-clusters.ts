@@ -21,7 +21,8 @@ import type { Session } from '../store.ts';
 import { playToLastStop } from '../two-clusters/open-pair-link.ts';
 import { captionOfPair, writtenCaption } from '../two-clusters/pair-view.ts';
 import { findWaitRow } from '../two-clusters/share-wait.ts';
-import { openStill, resolveRun, type Still } from './last-run.ts';
+import { resolveRun, type Still } from './last-run.ts';
+import { openStill } from './open-still.ts';
 import { divideSteps } from './printed-steps.ts';
 
 /** One of two clusters. */

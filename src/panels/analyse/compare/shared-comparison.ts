@@ -17,17 +17,12 @@ export const sharedComparison = (title: string, view: ComparisonView): SharedPag
     hash: startHash,
     plays: scene ? 'this scene' : 'the whole comparison',
   };
-  const rest: PagePart = { choice: 'from-now', hash, plays: 'from this moment on' };
   const isTour = scene === replicationTour.scenes[0] && view.byHand.length === 0;
   return {
     title,
     hash,
     fitsInFile: true,
-    parts: [
-      { ...(isTour ? tour : whole), choice: 'moment' },
-      whole,
-      ...(hash === startHash ? [] : [rest]),
-      ...(scene ? [tour] : []),
-    ],
+    isUnderWay: hash !== startHash,
+    parts: [{ ...(isTour ? tour : whole), choice: 'moment' }, whole, ...(scene ? [tour] : [])],
   };
 };

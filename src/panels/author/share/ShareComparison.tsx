@@ -1,11 +1,19 @@
-import { useMemo } from 'react';
+import { type ReactNode, useCallback, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { OpenedComparison } from '../../../session/comparison/open-comparison.ts';
 import { linkToComparison } from '../../../session/comparison/page-comparison.ts';
 import type { RunComparison } from '../../../session/state.ts';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import type { SharedPage } from './SharePage.tsx';
 import { SharePageButton } from './SharePageButton.tsx';
 import { stagePicture } from './shared-picture.ts';
+
+const PrintPreview = lazyComponent(
+  async () => (await import('../print/PrintPreview.tsx')).PrintPreview,
+);
+
+const loadPages = async (title: string, { player }: OpenedComparison, signal: AbortSignal) =>
+  (await import('./slides/comparison-pages.ts')).loadComparisonPages(title, player, signal);
 
 interface ShareComparisonProps {
   readonly comparison: RunComparison;
@@ -35,7 +43,17 @@ const sharedPageOf = (
 };
 
 /** The Share button of two runs. Runs that are too long for a link have none. */
-export const ShareComparison = ({ comparison, opened, title }: ShareComparisonProps) => {
+export const ShareComparison = ({
+  comparison,
+  opened,
+  stage,
+  title,
+}: ShareComparisonProps & { readonly stage: ReactNode }) => {
+  const [showsSlides, setShowsSlides] = useState(false);
+  const load = useCallback(
+    (signal: AbortSignal) => loadPages(title, opened, signal),
+    [title, opened],
+  );
   const index = useStore(opened.player.store, (state) => state.index);
   const page = useMemo(
     () => sharedPageOf({ comparison, opened, title }, index),
@@ -44,7 +62,14 @@ export const ShareComparison = ({ comparison, opened, title }: ShareComparisonPr
   if (page === null) return null;
   const pageNow = (): SharedPage => {
     opened.player.pause();
-    return page;
+    return { ...page, onSlides: () => setShowsSlides(true) };
   };
-  return <SharePageButton keepsAddress pageNow={pageNow} />;
+  return (
+    <>
+      <SharePageButton keepsAddress pageNow={pageNow} />
+      {showsSlides && (
+        <PrintPreview load={load} stage={() => stage} onClose={() => setShowsSlides(false)} />
+      )}
+    </>
+  );
 };

@@ -4,11 +4,14 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
 import { CopyField } from './CopyField.tsx';
 import { embedCode } from './embed-code.ts';
+import type { EmbedLinks } from './embed-links.ts';
 import { PublicSite } from './PublicSite.tsx';
 import styles from './SharePopover.module.css';
+import { StartChoice } from './StartChoice.tsx';
 
 interface SharedLink {
   readonly hash: string;
+  readonly embeds?: EmbedLinks | undefined;
   readonly label: string;
   /** Ends the sentence "The link opens". */
   readonly opens: string;
@@ -21,9 +24,23 @@ interface SharedLink {
 
 const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).default);
 
+const REMOTE_EFFECTS = {
+  link: 'plays its stops',
+  play: 'plays your run from its first action',
+  paused: 'plays on from this moment',
+} as const;
+
 /** Options for embedding in a slide or web page, or sharing with a class's phones. */
-const EmbedOptions = ({ isStale = false, title, url }: SharedLink & { readonly url: string }) => {
+const EmbedOptions = ({
+  embeds,
+  hash,
+  isStale = false,
+  title,
+  url,
+}: SharedLink & { readonly url: string }) => {
   const [isOpen, setIsOpen] = useState(false);
+  const [start, setStart] = useState<keyof EmbedLinks>('play');
+  const embeddedUrl = shareUrl(embeds?.[start] ?? hash, usePublicSite().site);
   return (
     <details
       className={styles['elsewhere']}
@@ -38,9 +55,16 @@ const EmbedOptions = ({ isStale = false, title, url }: SharedLink & { readonly u
               a public site.
             </p>
           )}
-          <CopyField label="Embed code" text={embedCode(url, title)} isStale={isStale}>
-            Paste this into a web page or a slide. In reveal.js your remote plays its stops and then
-            turns the slide.
+          {embeds && (
+            <StartChoice
+              label="What to embed"
+              choices={['play', 'paused']}
+              start={start}
+              onChange={setStart}
+            />
+          )}
+          <CopyField label="Embed code" text={embedCode(embeddedUrl, title)} isStale={isStale}>
+            {`Paste this into a web page or a slide. In reveal.js your remote ${REMOTE_EFFECTS[embeds ? start : 'link']} and then turns the slide.`}
           </CopyField>
           <QrCode url={url} />
         </>

@@ -11,13 +11,6 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 /** Where a shared link opens. */
 export type LinkStart = 'moment' | 'start' | 'challenge';
 
-/** A choice in Share. The last two have the link of `moment`, and differ from it only in a lecture. */
-export type SharedPart = LinkStart | 'from-now' | 'still';
-
-/** Returns where a choice's link opens. */
-export const linkStartOf = (part: SharedPart): LinkStart =>
-  part === 'from-now' || part === 'still' ? 'moment' : part;
-
 /** Chooses a start that does not give away a story's ending or a challenge's solution. */
 export const defaultLinkStart = (scenario: Scenario | undefined): LinkStart => {
   if (scenario?.captions?.some(({ ask }) => ask !== undefined)) return 'start';

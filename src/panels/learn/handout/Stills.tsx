@@ -19,6 +19,9 @@ import { Answers, Question, Steps } from './Predictions.tsx';
 const CasesStill = lazyComponent(async () => (await import('./CasesStill.tsx')).CasesStill);
 const DiagramStill = lazyComponent(async () => (await import('./DiagramStill.tsx')).DiagramStill);
 const ListingStill = lazyComponent(async () => (await import('./ListingStill.tsx')).ListingStill);
+const MessagesStill = lazyComponent(
+  async () => (await import('./MessagesStill.tsx')).MessagesStill,
+);
 const WaitView = lazyComponent(
   async () => (await import('../../inspect/wait/WaitView.tsx')).WaitView,
 );
@@ -111,6 +114,7 @@ export const RunStill = (props: LastRun & SlideProps) => {
           </p>
         )}
       </SessionProvider>
+      {props.isOwn && <MessagesStill run={view.playback.theRun()} />}
       <Answers predictions={predictions} />
     </>
   );

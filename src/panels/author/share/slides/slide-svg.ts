@@ -1,0 +1,66 @@
+import type { Drawing } from '../../../inspect/diagram/export/diagram-svg.ts';
+import { dataUrlOf } from '../../../inspect/diagram/export/png.ts';
+
+const SLIDE = { width: 1_280, height: 720, margin: 32 } as const;
+
+/** An image is drawn at once, so every animation must be at its end. */
+const STILL = '* { animation-duration: 0s !important; animation-delay: 0s !important }';
+
+const inlineRule = async (rule: CSSRule): Promise<string> => {
+  // The pictures were measured in this window, whose size the image does not have.
+  if (rule instanceof CSSMediaRule)
+    return matchMedia(rule.conditionText).matches ? inlineRules([...rule.cssRules]) : '';
+  const path = rule instanceof CSSFontFaceRule && /url\("?([^")]+)/.exec(rule.cssText)?.[1];
+  if (!path) return rule.cssText;
+  // Offline, a font that the page has never needed may be missing.
+  const response = await fetch(
+    new URL(path, rule.parentStyleSheet?.href ?? document.baseURI),
+  ).catch(() => null);
+  return response?.ok ? rule.cssText.replace(path, await dataUrlOf(await response.blob())) : '';
+};
+
+const inlineRules = async (rules: readonly CSSRule[]): Promise<string> =>
+  (await Promise.all(rules.map(inlineRule))).join('\n');
+
+/** Returns the page's style sheets with their fonts inside, because an image loads no other file. */
+export const loadPageStyles = (): Promise<string> =>
+  inlineRules(
+    [...document.styleSheets]
+      // A sheet that a browser's translator has added cannot be read.
+      .filter(({ href }) => href === null || new URL(href).origin === location.origin)
+      .flatMap(({ cssRules }) => [...cssRules]),
+  );
+
+/** Copies an element, with an image in place of each canvas. */
+const copyDrawn = (source: HTMLElement): HTMLElement => {
+  const copy = document.importNode(source, true);
+  const blanks = copy.querySelectorAll('canvas');
+  for (const [index, canvas] of source.querySelectorAll('canvas').entries()) {
+    const image = new Image();
+    for (const { name, value } of canvas.attributes) image.setAttribute(name, value);
+    image.src = canvas.toDataURL();
+    blanks[index]?.replaceWith(image);
+  }
+  return copy;
+};
+
+/** Wraps a slide of the preview in a 16:9 SVG document. One with too much text gets a larger sheet. */
+export const drawSlide = (slide: HTMLElement, pageStyles: string): Drawing => {
+  const height = Math.max(SLIDE.height, slide.offsetHeight + 2 * SLIDE.margin);
+  const width = Math.round((height * SLIDE.width) / SLIDE.height);
+  const copy = copyDrawn(slide);
+  copy.style.margin = '0';
+  const style = document.createElement('style');
+  style.textContent = `${pageStyles}\n${STILL}`;
+  const body = document.createElement('body');
+  body.style.cssText = `height: ${height}px; padding-top: ${SLIDE.margin}px; background: var(--panel)`;
+  body.append(style);
+  // The parent sets the slide's size and type.
+  body
+    .appendChild(slide.parentElement?.cloneNode() ?? document.createElement('div'))
+    .appendChild(copy);
+  const { fontSize } = getComputedStyle(document.documentElement);
+  const html = new XMLSerializer().serializeToString(body);
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" data-theme="light" style="font-size: ${fontSize}" width="${width}" height="${height}"><foreignObject width="100%" height="100%">${html}</foreignObject></svg>`;
+  return { svg, width, height };
+};

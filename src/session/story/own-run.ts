@@ -1,0 +1,15 @@
+import { isFreePlay } from '../../protocols/free-play.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { findStory } from '../../sim/scenario/origin.ts';
+import { isStory } from './story-state.ts';
+
+/** Returns whether a run has actions other than those of a library's scenario. Its author may have captioned it. */
+export const hasOwnActions = ({
+  protocol,
+  scenario,
+}: Pick<Run, 'protocol' | 'scenario'>): boolean => {
+  const listed = isFreePlay(scenario) ? undefined : findStory(protocol.scenarios, scenario);
+  if (listed === undefined) return scenario.script.some(({ atMicros }) => atMicros > 0);
+  return !isStory(scenario) && !isSameValue(scenario.script, listed.scenario.script);
+};
