@@ -1,5 +1,6 @@
 import { isSameValue } from '../sim/data/same-value.ts';
 import { isMap } from '../sim/data/shared-map.ts';
+import { isObject } from '../sim/data/type-guards.ts';
 import { describeValue } from './describe.ts';
 
 /** A value and the server that holds it. */
@@ -10,8 +11,6 @@ interface Held {
 
 /** The number of missing items that a sentence lists. */
 const MOST_LISTED = 5;
-
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 const entriesOf = (value: object): ReadonlyMap<string, unknown> =>
   new Map(

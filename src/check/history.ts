@@ -237,3 +237,7 @@ export const splitMultiKeyReads = (
       }),
     );
   });
+
+/** Returns when an operation completed, or infinity if it has not. */
+export const endOf = (operation: HistoryOperation): number =>
+  operation.completedAtMicros ?? Number.POSITIVE_INFINITY;

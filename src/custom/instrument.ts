@@ -1,8 +1,8 @@
 import * as kit from '../kit/index.ts';
 import { StepContext } from '../kit/node/step-context.ts';
-import { isObject } from '../kit/node/values.ts';
 import { asHandlers } from '../kit/statechart/as-handlers.ts';
 import { formatValue } from '../sim/data/format-value.ts';
+import { isObject } from '../sim/data/type-guards.ts';
 import { CONSOLE_NOTE } from '../sim/machine/console-notes.ts';
 
 /** The members of a definition that hold code which runs in or after a step. */

@@ -1,4 +1,4 @@
-import { clamp } from '../sim/data/arithmetic.ts';
+import { clamp, sum } from '../sim/data/arithmetic.ts';
 import type { Lifeline, SequenceDiagram } from '../sim/protocol/figure.ts';
 import { cssColour } from '../ui/epoch.ts';
 import { type DrawnArrow, placeLabels } from './arrow-labels.ts';
@@ -50,8 +50,6 @@ const twoLineWidthOf = (name: string): number => {
   while (width < MAX_STEP_WIDTH && wrapText(name, FONT.small, width - 4).length > 2) width += 4;
   return width;
 };
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** Returns the latest steps that fit, followed by the remaining phases that fit. */
 const columnsOf = (

@@ -1,9 +1,10 @@
 // A released import path.
+
+export { foldName } from '../sim/data/identifiers.ts';
 export {
   byKey,
   type DiskParser,
   fields,
-  foldName,
   listOf,
   orNull,
   parseArray,

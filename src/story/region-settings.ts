@@ -1,5 +1,6 @@
 import { isSameValue } from '../sim/data/same-value.ts';
 import type { MicrosRange } from '../sim/data/time.ts';
+import { isText } from '../sim/data/type-guards.ts';
 import type { Regions } from '../sim/scenario/scenario.ts';
 import { isNodeNext, readNodes } from './node-names.ts';
 import { printRange, readRange } from './time-text.ts';
@@ -13,8 +14,6 @@ const isListOf = <Item>(
   value: unknown,
   isItem: (item: unknown) => item is Item,
 ): value is readonly Item[] => Array.isArray(value) && value.every(isItem);
-
-const isText = (value: unknown): value is string => typeof value === 'string';
 
 const isRange = (value: unknown): value is MicrosRange =>
   Array.isArray(value) && value.length === 2 && value.every(Number.isSafeInteger);

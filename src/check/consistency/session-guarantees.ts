@@ -1,5 +1,5 @@
 import { describeAcknowledgement, describeOperation } from '../describe.ts';
-import { type HistoryOperation, historyUntil, inInvocationOrder } from '../history.ts';
+import { endOf, type HistoryOperation, historyUntil, inInvocationOrder } from '../history.ts';
 import { isElement, type KeyView, viewKeys } from '../key-view.ts';
 import { relax, smallestUnexplained } from '../minimal.ts';
 import { type CriterionVerdict, holdsExcept } from '../verdict.ts';
@@ -98,9 +98,6 @@ const addDemand = (session: Session, demand: Demand, isLastEnough: boolean): voi
   const known = ofKey.get(name);
   if (known === undefined || known.write.invokedAtMicros < invokedAtMicros) ofKey.set(name, demand);
 };
-
-const endOf = (record: HistoryOperation): number =>
-  record.completedAtMicros ?? Number.POSITIVE_INFINITY;
 
 const findEarliest = (
   history: readonly HistoryOperation[],

@@ -1,6 +1,6 @@
 import { elementsOf } from '../../sim/clients/elements.ts';
 import { describeAcknowledgement, describeOperation } from '../describe.ts';
-import { byKey, type HistoryOperation, isWrite, precedesInRealTime } from '../history.ts';
+import { byKey, endOf, type HistoryOperation, isWrite, precedesInRealTime } from '../history.ts';
 import { isElement, viewKeys } from '../key-view.ts';
 import { type CriterionVerdict, holdsExcept } from '../verdict.ts';
 import { writtenValues } from '../written-values.ts';
@@ -100,9 +100,6 @@ export const judgeLostWrites = (
     firstBrokenAtMicros: first.atMicros,
   };
 };
-
-const endOf = (record: HistoryOperation): number =>
-  record.completedAtMicros ?? Number.POSITIVE_INFINITY;
 
 const storedValue = (store: Readonly<Record<string, string>>, key: string): string | null =>
   Object.hasOwn(store, key) ? (store[key] ?? null) : null;

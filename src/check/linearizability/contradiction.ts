@@ -1,5 +1,6 @@
 import { describeAcknowledgement, describeOperation, describeValue } from '../describe.ts';
 import type { HistoryOperation } from '../history.ts';
+import { endOf } from '../history.ts';
 import type { Initial, ModelName } from './models.ts';
 
 /** A response that directly contradicts others, so that it can be explained without a search. */
@@ -13,9 +14,6 @@ export interface Contradiction {
   /** Other initial values with which this response would be valid. */
   readonly starts: readonly string[];
 }
-
-const endOf = ({ completedAtMicros }: HistoryOperation): number =>
-  completedAtMicros ?? Number.POSITIVE_INFINITY;
 
 /** Returns the successful reads in response order. */
 const readsIn = (operations: readonly HistoryOperation[]): readonly HistoryOperation[] =>

@@ -12,6 +12,7 @@ import {
   thinAirClause,
 } from '../describe.ts';
 import {
+  endOf,
   type HistoryOperation,
   historyUntil,
   isWrite,
@@ -74,9 +75,6 @@ export const findBlame = (key: ViolatedKey): Blame | null => {
   });
   return earlier === null ? null : { blamed: earlier.blamed, failed: earlier.failed ?? last };
 };
-
-const endOf = ({ completedAtMicros }: HistoryOperation): number =>
-  completedAtMicros ?? Number.POSITIVE_INFINITY;
 
 /**
  * Returns the value that a write leaves; undefined if it depends on the old value or nothing is

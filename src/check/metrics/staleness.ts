@@ -1,4 +1,4 @@
-import { byKey, type HistoryOperation, precedesInRealTime } from '../history.ts';
+import { byKey, endOf, type HistoryOperation, precedesInRealTime } from '../history.ts';
 import { viewKeys } from '../key-view.ts';
 
 /**
@@ -57,9 +57,6 @@ export const measureStaleness = (
   measured.sort((a, b) => a.atMicros - b.atMicros);
   return measured.map(({ staleness }) => staleness);
 };
-
-const endOf = (record: HistoryOperation): number =>
-  record.completedAtMicros ?? Number.POSITIVE_INFINITY;
 
 const showsSomething = ({ result }: HistoryOperation): boolean =>
   result?.kind === 'list'

@@ -1,4 +1,5 @@
 import { excerpt } from '../../text/characters.ts';
+import { spaces } from '../../text/spaces.ts';
 import { BadInput } from '../recorded/located.ts';
 import { createCell } from '../tables/cell.ts';
 import { createTimeReader, type Period, rankPeriods } from '../tables/times.ts';
@@ -47,8 +48,6 @@ const AXIS = /^(?=.*(?:time|[>→]|\d\W+t?\d))(?:real|time|[t\d\s|+:.,()>→─=
 const STARTS_WITH_CALL = /^[\s|[({<├─=_.-]*[\p{L}_.]+[\d₀-₉]*[([]/u;
 const TITLE = /^\s*(?:#|(?:history|execution|example|question|exercise|figure)\b)|\?\s*$/i;
 const ROW_EXAMPLE = '"P1: W(x)1 R(y)0"';
-
-const spaces = ({ length }: string): string => ' '.repeat(length);
 
 const scanRow = (line: Line, client: string | null, body: string): Row => {
   const { operations, rest } = scanOperations(body);

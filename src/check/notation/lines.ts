@@ -8,6 +8,7 @@ import {
 } from '../../text/characters.ts';
 import { isCommentLine } from '../../text/comments.ts';
 import { blankFrontMatter, isFence } from '../../text/document.ts';
+import { spaces } from '../../text/spaces.ts';
 
 /** A line of a typed history, without its markup. Its characters keep their columns. */
 export interface Line {
@@ -32,8 +33,6 @@ const FONT =
 
 /** A comment ends with its cell. */
 const TRAILING_COMMENT = /\s(?:\/\/|# (?! *[|&]| +T\d))[^|\t]*|\s% (?!\d).*/g;
-
-const spaces = ({ length }: string): string => ' '.repeat(length);
 
 const withoutLatex = (text: string): string =>
   text

@@ -7,6 +7,7 @@ import { excerpt, normalizeLineBreaks } from '../../text/characters.ts';
 import { blankFrontMatter, splitHeading } from '../../text/document.ts';
 import { findDeepNesting } from '../../text/nesting.ts';
 import { slugOf } from '../../text/slug.ts';
+import { collapseSpaces } from '../../text/spaces.ts';
 import { CourseError, courseLimits } from '../course.ts';
 import { widgetNames } from '../lessons/widget-names.ts';
 import { type FigureControls, NO_CONTROLS, parseControls } from './controls.ts';
@@ -74,8 +75,6 @@ export const isChapterText = (text: string): boolean =>
   detectFileKind(text) === 'chapter' ||
   (/^(?:```|~~~)story/m.test(text) && splitHeading(text, 'chapter') !== null);
 
-const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim();
-
 /** A link's reader cannot correct a control, so there the figure is shown without any. */
 const readControls = (rows: readonly string[], line: number, origin: Origin) => {
   try {
@@ -120,7 +119,8 @@ const parseFigure = (
     tab,
     printed: printed.match(/\d+/g)?.map(Number) ?? [],
     whatIf,
-    caption: name === 'story' ? '' : oneLine(rows.filter((row) => !FACT.test(row)).join(' ')),
+    caption:
+      name === 'story' ? '' : collapseSpaces(rows.filter((row) => !FACT.test(row)).join(' ')),
     facts: rows.flatMap((row) => {
       const [, query, value] = FACT.exec(row.trimEnd()) ?? [];
       return query && value ? [{ query, value }] : [];
@@ -133,7 +133,8 @@ const parsePart = (token: Token, line: number, origin: Origin): Part => {
     const anchor = slugOf(token.text);
     return { kind: 'section', title: token.text, anchor, line };
   }
-  const [info = '', ...words] = token.type === 'code' ? oneLine(token.lang ?? '').split(' ') : [];
+  const [info = '', ...words] =
+    token.type === 'code' ? collapseSpaces(token.lang ?? '').split(' ') : [];
   const body: string = token.type === 'code' ? token.text : '';
   const name = blockName(info);
   // A question may start on the block's first line.
@@ -164,7 +165,7 @@ const parsePart = (token: Token, line: number, origin: Origin): Part => {
     case 'explain': {
       const [question = '', ...paragraphs] = text
         .split(/^[^\S\n]*(?:[-*_]{3,}|[–—][-–—]*)[^\S\n]*$/m)
-        .map(oneLine);
+        .map(collapseSpaces);
       const answer = paragraphs.join(' ').trim();
       if (answer === '')
         throw new CourseError(
@@ -189,7 +190,7 @@ const checkBlock = (token: Token, line: number): void => {
   const name = blockName(token.lang ?? '');
   const lost = name === 'question' ? findLostOption(token.text) : null;
   if (lost !== null) throw new CourseError(`Line ${line + 1 + lost.offset}: ${lost.message}`);
-  const extra = oneLine(`${token.lang} ${token.text}`).split(' ').slice(2).join(' ');
+  const extra = collapseSpaces(`${token.lang} ${token.text}`).split(' ').slice(2).join(' ');
   if (name === 'widget' && extra !== '')
     throw new CourseError(
       `Line ${line}: A widget has only its name, as in "widget quorum-sliders". Move ${excerpt(extra)} out of the block.`,
@@ -241,7 +242,7 @@ export const parseChapter = (source: string, origin: Origin = 'file'): Chapter =
   const [first] = parts;
   return {
     title,
-    summary: first?.kind === 'text' ? oneLine(first.token.raw.replace(/[*_`]/g, '')) : '',
+    summary: first?.kind === 'text' ? collapseSpaces(first.token.raw.replace(/[*_`]/g, '')) : '',
     parts,
   };
 };

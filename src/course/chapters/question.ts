@@ -1,4 +1,5 @@
 import { ARROW, BULLET, excerpt, normalizeSpaces } from '../../text/characters.ts';
+import { collapseSpaces } from '../../text/spaces.ts';
 import { CourseError } from '../course.ts';
 
 /** A multiple-choice question, for practice. */
@@ -25,29 +26,27 @@ const NOTATION =
   /^(?:(?:\p{L}\d*|\d+)['′]?(?:$|[,.;)]| (?:and|or|but|if|only|because|since|implies|[^\p{L}\d]))|(?!(?:in)?correct|right|wrong|yes|no)[^\s.!]+(?:$| ?[→,]))/iu;
 const FORM = '"- [ ] text -> feedback"';
 
-const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim();
-
 /** Hides code, in which an arrow is only an arrow. */
 const maskCode = (text: string): string =>
   text.replace(/`[^`]*`/g, ({ length }) => '_'.repeat(length));
 
 /** Splits an option at a sign that can only introduce its feedback. */
 const splitClearly = (row: string): readonly [text: string, feedback: string] | null => {
-  const joined = oneLine(row);
+  const joined = collapseSpaces(row);
   const masked = maskCode(joined);
   const match = BEFORE_VERDICT.exec(masked) ?? / -> /.exec(masked);
   const [text, found] = match === null ? [row, FEEDBACK_LINE.exec(row)] : [joined, match];
   return (
     found && [
-      oneLine(text.slice(0, found.index)),
-      oneLine(text.slice(found.index + found[0].length)),
+      collapseSpaces(text.slice(0, found.index)),
+      collapseSpaces(text.slice(found.index + found[0].length)),
     ]
   );
 };
 
 /** Splits an option at its first arrow that is not notation, as in `a → b`. */
 const splitAtArrow = (row: string): readonly [text: string, feedback: string] => {
-  const text = oneLine(row);
+  const text = collapseSpaces(row);
   const arrows = [...maskCode(text).matchAll(new RegExp(ARROW, 'g'))];
   const after = ({ index, 0: arrow }: RegExpExecArray): string =>
     text.slice(index + arrow.length).trim();
@@ -76,7 +75,7 @@ export const parseQuestion = (body: string): QuestionPart => {
     return { text, isCorrect: mark !== '' && mark !== '☐', feedback };
   });
   const correct = options.filter(({ isCorrect }) => isCorrect).length;
-  const text = oneLine(question?.text ?? '');
+  const text = collapseSpaces(question?.text ?? '');
   if (options.length < 2 || correct !== 1)
     throw new CourseError(
       `The question ${excerpt(text)} has ${options.length < 2 ? 'fewer than two options' : `${correct} options marked as correct`}. Write each as ${FORM}, and exactly one with "[x]".`,

@@ -72,10 +72,3 @@ export const distinctIntegers = (
 /** Returns the numbers in increasing order. */
 export const ascending = (numbers: readonly number[]): number[] =>
   numbers.toSorted((a, b) => a - b);
-
-/** Adds up some numbers. */
-export const sum = (numbers: readonly number[]): number =>
-  numbers.reduce((total, each) => total + each, 0);
-
-/** Returns the size of the smallest majority of `count` nodes. */
-export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;

@@ -1,6 +1,6 @@
 import { releasedNamesOf } from '../../scenario/stories/story-titles.ts';
 import { quoted } from '../../scenario/wording.ts';
-import { hashOf } from '../../sim/run/fingerprint.ts';
+import { shortHash } from '../../sim/run/fingerprint.ts';
 import { storyName } from '../../sim/scenario/origin.ts';
 import { CourseError } from '../course.ts';
 import type { LoadedCourse } from '../load-course.ts';
@@ -14,8 +14,6 @@ import type { AnswersFile, StudentFile } from './submission.ts';
  * table has the hash of its released name, then those of each question's options in order. Never regenerate it.
  */
 const releasedHashes: Readonly<Record<string, readonly string[]>> = releasedOptions;
-
-const shortHash = (text: string): string => hashOf(text).slice(0, 8);
 
 const workInAnswersFile = (
   { items }: LoadedCourse,

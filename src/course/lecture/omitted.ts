@@ -12,7 +12,8 @@ export const fitsInFile = ({ protocols }: Item): boolean => protocols !== undefi
 export const hasFileContent = (course: LoadedCourse): boolean =>
   course.items.some(fitsInFile) || slideBlocksOf(course).length > 0;
 
-const nounOf = (course: Course): string => (isLecture(course) ? 'slide' : 'item');
+/** Returns the word for one of a course's items. */
+export const nounOf = (course: Course): string => (isLecture(course) ? 'slide' : 'item');
 
 const nameItems = (
   course: LoadedCourse,

@@ -1,7 +1,7 @@
 import type { Operation } from '../../sim/clients/operation.ts';
 import { isMap } from '../../sim/data/shared-map.ts';
+import { isObject } from '../../sim/data/type-guards.ts';
 import type { Copy, Holdings } from '../../sim/protocol/copies.ts';
-import { isObject } from '../node/values.ts';
 import { keyCopy, valueCopy } from './copy.ts';
 import { storeHoldings } from './holdings.ts';
 

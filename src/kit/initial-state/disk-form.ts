@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import { foldName } from '../../sim/data/identifiers.ts';
 import type { DiskField, DiskForm, Notation } from '../../sim/protocol/disk-form.ts';
 import { ASSIGNMENT } from '../../text/characters.ts';
-import { foldName } from './disk.ts';
 
 /* The notations of the form for initial states (docs/story-reference.md). `readDisk` validates what they return. */
 

@@ -1,3 +1,5 @@
+import { foldName } from '../../sim/data/identifiers.ts';
+
 /**
  * Parses part of a scenario's initial disk content. `place` is its path, such as `log[3].term`, and
  * `also` names an accepted alternative. Throws an Error with the path and the expected form.
@@ -67,9 +69,6 @@ export const parseObject =
       ]),
     ) as Shaped<S>; // each field was parsed by its own parser
   };
-
-/** Returns a name without its case, hyphens and underscores. */
-export const foldName = (name: string): string => name.toLowerCase().replace(/[-_ ]/g, '');
 
 /**
  * Like `parseObject`, but refuses unknown fields and accepts synonyms. Names ignore case, hyphens and

@@ -1,5 +1,6 @@
+import { isObject } from '../../sim/data/type-guards.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
-import { childrenOf, isDeepEqual, isObject, isSameList } from './values.ts';
+import { childrenOf, isDeepEqual, isSameList } from './values.ts';
 
 type Override = readonly [owner: object, name: string, replacement: unknown];
 

@@ -1,6 +1,7 @@
+import { isObject } from '../../sim/data/type-guards.ts';
 import { deepFreeze, freezeShallow } from '../../sim/machine/frozen.ts';
 import { InvariantError, invariant } from '../../sim/scenario/errors.ts';
-import { childrenOf, isObject, isSameList } from './values.ts';
+import { childrenOf, isSameList } from './values.ts';
 
 /** Classes such as `SharedList` declare `static readonly immutable = true` and are never copied. */
 const isImmutableClass = ({ constructor: type }: object): boolean =>

@@ -1,7 +1,8 @@
+import { isObject } from '../../sim/data/type-guards.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import { checkSynchronous } from './checks.ts';
 import type { AnyDefinition, AnyState, NodeTypes, StartInput } from './types.ts';
-import { isObject, trackReads } from './values.ts';
+import { trackReads } from './values.ts';
 
 /** A durable field with its write policy: `always`, `along` or a rule ID. */
 export interface DurableField {

@@ -1,10 +1,7 @@
 import { SharedList } from '../../sim/data/shared-list.ts';
 import { isMap } from '../../sim/data/shared-map.ts';
+import { isObject } from '../../sim/data/type-guards.ts';
 import type { NodeState } from '../../sim/run/record.ts';
-
-/** Whether a value is a non-null object. */
-export const isObject = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null;
 
 /** Lists the items of a collection, or the keys and values of a map or object. */
 export const childrenOf = (value: object): readonly unknown[] => {

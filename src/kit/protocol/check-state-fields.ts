@@ -1,5 +1,5 @@
+import { isObject } from '../../sim/data/type-guards.ts';
 import { invariant } from '../../sim/scenario/errors.ts';
-import { isObject } from '../node/values.ts';
 import type { StateFields } from './state-fields.ts';
 
 const ROLES = ['term', 'log', 'commitIndex'];

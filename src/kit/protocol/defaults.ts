@@ -1,6 +1,7 @@
 import { formatFields, formatValue } from '../../sim/data/format-value.ts';
 import { isMap } from '../../sim/data/shared-map.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';
+import { isObject } from '../../sim/data/type-guards.ts';
 import type { WireMessage } from '../../sim/machine/effect.ts';
 import type {
   MessageDescription,
@@ -12,7 +13,6 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import { defaultWorkloadKinds } from '../../sim/scenario/workload-kinds.ts';
 import type { AnyState } from '../node/types.ts';
-import { isObject } from '../node/values.ts';
 import { messageDescriber, nodeDescription } from '../presentation/explain.ts';
 import { describeMessageFields, describeStateFields, type StateFields } from './state-fields.ts';
 

@@ -1,8 +1,8 @@
 import type { Operation } from '../../sim/clients/operation.ts';
 import { formatValue } from '../../sim/data/format-value.ts';
+import { isObject } from '../../sim/data/type-guards.ts';
 import type { WireMessage } from '../../sim/machine/effect.ts';
 import type { MessageDescription, NodeDescription } from '../../sim/protocol/descriptions.ts';
-import { isObject } from '../node/values.ts';
 import { lastCells } from '../presentation/explain.ts';
 import { commandText } from '../presentation/words.ts';
 

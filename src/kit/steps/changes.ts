@@ -1,8 +1,9 @@
 import { formatValue } from '../../sim/data/format-value.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { isMap } from '../../sim/data/shared-map.ts';
+import { isObject } from '../../sim/data/type-guards.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { isDeepEqual, isObject } from '../node/values.ts';
+import { isDeepEqual } from '../node/values.ts';
 
 /** One difference between two states. */
 export interface StateChange {

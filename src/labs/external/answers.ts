@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { formatInteger } from '../../kit/presentation/words.ts';
+import { isRecord } from '../../sim/data/type-guards.ts';
 import { LIMITS } from '../sandbox/limits.ts';
 
 /* The answers of a program that speaks JSON lines. `docs/lab-files.md` is their specification. */
@@ -7,10 +8,6 @@ import { LIMITS } from '../sandbox/limits.ts';
 const TEXT = v.string('must be a string');
 const TEXTS = v.array(TEXT, 'must be a list of strings');
 const LINE = v.nullish(v.pipe(v.number('must be a number'), v.integer('must be a whole number')));
-
-/** Whether a value is a JSON object. */
-export const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const STATE = v.custom<Record<string, unknown>>(isRecord, 'must be an object');
 

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { encode } from '../../sim/data/tagged-json.ts';
+import { isRecord } from '../../sim/data/type-guards.ts';
 import { excerpt } from '../../text/characters.ts';
 import { CodeError, CompileError, SandboxError } from '../sandbox/errors.ts';
 import type { Program, ProgramOptions, Request, Response } from '../sandbox/program.ts';
@@ -8,7 +9,6 @@ import {
   ANSWERS,
   type Answer,
   FAILURE,
-  isRecord,
   outputOf,
   type RequestKind,
   sizeProblem,

@@ -1,3 +1,4 @@
+import { sum } from '../../sim/data/arithmetic.ts';
 import type { Lab, Skill } from '../lab.ts';
 import type { LabLink } from '../link.ts';
 import { type CheckResult, type Grade, SEARCH, type Weight } from './result.ts';
@@ -60,9 +61,6 @@ export interface Score extends Points {
   readonly limit: string | null;
 }
 
-const sumOf = (values: readonly number[]): number =>
-  Math.round(100 * values.reduce((sum, value) => sum + value, 0)) / 100;
-
 /** The largest share of the points for code that solves no part of the problem. */
 export const STARTER_SHARE = 0.1;
 
@@ -83,7 +81,7 @@ const passRate = ({ checks }: Grade, skill: Skill): number => {
 /** Speed and thrift are easy without safety, so from grader 2 on unsafe code completes no further skill. */
 const scoreSkills = (lab: Graded, grade: Grade): Pick<Score, 'limit' | 'skills'> => {
   const groups = groupBySkill(grade.checks);
-  const total = sumOf(groups.map(({ skill }) => skillWeightOf(lab, skill)));
+  const total = sum(groups.map(({ skill }) => skillWeightOf(lab, skill)));
   const isUnsafe = groups.some(({ hasFailed, skill }) => skill === 'safety' && hasFailed);
   const keys = failedKeyChecks(lab, grade).map(({ title }) => `“${title}”`);
   const pointsOf = ({ checks, hasFailed, skill }: SkillGroup, maxPoints: number): number => {
@@ -133,8 +131,8 @@ export const scoreOf = (lab: Graded, grade: Grade): Score | null => {
     return { ...check, points: isEarned ? maxPoints : 0, maxPoints };
   });
   return {
-    points: sumOf([...checks, ...skills].map(({ points }) => points)),
-    maxPoints: sumOf([...checks, ...skills].map(({ maxPoints }) => maxPoints)),
+    points: sum([...checks, ...skills].map(({ points }) => points)),
+    maxPoints: sum([...checks, ...skills].map(({ maxPoints }) => maxPoints)),
     checks,
     skills,
     failedRequirement: failed?.title ?? null,

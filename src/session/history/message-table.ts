@@ -1,4 +1,5 @@
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
+import { widened } from '../../sim/run/event-columns.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Records } from '../../sim/run/records.ts';
 
@@ -344,14 +345,6 @@ const numberOf = (name: string, names: string[], numbers: Map<string, number>): 
   const number = names.push(name) - 1;
   numbers.set(name, number);
   return number;
-};
-
-const widened = <Column extends { set(values: Column): void }>(
-  values: Column,
-  wider: Column,
-): Column => {
-  wider.set(values);
-  return wider;
 };
 
 /** Looks up a row's full message, or null if the sending event is unknown. */

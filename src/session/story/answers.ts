@@ -1,5 +1,5 @@
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
-import { hashOf } from '../../sim/run/fingerprint.ts';
+import { shortHash } from '../../sim/run/fingerprint.ts';
 import { findStory } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { readTable, writeRow } from '../course/storage.ts';
@@ -19,8 +19,6 @@ export const NO_PREDICTION = -1;
  * this table has the hash of that title key, then of each question in order. Never regenerate it.
  */
 const releasedHashes: Readonly<Record<string, readonly string[]>> = releasedStories;
-
-const shortHash = (text: string): string => hashOf(text).slice(0, 8);
 
 const titleKey = ({ protocol, title = '' }: Scenario): string => `${protocol}: ${title}`;
 

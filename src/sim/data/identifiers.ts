@@ -40,3 +40,6 @@ export const nodesInWords = (ids: readonly NodeId[]): string => {
 
 /** Whether an ID names a server rather than a client. */
 export const isServerId = (id: NodeId): boolean => id[0] === 'n';
+
+/** Returns a field's name without case or separators, so that `voted_for` matches `votedFor`. */
+export const foldName = (name: string): string => name.toLowerCase().replace(/[-_ ]/g, '');

@@ -1,10 +1,9 @@
+import { isText } from '../data/type-guards.ts';
 import type { Place } from './copies.ts';
 import type { EvidencePlace, Violation } from './monitor.ts';
 
 /** A longer label would cover the stage. */
 const MAX_LABEL_LENGTH = 60;
-
-const isText = (value: unknown): value is string => typeof value === 'string';
 
 const readPlace = (value: unknown): Place | null => {
   const { index, key, kind, log, name } = Object(value);

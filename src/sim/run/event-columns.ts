@@ -85,7 +85,8 @@ export class EventColumns {
   }
 }
 
-const widened = <Column extends { set(values: Column): void }>(
+/** Copies a column into a wider one, and returns that. */
+export const widened = <Column extends { set(values: Column): void }>(
   values: Column,
   wider: Column,
 ): Column => {

@@ -183,3 +183,6 @@ export const hashOf = (value: unknown): string => {
   fingerprint.value(value);
   return fingerprint.toString();
 };
+
+/** Returns the first eight digits of a text's hash. */
+export const shortHash = (text: string): string => hashOf(text).slice(0, 8);

@@ -1,4 +1,5 @@
 import type { NodeId } from '../data/identifiers.ts';
+import { foldName } from '../data/identifiers.ts';
 import { isMap, SharedMap } from '../data/shared-map.ts';
 import type { Protocol } from '../protocol/protocol.ts';
 import type { NodeState } from '../run/record.ts';
@@ -74,8 +75,6 @@ const settersOf = (
   }
   return setters;
 };
-
-const foldName = (name: string): string => name.toLowerCase().replace(/[-_ ]/g, '');
 
 /** Returns a server's state with one variable changed. Throws an Error that lists the variables if it is unknown. */
 export const withVariable = (

@@ -1,7 +1,7 @@
 import { LISTED_COPIES } from '../../kit/copies/holdings.ts';
 import { type Column, type Holder, logOf, placeName } from '../../session/view/columns.ts';
+import { sum } from '../../sim/data/arithmetic.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
-import { sum } from './cells.ts';
 
 /** The data that a server holds beyond the slots of its row. */
 export interface Folded {

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { loadSweeps } from '../../compare/sweeps/sweeps.ts';
+import { formatNumber } from '../../compare/table/format.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { figuresBy, formatFigure, withSection } from './section.ts';
+import { figuresBy, withSection } from './section.ts';
 
 const section = '## Reference values\n\nNew.\n';
 
@@ -44,7 +45,7 @@ it.each(told)('is up to date for $id in the README of $protocol', ({ figures, id
   for (const [place, { note, source, tolerance, value }] of figures.entries()) {
     const cells = rows[place]?.split('|').map((cell) => cell.trim()) ?? [];
     expect(cells[1]).toContain(source);
-    expect([cells[2], cells[4]]).toEqual([formatFigure(value), `± ${formatFigure(tolerance)}`]);
+    expect([cells[2], cells[4]]).toEqual([formatNumber(value), `± ${formatNumber(tolerance)}`]);
     if (note === undefined)
       expect(Math.abs(Number(cells[3]) - Number(cells[2])), cells[1]).toBeLessThanOrEqual(
         tolerance,

@@ -1,13 +1,11 @@
 import { pointOf, type SweepResult } from '../../compare/sweeps/run-sweep.ts';
 import { expandCombinations } from '../../compare/sweeps/sweep.ts';
 import type { LoadProtocol } from '../../compare/table/contender.ts';
+import { formatNumber } from '../../compare/table/format.ts';
 import { markdownTable } from '../../scenario/table.ts';
 import type { PublishedFigure, Sweep } from '../../sim/protocol/sweep.ts';
 
 const heading = '## Reference values';
-
-/** Formats a number to three significant digits. */
-export const formatFigure = (value: number): string => String(Number(value.toPrecision(3)));
 
 /** Groups a sweep's reference values by protocol. */
 export const figuresBy = async (
@@ -38,9 +36,9 @@ export const publishedSection = (
       const explained = agrees || note === undefined ? '' : `. ${note}`;
       return [
         `${title}${unit === '' ? '' : ` (${unit})`}, ${statistic}, ${levels.join(', ')} (${source}${explained})`,
-        formatFigure(value),
-        formatFigure(ours),
-        `± ${formatFigure(tolerance)}`,
+        formatNumber(value),
+        formatNumber(ours),
+        `± ${formatNumber(tolerance)}`,
         `\`quorate sweep ${id}\``,
       ];
     });

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isRecord } from '../../../labs/external/answers.ts';
+import { isRecord } from '../../../sim/data/type-guards.ts';
 import { excerpt } from '../../../text/characters.ts';
 
 /** A program's misbehaviour, in the form of the `error` of an answer. */

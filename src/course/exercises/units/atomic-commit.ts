@@ -1,14 +1,7 @@
 import { formatCount, formatList } from '../../../kit/presentation/words.ts';
-import {
-  type Generator,
-  majorityOf,
-  numeric,
-  oneOf,
-  serverNames,
-  sum,
-  tableOf,
-  upTo,
-} from '../generator.ts';
+import { majorityOf } from '../../../kit/replica/quorum.ts';
+import { sum } from '../../../sim/data/arithmetic.ts';
+import { type Generator, numeric, oneOf, serverNames, tableOf, upTo } from '../generator.ts';
 
 /** The last records that a participant and its coordinator can have for one transaction. */
 const LOG_STATES = [

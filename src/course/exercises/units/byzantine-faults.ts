@@ -1,12 +1,6 @@
 import { formatCount } from '../../../kit/presentation/words.ts';
-import {
-  distinctIntegers,
-  type Generator,
-  majorityOf,
-  numeric,
-  oneOf,
-  tableOf,
-} from '../generator.ts';
+import { majorityOf } from '../../../kit/replica/quorum.ts';
+import { distinctIntegers, type Generator, numeric, oneOf, tableOf } from '../generator.ts';
 
 /** Asks how many Byzantine faults a quorum size tolerates, for safety and for liveness. */
 export const byzantineQuorums: Generator = async (random) => {

@@ -1,13 +1,13 @@
 import { formatList } from '../../../kit/presentation/words.ts';
+import { majorityOf } from '../../../kit/replica/quorum.ts';
+import { sum } from '../../../sim/data/arithmetic.ts';
 import {
   ascending,
   distinctIntegers,
   type Generator,
-  majorityOf,
   numeric,
   oneOf,
   type Random,
-  sum,
   tableOf,
   upTo,
 } from '../generator.ts';

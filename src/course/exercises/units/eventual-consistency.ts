@@ -1,4 +1,5 @@
 import { formatCount, formatList } from '../../../kit/presentation/words.ts';
+import { sum } from '../../../sim/data/arithmetic.ts';
 import {
   ascending,
   distinctIntegers,
@@ -6,7 +7,6 @@ import {
   numeric,
   oneOf,
   serverNames,
-  sum,
   tableOf,
   upTo,
 } from '../generator.ts';

@@ -1,10 +1,10 @@
 import { formatList } from '../../../kit/presentation/words.ts';
+import { sum } from '../../../sim/data/arithmetic.ts';
 import {
   ascending,
   distinctIntegers,
   type Generator,
   numeric,
-  sum,
   tableOf,
   upTo,
 } from '../generator.ts';

@@ -1,13 +1,13 @@
 import { formatCount, formatList } from '../../../kit/presentation/words.ts';
+import { majorityOf } from '../../../kit/replica/quorum.ts';
+import { sum } from '../../../sim/data/arithmetic.ts';
 import {
   ascending,
   distinctIntegers,
   type Generator,
-  majorityOf,
   numeric,
   oneOf,
   serverNames,
-  sum,
   tableOf,
   upTo,
 } from '../generator.ts';

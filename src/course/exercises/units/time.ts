@@ -1,11 +1,11 @@
 import { formatList } from '../../../kit/presentation/words.ts';
+import { sum } from '../../../sim/data/arithmetic.ts';
 import {
   type Generator,
   numeric,
   oneOf,
   type Random,
   serverNames,
-  sum,
   tableOf,
   upTo,
 } from '../generator.ts';

@@ -1,4 +1,5 @@
-import { majorityOf, type Servers } from './register.ts';
+import { majorityOf } from '../../../kit/replica/quorum.ts';
+import type { Servers } from './register.ts';
 
 /** A counter and the server that assigned it. */
 type Stamp = readonly [number, number];

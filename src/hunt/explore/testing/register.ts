@@ -53,8 +53,6 @@ interface System<State, Inner extends object> {
   readonly history: readonly Thread[];
 }
 
-export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
-
 /**
  * The register test model of stateright's examples (src/actor/{model,register}.rs). Each client
  * writes a letter at one server and, after the reply, reads at the next. Messages arrive at most

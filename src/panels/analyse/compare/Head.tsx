@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { storyOf } from '../../../compare/runs/setup.ts';
 import type { ComparisonView } from '../../../compare/table/address.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import { pageLayout } from '../../../session/page/layout.ts';
+import { present } from '../../../session/page/layout.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { PresentIcon } from '../../../ui/icons.tsx';
@@ -15,8 +15,6 @@ import { TopBar } from '../../shell/top-bar/TopBar.tsx';
 import { sharedComparison } from './shared-comparison.ts';
 
 const Chooser = lazyComponent(async () => (await import('./Chooser.tsx')).Chooser);
-
-const present = (): void => pageLayout.present(true);
 
 interface HeadProps {
   readonly shown: ComparisonView;

@@ -7,6 +7,7 @@ import { PASS_MARK } from '../../../course/checks/pass-mark.ts';
 import { formatScore } from '../../../course/checks/score.ts';
 import { MAX_RESPONSE_CHARACTERS, paperVersionOf } from '../../../course/work.ts';
 import { bestScore, recordCheck } from '../../../session/course/check-results.ts';
+import { focus } from '../../../ui/focus.ts';
 import { Inline } from '../../common/Markdown.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import frame from '../course/Frame.module.css';
@@ -17,8 +18,6 @@ import { PaperForm } from './PaperForm.tsx';
 import { QuestionView } from './QuestionView.tsx';
 import { Result } from './Result.tsx';
 import { newSitting, useSitting } from './use-sitting.ts';
-
-const focus = (element: HTMLElement | null): void => element?.focus();
 
 const Introduction = ({ id, unitNumber }: Check) => {
   const best = bestScore(id);

@@ -5,6 +5,7 @@ import { listOpenAnswers, problemsOf, type Question } from '../../../course/chec
 import { formatCount } from '../../../kit/presentation/words.ts';
 import type { Sitting } from '../../../session/course/sittings.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { focus } from '../../../ui/focus.ts';
 import exercise from '../course/exercises/Exercise.module.css';
 import { QuestionView } from './QuestionView.tsx';
 
@@ -16,8 +17,6 @@ interface PaperFormProps {
   /** Follows the marked questions. */
   readonly children?: ReactNode;
 }
-
-const focus = (element: HTMLElement | null): void => element?.focus();
 
 /** Questions that are marked together. An unreadable answer is asked for again, and blanks need a confirmation. */
 export const PaperForm = ({ children, onChange, onMarked, questions, sitting }: PaperFormProps) => {

@@ -9,11 +9,10 @@ import { bestScore, isCheckComplete } from '../../../session/course/check-result
 import { useCourseContext } from '../../../session/course/context.ts';
 import type { Sitting } from '../../../session/course/sittings.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { focus } from '../../../ui/focus.ts';
 import exercise from '../course/exercises/Exercise.module.css';
 import frame from '../course/Frame.module.css';
 import styles from './Check.module.css';
-
-const focus = (element: HTMLElement | null): void => element?.focus();
 
 const Objective = ({
   objective,

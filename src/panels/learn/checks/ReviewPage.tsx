@@ -8,6 +8,7 @@ import {
 } from '../../../session/course/practice-mistakes.ts';
 import { loadSitting, type Sitting, saveSitting } from '../../../session/course/sittings.ts';
 import { useWork } from '../../../session/course/use-work.ts';
+import { focus } from '../../../ui/focus.ts';
 import { useAsync } from '../../common/use-async.ts';
 import exercise from '../course/exercises/Exercise.module.css';
 import frame from '../course/Frame.module.css';
@@ -19,8 +20,6 @@ import { PaperForm } from './PaperForm.tsx';
 const TITLE = 'Your mistakes';
 const SITTING_KEY = 'review';
 const BLANK: Sitting = { seed: 0, responses: {}, isMarked: false };
-
-const focus = (element: HTMLElement | null): void => element?.focus();
 
 const loadMistakes = async () => {
   const [missed, practice] = await Promise.all([loadMissedQuestions(), listPracticeMistakes()]);

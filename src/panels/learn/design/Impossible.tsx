@@ -5,6 +5,7 @@ import { describeRequirement } from '../../../course/design/problem.ts';
 import { refuteConflict } from '../../../session/design/goal-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { focus } from '../../../ui/focus.ts';
 import styles from './Goal.module.css';
 
 interface ImpossibleProps {
@@ -18,8 +19,6 @@ interface ImpossibleProps {
   readonly onRefuted: (text: string) => void;
   readonly onClose: () => void;
 }
-
-const focus = (element: HTMLElement | null): void => element?.focus();
 
 /** Asks which requirements conflict. If an argument needs exactly those, it offers to drop one. */
 export const Impossible = ({

@@ -1,4 +1,5 @@
 import MiniSearch from 'minisearch';
+import { sum } from '../../../sim/data/arithmetic.ts';
 import { contentWords, indexedWords, relatedWords, stem, variablesIn } from './query-words.ts';
 import type { Passage, SearchDocument } from './search-documents.ts';
 
@@ -174,9 +175,6 @@ export const indexText = (documents: readonly SearchDocument[]): TextIndex => {
 export interface Hit extends Entry {
   readonly score: number;
 }
-
-const sum = (numbers: readonly number[]): number =>
-  numbers.reduce((total, each) => total + each, 0);
 
 const byScore = (a: Hit, b: Hit): number => b.score - a.score;
 

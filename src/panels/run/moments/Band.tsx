@@ -1,6 +1,7 @@
 import type { PointerEvent } from 'react';
 import { cellAt, formatWaits, groupAdjacent } from '../../../narration/moments.ts';
 import type { HeldAction } from '../../../session/moments/state.ts';
+import { focus } from '../../../ui/focus.ts';
 import styles from './Band.module.css';
 import { notchAtShare, notchWidthsOf } from './band-layout.ts';
 import type { RulerView } from './ruler-view.ts';
@@ -10,8 +11,6 @@ interface BandProps {
   readonly view: RulerView;
   readonly isWide: boolean;
 }
-
-const focus = (element: HTMLElement | null): void => element?.focus();
 
 /** A slider over the moments of a request, with the result of each. The ruler around it handles its keys. */
 export const Band = ({ held, isWide, view: { band, ownIndex, spoken } }: BandProps) => {

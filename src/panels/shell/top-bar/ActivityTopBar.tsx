@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { pageLayout } from '../../../session/page/layout.ts';
+import { present } from '../../../session/page/layout.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { PresentIcon } from '../../../ui/icons.tsx';
 import type { SharedPage } from '../../author/share/SharePage.tsx';
@@ -14,8 +14,6 @@ interface ActivityTopBarProps {
   readonly list?: { readonly label: string; readonly hash: string };
   readonly children: ReactNode;
 }
-
-const present = (): void => pageLayout.present(true);
 
 /** The top bar of a design problem or a challenge, with Present and Share. A phone has room only for Share. */
 export const ActivityTopBar = ({ children, helpPage, list, pageNow }: ActivityTopBarProps) => {

@@ -1,6 +1,7 @@
 import {
   defineChangeableNotes,
   formatList,
+  formatThreshold,
   type NodeId,
   type RequestId,
 } from '../../../kit/internal.ts';
@@ -29,7 +30,7 @@ const writeText = ({ operation: { key, write } }: Progress): string => `${key}=$
 const copyText = ({ operation: { key, copy } }: Progress): string => formatCopy(key, copy);
 const quorumText = ({ operation }: Progress): string => formatList(operation.answered);
 const tally = ({ operation: { answered }, quorum }: Phase): string =>
-  `${answered.length} ${answered.length < quorum ? '<' : '≥'} ${quorum}`;
+  formatThreshold(answered.length, quorum);
 const replyText = (data: Progress): string =>
   `replies to ${data.operation.request.client}, because ${quorumText(data)} acknowledged ${copyText(data)}`;
 

@@ -1,4 +1,4 @@
-import { defineNotes, formatCount } from '../../../kit/internal.ts';
+import { defineNotes, formatCount, formatThreshold } from '../../../kit/internal.ts';
 import { type Broadcast, formatBroadcast } from '../algorithm/state.ts';
 
 /** The messages that match a broadcast's value, and the threshold that applies to them. */
@@ -7,8 +7,7 @@ export interface Count extends Broadcast {
   readonly threshold: number;
 }
 
-const compare = ({ count, threshold }: Count): string =>
-  `${count} ${count < threshold ? '<' : '≥'} ${threshold}`;
+const compare = ({ count, threshold }: Count): string => formatThreshold(count, threshold);
 
 /** Emits one of the protocol's notes. */
 export const note = defineNotes({

@@ -1,4 +1,10 @@
-import { defineNotes, formatDuration, type Micros, type NodeId } from '../../../kit/internal.ts';
+import {
+  compareCount,
+  defineNotes,
+  formatDuration,
+  type Micros,
+  type NodeId,
+} from '../../../kit/internal.ts';
 import { type Batch, formatBatch } from '../algorithm/state.ts';
 
 /** A step of a round, which the figure shows as a cell of its table. `value` abbreviates `batch`. */
@@ -10,16 +16,9 @@ interface RoundStep {
   readonly timestamp: number;
 }
 type Decision = Pick<RoundStep, 'instance' | 'batch' | 'value'>;
-interface Count {
-  readonly count: number;
-  readonly quorum: number;
-}
 interface Suspicion {
   readonly suspect: NodeId;
 }
-
-const compare = ({ count, quorum }: Count): string =>
-  `${count} ${count < quorum ? '<' : '≥'} ${quorum}`;
 
 /** Emits one of the protocol's notes. */
 export const note = defineNotes({
@@ -30,7 +29,7 @@ export const note = defineNotes({
     text: ({ batch, round, timestamp }: RoundStep) =>
       `enters round ${round} with ${formatBatch(batch)} (timestamp ${timestamp})`,
   },
-  'await-estimates': { values: compare },
+  'await-estimates': { values: compareCount },
   proposal: {
     quorum: ['estimate'],
     rule: 'chandra-toueg/largest-timestamp',
@@ -50,9 +49,9 @@ export const note = defineNotes({
     text: ({ suspect }: Suspicion) => `suspects ${suspect} and sends NACK`,
     callout: ({ suspect }: Suspicion) => `No answer from ${suspect}`,
   },
-  'await-replies': { values: compare },
-  'majority-acknowledges': { values: compare },
-  'round-fails': { values: compare },
+  'await-replies': { values: compareCount },
+  'majority-acknowledges': { values: compareCount },
+  'round-fails': { values: compareCount },
   decided: {
     quorum: ['ack'],
     section: '§6.2, phase 4',

@@ -23,10 +23,6 @@ export const nameOf = ({ transaction }: About): string => operationOf(transactio
 /** Formats the reason for an abort or a no vote. */
 export const reasonOf = ({ reason }: Refusal): string => formatFailureReason(reason);
 
-/** Compares a number of replies with the number needed: `1 < 2`. */
-export const formatReplies = ({ count, needed }: Count): string =>
-  `${count} ${count < needed ? '<' : '≥'} ${needed}`;
-
 /** Marks a note as a transaction's outcome, with a label such as `c1#2 committed`. */
 export const outcome = (
   kind: 'committed' | 'aborted' | 'blocked' | 'recovered',

@@ -1,4 +1,11 @@
-import { defineNotes, formatList, inNodeOrder, type NodeId } from '../../../kit/internal.ts';
+import {
+  compareCount,
+  defineNotes,
+  formatList,
+  formatThreshold,
+  inNodeOrder,
+  type NodeId,
+} from '../../../kit/internal.ts';
 import type { Vote } from '../algorithm/state.ts';
 
 interface Round {
@@ -8,18 +15,11 @@ interface Round {
 interface Comparison extends Round {
   readonly promised: number;
 }
-interface Count {
-  readonly count: number;
-  readonly quorum: number;
-}
 interface Reports {
   readonly votes: readonly (Vote | null)[];
 }
 
-const compareRounds = ({ round, promised }: Comparison): string =>
-  `${round} ${round < promised ? '<' : '≥'} ${promised}`;
-const compareCount = ({ count, quorum }: Count): string =>
-  `${count} ${count < quorum ? '<' : '≥'} ${quorum}`;
+const compareRounds = ({ round, promised }: Comparison): string => formatThreshold(round, promised);
 const listVotes = ({ votes }: Reports): string =>
   votes.map((vote) => (vote === null ? 'none' : `(${vote.round}, ${vote.value})`)).join(', ');
 

@@ -1,13 +1,9 @@
-import { defineNotes, type NodeId } from '../../../kit/internal.ts';
+import { compareBallots, defineNotes, type NodeId } from '../../../kit/internal.ts';
 import { formatHistory, type History } from '../algorithm/history.ts';
 import type { Vote } from '../algorithm/state.ts';
 
 interface Ballot {
   readonly ballot: number;
-}
-/** A message's ballot, and the acceptor's promise when it arrived. */
-interface Comparison extends Ballot {
-  readonly promised: number;
 }
 interface Learned extends Pick<Vote, 'ballot' | 'kind'> {
   /** The command, formatted. */
@@ -17,8 +13,6 @@ interface Learned extends Pick<Vote, 'ballot' | 'kind'> {
 const SHOWN_COMMANDS = 4;
 
 const bracket = (history: History): string => `[${formatHistory(history, SHOWN_COMMANDS)}]`;
-const compareBallots = ({ ballot, promised }: Comparison): string =>
-  `${ballot} ${ballot < promised ? '<' : '≥'} ${promised}`;
 
 const phase1 = (kind: Vote['kind']) =>
   ({

@@ -1,4 +1,10 @@
-import { defineNotes, formatCount, formatList, type NodeId } from '../../../kit/internal.ts';
+import {
+  compareBallots,
+  defineNotes,
+  formatCount,
+  formatList,
+  type NodeId,
+} from '../../../kit/internal.ts';
 import { type Phase, type QuorumSettings, quorumSize } from '../algorithm/quorums.ts';
 import {
   type Command,
@@ -39,9 +45,6 @@ interface Suspicion {
 interface Lease {
   readonly holder: NodeId | null;
 }
-
-const compareBallots = ({ ballot, promised }: Comparison): string =>
-  `${ballot} ${ballot < promised ? '<' : '≥'} ${promised}`;
 
 const countVotes =
   (phase: Phase) =>
@@ -137,7 +140,7 @@ export const note = defineNotes({
   },
   accept: {
     section: '§3',
-    text: ({ ballot, command, slot }: Pvalue) =>
+    text: ({ ballot, command, slot }: Pvalue & Comparison) =>
       `accepts ${commandText(command)} for slot ${slot} in ballot ${ballot}`,
     values: compareBallots,
   },

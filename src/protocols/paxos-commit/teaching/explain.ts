@@ -8,6 +8,7 @@ import {
   type Protocol,
 } from '../../../kit/internal.ts';
 import { cellsOfLog } from '../../families/commit/log.ts';
+import { nameOf } from '../../families/commit/note-parts.ts';
 import { type Read, readStyle } from '../../families/commit/reads.ts';
 import { describeShard } from '../../families/commit/replicas.ts';
 import { describeShardedSide } from '../../families/commit/sides.ts';
@@ -16,7 +17,6 @@ import {
   operationOf,
   requestOf,
   shardLabel,
-  type TransactionId,
   writesText,
 } from '../../families/commit/transactions.ts';
 import type { Accepted, Value } from '../algorithm/log.ts';
@@ -24,9 +24,6 @@ import { paxosCommitNode } from '../algorithm/paxos-commit.ts';
 import type { Message, Server } from '../algorithm/server.ts';
 import { cite, rules } from '../paper.ts';
 import { meterOf } from './why-not.ts';
-
-const nameOf = ({ transaction }: { readonly transaction: TransactionId }): string =>
-  operationOf(transaction);
 
 /** Returns the ballots that a server is leading. */
 const ledBy = ({ ballots }: Server) =>

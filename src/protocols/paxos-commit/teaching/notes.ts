@@ -1,8 +1,14 @@
-import { defineNotes, formatList, formatWithVerb, type NodeId } from '../../../kit/internal.ts';
+import {
+  defineNotes,
+  formatList,
+  formatReplies,
+  formatThreshold,
+  formatWithVerb,
+  type NodeId,
+} from '../../../kit/internal.ts';
 import {
   type About,
   type Count,
-  formatReplies,
   nameOf,
   outcome,
   type Refusal,
@@ -81,7 +87,7 @@ const learnsDecision = {
 };
 
 const comparePromise = ({ ballot, promised }: Promised): string =>
-  `${ballot} ${ballot < promised ? '<' : '≥'} ${promised}`;
+  formatThreshold(ballot, promised);
 
 /** Emits one of the protocol's notes. */
 export const note = defineNotes({

@@ -1,4 +1,10 @@
-import { defineChangeableNotes, formatList, type NodeId } from '../../../kit/internal.ts';
+import {
+  compareCount,
+  defineChangeableNotes,
+  formatList,
+  formatThreshold,
+  type NodeId,
+} from '../../../kit/internal.ts';
 import { formatProposal, type Proposal } from '../algorithm/state.ts';
 
 interface Ballot {
@@ -15,10 +21,6 @@ interface Promised extends Comparison {
   readonly to: NodeId;
   readonly accepted: Proposal | null;
 }
-interface Count {
-  readonly count: number;
-  readonly quorum: number;
-}
 interface Choice extends Proposal {
   readonly ownValue: string | null;
   /** The accepted proposals that the promises reported. */
@@ -31,9 +33,7 @@ interface Acceptances extends Proposal {
 }
 
 const compareBallots = ({ number, promised }: Comparison): string =>
-  `${number} ${number < promised ? '<' : '≥'} ${promised}`;
-const compareCount = ({ count, quorum }: Count): string =>
-  `${count} ${count < quorum ? '<' : '≥'} ${quorum}`;
+  formatThreshold(number, promised);
 const compareAcceptances = ({ by, quorum }: Acceptances): string =>
   compareCount({ count: by.length, quorum });
 const listReported = ({ reported }: Choice): string =>

@@ -2,6 +2,7 @@ import {
   commandText,
   defineNotes,
   formatList,
+  formatTally,
   inNodeOrder,
   type NodeId,
   type Signature,
@@ -44,7 +45,6 @@ interface Certificate extends Slot {
 
 const slotText = ({ number, request }: Slot): string =>
   `${requestText(request)} at sequence number ${number}`;
-const tally = ({ have, needed }: Count): string => `${have} ${have < needed ? '<' : '≥'} ${needed}`;
 
 const execution = {
   rule: 'pbft/commit-phase',
@@ -53,7 +53,7 @@ const execution = {
   text: (data: Execution) =>
     `executes ${slotText(data)} ${data.commits.length < data.quorum ? 'without waiting for COMMITs' : `after COMMITs from ${formatList(inNodeOrder(data.commits))}`}`,
   values: ({ commits, number, quorum }: Execution) =>
-    `n = ${number}: ${tally({ have: commits.length, needed: quorum })}`,
+    `n = ${number}: ${formatTally({ have: commits.length, needed: quorum })}`,
 } as const;
 
 const suspicion = {
@@ -118,7 +118,7 @@ export const note = defineNotes({
     section: '§4.2, prepare',
     text: (data: Certificate) =>
       `has prepared ${slotText(data)} with PREPAREs from ${formatList(inNodeOrder(data.prepares.map(({ signer }) => signer)))}, and broadcasts COMMIT`,
-    values: ({ needed, prepares }: Certificate) => tally({ have: prepares.length, needed }),
+    values: ({ needed, prepares }: Certificate) => formatTally({ have: prepares.length, needed }),
   },
   'count-commit': { values: ({ have }: Pick<Count, 'have'>) => `${have} matching` },
   'execute-write': {
@@ -137,7 +137,7 @@ export const note = defineNotes({
     section: '§4.3',
     text: ({ number }: Numbered) =>
       `has a stable checkpoint at sequence number ${number} and truncates its log`,
-    values: tally,
+    values: formatTally,
   },
   'request-overdue': {
     ...suspicion,
@@ -156,7 +156,7 @@ export const note = defineNotes({
     important: true,
     text: ({ have, view }: Count & InView) =>
       `joins the view change of ${have} other replicas and broadcasts VIEW-CHANGE for view ${view}`,
-    values: tally,
+    values: formatTally,
   },
   'resume-view-change': {
     section: '§4.4',
@@ -164,14 +164,14 @@ export const note = defineNotes({
     text: ({ view }: InView) =>
       `restarted during a view change and broadcasts VIEW-CHANGE for view ${view} again`,
   },
-  'await-view': { values: tally },
+  'await-view': { values: formatTally },
   'view-change-blocked': {
     section: '§4.4',
     outcome: 'blocked',
     label: ({ view }: InView) => `view ${view} blocked`,
     text: ({ have, needed, view }: Count & InView) =>
       `cannot enter view ${view}, because it has only ${have} of the ${needed} VIEW-CHANGEs that a new view needs`,
-    values: tally,
+    values: formatTally,
   },
   'new-view': {
     quorum: ['viewChange'],
@@ -180,7 +180,7 @@ export const note = defineNotes({
     label: ({ id }: Replica) => `${id} is primary`,
     text: ({ requests, view }: InView & Pick<NewViewPlan, 'requests'>) =>
       `becomes the primary of view ${view} and broadcasts NEW-VIEW${requests.length === 0 ? '' : `, carrying over ${formatList(requests.map(slotText))}`}`,
-    values: tally,
+    values: formatTally,
   },
   'reject-new-view': {
     rule: 'pbft/check-new-view',
@@ -210,7 +210,7 @@ export const note = defineNotes({
     ...recovery,
     text: (data: Slot & Count) =>
       `executes ${slotText(data)}, because ${data.have} replicas report that they executed it`,
-    values: tally,
+    values: formatTally,
   },
   'byzantine-equivocate': {
     important: true,

@@ -2,6 +2,7 @@ import {
   defineChangeableNotes,
   formatDuration,
   formatList,
+  formatThreshold,
   formatTimeout,
   formatWithVerb,
   inNodeOrder,
@@ -360,7 +361,7 @@ export const note = defineChangeableNotes({
     text: ({ client, index }: { client: NodeId; index: number }) =>
       `serves ${client}’s read locally at read index ${index}`,
     values: ({ index, lastApplied }: { index: number; lastApplied: number }) =>
-      `${lastApplied} ${lastApplied < index ? '<' : '≥'} ${index}`,
+      formatThreshold(lastApplied, index),
   },
 
   // Snapshots.

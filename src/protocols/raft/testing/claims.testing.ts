@@ -58,7 +58,10 @@ const reachesQuorum = (claim: Claim, id: NodeId): boolean =>
   hasQuorum(claim.state(id).configuration, (each) => connectedTo(claim, id).includes(each));
 
 /** Returns the leader and the followers that have told it in this term that they store an index. */
-const knownHolders = ({ after, before, inbox, node }: Event, index: number): readonly NodeId[] => [
+export const knownHolders = (
+  { after, before, inbox, node }: Event,
+  index: number,
+): readonly NodeId[] => [
   node,
   ...sendersOf(
     inbox('appendEntriesResponse').filter(

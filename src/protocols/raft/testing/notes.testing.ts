@@ -1,4 +1,4 @@
-import { formatDuration, type NodeId } from '../../../kit/internal.ts';
+import { formatDuration } from '../../../kit/internal.ts';
 import {
   anyOf,
   type Mentions,
@@ -11,6 +11,7 @@ import { lastTermOf, termAt } from '../algorithm/compacted-log.ts';
 import { formatEntry } from '../algorithm/log.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { Server } from '../algorithm/state.ts';
+import { knownHolders } from './claims.testing.ts';
 
 type Event = StepEvent<Server, Message>;
 type Check = NoteCheck<Server, Message>;
@@ -21,15 +22,6 @@ const entryAt = (index: number, ...servers: readonly Server[]): string | null =>
 const committedIn = ({ after, before }: Event): Mentions => [
   ...rangeOf(before.commitIndex + 1, after.commitIndex),
   entryAt(after.commitIndex, after, before),
-];
-
-const holdersOf = ({ after, before, inbox, node }: Event, index: number): readonly NodeId[] => [
-  node,
-  ...sendersOf(
-    inbox('appendEntriesResponse').filter(
-      (each) => each.term === after.currentTerm && each.success && each.matchIndex >= index,
-    ),
-  ).filter((id) => before.configuration.others.includes(id)),
 ];
 
 /** Returns the first index at which an AppendEntries differs from the receiver's log. */
@@ -59,7 +51,7 @@ const sender: Check = ({ from }) => [from];
 const commit: Check = (event) => {
   const { after, before } = event;
   if (after.commitIndex > before.commitIndex)
-    return ['commits', ...committedIn(event), holdersOf(event, after.commitIndex)];
+    return ['commits', ...committedIn(event), knownHolders(event, after.commitIndex)];
   // A commit that has waited for a disk is reported after commitIndex has passed it.
   const indices = Array.from({ length: after.commitIndex }, (_, index) => index + 1);
   const ranges = indices.flatMap((last) =>
@@ -69,7 +61,7 @@ const commit: Check = (event) => {
     'commits',
     ...rangeOf(first, last),
     entryAt(last, after),
-    holdersOf(event, last),
+    knownHolders(event, last),
   ]);
 };
 const staleTerm: Check = ({ before, from, received }) => [
@@ -166,7 +158,7 @@ export const noteChecks: NoteChecks<Server, Message> = {
     return anyOf(log.slice(commitIndex).entries(), ([offset, { term }]) => [
       'cannot commit',
       commitIndex + offset + 1,
-      holdersOf(event, commitIndex + offset + 1).length,
+      knownHolders(event, commitIndex + offset + 1).length,
       configuration.others.length + 1,
       term,
       currentTerm,

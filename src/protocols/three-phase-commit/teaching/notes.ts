@@ -1,13 +1,13 @@
 import {
   defineNotes,
   formatList,
+  formatReplies,
   formatWithVerb,
   inNodeOrder,
   type NodeId,
 } from '../../../kit/internal.ts';
 import {
   type About,
-  formatReplies,
   nameOf,
   outcome,
   type Refusal,

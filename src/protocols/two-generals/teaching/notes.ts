@@ -1,4 +1,4 @@
-import { defineNotes, formatCount, type NodeId } from '../../../kit/internal.ts';
+import { defineNotes, formatCount, formatThreshold, type NodeId } from '../../../kit/internal.ts';
 
 interface Dawn {
   readonly general: NodeId;
@@ -6,8 +6,7 @@ interface Dawn {
   readonly needed: number;
 }
 
-const compare = ({ needed, received }: Dawn): string =>
-  `${received} ${received < needed ? '<' : '≥'} ${needed}`;
+const compare = ({ needed, received }: Dawn): string => formatThreshold(received, needed);
 
 const formatReceived = ({ received }: Dawn): string =>
   `he has received ${formatCount(received, 'message')}`;

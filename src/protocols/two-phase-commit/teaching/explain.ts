@@ -17,6 +17,7 @@ import {
   type Wait,
 } from '../../../kit/internal.ts';
 import { cellsOfLog } from '../../families/commit/log.ts';
+import { nameOf } from '../../families/commit/note-parts.ts';
 import { explainRead, type Read, readStyle } from '../../families/commit/reads.ts';
 import { describeShard } from '../../families/commit/replicas.ts';
 import { describeShardedSide } from '../../families/commit/sides.ts';
@@ -26,7 +27,6 @@ import {
   operationOf,
   requestOf,
   shardLabel,
-  type TransactionId,
   writesText,
 } from '../../families/commit/transactions.ts';
 import {
@@ -42,8 +42,6 @@ import { cite, rules } from '../paper.ts';
 import { currentTransaction, stateIn } from './transaction-state.ts';
 
 const inMilliseconds = (micros: Micros): string => `${(micros / 1_000).toFixed(0)} ms`;
-const nameOf = ({ transaction }: { readonly transaction: TransactionId }): string =>
-  operationOf(transaction);
 
 const roleOf = ({ coordinated, role }: TwoPhaseNode): string => {
   switch (role) {

@@ -1,10 +1,12 @@
-import { defineNotes, formatCount, formatList, type NodeId } from '../../../kit/internal.ts';
+import {
+  defineNotes,
+  formatCount,
+  formatList,
+  formatReplies,
+  type NodeId,
+} from '../../../kit/internal.ts';
 import { type Entry, formatEntry } from '../algorithm/state.ts';
 
-interface Count {
-  readonly count: number;
-  readonly needed: number;
-}
 interface Logged {
   readonly entry: Entry;
   readonly opNumber: number;
@@ -30,9 +32,6 @@ interface Gap {
   readonly length: number;
 }
 
-const formatQuorum = ({ count, needed }: Count): string =>
-  `${count} ${count < needed ? '<' : '≥'} ${needed}`;
-
 const briefly = ({ entry }: { readonly entry: Entry }): string =>
   'members' in entry ? 'new group' : formatEntry(entry);
 
@@ -40,7 +39,7 @@ const commit = {
   rule: 'viewstamped-replication/wait-for-quorum',
   text: ({ entry, opNumber }: Commit) =>
     `commits and executes operation ${opNumber} (${formatEntry(entry)})`,
-  values: formatQuorum,
+  values: formatReplies,
 } as const;
 
 /** Emits one of the protocol's notes. */
@@ -100,12 +99,12 @@ export const note = defineNotes({
       `starts the change to view ${view}, whose primary is ${primary}`,
     values: ({ view }: ViewChange) => `view = ${view}`,
   },
-  'count-start-view-change': { values: formatQuorum },
+  'count-start-view-change': { values: formatReplies },
   'do-view-change': {
     section: '§4.2',
     text: ({ primary }: { primary: NodeId }) => `sends its log to ${primary} in DOVIEWCHANGE`,
   },
-  'count-do-view-change': { values: formatQuorum },
+  'count-do-view-change': { values: formatReplies },
   'view-started': {
     quorum: ['doViewChange'],
     rule: 'viewstamped-replication/latest-normal-view',
@@ -144,7 +143,7 @@ export const note = defineNotes({
     outcome: 'recovered',
     text: ({ length, view }: { length: number; view: number }) =>
       `recovers ${formatCount(length, 'operation')} from the primary of view ${view}`,
-    values: formatQuorum,
+    values: formatReplies,
   },
 
   // State transfer.
@@ -178,6 +177,6 @@ export const note = defineNotes({
     section: '§7.1',
     important: true,
     text: 'can be shut down: a quorum of the new group has the log',
-    values: formatQuorum,
+    values: formatReplies,
   },
 });

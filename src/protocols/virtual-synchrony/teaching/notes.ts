@@ -1,4 +1,10 @@
-import { defineNotes, formatCount, formatList, type NodeId } from '../../../kit/internal.ts';
+import {
+  defineNotes,
+  formatCount,
+  formatList,
+  formatTally,
+  type NodeId,
+} from '../../../kit/internal.ts';
 import type { TopicView, Vector, View } from '../algorithm/state.ts';
 
 interface Labelled {
@@ -10,16 +16,10 @@ interface InView {
 interface Member {
   readonly member: NodeId;
 }
-interface Count {
-  readonly have: number;
-  readonly needed: number;
-}
 interface Ballots {
   readonly ballot: number;
   readonly promised: number;
 }
-
-const tally = ({ have, needed }: Count): string => `${have} ${have < needed ? '<' : '≥'} ${needed}`;
 
 /** Emits one of the protocol's notes. The monitors read `submitted`, `delivered` and `installed`. */
 export const note = defineNotes({
@@ -67,7 +67,7 @@ export const note = defineNotes({
     outcome: 'blocked',
     label: ({ member }: Member) => `${member} blocked`,
     text: ({ view }: InView) => `no longer hears from a majority of view ${view} and blocks`,
-    values: tally,
+    values: formatTally,
   },
   'start-view-change': {
     important: true,
@@ -79,7 +79,7 @@ export const note = defineNotes({
     text: ({ view }: InView) => `stops multicasting and flushes view ${view}`,
     values: ({ count }: { readonly count: number }) => formatCount(count, 'unstable message'),
   },
-  'await-members': { values: tally },
+  'await-members': { values: formatTally },
   propose: {
     rule: 'virtual-synchrony/majority-of-last-view',
     text: ({ next }: { readonly next: View }) =>

@@ -1,4 +1,4 @@
-import { defineNotes, formatCount, type NodeId } from '../../../kit/internal.ts';
+import { defineNotes, formatCount, formatReplies, type NodeId } from '../../../kit/internal.ts';
 import {
   formatChange,
   formatTransaction,
@@ -8,10 +8,6 @@ import {
 } from '../algorithm/history.ts';
 import type { Vote } from '../algorithm/state.ts';
 
-interface Count {
-  readonly count: number;
-  readonly needed: number;
-}
 interface FromLeader {
   readonly from: NodeId;
   readonly epoch: number;
@@ -23,9 +19,6 @@ interface Promised {
 interface Self {
   readonly id: NodeId;
 }
-
-const formatQuorum = ({ count, needed }: Count): string =>
-  `${count} ${count < needed ? '<' : '≥'} ${needed}`;
 
 const formatVote = ({ epoch, leader, zxid }: Vote): string =>
   `(${epoch}, ${formatZxid(zxid)}, ${leader})`;
@@ -49,7 +42,7 @@ export const note = defineNotes({
   'lose-quorum': {
     ...stepsDown,
     text: 'steps down and starts an election because no quorum follows it',
-    values: formatQuorum,
+    values: formatReplies,
     callout: 'No quorum replies',
   },
   'see-later-epoch': {
@@ -70,7 +63,7 @@ export const note = defineNotes({
     values: ({ before, vote }: { vote: Vote; before: Vote }) =>
       `${formatVote(vote)} > ${formatVote(before)}`,
   },
-  'count-supporter': { values: formatQuorum },
+  'count-supporter': { values: formatReplies },
   lead: { section: '§V', text: 'is elected prospective leader' },
   follow: {
     section: '§V',
@@ -83,7 +76,7 @@ export const note = defineNotes({
     rule: 'zab/promise-epoch',
     text: ({ epoch }: { epoch: number }) =>
       `proposes epoch ${epoch}, which is later than any that its quorum has promised`,
-    values: formatQuorum,
+    values: formatReplies,
   },
   'ignore-old-epoch': {
     rule: 'zab/promise-epoch',
@@ -128,7 +121,7 @@ export const note = defineNotes({
     outcome: 'elected',
     text: ({ epoch }: { epoch: number }) =>
       `becomes the established leader of epoch ${epoch}: a quorum stores its history`,
-    values: formatQuorum,
+    values: formatReplies,
   },
 
   // Broadcast.
@@ -154,7 +147,7 @@ export const note = defineNotes({
     label: ({ last }: { last: Transaction }) => `${formatChange(last)} committed`,
     text: ({ last }: { last: Transaction }) =>
       `commits ${formatTransaction(last)}: a quorum has logged it`,
-    values: formatQuorum,
+    values: formatReplies,
   },
   deliver: {
     section: '§IV, broadcast',

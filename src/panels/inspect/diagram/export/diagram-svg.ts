@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../../../course/export/escape-html.ts';
 import { type Flag, placeFlags } from '../flags.ts';
 import { labelledLanes } from '../lanes.ts';
 import { densityGrid, lifelineLines, messageShapes, trackLines } from '../shapes.ts';
@@ -6,7 +7,6 @@ import { isNowWithin, legend } from './legend.ts';
 import { isDensityPlot, type Picture, type PictureColours, textWidth, toXOf } from './picture.ts';
 import {
   element,
-  escapeXml,
   line,
   markElement,
   round,
@@ -184,7 +184,7 @@ export const drawPicture = (picture: Picture): Drawing => {
   const plot = [...shapes(picture), nowLine(picture) + (picture.overlay ?? '')].join('\n');
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="'Atkinson Hyperlegible Next', system-ui, sans-serif" font-size="12" role="img">`,
-    element('title', {}, escapeXml(title)),
+    element('title', {}, escapeHtml(title)),
     `<defs><clipPath id="plot"><rect x="0" y="0" width="${round(picture.width)}" height="${round(plotHeight)}"/></clipPath></defs>`,
     element('rect', { width, height, fill: colours.panel }),
     textElement(titleWithin(title, width - 2 * MARGIN), {

@@ -1,5 +1,6 @@
+import { escapeHtml } from '../../../../course/export/escape-html.ts';
 import type { Mark } from '../annotations/marks.ts';
-import { element, escapeXml } from './svg.ts';
+import { element } from './svg.ts';
 
 /** Renders marks as SVG markup. `resolve` returns the colour of a CSS custom property. */
 export const marksToSvg = (marks: readonly Mark[], resolve: (property: string) => string): string =>
@@ -11,6 +12,6 @@ export const marksToSvg = (marks: readonly Mark[], resolve: (property: string) =
           ? value
           : value.replace(/^var\((.+)\)$/, (_, property: string) => resolve(property)),
       ]);
-      return element(tag, Object.fromEntries(entries), escapeXml(text));
+      return element(tag, Object.fromEntries(entries), escapeHtml(text));
     })
     .join('\n');

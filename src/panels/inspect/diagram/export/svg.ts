@@ -1,15 +1,8 @@
+import { escapeHtml } from '../../../../course/export/escape-html.ts';
 import type { Mark, Stroke, StrokedLine } from '../shapes.ts';
 
 /** The attributes of an element; numbers are rounded to hundredths. */
 export type Attributes = Readonly<Record<string, string | number>>;
-
-/** Escapes text for XML. */
-export const escapeXml = (text: string): string =>
-  text
-    .replaceAll('&', '&amp;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;')
-    .replaceAll('"', '&quot;');
 
 /** Formats a length, rounded to hundredths of a pixel. */
 export const round = (value: number): string => String(Math.round(value * 100) / 100);
@@ -18,7 +11,7 @@ const attributes = (all: Attributes): string =>
   Object.entries(all)
     .map(
       ([name, value]) =>
-        ` ${name}="${typeof value === 'number' ? round(value) : escapeXml(value)}"`,
+        ` ${name}="${typeof value === 'number' ? round(value) : escapeHtml(value)}"`,
     )
     .join('');
 
@@ -30,7 +23,7 @@ export const element = (name: string, all: Attributes, content = ''): string =>
 
 /** Returns a text element. */
 export const textElement = (text: string, all: Attributes): string =>
-  element('text', all, escapeXml(text));
+  element('text', all, escapeHtml(text));
 
 /** A straight line. */
 export const line = (x1: number, y1: number, x2: number, y2: number, more: Attributes): string =>

@@ -1,6 +1,7 @@
 import { wordsOf } from '../../../../session/text/format.ts';
 import { type Operation, operationText } from '../../../../sim/clients/operation.ts';
 import { isMap } from '../../../../sim/data/shared-map.ts';
+import { isObject } from '../../../../sim/data/type-guards.ts';
 import { formatData } from './format-data.ts';
 
 /** A named field with a formatted value or nested fields. */
@@ -16,11 +17,9 @@ const MAX_DEPTH = 3;
 
 const isList = (value: object): value is Iterable<unknown> => Symbol.iterator in value;
 
-const isPlain = (value: unknown): value is object => typeof value === 'object' && value !== null;
-
 /** Formats an operation or client request, or returns null for other values. */
 const knownText = (name: string, value: unknown): string | null => {
-  if (!isPlain(value)) return null;
+  if (!isObject(value)) return null;
   if (name === 'operation' && 'kind' in value) {
     return operationText(value as Operation) ?? null; // protocols store client operations under this name
   }
@@ -33,7 +32,7 @@ const knownText = (name: string, value: unknown): string | null => {
 export const fieldOf = (name: string, value: unknown, depth = 0): DataField => {
   const known = knownText(name, value);
   if (known !== null) return { kind: 'value', name, text: known };
-  const fields = depth < MAX_DEPTH && isPlain(value) ? fieldsOf(value, depth + 1) : [];
+  const fields = depth < MAX_DEPTH && isObject(value) ? fieldsOf(value, depth + 1) : [];
   return fields.length === 0
     ? { kind: 'value', name, text: formatData(value) }
     : { kind: 'fields', name, fields };
@@ -49,7 +48,7 @@ export const fieldsOf = (value: object, depth = 0): readonly DataField[] => {
     return Object.entries(value).map(([name, item]) => fieldOf(wordsOf(name), item, depth));
   }
   const items = [...value];
-  if (!items.some(isPlain)) return [];
+  if (!items.some(isObject)) return [];
   const hidden = Math.max(0, items.length - MAX_ITEMS);
   const shown = items
     .slice(hidden)

@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { type Course, isLecture, itemBlocksOf } from '../../../../course/course.ts';
+import { nounOf } from '../../../../course/lecture/omitted.ts';
 import { countSlides } from '../../../../course/lecture/text-slides.ts';
 import { formatCount } from '../../../../kit/presentation/words.ts';
 import type { CourseEditor } from '../../../../session/course/course-editor.ts';
@@ -8,8 +9,6 @@ import { Button } from '../../../../ui/Button.tsx';
 import { MenuButton } from '../../../../ui/MenuButton.tsx';
 import frame from '../Frame.module.css';
 import { Card } from '../Frame.tsx';
-
-const nounOf = (course: Course): string => (isLecture(course) ? 'slide' : 'item');
 
 const sizeOf = (course: Course): string =>
   formatCount(
