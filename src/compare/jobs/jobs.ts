@@ -1,6 +1,5 @@
 import type { RandomMoment } from '../../sim/protocol/sweep.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { PoolWorker } from '../../workers/pool.ts';
 import type { Measured } from '../runs/measure.ts';
 import type { SharedConditions } from '../runs/setup.ts';
 import type { Trial } from '../sweeps/trial.ts';
@@ -31,6 +30,3 @@ export type JobResult =
 
 /** The worker handler of comparisons and sweeps. */
 export type CompareApi = { readonly runJob: (job: Job) => Promise<JobResult> };
-
-/** A worker that runs jobs. */
-export type CompareWorker = PoolWorker<CompareApi>;

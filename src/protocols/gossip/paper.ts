@@ -18,9 +18,6 @@ export const cite = citing({
 
 const directions = { push: 'Push', pull: 'Pull', pushPull: 'Push and pull' } as const;
 
-/** Which way updates flow between the site that makes contact and its partner. */
-export type Direction = keyof typeof directions;
-
 export const gossipParameters = defineParameters({
   rumours: choiceParameter({
     label: 'Rumour mongering',
