@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { choose, nodeOf, openLink, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
-import { buttonOf, nextUntil } from './phases.ts';
+import { buttonOf, captionOf, nextUntil } from './phases.ts';
 
 // With reduced motion, the README says to press Next.
 test.use({ viewport: { width: 1366, height: 657 }, contextOptions: { reducedMotion: 'reduce' } });
@@ -93,6 +93,25 @@ test('a partition has two leaders, and only the majority’s word survives', {
   });
 });
 
+test('a crash that is dragged to an earlier moment blocks two-phase commit', async ({ page }) => {
+  test.slow();
+  await openLink(page, linkOf('Find the worst moment'));
+  await buttonOf(page, /^Transaction/)
+    .first()
+    .click();
+  await nextUntil(page, /is committed/);
+  await buttonOf(page, 'Crash coordinator').click();
+  const label = buttonOf(page, /^Move crash n1/);
+  await label.hover();
+  const { x, y } = (await label.boundingBox())!;
+  await page.mouse.down();
+  await page.mouse.move(x - 20, y);
+  const band = page.getByRole('slider', { name: /^Moment of/ });
+  await band.getByText('Blocked', { exact: true }).first().hover({ force: true });
+  await page.mouse.up();
+  await expect(captionOf(page)).toContainText('n2, n3 and n4 are blocked');
+});
+
 test('the orders need a third region, which slows a write', async ({ page }) => {
   test.slow();
   const expectStatus = (text: string): Promise<void> =>
@@ -102,7 +121,8 @@ test('the orders need a third region, which slows a write', async ({ page }) => 
       .first()
       .dragTo(page.getByRole('group', { name: to }));
   const requirements = page.getByRole('list', { name: 'Requirements' });
-  await page.goto(`./${linkOf('Design a system')}`);
+  expect(readme).toContain('`#/design/orders`');
+  await page.goto('./#/design/orders');
   await expectStatus('meets 2 of 4');
   await expect(requirements).toContainText('It takes 3 ms.');
   await buttonOf(page, 'Watch it fail').click();

@@ -2,12 +2,12 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Page } from 'playwright';
-import { captionOf, choose, fieldOf, open, press, writeFrom } from './controls.ts';
+import type { Locator, Page } from 'playwright';
+import { buttonOf, captionOf, choose, fieldOf, open, press, writeFrom } from './controls.ts';
 
 const FRAME_MILLIS = 100;
 const READING_MILLIS = 3_000;
-const MAX_FRAMES_PER_ACTION = 200;
+const MAX_FRAMES_PER_ACTION = 600;
 /** Chips and quorums are still moving when their caption appears. */
 const SETTLING_FRAMES = 6;
 /** All frames at once would exceed ImageMagick's default memory limit. */
@@ -26,7 +26,7 @@ const advanceAnimations = (millis: number): void => {
   }
 };
 
-/** Records the README's election and partition as a GIF. Needs ImageMagick. */
+/** Records the README's election, partition and two runs as a GIF. Needs ImageMagick. */
 export const recordAnimation = async (page: Page, file: string): Promise<void> => {
   const magick = ['magick', 'convert'].find((name) => spawnSync(name, ['-version']).status === 0);
   if (magick === undefined) throw new Error('The animation needs ImageMagick. Install it first.');
@@ -61,12 +61,12 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
     await page.screenshot({ path: join(folder, name) });
     frames.push(['-delay', String(shownMillis / 10), name]);
   };
-  const playUntil = async (caption: RegExp, { isRecorded = true } = {}): Promise<void> => {
+  const playUntil = async (goal: RegExp | Locator, { isRecorded = true } = {}): Promise<void> => {
     const step = isRecorded ? () => capture(FRAME_MILLIS) : advance;
     await page.evaluate('document.activeElement.blur()');
-    for (let count = 0; await captionOf(page).filter({ hasText: caption }).isHidden(); count++) {
-      if (count === MAX_FRAMES_PER_ACTION)
-        throw new Error(`"${await captionOf(page).textContent()}" does not match ${caption}.`);
+    const target = goal instanceof RegExp ? captionOf(page).filter({ hasText: goal }) : goal;
+    for (let count = 0; await target.isHidden(); count++) {
+      if (count === MAX_FRAMES_PER_ACTION) throw new Error(`The page never showed ${goal}.`);
       await step();
     }
     for (let count = 0; count < SETTLING_FRAMES; count++) await step();
@@ -98,6 +98,16 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
     await playUntil(/is committed|succeeds/);
     await write('c2', 'milk');
     await playUntil(/diverged|conflict/);
+    await playUntil(page.getByText('Kept safe by Majority quorums').first(), { isRecorded: false });
+    await press(page, 'Play without it');
+    await playUntil(buttonOf(page, 'Heal the network'), { isRecorded: false });
+    await press(page, 'Heal the network');
+    await playUntil(
+      page
+        .getByRole('group', { name: 'Without it' })
+        .getByText(/the cluster has lost it/)
+        .first(),
+    );
     await capture(READING_MILLIS);
     writePart();
     convert(...parts, '-loop', '0', file);
