@@ -11,6 +11,9 @@ import { withoutAssumption } from '../../../sim/protocol/assumptions.ts';
 import { bandContentOf } from '../story/band-content.ts';
 import { seeRuleBreak } from './see-rule-break.ts';
 
+const REMEDY =
+  'Word the deciding step in the protocol’s teaching/without-rule.json, and measure again. See "Adding a rule" in src/protocols/README.md';
+
 const MAX_STOPS = 40;
 
 const look = () => ({
@@ -55,9 +58,9 @@ export const tests: SharedTests = (protocol) => {
           : title;
       const [before, ...after] = told.split(failure.slice(1));
       expect(after).toHaveLength(1);
-      expect(before).toContain('Without the rule, ');
+      expect(before, REMEDY).toContain('Without the rule, ');
       expect(told).not.toContain('The guarantee does not apply');
-      expect(told).not.toMatch(/This setup allows that|would not do that here/);
+      expect(told, REMEDY).not.toMatch(/This setup allows that|would not do that here/);
       const announced = withAddedStops(run, written).filter(({ pausesPlay }) => pausesPlay);
       expect(announced.length).toBeLessThanOrEqual(2);
       const positions = seen.flatMap(({ position }) => (position >= 0 ? position : []));
