@@ -1,0 +1,137 @@
+import { limits } from '../../scenario/schema/schema.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Caption } from '../../sim/scenario/scenario.ts';
+import type { NarratedStep, Narration } from './narrate.ts';
+import {
+  hasSameText,
+  isNear,
+  isSimultaneous,
+  pairActions,
+  pairSteps,
+  pairUp,
+  type Timed,
+} from './pair-steps.ts';
+
+/** A story's captions after an edit of its run. */
+interface Merge {
+  readonly captions: readonly Caption[];
+  /** The author's words that the edit may have made false. */
+  readonly toCheck: readonly string[];
+}
+
+/** A caption at the time that it wants. */
+interface Placed {
+  readonly caption: Caption;
+  /** Its time before the edit, unless it is new. */
+  readonly formerMicros?: Micros;
+}
+
+/** Finds the step whose place each caption takes. An added or moved caption takes none. */
+const findPlaces = (
+  captions: readonly Caption[],
+  before: Narration,
+  after: Narration,
+): ReadonlyMap<Caption, NarratedStep> =>
+  pairUp(captions, before.steps, [
+    [hasSameText, isNear],
+    [isSimultaneous, (caption, step) => hasBegun(step, caption, before, after)],
+    [isNear, (caption, step) => hasBegun(step, caption, before, after)],
+  ]);
+
+/** Whether a step's action comes before a caption. Inserting that caption may just have delayed the action. */
+const hasBegun = (
+  { action }: NarratedStep,
+  { atMicros }: Timed,
+  before: Narration,
+  after: Narration,
+): boolean => {
+  if (action === undefined) return true;
+  const delayed = isNear(action, { atMicros }) && pairActions(before, after).get(action);
+  return (delayed && isNear(action, delayed) ? delayed : action).atMicros <= atMicros;
+};
+
+/** Returns the time of a caption that follows a step: as long after it as before, but ahead of the next step. */
+const placeAfter = (
+  caption: Timed,
+  step: NarratedStep,
+  moved: NarratedStep,
+  { steps }: Narration,
+): Micros =>
+  Math.min(
+    moved.atMicros + Math.max(0, caption.atMicros - step.atMicros),
+    (steps[steps.indexOf(moved) + 1]?.atMicros ?? Number.POSITIVE_INFINITY) - 1,
+  );
+
+/** Gives each stop an instant of its own, without moving one past an action. Captions that shared a stop still do. */
+const separate = (placed: readonly Placed[], { actions }: Narration): readonly Caption[] => {
+  const stops: { atMicros: Micros; readonly first: Placed; readonly captions: Caption[] }[] = [];
+  for (const each of placed.toSorted((a, b) => a.caption.atMicros - b.caption.atMicros)) {
+    const { caption, formerMicros } = each;
+    const last = stops.at(-1);
+    const atMicros = Math.max(caption.atMicros, (last?.atMicros ?? -1) + 1);
+    if (formerMicros !== undefined && last?.first.formerMicros === formerMicros)
+      last.captions.push(caption);
+    else stops.push({ atMicros, first: each, captions: [caption] });
+  }
+  let nextMicros = Number.POSITIVE_INFINITY;
+  for (const stop of stops.toReversed()) {
+    const action = actions.find(({ atMicros }) => atMicros > stop.first.caption.atMicros);
+    const limitMicros = Math.min(nextMicros, action?.atMicros ?? nextMicros) - 1;
+    stop.atMicros = Math.max(0, Math.min(stop.atMicros, limitMicros));
+    nextMicros = stop.atMicros;
+  }
+  return stops.flatMap(({ atMicros, captions }) => captions.map((each) => ({ ...each, atMicros })));
+};
+
+/** Whether an edit does more than delay actions to make room for a stop. */
+const isNoticeable = (before: Narration, after: Narration): boolean =>
+  before.steps.length !== after.steps.length ||
+  pairUp(before.steps, after.steps, [[hasSameText, isNear]]).size < before.steps.length;
+
+/**
+ * Updates a story's captions after an edit of its run, as a three-way merge. A caption that equals the computed one is
+ * replaced, a dropped one stays out, and a new step is added. Any other caption keeps its words and moves with its step.
+ */
+export const mergeCaptions = (
+  captions: readonly Caption[],
+  before: Narration,
+  after: Narration,
+): Merge => {
+  const successors = pairSteps(before, after);
+  const places = findPlaces(captions, before, after);
+  const sources = pairUp(captions, before.steps, [[hasSameText, isNear], [hasSameText]]);
+  const isChanged = isNoticeable(before, after);
+  const toCheck: string[] = [];
+
+  const kept = captions.flatMap((caption): Placed | readonly [] => {
+    const source = sources.get(caption);
+    const computed = source && successors.get(source);
+    const isOwn = source === undefined || Boolean(caption.ask ?? caption.points);
+    if (!isOwn && computed === undefined) return [];
+    const place = places.get(caption);
+    const passed = before.steps.filter(({ atMicros }) => atMicros <= (place ?? caption).atMicros);
+    const isBehind = (each: NarratedStep): boolean =>
+      each === place || hasBegun(each, caption, before, after);
+    const step = passed.findLast(isBehind);
+    // A question's answer can depend on any later step.
+    if (isOwn && isChanged && (caption.ask || (step && successors.get(step)?.text !== step.text)))
+      toCheck.push(caption.ask?.question ?? (computed ?? caption).text);
+    const anchor = passed.findLast((each) => successors.has(each) && isBehind(each));
+    const moved = anchor && successors.get(anchor);
+    const atMicros =
+      anchor && moved
+        ? placeAfter(anchor === place ? anchor : caption, anchor, moved, after)
+        : Math.min(caption.atMicros, (after.steps[0]?.atMicros ?? Number.POSITIVE_INFINITY) - 1);
+    return {
+      caption: { ...caption, atMicros, text: (computed ?? caption).text },
+      formerMicros: caption.atMicros,
+    };
+  });
+
+  const paired = new Set(successors.values());
+  const added = after.steps
+    .filter((step) => !paired.has(step))
+    .slice(0, Math.max(0, limits.captions - kept.length))
+    .map(({ atMicros, text }) => ({ caption: { atMicros, text } }));
+  return { captions: separate([...added, ...kept], after), toCheck };
+};

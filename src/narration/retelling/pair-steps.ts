@@ -1,0 +1,100 @@
+import { sameData } from '../../scenario/schema/same-data.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import { isSameRun, type NarratedAction, type NarratedStep, type Narration } from './narrate.ts';
+
+/** Inserting a stop delays its neighbours by a microsecond each. */
+const SLACK_MICROS = 20;
+
+/** A caption, step or action. */
+export interface Timed {
+  readonly atMicros: Micros;
+}
+
+type Test<Before, After = Before> = (before: Before, after: After) => boolean;
+
+/** Returns whether two times are equal. */
+export const isSimultaneous: Test<Timed> = (one, other) => one.atMicros === other.atMicros;
+
+/** Returns whether two times differ only by the stops inserted between them. */
+export const isNear: Test<Timed> = (one, other) =>
+  Math.abs(one.atMicros - other.atMicros) <= SLACK_MICROS;
+
+/** Returns whether two captions or steps have the same words. */
+export const hasSameText: Test<{ readonly text: string }> = (one, other) => one.text === other.text;
+
+/** Pairs two lists one to one. Each round pairs, in order, the remaining items that pass all its tests. */
+export const pairUp = <Before, After>(
+  before: readonly Before[],
+  after: readonly After[],
+  rounds: readonly (readonly Test<NoInfer<Before>, NoInfer<After>>[])[],
+): ReadonlyMap<Before, After> => {
+  const pairs = new Map<Before, After>();
+  const remaining = [...after];
+  for (const tests of rounds)
+    for (const one of before.filter((each) => !pairs.has(each))) {
+      const index = remaining.findIndex((other) => tests.every((test) => test(one, other)));
+      if (index >= 0) for (const other of remaining.splice(index, 1)) pairs.set(one, other);
+    }
+  return pairs;
+};
+
+const sharesEntry: Test<NarratedAction> = (one, other) =>
+  one.interventions.some((own) => other.interventions.some((each) => sameData(own, each)));
+
+const hasSameKind: Test<NarratedAction> = (one, other) =>
+  one.interventions.at(-1)?.kind === other.interventions.at(-1)?.kind;
+
+/** Finds each action after an edit, which may have moved or changed it. */
+export const pairActions = (
+  before: Narration,
+  after: Narration,
+): ReadonlyMap<NarratedAction, NarratedAction> => {
+  const { clients, script } = after.scenario;
+  // In another setup, other servers can have the same roles, so only the order is reliable.
+  const isReplay = !isSameRun({ ...before.scenario, clients, script }, after.scenario);
+  return pairUp(
+    before.actions,
+    after.actions,
+    isReplay && before.actions.length === after.actions.length
+      ? [[hasSameKind]]
+      : [[sharesEntry, isSimultaneous], [sharesEntry], [isNear], [hasSameKind]],
+  );
+};
+
+const requestOf = ({ actions }: Narration, { action }: NarratedStep): NarratedAction | undefined =>
+  actions.findLast(
+    ({ atMicros, interventions }) =>
+      atMicros <= (action?.atMicros ?? -1) &&
+      interventions.some(({ kind }) => kind === 'operation'),
+  );
+
+/** Finds each step after an edit, by its action, phase and occurrence. A step that no longer happens has no entry. */
+export const pairSteps = (
+  before: Narration,
+  after: Narration,
+): ReadonlyMap<NarratedStep, NarratedStep> => {
+  const actions = pairActions(before, after);
+  const isPair: Test<NarratedAction | undefined> = (one, other) =>
+    one === undefined || other === undefined ? one === other : actions.get(one) === other;
+  const hasSameAction: Test<NarratedStep> = (one, other) => isPair(one.action, other.action);
+  // A fault that is added, moved or removed takes over the rest of a request's steps, or gives them back.
+  const hasSameRequest: Test<NarratedStep> = (one, other) =>
+    !one.isAction && isPair(requestOf(before, one), requestOf(after, other));
+  const hasSameName: Test<NarratedStep> = (one, other) => one.name === other.name;
+  const areEndings: Test<NarratedStep> = (one, other) => one.isEnding && other.isEnding;
+  const areActions: Test<NarratedStep> = (one, other) => one.isAction && other.isAction;
+  const isUnique = (step: NarratedStep): boolean =>
+    !step.isAction &&
+    [...before.steps, ...after.steps].filter((each) => hasSameText(each, step)).length === 2;
+  return pairUp(before.steps, after.steps, [
+    [hasSameText, hasSameAction],
+    [hasSameText, isUnique],
+    [areEndings, hasSameAction],
+    [areActions, hasSameAction],
+    [hasSameName, hasSameAction],
+    [hasSameText, hasSameRequest],
+    [areEndings, hasSameRequest],
+    [hasSameName, hasSameRequest],
+    [hasSameText],
+  ]);
+};
