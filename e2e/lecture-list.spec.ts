@@ -63,13 +63,7 @@ test('a lecture made with the mouse plays offline with a remote alone', async ({
     await button(page, /^Write$|^Write x/).click();
     await button(page, 'Result').click();
     await expect(page.getByRole('region', { name: 'Story' })).toContainText('Step through');
-    for (const name of [
-      'Share',
-      /^Author a story/,
-      'Keep captions as stops',
-      /Stop 1 /,
-      'Drop this stop',
-    ])
+    for (const name of ['Share', 'Edit captions', /Stop 1 /, 'Drop this stop'])
       await button(page, name).click();
     await page.getByLabel('Text of this stop').fill(WORDS);
     await add(3);

@@ -29,6 +29,8 @@ export interface Branch {
   readonly authored: readonly ScriptEntry[];
   /** The entry whose edit created this branch. Further edits of it stay in the branch. */
   readonly edited: ScriptEntry | null;
+  /** The action in the past that made this branch, and the run whose later actions it left behind. No link holds it. */
+  readonly correction?: { readonly entry: ScriptEntry; readonly original: Scenario } | undefined;
   /** The second cluster, which takes the same actions. */
   readonly partner?: Partner | undefined;
 }
@@ -86,6 +88,12 @@ export const partnerOf = (tree: BranchTree): Partner | undefined => {
   return partner && isFreePlay(scenario) ? partner : undefined;
 };
 
+/** Returns the run from before the current branch's correction, while its later actions can be repeated. */
+export const uncorrectedOf = (tree: BranchTree): Scenario | undefined => {
+  const { correction, scenario } = currentBranch(tree);
+  return correction && scenario.script.includes(correction.entry) ? correction.original : undefined;
+};
+
 /** Matches invisible characters and bidirectional controls. */
 const UNSEEN = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
 
@@ -130,6 +138,7 @@ export interface Fork {
   readonly off?: readonly ScriptEntry[];
   readonly authored?: readonly ScriptEntry[];
   readonly edited?: ScriptEntry | null;
+  readonly correction?: Branch['correction'];
 }
 
 /** Adds a child of the current branch and switches to it. */
@@ -146,6 +155,7 @@ export const forkBranch = (tree: BranchTree, fork: Fork): BranchTree => {
     off: fork.off ?? parent.off,
     authored: fork.authored ?? parent.authored,
     edited: fork.edited ?? null,
+    ...(fork.correction && { correction: fork.correction }),
     ...(parent.partner && { partner: parent.partner }),
   };
   return { branches: [...tree.branches, branch], current: id };

@@ -3,6 +3,7 @@ import { listMovable, type MovableAction, suggestDirection } from '../../narrati
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { backgroundQueue, type Queue } from '../../workers/queue.ts';
+import type { StoryEditor } from '../corrections/state.ts';
 import { useCourseContext } from '../course/context.ts';
 import { shownSlide } from '../lecture/slides.ts';
 import { usePageLayout } from '../page/layout.ts';
@@ -20,6 +21,7 @@ const MAX_SEARCHED_FAULTS = 5;
 /** What is known about the actions of one scenario. */
 interface Followed {
   readonly scenario: Scenario;
+  readonly editor: StoryEditor | null;
   readonly actions: readonly MovableAction[];
   readonly rulers: Rulers;
   /** Undefined until the search for one begins. */
@@ -80,12 +82,17 @@ export const followMovable = (session: Session, queue: Queue = backgroundQueue):
     if (target === followed) update();
   };
   const follow = (run: Run | null): void => {
-    if (run?.scenario === followed?.scenario) return;
+    const editor = store.getState().ownWords?.editor ?? null;
+    if (run?.scenario === followed?.scenario && editor === followed?.editor) return;
     followed?.rulers.cancel();
-    followed = run && {
+    followed = null;
+    if (run === null) return;
+    const played = editor?.asFreePlay(run.scenario) ?? run.scenario;
+    followed = {
       scenario: run.scenario,
-      actions: listMovable(run.protocol, run.scenario),
-      rulers: createRulers(queue, run.scenario),
+      editor,
+      actions: listMovable(run.protocol, played),
+      rulers: createRulers(queue, played),
     };
   };
   const update = (): void => {
@@ -96,7 +103,7 @@ export const followMovable = (session: Session, queue: Queue = backgroundQueue):
       if (state.movable !== null) store.setState({ movable: null });
       return;
     }
-    const isResting = mayInvite(state, run);
+    const isResting = followed.editor === null && mayInvite(state, run);
     if (isResting && followed.invitation === undefined && !session.dropsFrames())
       void invite(followed);
     const { actions } = followed;

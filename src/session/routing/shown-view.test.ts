@@ -39,6 +39,7 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
   ownWork: [
     'answers',
     'ownCluster',
+    'ownWords',
     'storyDetails',
     'sharedRun',
     'touched',

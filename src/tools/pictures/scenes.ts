@@ -115,8 +115,8 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await step(page, /^Transaction/, /asks n1/);
     await step(page, 'Result', /is committed/);
     await press(page, /^Share/);
-    await press(page, /^Author a story/);
-    await press(page, 'Keep captions as stops');
+    await press(page, 'Edit captions');
+    await page.getByLabel('Text of this stop').waitFor();
   },
   async algorithm(page) {
     await open(page, '#/paxos/free-play?t=1');

@@ -13,6 +13,7 @@ import { AuthoringDialog } from './AuthoringDialog.tsx';
 import { openForm } from './open-form.ts';
 import { StepList } from './StepList.tsx';
 import { keepStoryDrafts, listStoryDrafts, loadStoryDraft } from './story-drafts.ts';
+import { WordsToCheck } from './WordsToCheck.tsx';
 
 const DraftsButton = () => {
   useEffect(keepStoryDrafts, []);
@@ -73,7 +74,12 @@ export const AuthoringBar = () => {
           <Button onClick={() => openForm({ kind: 'title' })}>Rename</Button>
           <DraftsButton />
           <Button onClick={() => setAuthoring(false)}>Done</Button>
-          <small>New stops and faults go after the highlighted row, at the time shown.</small>
+          <WordsToCheck>
+            <small>
+              {scenario?.captions && 'Click the caption to reword it. '}New stops and faults go
+              after the highlighted row, at the time shown.
+            </small>
+          </WordsToCheck>
           {scenario && <StepList scenario={scenario} />}
         </>
       ) : (

@@ -1,8 +1,8 @@
 import { followsPhases } from '../../../narration/index.ts';
 import { useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { addStop, editCaptions } from './edit-captions.ts';
 import { openForm } from './open-form.ts';
-import { keepCaptions } from './step-actions.ts';
 
 /** The buttons that open the authoring forms for the current moment. */
 export const AuthoringButtons = () => {
@@ -10,13 +10,13 @@ export const AuthoringButtons = () => {
   const hasPhases = useSession(({ run }) => run !== null && followsPhases(run));
   return (
     <>
-      <Button onClick={() => openForm({ kind: 'caption' })}>Add caption</Button>
-      <Button onClick={() => openForm({ kind: 'question' })}>Add question</Button>
+      {hasPhases && <Button onClick={editCaptions}>Edit captions</Button>}
+      <Button onClick={() => addStop('caption')}>Add caption</Button>
+      <Button onClick={() => addStop('question')}>Add question</Button>
       <Button onClick={() => openForm({ kind: 'goal' })}>
         {scenario?.challenge ? 'Edit goal' : 'Set goal'}
       </Button>
       <Button onClick={() => openForm({ kind: 'text' })}>Edit as text</Button>
-      {hasPhases && <Button onClick={keepCaptions}>Keep captions as stops</Button>}
     </>
   );
 };

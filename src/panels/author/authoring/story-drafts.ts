@@ -51,7 +51,9 @@ export const keepStoryDrafts = (): (() => void) => {
     if (run === null || (run.scenario === latest && visit === before.visit)) return;
     // A version is replaced only by its own edit, and only if that has all its words.
     const words = wordsOf(run.scenario);
-    const hasAllWords = !latest || wordsOf(latest).every((each) => words.includes(each));
+    const isUpdate = before.ownWords?.isOutdated === true && visit === before.visit && isEdit;
+    const hasAllWords =
+      !latest || isUpdate || wordsOf(latest).every((each) => words.includes(each));
     const draft = isEdit ? unsavedDraft() : null;
     if (!hasAllWords || (draft === null && run.scenario !== latest))
       save = createDraftSaver(STORAGE_KEY);
@@ -71,5 +73,6 @@ export const loadStoryDraft = async ({ text }: Draft): Promise<() => void> => {
   return () => {
     const [problem] = playText(read);
     if (problem) session.store.setState({ notices: [problem.sentence] });
+    else session.store.getState().ownWords?.accept();
   };
 };

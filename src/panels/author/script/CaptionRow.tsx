@@ -6,6 +6,7 @@ import type { Caption, Scenario } from '../../../sim/scenario/scenario.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { openForm } from '../authoring/open-form.ts';
+import { CheckTag } from '../authoring/WordsToCheck.tsx';
 import styles from './ScriptPanel.module.css';
 
 interface CaptionRowProps {
@@ -37,6 +38,7 @@ export const CaptionRow = ({ scenario, index, caption, isAhead, onLeave }: Capti
       </time>{' '}
       <span className={styles['what']}>
         <span className="unseen">caption: </span>
+        <CheckTag captions={[caption]} />
         {caption.ask === undefined ? caption.text : `Question: ${caption.ask.question}`}
       </span>
     </button>

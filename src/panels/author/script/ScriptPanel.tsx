@@ -5,6 +5,7 @@ import { withRevision } from '../../../scenario/revisions.ts';
 import { currentBranch } from '../../../session/branches/branches.ts';
 import { isAssignedItem, useCourseContext } from '../../../session/course/context.ts';
 import { session, useSession } from '../../../session/store.ts';
+import { useAuthoring } from '../../../session/story/authoring.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
@@ -14,6 +15,7 @@ import { useShownRun } from '../../common/use-shown-run.ts';
 import { useUndoRedo } from '../../run/branches/use-undo-redo.ts';
 import { AuthoringButtons } from '../authoring/AuthoringButtons.tsx';
 import { surroundingsOf } from '../authoring/EntryForm.tsx';
+import { WordsToCheck } from '../authoring/WordsToCheck.tsx';
 import { CaptionRow } from './CaptionRow.tsx';
 import { requestImport } from './request-import.ts';
 import { RowKeys } from './row-keys.ts';
@@ -81,6 +83,7 @@ const Script = ({ run }: { readonly run: Run }) => {
   const actionError = useSession((state) =>
     state.actionError?.place === 'script' ? state.actionError.text : null,
   );
+  const isAuthoring = useAuthoring((state) => state.isAuthoring);
   const [isAdding, setIsAdding] = useState(false);
   const [keys] = useState(() => new RowKeys());
   const { list, focusOn, focusOnKey } = useLineFocus(keys);
@@ -173,6 +176,7 @@ const Script = ({ run }: { readonly run: Run }) => {
       {!standalone && (
         <div className={styles['authoring']}>
           <AuthoringButtons />
+          {!isAuthoring && <WordsToCheck />}
         </div>
       )}
       {isAdding && (

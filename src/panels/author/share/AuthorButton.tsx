@@ -1,5 +1,7 @@
-import { session } from '../../../session/store.ts';
+import { hasFreeActions } from '../../../protocols/free-play.ts';
+import { session, useSession } from '../../../session/store.ts';
 import { setAuthoring, useAuthoring } from '../../../session/story/authoring.ts';
+import { isStory } from '../../../session/story/story-state.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './SharePopover.module.css';
 
@@ -9,10 +11,28 @@ const startAuthoring = (): void => {
   setAuthoring(true);
 };
 
+const editCaptions = (): Promise<void> =>
+  import('../authoring/edit-captions.ts')
+    .then((loaded) => loaded.editCaptions())
+    .catch(session.showError);
+
+const EditCaptionsButton = () =>
+  useSession(
+    ({ companion, run }) =>
+      run !== null &&
+      companion === null &&
+      (hasFreeActions(run.scenario) || (isStory(run.scenario) && run.scenario.story === undefined)),
+  ) && (
+    <Button large tip="Reword or drop the captions of this run" onClick={editCaptions}>
+      Edit captions
+    </Button>
+  );
+
 /** Shows the authoring tools, unless they are already shown. */
 export const AuthorButton = () =>
   useAuthoring(({ isAuthoring }) => !isAuthoring) && (
     <div className={styles['row']}>
+      <EditCaptionsButton />
       <Button large tip="Add captions, questions or a goal to this run" onClick={startAuthoring}>
         Author a story or challenge
       </Button>

@@ -1,0 +1,148 @@
+import { hasWorkload, loadGuide, type Task } from '../../narration/index.ts';
+import { runOptions } from '../../scenario/run-options.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import { Run } from '../../sim/run/run.ts';
+import { findStory } from '../../sim/scenario/origin.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { branchOf } from '../branches/branches.ts';
+import { findStaleInSteps, switchedOffText } from '../branches/stale-interventions.ts';
+import { runInSlices, type SlicedTask } from '../moments/slices.ts';
+import type { Session, SessionState } from '../store.ts';
+import { useAuthoring } from '../story/authoring.ts';
+import { isStory } from '../story/story-state.ts';
+import { createReteller } from './reteller.ts';
+import { createStoryEditor } from './story-editor.ts';
+
+/** The library's stories and runs with traffic are left alone. So is a story that awaits an action, which its script lacks. */
+const mayRetell = (run: Run): boolean =>
+  isStory(run.scenario) &&
+  !hasWorkload(run) &&
+  !run.scenario.captions?.some(({ awaits }) => awaits) &&
+  findStory(run.protocol.scenarios, run.scenario) === undefined;
+
+/** Returns the story from before the latest undo step, if that step edited it. */
+const storyBeforeEdit = ({
+  canUndo,
+  run,
+  tree,
+  visit: { left },
+}: SessionState): Scenario | null => {
+  if (!canUndo || !left || left.protocol !== run?.protocol || !isStory(left.scenario)) return null;
+  const isSwitch = tree.current !== left.tree.current && branchOf(left.tree, tree.current) !== null;
+  return isSwitch ? null : left.scenario;
+};
+
+/** Keeps the computed captions of a session's story true after every edit, and publishes `ownWords`. Returns a function that stops this. */
+export const followOwnWords = (session: Session): (() => void) => {
+  const { playback, store } = session;
+  const reteller = createReteller();
+  let isNarrated = false;
+  let job: { task?: SlicedTask } | null = null;
+
+  const editor = createStoryEditor(reteller);
+  const accept = (): void => {
+    reteller.markCurrent(playback.theRun().scenario);
+    restart();
+  };
+  const publish = (): void => {
+    const { ownWords, run } = store.getState();
+    const next = run && {
+      toCheck: reteller.toCheckIn(run.scenario),
+      isOutdated: reteller.isOutdated(run.scenario),
+      editor: isNarrated && useAuthoring.getState().isAuthoring ? editor : null,
+      accept,
+    };
+    if (!isSameValue(next, ownWords)) store.setState({ ownWords: next });
+  };
+
+  /** Shows new captions as part of the edit's own undo step, without interrupting playback. */
+  const showCaptions = ({ captions = [], untilMicros }: Scenario): void => {
+    const run = playback.theRun();
+    run.annotate({ captions });
+    run.prolong(untilMicros);
+    playback.player.send({ type: 'prolong', endMicros: run.scenario.untilMicros });
+    store.setState(({ revision }) => ({ tree: session.treeNow(), revision: revision + 1 }));
+  };
+
+  /** An action in the past can leave a later one without its message or server. */
+  const showWithout = (retold: Scenario, stale: Scenario['script']): void => {
+    const { nowMicros, protocol } = playback.theRun();
+    session.replaceRun(
+      Run.start(protocol, retold, runOptions),
+      { atMicros: nowMicros, eventCount: null },
+      { authored: retold.script, off: [...session.scriptNow().off, ...stale] },
+      { isUndoable: false },
+    );
+    playback.tell(switchedOffText(stale));
+  };
+
+  const fail = (error: unknown): void => {
+    const { scenario } = playback.theRun();
+    if (!reteller.isOutdated(scenario)) return;
+    const reason = error instanceof Error ? error.message : String(error);
+    session.showError(`The captions still describe the run before this edit. ${reason}`);
+  };
+
+  function* update({ protocol, scenario }: Run): Task<void> {
+    try {
+      isNarrated = yield* reteller.isNarrated(protocol, scenario);
+      if (isNarrated && reteller.isOutdated(scenario)) {
+        const stale = yield* findStaleInSteps(protocol, scenario);
+        const script = scenario.script.filter((entry) => !stale.includes(entry));
+        const retold = yield* reteller.retell(protocol, scenario, { ...scenario, script });
+        if (stale.length > 0) showWithout(retold, stale);
+        else showCaptions(retold);
+      } else reteller.markCurrent(scenario, reteller.toCheckIn(scenario));
+      publish();
+    } catch (error) {
+      fail(error);
+    }
+  }
+
+  const cancel = (): void => {
+    job?.task?.cancel();
+    job = null;
+  };
+  const restart = (): void => {
+    cancel();
+    const { run } = store.getState();
+    if (run === null || !mayRetell(run)) isNarrated = false;
+    else if (useAuthoring.getState().isAuthoring || reteller.isOutdated(run.scenario)) {
+      const started: NonNullable<typeof job> = {};
+      job = started;
+      loadGuide(run.protocol).then(
+        () => {
+          if (job === started) started.task = runInSlices(update(run));
+        },
+        (error) => job === started && fail(error),
+      );
+    }
+    publish();
+  };
+
+  let { opening } = store.getState();
+  let seen: { readonly scenario?: Scenario | undefined; readonly visit?: SessionState['visit'] } =
+    {};
+  const look = (): void => {
+    const state = store.getState();
+    const { run, visit } = state;
+    if (run?.scenario === seen.scenario && visit === seen.visit && state.opening === opening)
+      return;
+    const before = visit === seen.visit ? null : storyBeforeEdit(state);
+    if (run && state.opening !== opening) {
+      isNarrated = false;
+      reteller.markCurrent(run.scenario);
+    } else if (run && before && mayRetell(run)) reteller.noteEdit(before, run.scenario);
+    seen = { scenario: run?.scenario, visit };
+    opening = state.opening;
+    restart();
+  };
+
+  const subscriptions = [store.subscribe(look), useAuthoring.subscribe(restart)];
+  look();
+  return () => {
+    for (const unsubscribe of subscriptions) unsubscribe();
+    cancel();
+    store.setState({ ownWords: null });
+  };
+};

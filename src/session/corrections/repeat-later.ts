@@ -1,0 +1,52 @@
+import { loadGuide, type Task } from '../../narration/index.ts';
+import { asFreePlay, repeatLaterInSteps } from '../../narration/retelling.ts';
+import { runOptions } from '../../scenario/run-options.ts';
+import { Run } from '../../sim/run/run.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { changed, currentBranch, uncorrectedOf } from '../branches/branches.ts';
+import type { Session } from '../store.ts';
+import { isStory } from '../story/story-state.ts';
+
+/** Withdraws the offer to repeat the later actions. */
+export const dismissLaterActions = ({ store }: Session): void =>
+  store.setState(({ tree }) => ({ tree: changed(tree, tree.current, { correction: undefined }) }));
+
+/** Returns the function that shows the result. */
+function* replay(own: Session, original: Scenario): Task<() => void> {
+  const { protocol, scenario: shown } = own.playback.theRun();
+  const start = isStory(shown) ? asFreePlay(shown) : shown;
+  const { gaps, run } = yield* repeatLaterInSteps(protocol, original, start);
+  const { nowMicros: atMicros } = run;
+  const untilMicros = Math.max(shown.untilMicros, atMicros + 1);
+  const scenario = { ...shown, script: run.scenario.script, untilMicros };
+  return () => {
+    const { authored, off } = currentBranch(own.treeNow());
+    own.replaceRun(
+      Run.start(protocol, scenario, { ...runOptions, authored }),
+      { atMicros, eventCount: null },
+      { authored, off },
+    );
+    dismissLaterActions(own);
+    own.store.setState({ greeting: 'none' });
+    own.playback.tell(['Your later actions are repeated.', ...gaps].join(' '));
+  };
+}
+
+/** Repeats the actions that an action in the past has left behind, as an undoable edit, and pauses at their ending. */
+export const repeatLaterActions = async (own: Session): Promise<void> => {
+  const { protocol, scenario } = own.playback.theRun();
+  await loadGuide(protocol);
+  const original = uncorrectedOf(own.treeNow());
+  if (original === undefined || own.store.getState().run?.scenario !== scenario) return;
+  own.pause();
+  own.playback.cancelSeek();
+  let show: (() => void) | undefined;
+  own.playback.search(
+    replay(own, original),
+    (result) => {
+      show = result;
+      return null;
+    },
+    () => show?.(),
+  );
+};

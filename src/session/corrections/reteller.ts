@@ -1,0 +1,74 @@
+import type { Task } from '../../narration/index.ts';
+import {
+  isNarrated,
+  isSameRun,
+  mergeCaptions,
+  type Narration,
+  narrate,
+} from '../../narration/retelling.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+
+/** An edit needs the runs before and after it, and a dragged action keeps returning to the first. */
+const CACHED_NARRATIONS = 3;
+
+/**
+ * Creates the memory of which stories have outdated captions, and which words to check. It is kept for each version of a
+ * story, so that Undo, Redo and another branch find their own.
+ */
+export const createReteller = () => {
+  /** For each story with outdated captions, the scenario that they describe. */
+  const described = new WeakMap<Scenario, Scenario>();
+  const current = new WeakSet<Scenario>();
+  const doubts = new WeakMap<object, readonly string[]>();
+  let narrations: readonly Narration[] = [];
+
+  const toCheckIn = ({ captions = [] }: Scenario): readonly string[] => doubts.get(captions) ?? [];
+
+  function* narrationOf(protocol: Protocol, scenario: Scenario): Task<Narration> {
+    const found =
+      narrations.find((each) => isSameRun(each.scenario, scenario)) ??
+      (yield* narrate(protocol, scenario));
+    narrations = [...new Set([found, ...narrations])].slice(0, CACHED_NARRATIONS);
+    return found;
+  }
+
+  const markCurrent = (story: Scenario, toCheck: readonly string[] = []): void => {
+    described.delete(story);
+    current.add(story);
+    doubts.set(story.captions ?? [], toCheck);
+  };
+
+  return {
+    toCheckIn,
+    /** Records that a story's captions describe its own run. */
+    markCurrent,
+    isOutdated: (story: Scenario): boolean => described.has(story),
+
+    /** Records an edit, which may follow another whose captions are still outdated. */
+    noteEdit(before: Scenario, after: Scenario): void {
+      if (current.has(after)) return;
+      const basis = described.get(before) ?? before;
+      if (!isSameRun(basis, after)) described.set(after, basis);
+      doubts.set(after.captions ?? [], toCheckIn(before));
+    },
+
+    /** Returns whether a story has a computed caption. */
+    *isNarrated(protocol: Protocol, story: Scenario): Task<boolean> {
+      return isNarrated(yield* narrationOf(protocol, described.get(story) ?? story), story);
+    },
+
+    /** Returns an edited run with a story's captions, brought up to date. It ends just after its last step. */
+    *retell(protocol: Protocol, story: Scenario, edited: Scenario): Task<Scenario> {
+      const before = yield* narrationOf(protocol, described.get(story) ?? story);
+      const after = yield* narrationOf(protocol, edited);
+      const { captions, toCheck } = mergeCaptions(story.captions ?? [], before, after);
+      const timesMicros = [...captions, ...edited.script].map(({ atMicros }) => atMicros);
+      const retold = { ...edited, captions, untilMicros: Math.max(0, ...timesMicros) + 1 };
+      markCurrent(retold, [...new Set([...toCheckIn(story), ...toCheck])]);
+      return retold;
+    },
+  };
+};
+
+export type Reteller = ReturnType<typeof createReteller>;

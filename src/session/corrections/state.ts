@@ -1,0 +1,26 @@
+import type { Task } from '../../narration/index.ts';
+import type { Replay } from '../../narration/setup.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+
+/** Lets the tools of free play edit a story that has computed captions. */
+export interface StoryEditor {
+  /** Returns a story's run as free play. */
+  readonly asFreePlay: (story: Scenario) => Scenario;
+  /** Returns an edit of that free play as the story again, with its captions up to date. */
+  readonly asStory: (story: Scenario, edited: Run) => Task<Run>;
+  /** Replays a story's actions in another setup by phase and role, with its captions up to date. */
+  readonly replayIn: (story: Run, setup: Scenario) => Task<Replay>;
+}
+
+/** The state of the open story's captions. */
+export interface OwnWords {
+  /** The author's captions and questions that an edit may have made false. */
+  readonly toCheck: readonly string[];
+  /** Whether the captions still describe the run before an edit. */
+  readonly isOutdated: boolean;
+  /** Set while a story with computed captions is being authored. */
+  readonly editor: StoryEditor | null;
+  /** Takes the captions as they are: updates none, and clears `toCheck`. */
+  readonly accept: () => void;
+}

@@ -1,0 +1,34 @@
+import { advanceInSteps, type Task } from '../../narration/index.ts';
+import { asFreePlay } from '../../narration/retelling.ts';
+import { askAgainInSteps, type Replay } from '../../narration/setup.ts';
+import { runOptions } from '../../scenario/run-options.ts';
+import { Run } from '../../sim/run/run.ts';
+import { withoutOrigin } from '../../sim/scenario/origin.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Reteller } from './reteller.ts';
+import type { StoryEditor } from './state.ts';
+
+/** Creates the conversions between a story and the free play that it tells. */
+export const createStoryEditor = ({ retell }: Reteller): StoryEditor => {
+  function* asStory(story: Scenario, { nowMicros, protocol, scenario }: Run): Task<Run> {
+    const retold = yield* retell(protocol, story, {
+      ...withoutOrigin(scenario),
+      ...(story.title !== undefined && { title: story.title }),
+      ...(story.afterwards !== undefined && { afterwards: story.afterwards }),
+    });
+    const run = Run.start(protocol, retold, runOptions);
+    yield* advanceInSteps(run, Math.min(nowMicros, retold.untilMicros - 1));
+    return run;
+  }
+
+  function* replayIn({ nowMicros, protocol, scenario }: Run, setup: Scenario): Task<Replay> {
+    const original = Run.start(protocol, asFreePlay(scenario));
+    yield* advanceInSteps(original, nowMicros);
+    const replay = yield* askAgainInSteps(original, asFreePlay(setup));
+    const run = yield* asStory(scenario, replay.run);
+    const atMicros = Math.min(replay.atMicros, run.scenario.untilMicros - 1);
+    return { run, atMicros, authored: run.scenario.script, gaps: replay.gaps };
+  }
+
+  return { asFreePlay, asStory, replayIn };
+};

@@ -1,0 +1,40 @@
+import { onTestFinished, vi } from 'vitest';
+import { complete, toStory } from '../../narration/index.ts';
+import { playToEnding } from '../../narration/retelling.ts';
+import type { Caption } from '../../sim/scenario/scenario.ts';
+import { followOwnWords } from '../corrections/follow.ts';
+import { useAuthoring } from '../story/authoring.ts';
+import type { FreePlay } from './open-free-play.ts';
+
+const PATIENCE = { timeout: 60_000, interval: 5 };
+
+/** Turns free play into a story that is being authored, with some of its captions changed. */
+export const authorStory = async (
+  { run, session, settle }: FreePlay,
+  change: (captions: readonly Caption[]) => readonly Caption[] = (captions) => captions,
+) => {
+  const computeStory = () => toStory(complete(playToEnding(run().protocol, run().scenario)));
+  const story = computeStory();
+  session.rewrite({ ...story, captions: change(story.captions ?? []) });
+  settle();
+  useAuthoring.setState({ isAuthoring: true });
+  const stop = followOwnWords(session);
+  const finish = (): void => {
+    stop();
+    useAuthoring.setState({ isAuthoring: false });
+  };
+  onTestFinished(finish);
+  const state = session.store.getState;
+  await vi.waitUntil(() => state().ownWords?.editor, PATIENCE);
+  return {
+    finish,
+    /** Returns what free play says about the story's run. */
+    computed: (): readonly Caption[] => computeStory().captions ?? [],
+    /** Returns the story's captions, once they are up to date. */
+    async captions(): Promise<readonly Caption[]> {
+      settle();
+      await vi.waitUntil(() => !state().ownWords?.isOutdated, PATIENCE);
+      return run().scenario.captions ?? [];
+    },
+  };
+};
