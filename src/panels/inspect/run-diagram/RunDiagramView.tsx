@@ -1,4 +1,5 @@
 import { Sections } from '../../../figures/Sections.tsx';
+import { UNTRANSLATED } from '../../../ui/translation/untranslated.ts';
 import type { RunDrawing } from './drawing.ts';
 
 /** Leaves room for strokes at the edges. */
@@ -16,6 +17,7 @@ export const RunDiagramView = ({ className, drawing }: RunDiagramViewProps) => {
   return (
     <svg
       className={className}
+      {...UNTRANSLATED}
       role="img"
       aria-label="Message diagram"
       width={width}

@@ -1,7 +1,8 @@
 import type { FigureLayout } from '../../../figures/layout.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { runDiagram } from './build.ts';
-import { layoutRunDiagram } from './layout.ts';
+import { buildRunDiagram } from './build.ts';
+import { describeRunDiagram } from './describe.ts';
+import { isLegible, layoutRunDiagram } from './layout.ts';
 
 /** A run's message diagram, ready to show or save. It is plain data. */
 export interface RunDrawing {
@@ -14,12 +15,12 @@ export interface RunDrawing {
 
 /** Draws a run from its first action to its current moment. Returns null if there is nothing to draw. */
 export const drawRun = (run: Run): RunDrawing | null => {
-  const diagram = runDiagram(run);
+  const diagram = buildRunDiagram(run);
   if (diagram.columns.length === 0) return null;
   const layout = layoutRunDiagram(diagram);
   return {
     layout,
-    description: diagram.columns.map(({ heading }) => heading.map(({ text }) => text).join(', ')),
-    fitsSlide: diagram.columns.length < 48 && layout.width <= 1_235 && layout.height <= 640,
+    description: describeRunDiagram(diagram),
+    fitsSlide: diagram.endEvent >= run.eventCount && isLegible(layout),
   };
 };

@@ -1,202 +1,99 @@
 import type { FigureLayout } from '../../../figures/layout.ts';
-import {
-  arrow,
-  type BoxShape,
-  crossPath,
-  heading,
-  headingsWidth,
-  type Layout,
-  label,
-  type Point,
-  path,
-  type Shape,
-  SOFT,
-  TRACK,
-} from '../../../figures/shapes.ts';
+import { headingsWidth, type Layout, label, type Size } from '../../../figures/shapes.ts';
 import { FONT, wrapText } from '../../../figures/text.ts';
-import { clamp } from '../../../sim/data/arithmetic.ts';
-import { cssColour } from '../../../ui/epoch.ts';
+import { clamp, sum } from '../../../sim/data/arithmetic.ts';
+import type { NodeId } from '../../../sim/data/identifiers.ts';
+import { EMPTY_PALETTE, extendPalette } from '../../../ui/epoch.ts';
+import { type Flight, listFlights } from './arrows.ts';
+import { footerOf } from './describe.ts';
 import type { RunDiagram } from './model.ts';
-import { breakRows, layoutStrip, type PlacedColumn, type PlacedMark } from './strip.ts';
+import { drawRow, headingsHeight, TEXT_PITCH } from './row.ts';
+import { layoutStrip, type PlacedColumn } from './strip.ts';
 
-/** At this size, the text of a picture that fills a 16:9 slide is 10 points. */
-const SLIDE = { width: 1_112, height: 576 } as const;
-const LINE = 14;
-const MIN_PITCH = 32;
-const MAX_PITCH = 60;
-const ROW_GAP = 14;
-const BAD = cssColour('bad');
+/** A diagram of this size has text of this many points when it fills a 16:9 slide below a title. */
+const SLIDE = { width: 1_112, height: 576, points: 10 } as const;
+/** The least pitch leaves room for an arrow between two boxes. */
+const PITCH = { least: 34, most: 60 } as const;
+const MIN_POINTS = 9;
+const MIN_MARGIN = 30;
+const ROW_GAP = 12;
+const ROW_COUNTS = [1, 2, 3, 4] as const;
+/** One row reads best, so each further row must enlarge the text by this factor. */
+const ROW_GAIN = 1.15;
+/** The costs of a row break, as widths by which the rows may differ to avoid it. */
+const BREAK_COSTS = { fault: 0, request: 0, timeout: 50, round: 90, arrow: 40 } as const;
 
-const ringPath = ({ x, y }: Point): string => `M${x - 4} ${y}a4 4 0 1 0 8 0a4 4 0 1 0 -8 0`;
+type Columns = readonly PlacedColumn[];
 
-/** Returns each message's line in the strip, with lifelines numbered from 0. One that has not arrived stops short. */
-const flightsOf = (marks: readonly PlacedMark[], rowOf: (node: string) => number) => {
-  const starts = new Map<string, Point>();
-  return marks.flatMap(({ mark, left }) => {
-    const y = rowOf(mark.node);
-    if (mark.kind === 'send') starts.set(mark.message, { x: left, y });
-    if (mark.kind === 'send' || !('message' in mark)) return [];
-    const from = starts.get(mark.message) ?? { x: left, y };
-    const short = mark.kind === 'delivered' ? 0 : 0.25 * Math.sign(y - from.y);
-    return { from, to: { x: left, y: y - short }, kind: mark.kind, colour: cssColour(mark.colour) };
-  });
-};
+/** Returns the size of a diagram's text when it fills a slide. */
+const pointsOnSlide = ({ width, height }: Size): number =>
+  SLIDE.points * Math.min(SLIDE.width / width, SLIDE.height / height);
 
-const markShapes = ({ mark, lines, left, right }: PlacedMark, at: Point): readonly Shape[] => {
-  if (mark.kind === 'crash') return [path(crossPath(at), BAD, { strokeWidth: 4 })];
-  if (mark.kind === 'pause')
-    return [path(`M${at.x - 3} ${at.y - 6}v12m6 0v-12`, BAD, { strokeWidth: 3 })];
-  if (mark.kind === 'return')
-    return [path(ringPath(at), cssColour('good'), { strokeWidth: 3, fillOpacity: 1 })];
-  if (!('text' in mark)) return [];
-  const note: BoxShape = {
-    kind: 'box',
-    ...at,
-    width: right - left,
-    height: 4 + 12 * lines.length,
-    radius: 4,
-    style: 'filled',
-    colour: cssColour(mark.colour),
-    lines: lines.map((text) => ({ text, size: FONT.small })),
-  };
-  return mark.kind === 'result'
-    ? [note]
-    : [
-        { ...note, lines: [], colour: 'var(--panel)' },
-        { ...note, style: 'outlined' },
-      ];
-};
+/** Returns whether a diagram can be read on a slide. */
+export const isLegible = (size: Size): boolean => pointsOnSlide(size) >= MIN_POINTS;
 
-const headHeight = (row: readonly PlacedColumn[]): number =>
-  4 + LINE * Math.max(1, ...row.map(({ lines }) => lines.length));
+const widthOf = (columns: Columns): number => sum(columns.map(({ left, right }) => right - left));
 
-/** Lays out a whole run in the number of rows at which it is largest on a slide. */
-export const layoutRunDiagram = (diagram: RunDiagram): FigureLayout => {
-  const { lifelines, omissions } = diagram;
-  const columns = layoutStrip(diagram.columns);
-  const marks = columns.flatMap((each) => each.marks);
-  const rowOf = (id: string): number => lifelines.findIndex(({ node }) => node === id);
-  const flights = flightsOf(marks, rowOf);
-  const margin = headingsWidth(lifelines, SLIDE.width, 30);
-  const splits = columns.filter(({ apart }) => apart);
-
-  const layoutRow = (row: readonly PlacedColumn[], pitch: number): Layout => {
-    const [start, end] = [row[0]?.left ?? 0, row.at(-1)?.right ?? 0];
-    const top = headHeight(row);
-    const height = top + pitch * lifelines.length;
-    const xOf = (x: number): number => margin + clamp(x, start, end) - start;
-    const yOf = (index: number): number => top + (index + 0.5) * pitch;
-    const bands = splits.flatMap(({ apart = [], centre }, index) => {
-      const [from, to] = [xOf(centre), xOf(splits[index + 1]?.centre ?? end)];
-      return apart.flatMap((group, side) =>
-        group.map(rowOf).flatMap((at) =>
-          at < 0
-            ? []
-            : path(`M${from} ${yOf(at - 0.5)}H${to}v${pitch}H${from}Z`, side % 2 ? SOFT : BAD, {
-                strokeWidth: 0,
-                fillOpacity: 0.1,
-              }),
-        ),
-      );
-    });
-    const headings = row.flatMap(({ left, centre, lines }) => [
-      path(`M${xOf(left)} 2V${height}`, TRACK, { strokeWidth: 0.5 }),
-      ...lines.map(({ text, colour, isDetail }, index) =>
-        label(text, xOf(centre), (index + 0.6) * LINE, {
-          isBold: !isDetail,
-          colour: cssColour(colour),
-        }),
-      ),
-    ]);
-    const lines = lifelines.flatMap((each, index) => {
-      const changes = [
-        { left: 0, isUp: !each.isDown },
-        ...marks
-          .filter(({ mark }) => mark.node === each.node && !('message' in mark || 'text' in mark))
-          .map(({ left, mark }) => ({ left, isUp: mark.kind === 'return' })),
-      ];
-      const y = yOf(index);
-      return [
-        // A role is true only at the start.
-        ...heading(
-          start === 0 ? each : { label: each.label },
-          { x: 0, y, width: margin - 4, height: pitch },
-          'start',
-        ),
-        ...changes.flatMap(({ left, isUp }, at) => {
-          const [from, to] = [xOf(left), xOf(changes[at + 1]?.left ?? end)];
-          return from < to
-            ? path(`M${from} ${y}H${to}`, isUp ? SOFT : BAD, { isDashed: !isUp })
-            : [];
-        }),
-      ];
-    });
-    const arrows = flights.flatMap(({ from, to, kind, colour }): readonly Shape[] => {
-      if (to.x <= start || from.x >= end) return [];
-      const pointAt = (x: number): Point => ({
-        x: xOf(x),
-        y: yOf(from.y + ((to.y - from.y) * (clamp(x, start, end) - from.x)) / (to.x - from.x)),
-      });
-      const [a, b] = [pointAt(from.x), pointAt(to.x)];
-      const line = path(`M${a.x} ${a.y}L${b.x} ${b.y}`, colour, { isDashed: kind !== 'delivered' });
-      if (to.x > end) return [line];
-      if (kind === 'delivered') return [arrow(a, b, colour, 1.5)];
-      const cross = `M${b.x - 3} ${b.y - 3}l6 6m0 -6l-6 6`;
-      return [
-        line,
-        kind === 'lost' ? path(cross, BAD, { strokeWidth: 1.6 }) : path(ringPath(b), colour),
-      ];
-    });
-    const notes = row
-      .flatMap((each) => each.marks)
-      .flatMap((each) =>
-        markShapes(each, { x: xOf((each.left + each.right) / 2), y: yOf(rowOf(each.mark.node)) }),
-      );
-    return {
-      width: xOf(end),
-      height,
-      shapes: [...bands, ...headings, ...lines, ...arrows, ...notes],
-    };
-  };
-
-  const crossings = (x: number): number =>
-    flights.filter(({ from, to }) => from.x < x && x < to.x).length;
-  const { rows, width, heads } = [1, 2, 3, 4]
-    .map((count) => {
-      const rows = breakRows(columns, count, crossings);
-      const widths = rows.map((row) => (row.at(-1)?.right ?? 0) - (row[0]?.left ?? 0));
-      const width = Math.max(SLIDE.width / 2, margin + Math.max(...widths));
-      const heads = rows.reduce((sum, row) => sum + headHeight(row) + ROW_GAP, 0);
-      const height = heads + rows.length * lifelines.length * MIN_PITCH;
-      // One row reads best, so a further one must gain 15%.
-      return {
-        rows,
-        width,
-        heads,
-        cost: Math.max(1, width / SLIDE.width, height / SLIDE.height) * 1.15 ** count,
-      };
-    })
-    .reduce((best, each) => (each.cost < best.cost ? each : best));
-  const room = (width * SLIDE.height) / SLIDE.width - heads;
-  const pitch = Math.floor(clamp(room / rows.length / lifelines.length, MIN_PITCH, MAX_PITCH));
-  const key = [
-    'A heading names the arrows that start below it.',
-    flights.some(({ kind }) => kind === 'lost') && 'Small cross: lost.',
-    flights.some(({ kind }) => kind === 'in flight') && 'Ring: still on its way.',
-    splits.some(({ apart }) => apart?.length) && 'Shaded: cut off.',
-    omissions.length > 0 && `Not drawn: ${omissions.join('; ')}.`,
-  ];
-  const foot = wrapText(key.filter(Boolean).join(' '), FONT.small, width).map((text, index) =>
-    label(text, 0, index * LINE, { anchor: 'start' }),
+/** Breaks the strip into rows of similar width, preferably before an action and where no arrow crosses. */
+const breakRows = (
+  columns: Columns,
+  count: number,
+  flights: readonly Flight[],
+): readonly Columns[] => {
+  if (count === 1 || columns.length < 2) return [columns];
+  const ideal = (columns[0]?.left ?? 0) + widthOf(columns) / count;
+  const costs = columns.map(
+    ({ kind, left }) =>
+      Math.abs(left - ideal) +
+      BREAK_COSTS[kind] +
+      BREAK_COSTS.arrow * flights.filter(({ from, to }) => from.x < left && left < to.x).length,
   );
-  let height = 0;
-  const sections = [
-    ...rows.map((row) => layoutRow(row, pitch)),
-    { width, height: (foot.length - 1) * LINE, shapes: foot },
-  ].map((each) => {
-    const top = height;
-    height += each.height + ROW_GAP;
-    return { ...each, top };
-  });
-  return { width, height: height - ROW_GAP, sections };
+  const index = costs.indexOf(Math.min(...costs.slice(1)), 1);
+  return [columns.slice(0, index), ...breakRows(columns.slice(index), count - 1, flights)];
+};
+
+const layoutFooter = (text: string, width: number): Layout => {
+  const shapes = wrapText(text, FONT.small, width).map((line, index) =>
+    label(line, 0, index * TEXT_PITCH, { anchor: 'start' }),
+  );
+  return { width, height: (shapes.length - 0.5) * TEXT_PITCH, shapes };
+};
+
+const stackedHeight = (layouts: readonly Layout[]): number =>
+  sum(layouts.map(({ height }) => height + ROW_GAP));
+
+/** Lays out a diagram in the number of rows that suits a slide. */
+export const layoutRunDiagram = (diagram: RunDiagram): FigureLayout => {
+  const { columns, cutOff, lifelines } = diagram;
+  const strip = layoutStrip(columns);
+  const laneOf = (id: NodeId): number => lifelines.findIndex(({ node }) => node === id);
+  const flights = listFlights(strip, laneOf);
+  const margin = headingsWidth(lifelines, SLIDE.width, MIN_MARGIN);
+  const { footer, pitch, rows, width } = ROW_COUNTS.map((count) => {
+    const rows = breakRows(strip, count, flights);
+    const width = Math.max(SLIDE.width / 2, margin + Math.max(...rows.map(widthOf)));
+    const footer = layoutFooter(footerOf(diagram), width);
+    const textHeight = footer.height + sum(rows.map((row) => headingsHeight(row) + ROW_GAP));
+    const lanes = rows.length * lifelines.length;
+    const room = (Math.max(width, 0.75 * SLIDE.width) * SLIDE.height) / SLIDE.width - textHeight;
+    const pitch = Math.floor(clamp(room / lanes, PITCH.least, PITCH.most));
+    const points = pointsOnSlide({ width, height: textHeight + lanes * pitch });
+    const gain = Math.min(SLIDE.points, points) / ROW_GAIN ** count;
+    return { footer, pitch, rows, width, score: points >= MIN_POINTS ? SLIDE.points + gain : gain };
+  }).reduce((best, each) => (each.score > best.score ? each : best));
+
+  const values = flights.flatMap(({ colour }) =>
+    typeof colour === 'object' && 'value' in colour ? colour.value : [],
+  );
+  const palette = extendPalette(EMPTY_PALETTE, values);
+  const sheet = { cutOff, flights, laneOf, lifelines, margin, palette, pitch, strip };
+  const layouts = [...rows.map((row) => drawRow(sheet, row)), footer];
+  return {
+    width,
+    height: stackedHeight(layouts) - ROW_GAP,
+    sections: layouts.map((each, index) => ({
+      ...each,
+      top: stackedHeight(layouts.slice(0, index)),
+    })),
+  };
 };

@@ -1,39 +1,72 @@
-import type { NodeId } from '../../../sim/data/identifiers.ts';
+import type { MessageId, NodeId } from '../../../sim/data/identifiers.ts';
 import type { FigureColour, FigureHeading, SequenceArrow } from '../../../sim/protocol/figure.ts';
 
-/** A coloured phrase. */
+/** A part of a column's heading. Without a colour, it has that of ordinary text. */
 export interface Phrase {
   readonly text: string;
-  readonly colour: FigureColour;
+  readonly colour?: FigureColour;
   readonly isDetail?: boolean;
 }
 
-/** Something on a lifeline. */
-export type Mark = { readonly node: NodeId } & (
-  | { readonly kind: 'send'; readonly message: string; readonly event: number }
-  | {
-      readonly kind: SequenceArrow['status'];
-      readonly message: string;
-      readonly colour: FigureColour;
-    }
-  | ({ readonly kind: 'result' | 'value' } & Phrase)
-  | { readonly kind: 'crash' | 'pause' | 'return' }
-);
-
-/** A round of messages, or some faults. Each node's marks are in their true order, also across columns. */
-export interface RunColumn {
-  readonly heading: readonly Phrase[];
-  readonly marks: readonly Mark[];
-  /** Set where the user acted. */
-  readonly isAction: boolean;
-  /** The groups that are cut off from the largest one, from this column on. */
-  readonly apart?: readonly (readonly NodeId[])[];
+interface MarkBase {
+  readonly node: NodeId;
+  /** The index of its event. */
+  readonly event: number;
 }
 
-/** A whole run as one sequence diagram. It is no part of the protocols' API. */
+/** A box on a lifeline. A `setback`, such as an abort, violates nothing. */
+export interface Note extends MarkBase {
+  readonly kind: 'result' | 'setback' | 'state' | 'harm';
+  readonly text: string;
+  readonly colour: FigureColour;
+}
+
+/** The start or an end of an arrow. A duplicated message has several ends. */
+export interface ArrowMark extends MarkBase {
+  readonly kind: 'send' | SequenceArrow['status'];
+  readonly message: MessageId;
+  readonly colour: FigureColour;
+}
+
+/** The point at which a server stops or starts running. */
+export interface StatusMark extends MarkBase {
+  readonly kind: 'crash' | 'pause' | 'start';
+}
+
+/** Anything on a lifeline. */
+export type Mark = Note | ArrowMark | StatusMark;
+
+/** The groups of nodes that are cut off from the largest group. */
+export type CutOff = readonly (readonly NodeId[])[];
+
+/** A round of messages, a timeout or simultaneous faults. */
+export interface RunColumn {
+  readonly heading: readonly Phrase[];
+  /** In the order of their events. */
+  readonly marks: readonly Mark[];
+  readonly kind: 'request' | 'round' | 'timeout' | 'fault';
+  /** Set where links are cut or healed. */
+  readonly cutOff?: CutOff | undefined;
+}
+
+/** A message that a heading counts as a repeat of a drawn one. */
+export interface Fold {
+  readonly message: MessageId;
+  readonly into: MessageId;
+  /** Whether it was sent after other things that later columns show. */
+  readonly isLater: boolean;
+}
+
+/** A run as one message diagram, without coordinates. */
 export interface RunDiagram {
   readonly lifelines: readonly FigureHeading[];
+  /** The partition at the start. */
+  readonly cutOff: CutOff;
   readonly columns: readonly RunColumn[];
-  /** Sentences that say what is not drawn. */
+  /** It accounts for the messages of the events from `firstEvent` up to, but not including, `endEvent`. */
+  readonly firstEvent: number;
+  readonly endEvent: number;
+  readonly folds: readonly Fold[];
+  /** What is not drawn: `12 routine messages`. */
   readonly omissions: readonly string[];
 }

@@ -1,14 +1,19 @@
 import { FONT, fitText, textWidth, wrapText } from '../../../figures/text.ts';
+import { clamp } from '../../../sim/data/arithmetic.ts';
+import type { MessageId, NodeId } from '../../../sim/data/identifiers.ts';
 import type { Mark, Phrase, RunColumn } from './model.ts';
 
-const PAD = 5;
-const GAP = 7;
-/** The least width of an arrow. */
-const FLIGHT = 26;
-const MIN_WIDTH = 50;
-const MAX_WIDTH = 150;
+const PADDING = 5;
+/** The distances between two marks of a lifeline: of one step, ordinary, and before an arrival that comes late. */
+const GAPS = { attached: 2, usual: 8, late: 20 } as const;
+const MIN_ARROW_WIDTH = 26;
+const WIDTH_PER_ARROW = 8;
+const ROUND_WIDTHS = { least: 46, most: 140 } as const;
+const TEXT_WIDTHS = { least: 60, most: 170 } as const;
+/** Bold text is wider than `textWidth` estimates. */
+const BOLD_FACTOR = 1.05;
 
-/** A mark between two positions of the strip. */
+/** A mark between two positions of the strip. Only a box has a width and lines. */
 export interface PlacedMark {
   readonly mark: Mark;
   readonly left: number;
@@ -16,8 +21,8 @@ export interface PlacedMark {
   readonly lines: readonly string[];
 }
 
-/** A column of the strip. Its heading is centred over its arrows. */
-export interface PlacedColumn extends Pick<RunColumn, 'isAction' | 'apart'> {
+/** A column of the strip. Its heading is centred over its arrows, and boxes may widen it to the right. */
+export interface PlacedColumn extends Pick<RunColumn, 'kind' | 'cutOff'> {
   readonly left: number;
   readonly centre: number;
   readonly right: number;
@@ -26,98 +31,103 @@ export interface PlacedColumn extends Pick<RunColumn, 'isAction' | 'apart'> {
 }
 
 const widthOf = (lines: readonly string[]): number =>
-  1.04 * Math.max(0, ...lines.map((line) => textWidth(line, FONT.small)));
+  BOLD_FACTOR * Math.max(0, ...lines.map((line) => textWidth(line, FONT.small)));
 
 /** Wraps a text as narrowly as a number of lines allows. */
-const wrapNarrowly = (text: string, most: number, least: number): readonly string[] => {
-  let width = Math.min(MAX_WIDTH, Math.max(least, widthOf(text.split(' '))));
-  while (width < MAX_WIDTH && wrapText(text, FONT.small, width).length > most) width += 4;
+const wrapNarrowly = (
+  text: string,
+  lineCount: number,
+  most: number = TEXT_WIDTHS.most,
+): readonly string[] => {
+  let width = Math.min(most, Math.max(TEXT_WIDTHS.least, widthOf(text.split(' '))));
+  while (width < most && wrapText(text, FONT.small, width).length > lineCount) width += 4;
   const lines = wrapText(text, FONT.small, width);
   // A message's name stands alone if the rest fits below it.
   const named = text.split(/ (.*)/, 2);
   return lines.length === 2 && widthOf(named) <= widthOf(lines) ? named : lines;
 };
 
-const noteLines = (text: string): readonly string[] => {
-  const [first = '', ...rest] = wrapNarrowly(text, 2, 58);
-  return rest.length === 0 ? [first] : [first, fitText(rest.join(' '), FONT.small, MAX_WIDTH)];
+const wrapNote = (text: string): readonly string[] => {
+  const most = 1.5 * TEXT_WIDTHS.most;
+  const [first = '', ...rest] = wrapNarrowly(text, 2, most);
+  return rest.length === 0 ? [first] : [first, fitText(rest.join(' '), FONT.small, most)];
 };
 
-/** Lays the columns out in one long strip, each mark after the previous one of its node and after its cause. */
+const wrapHeading = ({ heading, kind }: RunColumn): readonly Phrase[] =>
+  heading.flatMap((phrase) => {
+    const lineCount = phrase.isDetail && kind !== 'timeout' ? 1 : 2;
+    return wrapNarrowly(phrase.text, kind === 'fault' && heading.length === 1 ? 3 : lineCount).map(
+      (text) => ({ ...phrase, text }),
+    );
+  });
+
+/** Returns the distance between two successive marks of a lifeline. `starts` has the messages sent in this column. */
+const gapBetween = (before: Mark, mark: Mark, starts: ReadonlyMap<MessageId, number>): number => {
+  if (mark.kind === 'send') {
+    if (before.kind === 'send') return before.event === mark.event ? 0 : GAPS.usual;
+    return GAPS.attached;
+  }
+  if (!('message' in mark))
+    return before.kind === 'delivered' && 'text' in mark ? GAPS.attached : GAPS.usual;
+  const isLate =
+    !('message' in before) ||
+    before.kind === 'send' ||
+    (starts.has(before.message) && !starts.has(mark.message));
+  return isLate ? GAPS.late : GAPS.usual;
+};
+
+/** Places a column's marks, each after the previous one of its node and after its own send. */
+const placeMarks = (
+  { kind, marks }: RunColumn,
+  left: number,
+  width: number,
+): readonly PlacedMark[] => {
+  const previous = new Map<NodeId, PlacedMark>();
+  const starts = new Map<MessageId, number>();
+  const preferredX = (mark: Mark, later: readonly Mark[]): number => {
+    const centre = left + width / 2;
+    if (kind === 'fault') return 'message' in mark || 'text' in mark ? centre + GAPS.late : centre;
+    if (mark.kind === 'send' || kind === 'timeout') return left;
+    // Arrivals and boxes go to the right edge, clear of the column's arrows.
+    const edge = later.some((each) => each.kind === 'send') ? left : left + width - PADDING;
+    if (!('message' in mark)) return edge;
+    const start = starts.get(mark.message);
+    const untilNote = later.findIndex((each) => 'text' in each);
+    if (start === undefined) return untilNote === 0 ? edge : left;
+    const room = GAPS.usual * (untilNote < 0 ? later.length : untilNote);
+    return Math.max(start + MIN_ARROW_WIDTH, edge - room);
+  };
+  return marks.map((mark, index) => {
+    const before = previous.get(mark.node);
+    const later = marks.slice(index + 1).filter(({ node }) => node === mark.node);
+    const x = Math.max(
+      before ? before.right + gapBetween(before.mark, mark, starts) : left + PADDING,
+      preferredX(mark, later),
+    );
+    if (mark.kind === 'send') starts.set(mark.message, x);
+    const lines = 'text' in mark ? wrapNote(mark.text) : [];
+    const placed = { mark, lines, left: x, right: lines[0] ? x + widthOf(lines) + 2 * PADDING : x };
+    previous.set(mark.node, placed);
+    return placed;
+  });
+};
+
+/** Lays the columns out from left to right, in one strip. */
 export const layoutStrip = (columns: readonly RunColumn[]): readonly PlacedColumn[] => {
   let right = 0;
   return columns.map((column) => {
     const left = right;
-    const lines = column.heading.flatMap((phrase) =>
-      wrapNarrowly(phrase.text, phrase.isDetail ? 1 : 2, MIN_WIDTH + 10).map((text) => ({
-        ...phrase,
-        text,
-      })),
+    const lines = wrapHeading(column);
+    const sends = column.marks.filter(({ kind }) => kind === 'send').length;
+    const width = Math.max(
+      clamp(sends * WIDTH_PER_ARROW, ROUND_WIDTHS.least, ROUND_WIDTHS.most),
+      widthOf(lines.map(({ text }) => text)) + 2 * PADDING,
     );
-    const width =
-      lines.length && Math.max(MIN_WIDTH, widthOf(lines.map(({ text }) => text)) + 2 * PAD);
-    const last = new Map<string, PlacedMark>();
-    const starts = new Map<string, number>();
-    const marks = column.marks.map((mark, index): PlacedMark => {
-      const before = mark.kind === 'in flight' ? undefined : last.get(mark.node);
-      const isAttached =
-        mark.kind === 'send'
-          ? before?.mark.kind !== 'send' || before.mark.event === mark.event
-          : 'text' in mark && before?.mark.kind === 'delivered';
-      // Extra room shows that a message came too late, or was overtaken.
-      const isLate =
-        'message' in mark &&
-        mark.kind !== 'send' &&
-        before !== undefined &&
-        ('text' in before.mark ||
-          before.mark.kind === 'send' ||
-          ('message' in before.mark &&
-            starts.has(before.mark.message) &&
-            !starts.has(mark.message)));
-      const gap = isLate ? 3 * GAP : GAP;
-      let x = before ? before.right + (isAttached ? 2 * Number('text' in mark) : gap) : left + PAD;
-      const later = column.marks.slice(index + 1).filter(({ node }) => node === mark.node);
-      const sendsLater = later.some(({ kind }) => kind === 'send');
-      // Arrivals and notes go to the right edge, clear of the column's arrows.
-      const edge = sendsLater ? 0 : left + width - PAD;
-      if (mark.kind === 'send') starts.set(mark.message, x);
-      else if ('message' in mark) {
-        const start = starts.get(mark.message);
-        const note = later.findIndex((each) => 'text' in each);
-        const room = GAP * (note < 0 ? later.length : note);
-        if (start !== undefined) x = Math.max(x, start + FLIGHT, edge - room);
-        else if (note === 0 && !column.isAction) x = Math.max(x, edge);
-        else if (column.isAction && starts.size === 0) x = Math.max(x, left + width / 2 + 2 * GAP);
-      } else if ('text' in mark) x = Math.max(x, isAttached ? 0 : edge);
-      else x = Math.max(x, left + width / 2);
-      const text = 'text' in mark ? noteLines(mark.text) : [];
-      const placed = { mark, left: x, right: x + (text.length && widthOf(text) + 8), lines: text };
-      last.set(mark.node, placed);
-      return placed;
-    });
+    const marks = placeMarks(column, left, width);
     right = Math.max(
       left + width,
-      ...marks.map((each) => each.right + (each.lines.length ? 0 : PAD)),
+      ...marks.map((each) => each.right + ('text' in each.mark ? GAPS.attached : PADDING)),
     );
     return { ...column, left, centre: left + width / 2, right, lines, marks };
   });
-};
-
-/** Breaks the strip into rows of similar width, preferably before an action and where no arrow crosses. */
-export const breakRows = (
-  columns: readonly PlacedColumn[],
-  count: number,
-  crossings: (x: number) => number,
-): readonly (readonly PlacedColumn[])[] => {
-  const [left, right] = [columns[0]?.left ?? 0, columns.at(-1)?.right ?? 0];
-  if (count === 1 || columns.length < 2) return [columns];
-  const costs = columns.map(
-    (each, index) =>
-      Math.abs(each.left - left - (right - left) / count) +
-      (columns[index - 1]?.lines.length === 0 && !each.isAction ? 60 : 0) +
-      (each.isAction ? 0 : 90) +
-      40 * crossings(each.left),
-  );
-  const at = costs.indexOf(Math.min(...costs.slice(1)), 1);
-  return [columns.slice(0, at), ...breakRows(columns.slice(at), count - 1, crossings)];
 };

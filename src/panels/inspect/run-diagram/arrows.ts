@@ -1,0 +1,78 @@
+import { arrow, INK, type Point, path, type Shape } from '../../../figures/shapes.ts';
+import type { NodeId } from '../../../sim/data/identifiers.ts';
+import type { ArrowMark } from './model.ts';
+import type { PlacedColumn } from './strip.ts';
+
+/** The part of the distance between two lifelines by which a message that has not arrived stops short. */
+const SHORTFALL = 0.27;
+/** A round with more arrows than this has thin ones. */
+const MAX_BOLD_ARROWS = 8;
+
+/** A message's line in the strip. `y` counts lifelines from 0. */
+export interface Flight extends Pick<ArrowMark, 'colour' | 'kind'> {
+  readonly from: Point;
+  readonly to: Point;
+  readonly strokeWidth: number;
+}
+
+/** Joins the end of each message to its start. */
+export const listFlights = (
+  columns: readonly PlacedColumn[],
+  laneOf: (node: NodeId) => number,
+): readonly Flight[] => {
+  const starts = new Map(
+    columns.flatMap(({ marks }) => {
+      const sends = marks.flatMap(({ left, mark }) =>
+        mark.kind === 'send' ? { ...mark, left } : [],
+      );
+      const strokeWidth = sends.length > MAX_BOLD_ARROWS ? 0.9 : 1.4;
+      return sends.map(
+        ({ left, message, node }) =>
+          [message, { from: { x: left, y: laneOf(node) }, strokeWidth }] as const,
+      );
+    }),
+  );
+  return columns
+    .flatMap(({ marks }) => marks)
+    .flatMap(({ left, mark }) => {
+      const start = 'message' in mark && mark.kind !== 'send' && starts.get(mark.message);
+      if (!start) return [];
+      const { colour, kind, node } = mark;
+      const shortfall =
+        kind === 'delivered' ? 0 : SHORTFALL * Math.sign(laneOf(node) - start.from.y);
+      return { ...start, to: { x: left, y: laneOf(node) - shortfall }, kind, colour };
+    });
+};
+
+/** Returns the path data of a small circle. */
+export const ringPath = ({ x, y }: Point): string =>
+  `M${x - 3.5} ${y}a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0`;
+
+/** Draws a message along its route. One that continues in the next row has no head, cross or ring. */
+export const drawFlight = (
+  route: readonly Point[],
+  { kind, strokeWidth }: Flight,
+  colour: string,
+  continues: boolean,
+): readonly Shape[] => {
+  const [bend, end] = route.slice(-2);
+  if (bend === undefined || end === undefined) return [];
+  const lineAlong = (points: readonly Point[]): Shape =>
+    path(
+      `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`,
+      colour,
+      kind === 'delivered' ? { strokeWidth } : { isDashed: true },
+    );
+  if (continues) return [lineAlong(route)];
+  if (kind === 'delivered')
+    return [
+      ...(route.length > 2 ? [lineAlong(route.slice(0, -1))] : []),
+      arrow(bend, end, colour, strokeWidth),
+    ];
+  return [
+    lineAlong(route),
+    kind === 'lost'
+      ? path(`M${end.x - 3} ${end.y - 3}l6 6m0 -6l-6 6`, INK, { strokeWidth: 1.6 })
+      : path(ringPath(end), colour),
+  ];
+};

@@ -1,0 +1,131 @@
+import { groupBy } from '../../../check/replicas/difference.ts';
+import { formatTruncatedList, outcomeText, wordsOf } from '../../../kit/presentation/words.ts';
+import { inNodeOrder } from '../../../kit/replica/quorum.ts';
+import { interventionText, linkGroupText } from '../../../narration/text.ts';
+import { timerName } from '../../../narration/waits.ts';
+import type { NodeId } from '../../../sim/data/identifiers.ts';
+import { isReply, isRequest } from '../../../sim/machine/wire.ts';
+import type { Intervention } from '../../../sim/scenario/intervention.ts';
+import type { CutOff, Phrase } from './model.ts';
+import { type ColumnContents, colourOf } from './placement.ts';
+import type { TracedMessage } from './trace.ts';
+
+/** A round with more labels than this is named without its contents. */
+const MAX_LABELS = 5;
+const MAX_NAMES = 12;
+
+const detail = (text: string): Phrase => ({ text, colour: 'neutral', isDetail: true });
+
+const distinct = <Item>(items: readonly Item[]): readonly Item[] => [...new Set(items)];
+
+const listNodes = (ids: readonly NodeId[]): string => inNodeOrder(distinct(ids)).join(', ');
+
+/** On the stage, a client's card explains a reply. Here its label must. */
+const labelOf = ({ cells, label, sent: { message } }: TracedMessage): string => {
+  if (!isReply(message)) return label.replace(`×${cells.length}`, `${cells.length} entries`);
+  const { outcome } = message;
+  if (outcome.kind === 'redirect' && outcome.to !== null) return `redirect to ${outcome.to}`;
+  const isValue = outcome.kind === 'ok' && ['value', 'values'].includes(outcome.result.kind);
+  return isValue && label === outcomeText(outcome) ? `returns ${label}` : label;
+};
+
+/** Tells some messages from the rest of their round: by sender, by receiver or by both. */
+const identify = (some: readonly TracedMessage[], all: readonly TracedMessage[]): string => {
+  const others = all.filter((each) => !some.includes(each));
+  const senders = some.map(({ sent }) => sent.from);
+  const receivers = some.map(({ sent }) => sent.to);
+  if (others.every(({ sent }) => !senders.includes(sent.from))) return listNodes(senders);
+  if (others.every(({ sent }) => !receivers.includes(sent.to))) return `to ${listNodes(receivers)}`;
+  return some.length > 2
+    ? listNodes(senders)
+    : distinct(some.map(({ sent }) => `${sent.from} to ${sent.to}`)).join(', ');
+};
+
+const nameMessages = (messages: readonly TracedMessage[]): readonly Phrase[] => {
+  const [first] = messages;
+  if (first === undefined) return [];
+  const colour = colourOf(first);
+  const groups = groupBy(messages, labelOf);
+  if (groups.length === 1) return [{ text: labelOf(first), colour }];
+  const [word = ''] = labelOf(first).split(' ');
+  const name = messages.every((each) => labelOf(each).startsWith(`${word} `)) ? word : '';
+  if (groups.length > MAX_LABELS)
+    return [{ text: name || wordsOf(first.sent.message.type), colour }, detail('contents differ')];
+  return [
+    ...(name ? [{ text: name, colour }] : []),
+    ...groups.map((group): Phrase => {
+      const [sample = first] = group;
+      const text = `${identify(group, messages)}: ${labelOf(sample).slice(name.length).trim()}`;
+      return { text, colour: colourOf(sample), isDetail: name !== '' };
+    }),
+  ];
+};
+
+const countRetries = (
+  { messages, retries }: ColumnContents,
+  epochWord: string,
+): readonly Phrase[] => {
+  const count = (isLater: boolean) => {
+    const some = retries.filter((each) => each.isLater === isLater);
+    const counts = messages.map((each) => some.filter(({ into }) => into === each).length);
+    const isLoss = some.every(({ into }) => into.isLost);
+    const most = Math.max(0, ...counts);
+    const isEven = messages.every(
+      (each, index) => counts[index] === most || (isLoss && !each.isLost),
+    );
+    return { most, verb: isLoss ? 'lost' : 'sent', bound: isEven ? '' : 'up to ' };
+  };
+  const [now, later] = [count(false), count(true)];
+  const last = retries.findLast(({ into, message }) => into.epoch !== message.epoch);
+  return [
+    now.most > 0 && `${now.verb} ${now.bound}${now.most + 1} times`,
+    later.most > 0 && `+${later.most} ${later.verb} later`,
+    last && `to ${epochWord} ${last.message.epoch}`,
+  ].flatMap((text) => (text ? detail(text) : []));
+};
+
+/** Names simultaneous actions of one kind: `crash n2 and n3`. */
+const nameFaults = (
+  actions: readonly Intervention[],
+  [side, ...others]: CutOff,
+): readonly string[] => {
+  if (actions[0]?.kind === 'partition' && side && others.length === 0)
+    return [`isolate ${formatTruncatedList(side, MAX_NAMES)}`];
+  const links = actions.filter((each) => each.kind === 'cut' || each.kind === 'mend');
+  if (links[0] && links.length > 1) return [linkGroupText(links[0].kind, links)];
+  const templateOf = (action: Intervention): string =>
+    interventionText('node' in action ? { ...action, node: 'n0' } : action);
+  return groupBy(actions, templateOf).flatMap((group) => {
+    const nodes = formatTruncatedList(
+      group.flatMap((each) => ('node' in each ? each.node : [])),
+      MAX_NAMES,
+    );
+    return group[0]
+      ? interventionText('node' in group[0] ? { ...group[0], node: nodes } : group[0])
+      : [];
+  });
+};
+
+/** Returns a column's heading: its faults, its timer, or the messages that start in it. */
+export const headingOf = (
+  column: ColumnContents,
+  epochWord: string,
+  cutOff: CutOff = [],
+): readonly Phrase[] => {
+  const { event, faults, kind, marks, messages } = column;
+  if (kind === 'fault')
+    return nameFaults(
+      faults.map(({ entry }) => entry.intervention),
+      cutOff,
+    ).map((text) => ({ text }));
+  if (kind === 'timeout')
+    return event.kind === 'timer' && event.node !== null && marks[0]?.kind !== 'harm'
+      ? [detail(timerName({ node: event.node, timer: event.timer }))]
+      : [];
+  const isRetry = event.kind === 'timer' && messages.every(({ sent }) => isRequest(sent.message));
+  return [
+    ...nameMessages(messages),
+    ...(isRetry ? [detail('retry')] : []),
+    ...countRetries(column, epochWord),
+  ];
+};

@@ -1,0 +1,167 @@
+import { Columns } from '../../../kit/figures/columns.ts';
+import { isServerId } from '../../../sim/data/identifiers.ts';
+import type { FigureColour } from '../../../sim/protocol/figure.ts';
+import type { EventRecord, InterventionRecord } from '../../../sim/run/record.ts';
+import type { InterventionKind } from '../../../sim/scenario/intervention.ts';
+import type { ArrowMark, Mark, Note, RunColumn, StatusMark } from './model.ts';
+import type { Notes } from './notes.ts';
+import type { Selection } from './select.ts';
+import { endedBy, type Step, type Trace, type TracedMessage } from './trace.ts';
+
+const MAX_COLUMNS = 48;
+/** One round of a large cluster can have thousands of messages. */
+const MAX_ARROWS = 600;
+
+const STATUS_MARKS: Partial<Record<InterventionKind, StatusMark['kind']>> = {
+  kill: 'crash',
+  removeNode: 'crash',
+  pause: 'pause',
+  restart: 'start',
+  resume: 'start',
+  addNode: 'start',
+};
+
+/** A folded message. */
+export interface Retry {
+  readonly message: TracedMessage;
+  readonly into: TracedMessage;
+  readonly isLater: boolean;
+}
+
+/** The contents of a column, before they are put into words. */
+export interface ColumnContents {
+  readonly kind: RunColumn['kind'];
+  /** The event that began it. */
+  readonly event: EventRecord;
+  readonly marks: Mark[];
+  readonly faults: InterventionRecord[];
+  readonly messages: TracedMessage[];
+  readonly retries: Retry[];
+}
+
+/** Returns a message's colour. Unlike on the stage, a refusal is not red, which is kept for harm. */
+export const colourOf = ({ epoch, value }: TracedMessage): FigureColour =>
+  value === undefined ? { epoch } : { value };
+
+/** Puts the selected messages, the notes and the faults of a trace into columns, until the diagram is full. */
+export class Placement {
+  readonly columns: ColumnContents[] = [];
+  /** The first event that is not placed. */
+  readonly endEvent: number;
+  readonly #order = new Columns();
+  readonly #sentIn = new Map<TracedMessage | undefined, number>();
+  readonly #retried: ReadonlySet<TracedMessage>;
+  #lastFault = 0;
+  #lastReply = -1;
+
+  constructor({ find, firstEvent, steps }: Trace, notes: Notes, { drawn, folded }: Selection) {
+    this.#retried = new Set(folded.values());
+    this.endEvent = firstEvent;
+    for (const step of steps) {
+      if (this.columns.length >= MAX_COLUMNS || this.#sentIn.size >= MAX_ARROWS) break;
+      const { event, sends } = step;
+      this.endEvent = event.index + 1;
+      if (event.kind === 'intervention' && step.isFault) this.#addFault(event);
+      for (const sent of endedBy(event)) this.#addEnd(find(sent), event);
+      this.#addNotes(notes.get(event.index) ?? [], step);
+      for (const message of sends) {
+        const into = folded.get(message);
+        if (into) this.#addRetry(message, into);
+        else if (drawn.has(message)) this.#addSend(message);
+      }
+    }
+    for (const [message, column] of this.#sentIn)
+      if (message && message.endEvent >= this.endEvent)
+        this.#addArrowMark(column, 'in flight', message, this.endEvent);
+  }
+
+  #columnAt(index: number, kind: RunColumn['kind'], event: EventRecord): ColumnContents {
+    const column = this.columns[index] ?? {
+      kind,
+      event,
+      marks: [],
+      faults: [],
+      messages: [],
+      retries: [],
+    };
+    this.columns[index] = column;
+    return column;
+  }
+
+  #addArrowMark(column: number, kind: ArrowMark['kind'], message: TracedMessage, event: number) {
+    const node = kind === 'send' ? message.sent.from : message.sent.to;
+    const colour = colourOf(message);
+    this.columns[column]?.marks.push({ kind, event, node, message: message.id, colour });
+  }
+
+  #addFault(event: InterventionRecord): void {
+    const action = event.entry.intervention;
+    this.#lastFault = this.#order.begin(null, `${action.kind} at ${event.atMicros}`);
+    const { faults, marks } = this.#columnAt(this.#lastFault, 'fault', event);
+    faults.push(event);
+    const kind = STATUS_MARKS[action.kind];
+    if (kind && 'node' in action) marks.push({ kind, event: event.index, node: action.node });
+  }
+
+  #addEnd(message: TracedMessage | undefined, event: EventRecord): void {
+    const start = this.#sentIn.get(message);
+    if (message === undefined || start === undefined) return;
+    const { lossReason, to } = message.sent;
+    if (event.kind === 'deliver') {
+      const column = this.#order.advance(to, start);
+      if (!isServerId(to)) this.#lastReply = Math.max(this.#lastReply, column);
+      this.#addArrowMark(column, 'delivered', message, event.index);
+      return;
+    }
+    const isDropped = event.kind === 'intervention' && event.entry.intervention.kind === 'drop';
+    // Any other loss is due to a fault, and must not be drawn before it.
+    const column = isDropped || lossReason !== null ? start : Math.max(start, this.#lastFault);
+    this.#addArrowMark(column, 'lost', message, event.index);
+  }
+
+  #addNotes(notes: readonly Note[], step: Step): void {
+    let column: number | undefined;
+    for (const note of notes) {
+      // A violation follows all of its evidence.
+      if (note.kind === 'harm' && this.columns.length > 0)
+        column = this.#order.advance(note.node, this.columns.length - 1);
+      column ??= this.#columnOfNote(note, step);
+      this.#columnAt(column, 'timeout', step.event).marks.push(note);
+    }
+  }
+
+  #columnOfNote({ node, text }: Note, { event, trigger }: Step): number {
+    const followsFault = event.kind !== 'timer' && this.columns.at(-1)?.kind === 'fault';
+    if (this.#sentIn.has(trigger) || followsFault) return this.#order.advance(node);
+    // The same timeout at several servers shares a column, even if the first has already sent its messages.
+    return this.#order.begin(
+      node,
+      `note ${text}`,
+      Math.max(this.columns.length - 2, this.#lastFault),
+    );
+  }
+
+  #addSend(message: TracedMessage): void {
+    const { epoch, family, sent, step } = message;
+    const { event, trigger } = step;
+    const isRequest = event.kind === 'operation';
+    const key = `${sent.message.type} ${epoch} ${family === 'heartbeat'} ${family === 'client'} ${isRequest}`;
+    // A request that followed another client's reply must not look concurrent with it.
+    const least = Math.max(this.columns.length - 1, this.#lastReply + 1);
+    const column = this.#order.send(event.index, sent.from, key, this.#sentIn.get(trigger), least);
+    this.#columnAt(column, isRequest ? 'request' : 'round', event).messages.push(message);
+    this.#sentIn.set(message, column);
+    this.#addArrowMark(column, 'send', message, event.index);
+  }
+
+  #addRetry(message: TracedMessage, into: TracedMessage): void {
+    const column = this.#sentIn.get(into) ?? 0;
+    // A question and its answers repeat together.
+    const isLater = this.columns
+      .slice(column + 1)
+      .some(
+        ({ messages }) => !messages.some((each) => this.#retried.has(each) && each.step.trigger),
+      );
+    this.columns[column]?.retries.push({ message, into, isLater });
+  }
+}

@@ -1,0 +1,72 @@
+import type { Point, Size } from '../../../figures/shapes.ts';
+
+/** A rectangle, centred on its position. */
+export type Obstacle = Point & Size;
+
+/** A bend costs as much as this length. */
+const BEND_COST = 6;
+/** How far a route stays from the sides of a box. Marks are at least this far from it. */
+const SIDE_CLEARANCE = 1.5;
+
+/** Returns whether a line from left to right passes through a rectangle. */
+const crosses = (from: Point, to: Point, { x, y, width, height }: Obstacle): boolean => {
+  const [left, right] = [Math.max(from.x, x - width / 2), Math.min(to.x, x + width / 2)];
+  if (left > right) return false;
+  const slope = (to.y - from.y) / (to.x - from.x);
+  const [a, b] =
+    from.x === to.x
+      ? [from.y, to.y]
+      : [from.y + slope * (left - from.x), from.y + slope * (right - from.x)];
+  return Math.min(a, b) < y + height / 2 + 1 && Math.max(a, b) > y - height / 2 - 1;
+};
+
+const cornersOf = ({ x, y, width, height }: Obstacle, clearance: number): readonly Point[] =>
+  [-1, 1].flatMap((side) =>
+    [-1, 1].map((level) => ({
+      x: x + side * (width / 2 + SIDE_CLEARANCE),
+      y: y + level * (height / 2 + clearance),
+    })),
+  );
+
+const shortestRoute = (
+  from: Point,
+  to: Point,
+  obstacles: readonly Obstacle[],
+  clearance: number,
+): readonly Point[] => {
+  const corners = obstacles
+    .flatMap((each) => cornersOf(each, clearance))
+    .filter(({ x }) => from.x <= x && x <= to.x)
+    .sort((a, b) => a.x - b.x);
+  const reached = [{ end: from, cost: 0, points: [from] }];
+  for (const end of [...corners, to]) {
+    let [best, cost]: [readonly Point[] | null, number] = [null, Infinity];
+    for (const each of reached) {
+      const total = each.cost + BEND_COST + Math.hypot(end.x - each.end.x, end.y - each.end.y);
+      if (total < cost && !obstacles.some((box) => crosses(each.end, end, box)))
+        [best, cost] = [each.points, total];
+    }
+    if (best) reached.push({ end, cost, points: [...best, end] });
+  }
+  return reached.find(({ end }) => end === to)?.points ?? [from, to];
+};
+
+/** Returns the points of a short line that only goes rightwards, and passes above or below boxes at a clearance. */
+export const routeAround = (
+  from: Point,
+  to: Point,
+  boxes: readonly Obstacle[],
+  clearance: number,
+): readonly Point[] => {
+  // Most boxes are never in the way, so the search knows only those that an earlier attempt met.
+  const improve = (points: readonly Point[], known: readonly Obstacle[]): readonly Point[] => {
+    const met = boxes.filter(
+      (box) =>
+        points.some((point, index) => crosses(points[index - 1] ?? point, point, box)) &&
+        !known.includes(box),
+    );
+    const all = [...known, ...met];
+    return met.length === 0 ? points : improve(shortestRoute(from, to, all, clearance), all);
+  };
+  return improve([from, to], []);
+};
