@@ -132,6 +132,17 @@ test('by keyboard: C, the digits of one side, Enter', async ({ page }) => {
 test.describe('in free play', () => {
   test.use({ hasPanelsOpen: false });
 
+  test('a short stroke across a hash ring makes no partition', async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 657 });
+    await openLink(page, '#/dynamo/free-play?t=1');
+    await expect(nodeOf(page, 'c2')).toBeVisible();
+    const { n3, n4 } = await centres(page);
+    const [x, y] = [(n3[0] + n4[0]) / 2, (n3[1] + n4[1]) / 2];
+    await slice(page, [x, y - 0.05], [x, y + 0.05]);
+    await expect(page.getByText('That stroke crosses no link.').first()).toBeAttached();
+    await expect(page.getByRole('button', { name: 'Heal', exact: true })).toBeDisabled();
+  });
+
   test('a short stroke cuts one link, and a line below the clients leaves one on each side', async ({
     page,
   }) => {

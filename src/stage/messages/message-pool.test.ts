@@ -143,3 +143,11 @@ describe('the crosses of lost messages', () => {
     expect(layer.children).toHaveLength(2);
   });
 });
+
+it('lists the messages that cover each other in the order in which they were sent', () => {
+  const together = { from: 'n1', to: 'n2', sentAtMicros: 0, arrivesAtMicros: 1_000 };
+  const ahead = message(1, { ...together, arrivesAtMicros: 600 });
+  pool.show([message(3, together), message(2, together), ahead], [], relay, ways, null);
+  expect(pool.stackAt('n1>n2#3', 500)).toEqual(['n1>n2#2', 'n1>n2#3']);
+  expect(pool.stackAt('n1>n2#1', 500)).toEqual(['n1>n2#1']);
+});

@@ -30,17 +30,17 @@ const crosses = (line: readonly Point[], lane: ReturnType<typeof lineBetween>): 
   );
 };
 
-/** Returns the working links that a short stroke crosses. There are none in a challenge, or if the user has asked to draw a partition. */
+/** Returns the working links that a short stroke crosses. Null if the line draws a partition, as it always does in a challenge or on request. */
 export const linksUnderStroke = (
   { limits, store }: Session,
   layout: StageLayout,
   line: readonly Point[],
-): readonly ServerLink[] => {
+): readonly ServerLink[] | null => {
   const state = store.getState();
   const view = stageViewOf(state);
   const length = lengthOf(line);
   if (!view || limits || state.slicing || length < MIN_PIXELS / 2 || length > MAX_STROKE_PIXELS)
-    return [];
+    return null;
   const ofClients = [...view.clients].flatMap(([id, { server }]): readonly ServerLink[] => {
     const target = nextServerOf(state, id) ?? server;
     return target ? [[id, linkedServer(id, target, view.outlooks, layout)]] : [];
@@ -49,17 +49,24 @@ export const linksUnderStroke = (
   const { links, members, topology } = view;
   const mesh = topology && !layout.isBoxed ? [] : idleLinks(members.servers, links);
   const ofServers = topology?.kind === 'graph' ? topology.edges : mesh;
-  return [...(ofServers ?? []), ...ofClients].filter(
+  const crossed = [...(ofServers ?? []), ...ofClients].filter(
     ([from, to]) =>
       !(view.cuts.has(linkKey(from, to)) && view.cuts.has(linkKey(to, from))) &&
       layout.points.has(from) &&
       layout.points.has(to) &&
       crosses(line, lineBetween(layout, from, to)),
   );
+  // A stroke across a ring's line is meant for a link too, and must not split the cluster.
+  const isRing = topology && topology.kind !== 'graph' && !layout.isBoxed;
+  return crossed.length > 0 || isRing ? crossed : null;
 };
 
 /** Cuts links in both directions, as one undoable action. */
 export const cutLinks = (own: Session, links: readonly ServerLink[]): void => {
+  if (links.length === 0) {
+    own.announce('That stroke crosses no link. Draw a longer line for a partition.');
+    return;
+  }
   const { world } = own.playback.theRun();
   const members = membersOf(world);
   const cuts = cutsOf(world, members);
