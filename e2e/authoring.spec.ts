@@ -143,3 +143,20 @@ test('the editor completes words, marks errors and keeps its draft', async ({ pa
   await press(page, 'Edit as text');
   await expect(editor).toContainText('// my note');
 });
+
+test('a first caption joins the computed ones, which then follow a correction', async ({
+  page,
+}) => {
+  await openLink(page, '#/paxos/free-play?t=1');
+  await page.getByRole('button', { name: /^Propose A/ }).click();
+  await addCaption(page, 'Watch the value A.');
+  await expect(stepsOf(page).last()).toContainText('A is chosen');
+  await page.getByRole('button', { name: /^Edit: c1: propose A/ }).click();
+  await page.getByRole('dialog').getByRole('textbox').last().fill('Z');
+  await press(page, 'Save');
+  await expect(stepsOf(page).last()).toContainText('Z is chosen');
+  await expect(stepsOf(page).nth(2)).toContainText('Check Watch the value A.');
+  await press(page, 'Undo');
+  await expect(stepsOf(page).last()).toContainText('A is chosen');
+  await expect(stepsOf(page).nth(2)).not.toContainText('Check');
+});

@@ -10,8 +10,8 @@ import type { Session } from '../store.ts';
 /** The most events that are replayed to add a node. The page waits meanwhile. */
 export const MAX_REPLAYED_EVENTS = 100_000;
 
-/** In a placed cluster, the new client shares its server's region. */
-const withClientBeside = (scenario: Scenario, prefers: NodeId): Scenario => {
+/** Adds a client. In a placed cluster, it shares its server's region. */
+export const withClientBeside = (scenario: Scenario, prefers: NodeId): Scenario => {
   const { regions } = scenario;
   const clients = [...scenario.clients, { prefers, byHand: true } as const];
   if (!regions?.placed) return { ...scenario, clients };

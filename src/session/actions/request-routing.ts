@@ -18,7 +18,7 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 
 /** No more clients than this are added automatically, because the stage has no room for them. */
-const MAX_CLIENTS = 8;
+export const MAX_CLIENTS = 8;
 
 /** Two clients on a side are enough for requests to compete. Further requests queue. */
 const CLIENTS_PER_SIDE = 2;
@@ -148,6 +148,23 @@ const leastBlocked = (world: WorldView, clients: readonly NodeId[]): NodeId | un
     })
     .sort((a, b) => Number(a.isBlocked) - Number(b.isBlocked) || a.queued - b.queued)[0]?.id;
 
+/** Routes a request through a new client on its server's side. */
+export const routeNewClient = (run: Run, to: NodeId): Extract<RequestRoute, { kind: 'joins' }> => {
+  const { world, scenario } = run;
+  const members = membersOf(world);
+  const cuts = cutsOf(world, members);
+  const parts = connectedComponents(members, cuts, existingLinks(run, members.servers));
+  const part = parts.find(({ servers }) => servers.includes(to));
+  const joining: NodeId = `c${scenario.clients.length + 1}`;
+  const beyond = members.servers.filter((id) => part !== undefined && !part.servers.includes(id));
+  const wanted = withLinks(
+    cuts,
+    beyond.map((id) => [joining, id] as const),
+  );
+  const after = { ...members, clients: [...members.clients, joining] };
+  return { kind: 'joins', client: joining, to, before: planLinkChanges(after, cuts, wanted) };
+};
+
 /**
  * Chooses an operation's server (by default the leader) and client (by default an idle one on that server's
  * side, or a new one). Once enough clients are busy there, the request queues at one of them.
@@ -194,12 +211,5 @@ export const routeRequest = (
         )
       : { kind: 'asks', client: queuing, to: followsLeader ? null : to };
   }
-  const joining: NodeId = `c${scenario.clients.length + 1}`;
-  const beyond = members.servers.filter((id) => part !== undefined && !part.servers.includes(id));
-  const wanted = withLinks(
-    cuts,
-    beyond.map((id) => [joining, id] as const),
-  );
-  const after = { ...members, clients: [...members.clients, joining] };
-  return { kind: 'joins', client: joining, to, before: planLinkChanges(after, cuts, wanted) };
+  return routeNewClient(run, to);
 };

@@ -14,6 +14,7 @@ import {
 } from '../../run/interventions/intervention-form.ts';
 import styles from './LineForm.module.css';
 import { type FormError, LineForm, TimeField } from './LineForm.tsx';
+import { useMessageChoices } from './use-message-choices.ts';
 
 /** Returns the nodes and the protocol that an action's form offers. */
 export const surroundingsOf = ({ world, protocol }: Run): FormContext => {
@@ -62,13 +63,18 @@ export const EntryForm = ({
   const [kind, setKind] = useState<InterventionKind>(entry.intervention.kind);
   const [values, setValues] = useState<FieldValues>(valuesOf(entry.intervention));
   const [wrong, setWrong] = useState<FormError | null>(null);
-  const shown = withFirstChoices(kind, values, around);
-  const fields = fieldsOf(kind, shown, around);
+  const atMicros = parseTime(time, untilMicros);
+  const hasMessage = fieldsOf(kind, values, around).some(({ name }) => name === 'message');
+  const messages = useMessageChoices(
+    entry,
+    hasMessage && typeof atMicros === 'number' ? atMicros : null,
+  );
+  const shown = withFirstChoices(kind, values, { ...around, messages });
+  const fields = fieldsOf(kind, shown, { ...around, messages });
   const kinds = kindChoices(around);
 
   const onForm = (event: FormEvent): void => {
     event.preventDefault();
-    const atMicros = parseTime(time, untilMicros);
     if (typeof atMicros !== 'number') {
       setWrong({ what: 'time', sentence: atMicros.wrong });
       return;

@@ -15,6 +15,7 @@ import { useShownRun } from '../../common/use-shown-run.ts';
 import { useUndoRedo } from '../../run/branches/use-undo-redo.ts';
 import { AuthoringButtons } from '../authoring/AuthoringButtons.tsx';
 import { surroundingsOf } from '../authoring/EntryForm.tsx';
+import { useEntryText } from '../authoring/use-entry-text.ts';
 import { WordsToCheck } from '../authoring/WordsToCheck.tsx';
 import { CaptionRow } from './CaptionRow.tsx';
 import { requestImport } from './request-import.ts';
@@ -88,6 +89,7 @@ const Script = ({ run }: { readonly run: Run }) => {
   const [keys] = useState(() => new RowKeys());
   const { list, focusOn, focusOnKey } = useLineFocus(keys);
   const branch = currentBranch(session.treeNow());
+  const textOf = useEntryText();
   const around = surroundingsOf(run);
   const script = { scenario: branch.scenario, off: branch.off };
   const lines = scriptLines(script, keys);
@@ -193,6 +195,7 @@ const Script = ({ run }: { readonly run: Run }) => {
             {line.kind === 'entry' ? (
               <ScriptRow
                 row={line.row}
+                text={textOf(line.row.entry)}
                 isAhead={line.atMicros > run.nowMicros}
                 onLeave={leave(place)}
                 onChanged={focusOn}

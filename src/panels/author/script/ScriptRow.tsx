@@ -1,6 +1,5 @@
 import { Trash2 } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { interventionText } from '../../../narration/text.ts';
 import { sameData } from '../../../scenario/schema/same-data.ts';
 import { type Script, switchEntry } from '../../../session/branches/script.ts';
 import {
@@ -22,6 +21,7 @@ import styles from './ScriptPanel.module.css';
 
 interface ScriptRowProps {
   readonly row: Row;
+  readonly text: string;
   readonly script: Script;
   readonly around: FormContext;
   /** Whether its time is still to come. */
@@ -35,6 +35,7 @@ interface ScriptRowProps {
 /** One action of the script. Clicking it opens its form. */
 export const ScriptRow = ({
   row: { entry, isOn },
+  text,
   script,
   around,
   isAhead,
@@ -43,7 +44,6 @@ export const ScriptRow = ({
 }: ScriptRowProps) => {
   const [isOpen, setIsOpen] = useState(false);
   const opener = useRef<HTMLButtonElement>(null);
-  const text = interventionText(entry.intervention);
   const name = `${text} at ${momentText(entry.atMicros)}`;
   const classes = [styles['row'], isOn ? '' : styles['off'], isAhead ? styles['ahead'] : ''];
   const close = (): void => {

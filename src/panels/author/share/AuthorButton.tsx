@@ -14,7 +14,7 @@ const startAuthoring = (): void => {
 const editCaptions = (): Promise<void> =>
   import('../authoring/edit-captions.ts')
     .then((loaded) => loaded.editCaptions())
-    .catch(session.showError);
+    .catch(() => session.showError('The editor could not be loaded. Reload the page.'));
 
 const EditCaptionsButton = () =>
   useSession(

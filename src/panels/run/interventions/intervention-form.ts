@@ -51,6 +51,8 @@ export interface FieldSpecification {
 export interface FormContext {
   readonly servers: readonly string[];
   readonly clients: readonly string[];
+  /** The messages in flight. Without any, a message is typed as its ID. */
+  readonly messages?: readonly Choice[];
   readonly protocol: Pick<
     Protocol,
     'operations' | 'membership' | 'behaviours' | 'modes' | 'storyWords'
@@ -283,7 +285,12 @@ const partForms: { readonly [Part in InterventionPart]: PartForm<InterventionPar
     },
   },
   message: {
-    fields: (name) => [text(name, 'Message, such as n1>n2#14')],
+    fields: (name, { messages = [] }, { [name]: id }) => {
+      if (messages.length === 0) return [text(name, 'Message, such as n1>n2#14')];
+      const isListed = !id || messages.some(({ value }) => value === id);
+      const choices = isListed ? messages : [{ value: id, label: id }, ...messages];
+      return [{ name, label: 'Message', choices }];
+    },
     valuesOf: (id, name) => ({ [name]: id }),
     read: (name, values) => {
       const id = typed(values, name);

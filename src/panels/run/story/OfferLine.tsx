@@ -1,0 +1,64 @@
+import { holdOrRelease } from '../../../session/actions/commands.ts';
+import { sendFromNewClient } from '../../../session/actions/send-from-new-client.ts';
+import {
+  dismissLaterActions,
+  repeatLaterActions,
+} from '../../../session/corrections/repeat-later.ts';
+import type { Offer } from '../../../session/free-play/offers.ts';
+import { listMessageChoices } from '../../../session/messages/message-choices.ts';
+import { type Session, useOwnSession } from '../../../session/store.ts';
+import { Button } from '../../../ui/Button.tsx';
+import type { MenuGroups } from '../../../ui/Menu.tsx';
+import { MenuButton } from '../../../ui/MenuButton.tsx';
+import styles from './OfferLine.module.css';
+
+/** Further messages appear as these are delivered. */
+const MAX_LISTED = 40;
+
+const deliveryMenu = (own: Session): MenuGroups => {
+  const { protocol, world } = own.playback.theRun();
+  const held = world.messages().filter(({ diesAtMicros }) => diesAtMicros === null);
+  return [
+    listMessageChoices(protocol, held)
+      .slice(0, MAX_LISTED)
+      .map(({ label, value }) => ({
+        label,
+        onSelect: () => own.intervene({ kind: 'deliverNow', message: value }),
+      })),
+    [{ label: 'Release messages', shortcut: 'Shift+H', onSelect: () => holdOrRelease(own) }],
+  ];
+};
+
+/** The line below the caption that offers a way on after a correction, with held messages, or with a queued request. */
+export const OfferLine = ({ offers }: { readonly offers: readonly Offer[] }) => {
+  const own = useOwnSession();
+  return (
+    <div className={styles['line']}>
+      {offers.includes('repeat') && (
+        <>
+          <Button
+            onClick={() =>
+              void repeatLaterActions(own).catch((error) => own.playback.showError(error, 'stage'))
+            }
+          >
+            Repeat my later actions
+          </Button>
+          <Button data-unspoken onClick={() => dismissLaterActions(own)}>
+            Go on without them
+          </Button>
+        </>
+      )}
+      {offers.includes('add-client') && (
+        <Button onClick={() => sendFromNewClient(own)}>Add a client to send it now</Button>
+      )}
+      {offers.includes('deliver') && (
+        <>
+          <MenuButton data-unspoken groups={() => deliveryMenu(own)}>
+            Deliver…
+          </MenuButton>
+          <span data-unspoken>Messages are held: click one to deliver it.</span>
+        </>
+      )}
+    </div>
+  );
+};

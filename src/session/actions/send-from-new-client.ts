@@ -1,0 +1,32 @@
+import { runOptions } from '../../scenario/run-options.ts';
+import { describeClient } from '../../sim/clients/client.ts';
+import { Run } from '../../sim/run/run.ts';
+import { currentBranch } from '../branches/branches.ts';
+import type { Session } from '../store.ts';
+import { MAX_REPLAYED_EVENTS, withClientBeside } from './add-client.ts';
+import { routeNewClient } from './request-routing.ts';
+
+/** Takes the last action's queued request from its client, and has a new client send it now, as an undoable edit. */
+export const sendFromNewClient = (own: Session): void => {
+  const shown = own.playback.theRun();
+  const { nowMicros, protocol, scenario, world } = shown;
+  const request = scenario.script.at(-1)?.intervention;
+  if (request?.kind !== 'operation') return;
+  if (shown.eventCount > MAX_REPLAYED_EVENTS) {
+    own.showError('This run is too long to add a client. Rewind to an earlier time.');
+    return;
+  }
+  const to = request.to ?? describeClient(world.node(request.client).state).believes;
+  const { before, client } = routeNewClient(shown, to);
+  const { authored, off } = currentBranch(own.treeNow());
+  try {
+    const joined = withClientBeside({ ...scenario, script: scenario.script.slice(0, -1) }, to);
+    const run = Run.start(protocol, joined, { ...runOptions, authored });
+    run.advanceTo(nowMicros);
+    for (const action of [...before, { ...request, client }]) run.intervene(action);
+    own.replaceRun(run, { atMicros: nowMicros, eventCount: null }, { authored, off });
+    own.store.setState({ greeting: 'none' });
+  } catch (error) {
+    own.playback.showError(error, 'stage');
+  }
+};

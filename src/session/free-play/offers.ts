@@ -1,0 +1,34 @@
+import { isFreePlay } from '../../protocols/free-play.ts';
+import { describeClient } from '../../sim/clients/client.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { MAX_CLIENTS } from '../actions/request-routing.ts';
+import { uncorrectedOf } from '../branches/branches.ts';
+import type { SessionState } from '../state.ts';
+
+/** A way on that is offered below the caption. */
+export type Offer = 'repeat' | 'deliver' | 'add-client';
+
+/** Whether the last action is a request that waits behind another. A transaction's step must stay with its client. */
+const isQueued = ({ protocol, scenario, world }: Run): boolean => {
+  const action = scenario.script.at(-1)?.intervention;
+  return (
+    action?.kind === 'operation' &&
+    scenario.clients.length < MAX_CLIENTS &&
+    !protocol.namedOperations?.some(
+      ({ isStep, kind }) => isStep && kind === action.operation.kind,
+    ) &&
+    describeClient(world.node(action.client).state).queue.length > 0
+  );
+};
+
+/** Lists the offers at the moment shown. */
+export const offersOf = ({ held, mode, route, run, tree }: SessionState): readonly Offer[] => {
+  if (run === null || held !== null || route.kind !== 'run') return [];
+  const offers: Offer[] = uncorrectedOf(tree) ? ['repeat'] : [];
+  if (!isFreePlay(run.scenario) || (run.scenario.script.at(-1)?.atMicros ?? 0) > run.nowMicros)
+    return offers;
+  if (run.world.isHolding) offers.push('deliver');
+  // Under Play, a queue usually empties before the offer can be read.
+  if ((mode !== 'playing' || run.world.isHolding) && isQueued(run)) offers.push('add-client');
+  return offers;
+};
