@@ -69,7 +69,11 @@ export const valuesStoredWith = (
       if (name !== key && typeof name === 'string' && NODE_FIELD.test(name) && namesNodes(member))
         continue;
       if (typeof member !== 'number') open.push([member, isInside || name === key]);
-      else if (countsNumbers && (name === key || (isInside && VALUE_NAMES.has(name))))
+      else if (
+        countsNumbers &&
+        name !== null &&
+        (name === key || (isInside && VALUE_NAMES.has(name)))
+      )
         values.add(String(member));
       // A table by node is bookkeeping, such as a version vector.
       if (isInside && name !== null && !namesNodes(name)) open.push([name, true]);
