@@ -15,7 +15,7 @@ const originalsOf = (types) => {
   );
   const messages = new Map(
     events.flatMap((event, step) =>
-      event.sent.map((sent) => [messageIdOf(sent), { step, sent, isLost: true, arrival: null }]),
+      event.sent.map((sent) => [messageIdOf(sent), { step, sent, isLost: true, end: { step } }]),
     ),
   );
   const repeats = findRepeats(events, messages);

@@ -1,6 +1,7 @@
 import type { MessageId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import { type EventRecord, messageIdOf } from '../../sim/run/record.ts';
+import { originOf } from './columns.ts';
 import type { PlacedMessage } from './steps.ts';
 
 /**
@@ -18,7 +19,7 @@ export const findRepeats = (
   for (const event of events) {
     if (event.kind === 'intervention') originals.clear();
     if (event.kind === 'deliver') delivered.set(event.index, messageIdOf(event.message));
-    const cause = delivered.get(event.kind === 'diskDone' ? event.cause : event.index);
+    const cause = delivered.get(originOf(event));
     for (const sent of event.sent) {
       const id = messageIdOf(sent);
       const placed = messages.get(id);
@@ -26,7 +27,7 @@ export const findRepeats = (
       causes.set(id, cause);
       const key = `${sent.from} ${sent.to} ${sent.message.type}`;
       const earlier = originals.get(key) ?? [];
-      const isInFlight = placed.arrival === null && !placed.isLost;
+      const isInFlight = placed.end === null;
       const original = earlier.find(
         (each) =>
           // The first retry is drawn while it is in flight, because a caption may tell it.

@@ -6,6 +6,7 @@ import { fractionTravelled, messageIdOf } from '../../sim/run/record.ts';
 import { inNodeOrder } from '../replica/quorum.ts';
 import { messageColour } from './colours.ts';
 import { nodeHeading, recentEvents } from './input.ts';
+import { positionPoints, type StepPoint } from './positions.ts';
 import { countRounds, findRepeats } from './repeats.ts';
 import { type PhaseOf, type PlacedMessage, Steps } from './steps.ts';
 
@@ -14,15 +15,6 @@ const MAX_ARROWS = 200;
 const MAX_SERVERS = 10;
 /** More clients than this share one lifeline. */
 const MAX_CLIENTS = 2;
-
-/** Positions within a step. A late arrival is drawn just after the sends that it followed. */
-const POSITION = {
-  send: 0.1,
-  lateArrival: 0.24,
-  arrival: 0.92,
-  spacing: 0.08,
-  spread: 0.4,
-} as const;
 
 /** Names the phases of a sequence diagram. */
 export interface SequenceOptions<Message extends WireMessage> {
@@ -62,47 +54,25 @@ const phaseNamer = <Message extends WireMessage>(
   };
 };
 
-/** Gives a message in flight a provisional arrival after the later messages that have overtaken it. */
-const withExpectedArrival = (
-  placed: PlacedMessage,
+/** Returns a provisional end for a message in flight, after the messages that have overtaken it. */
+const expectedEnd = (
+  { sent, start, step }: PlacedMessage,
   all: readonly PlacedMessage[],
-): PlacedMessage => {
-  if (placed.arrival !== null || placed.isLost) return placed;
-  const step = Math.max(
-    ...all.map(({ sent, arrival }) => (sent.to === placed.sent.to ? (arrival?.step ?? 0) : 0)),
-  );
-  return step > placed.step ? { ...placed, arrival: { step, event: Infinity } } : placed;
-};
-
-/** Returns where a message ends, so that arrivals at one node in one step keep their order. */
-const endOf = ({ sent, step, arrival }: PlacedMessage, all: readonly PlacedMessage[]): number => {
-  if (arrival === null) return step + POSITION.arrival;
-  const together = all.filter(
-    (other) => other.sent.to === sent.to && other.arrival?.step === arrival.step,
-  );
-  const earlier = together.filter((other) => (other.arrival?.event ?? 0) < arrival.event);
-  // Arrivals from different steps are spread out, so that overtaking is visible.
-  const spacing = together.some((other) => other.step !== step)
-    ? POSITION.spread / (together.length - 1)
-    : Math.min(POSITION.spacing, 0.3 / together.length);
-  const isLate = step < arrival.step && earlier.every((other) => other.step < arrival.step);
-  return isLate
-    ? arrival.step + POSITION.lateArrival + spacing * earlier.length
-    : arrival.step + POSITION.arrival - spacing * (together.length - 1 - earlier.length);
-};
-
-/** Returns where a message starts: never before the arrival that caused it. */
-const startOf = ({ sent, step }: PlacedMessage, all: readonly PlacedMessage[]): number => {
-  const cause = all.find(({ arrival }) => arrival?.event === sent.cause);
-  return Math.max(step + POSITION.send, cause === undefined ? 0 : endOf(cause, all));
-};
+): StepPoint => ({
+  node: sent.to,
+  start,
+  step: Math.max(
+    step,
+    ...all.map(({ end, isLost }) => (end?.node === sent.to && !isLost ? end.step : 0)),
+  ),
+});
 
 const stateOf = (
-  { sent, arrival, isLost }: PlacedMessage,
+  { sent, end, isLost }: PlacedMessage,
   nowMicros: number,
   rows: number,
 ): Pick<SequenceArrow, 'status' | 'progress'> => {
-  if (arrival !== null) return { status: 'delivered', progress: 1 };
+  if (end !== null && !isLost) return { status: 'delivered', progress: 1 };
   // However many rows a lost message crosses, it ends next to its own receiver's lifeline.
   if (isLost) return { status: 'lost', progress: 1 - 0.2 / Math.max(1, rows) };
   // A message that has only just been sent must already show its direction.
@@ -137,14 +107,12 @@ export const sequenceDiagram = <Message extends WireMessage = WireMessage>(
           repeats.has(messageIdOf(sent)) ? null : phaseOf(sent, answersHidden),
         );
   const hasOnlyHeartbeats = filtered.phases.length === 0 && options.phases === undefined;
-  const { phases, messages, outages } = hasOnlyHeartbeats
+  const { phases, messages, outages, points } = hasOnlyHeartbeats
     ? new Steps(events, ({ message }) => typeName(message))
     : filtered;
 
   const first = Math.max(0, operationStart(phases, normalCase), phases.length - MAX_STEPS);
-  const latest = [...messages.values()].filter(
-    ({ step, arrival }) => (arrival?.step ?? step) >= first,
-  );
+  const latest = [...messages.values()].filter(({ step, end }) => (end?.step ?? step) >= first);
 
   const active = new Set(latest.toReversed().flatMap(({ sent }) => [sent.from, sent.to]));
   const isClient = (id: NodeId): boolean => id.startsWith('c');
@@ -159,17 +127,18 @@ export const sequenceDiagram = <Message extends WireMessage = WireMessage>(
   const shown = latest
     .filter(({ sent }) => [sent.from, sent.to].every((id) => isClient(id) || servers.includes(id)))
     .slice(-MAX_ARROWS);
-  const expected = shown.map((placed) => withExpectedArrival(placed, shown));
+  const ends = shown.map((placed) => placed.end ?? expectedEnd(placed, shown));
+  const positionOf = positionPoints([...new Set([...points, ...ends])]);
 
   const lifelineOf = (id: NodeId): Lifeline => {
     const isDown = input.nodes.some((node) => node.id === id && node.status === 'down');
-    const known = outages.get(id) ?? (isDown ? [{ start: -1, end: null }] : []);
+    const known = outages.get(id)?.map(({ start, end }) => ({
+      start: positionOf(start) - first,
+      end: end && positionOf(end) - first,
+    }));
     return {
       ...nodeHeading(input, id),
-      outages: known.map(({ start, end }) => ({
-        start: start - first,
-        end: end === null ? null : end - first,
-      })),
+      outages: known ?? (isDown ? [{ start: -1, end: null }] : []),
     };
   };
   const lifelines = [
@@ -188,13 +157,12 @@ export const sequenceDiagram = <Message extends WireMessage = WireMessage>(
     remainingPhases: isNormal ? normalCase.slice(reached) : [],
     arrows: shown.map((placed, index): SequenceArrow => {
       const description = input.protocol.describeMessage(placed.sent.message);
-      const start = startOf(placed, expected) - first;
       return {
         id: messageIdOf(placed.sent),
         from: labelOf(placed.sent.from),
         to: labelOf(placed.sent.to),
-        start,
-        end: Math.max(start, endOf(expected[index] ?? placed, expected) - first),
+        start: positionOf(placed.start) - first,
+        end: positionOf(ends[index] ?? placed.start) - first,
         ...stateOf(
           placed,
           input.nowMicros,
