@@ -46,11 +46,19 @@ export const classifyMessages = ({ firstEvent, steps }: Trace, keptType?: string
     // A fault or a repair makes a retry worth drawing again.
     if (isFault) byKey.clear();
     const hasNewCause = event.kind === 'operation' || (trigger && originals.has(trigger));
+    // A probe that another server has asked for is not periodic.
+    const isRequested =
+      hasNewCause &&
+      sends.length === 1 &&
+      trigger &&
+      trigger.family !== 'acknowledgement' &&
+      !isPeriodic(trigger);
     for (const message of sends) {
       const isRoutine =
         message.family === 'acknowledgement' && trigger
           ? !hasNewCause && !repeats.has(trigger)
           : isPeriodic(message) &&
+            !isRequested &&
             !(message.sent.message.type === keptType && event.index >= firstEvent);
       if (isRoutine || isReceipt(message) || message.endEvent < firstEvent) continue;
       const key = retryKeyOf(message);

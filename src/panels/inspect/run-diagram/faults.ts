@@ -7,7 +7,7 @@ import type { InterventionKind } from '../../../sim/scenario/intervention.ts';
 import type { CutOff } from './model.ts';
 
 /** Arrows and boxes already show these actions, and those on one message. */
-const UNNAMED: readonly InterventionKind[] = ['operation', 'processEvent', 'hold', 'release'];
+const UNNAMED: readonly InterventionKind[] = ['operation', 'hold', 'release'];
 
 /** Returns the groups of servers that cannot reach the largest, each with the clients that reach no other. */
 export const findCutOff = (world: WorldView): CutOff => {

@@ -56,7 +56,7 @@ const nameMessages = (messages: readonly TracedMessage[]): readonly Phrase[] => 
     ...groups.map((group): Phrase => {
       const [sample = first] = group;
       const text = `${identify(group, messages)}: ${labelOf(sample).slice(name.length).trim()}`;
-      return { text, colour: colourOf(sample), isDetail: name !== '' };
+      return { text, colour: colourOf(sample), isDetail: true };
     }),
   ];
 };
@@ -91,6 +91,8 @@ const nameFaults = (
 ): readonly string[] => {
   if (actions[0]?.kind === 'partition' && side && others.length === 0)
     return [`isolate ${formatTruncatedList(side, MAX_NAMES)}`];
+  const events = actions.filter((each) => each.kind === 'processEvent');
+  if (events.length > 0) return events.map(({ name, node }) => `event ${name} at ${node}`);
   const links = actions.filter((each) => each.kind === 'cut' || each.kind === 'mend');
   if (links[0] && links.length > 1) return [linkGroupText(links[0].kind, links)];
   const templateOf = (action: Intervention): string =>

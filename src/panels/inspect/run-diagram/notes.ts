@@ -58,7 +58,9 @@ const describeServerStep = ({ protocol }: Run, event: EventRecord): Content[] =>
     epoch === null &&
     value !== '' &&
     value !== earlier.value &&
-    all.every(({ text }) => !text.includes(value) && !value.includes(text));
+    all.every(
+      ({ text }) => !value.split(' ').every((word) => text.includes(word)) && !value.includes(text),
+    );
   return isStored ? [...all, plain('state', value)] : all;
 };
 
@@ -74,7 +76,9 @@ const locateHarm = ({ firstEvent, run, steps }: Trace, harm: MarkedHarm): Note |
     ? past.find(({ index }) => index === finding.atEvent)
     : (instant.findLast(({ node }) => node && (witness ? node === witness : !isServerId(node))) ??
       past.at(-1));
-  const node = witness ?? event?.node ?? run.world.nodeIds[0];
+  // A monitor can name a client whose reply has not arrived yet.
+  const isEarly = finding && witness && !isServerId(witness);
+  const node = (isEarly ? undefined : witness) ?? event?.node ?? run.world.nodeIds[0];
   if (isCut || event === undefined || event.index < firstEvent || node === undefined) return;
   const colour = harm.isExpected ? 'caution' : 'bad';
   return { kind: 'harm', event: event.index, node, text: harm.label, colour };

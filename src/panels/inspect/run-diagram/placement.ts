@@ -131,12 +131,13 @@ export class Placement {
   }
 
   #columnOfNote({ node, text }: Note, { event, trigger }: Step): number {
-    const followsFault = event.kind !== 'timer' && this.columns.at(-1)?.kind === 'fault';
+    const last = this.columns.at(-1);
+    const followsFault = last?.kind === 'fault' && last.event.atMicros === event.atMicros;
     if (this.#sentIn.has(trigger) || followsFault) return this.#order.advance(node);
     // The same timeout at several servers shares a column, even if the first has already sent its messages.
     return this.#order.begin(
       node,
-      `note ${text}`,
+      `note ${event.kind === 'timer' ? event.timer : text}`,
       Math.max(this.columns.length - 2, this.#lastFault),
     );
   }

@@ -5,19 +5,24 @@ export type Obstacle = Point & Size;
 
 /** A bend costs as much as this length. */
 const BEND_COST = 6;
+/** The part of a box's outline that lies outside it. */
+const BORDER = 1;
 /** How far a route stays from the sides of a box. Marks are at least this far from it. */
 const SIDE_CLEARANCE = 1.5;
 
 /** Returns whether a line from left to right passes through a rectangle. */
 const crosses = (from: Point, to: Point, { x, y, width, height }: Obstacle): boolean => {
-  const [left, right] = [Math.max(from.x, x - width / 2), Math.min(to.x, x + width / 2)];
+  const [left, right] = [
+    Math.max(from.x, x - width / 2 - BORDER),
+    Math.min(to.x, x + width / 2 + BORDER),
+  ];
   if (left > right) return false;
   const slope = (to.y - from.y) / (to.x - from.x);
   const [a, b] =
     from.x === to.x
       ? [from.y, to.y]
       : [from.y + slope * (left - from.x), from.y + slope * (right - from.x)];
-  return Math.min(a, b) < y + height / 2 + 1 && Math.max(a, b) > y - height / 2 - 1;
+  return Math.min(a, b) < y + height / 2 + BORDER && Math.max(a, b) > y - height / 2 - BORDER;
 };
 
 const cornersOf = ({ x, y, width, height }: Obstacle, clearance: number): readonly Point[] =>

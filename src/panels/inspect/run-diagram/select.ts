@@ -98,7 +98,24 @@ function* answers({ drawn, repeats }: Context) {
   }
 }
 
-const PASSES: readonly Pass[] = [causes, wholeRounds, campaigns, answers];
+/** A timeout is drawn with the lost probe that it waited for. */
+function* lostProbes({ drawn, repeats, steps }: Context) {
+  const offset = steps[0]?.event.index ?? 0;
+  for (const { step } of drawn) {
+    const [probe, other] =
+      step.event.kind === 'timer' ? (steps[step.event.cause - offset]?.sends ?? []) : [];
+    if (
+      probe?.isLost &&
+      probe.step.trigger === undefined &&
+      !other &&
+      !repeats.has(probe) &&
+      !step.sends.some(({ sent }) => sent.message.type === probe.sent.message.type)
+    )
+      yield probe;
+  }
+}
+
+const PASSES: readonly Pass[] = [causes, wholeRounds, campaigns, answers, lostProbes];
 
 const foldRepeats = ({ drawn, repeats }: Context): Selection['folded'] => {
   const latest = new Map<TracedMessage, TracedMessage>();

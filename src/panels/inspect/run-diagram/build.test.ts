@@ -1,0 +1,72 @@
+import { expect, it } from 'vitest';
+import { harmAt } from '../../../narration/violations.ts';
+import { gossip } from '../../../protocols/gossip/index.ts';
+import { paxos } from '../../../protocols/paxos/index.ts';
+import { raft } from '../../../protocols/raft/index.ts';
+import { libraryRun, runOf, storyRun } from '../../../protocols/testing/scenario-runs.ts';
+import { twoPhaseCommit } from '../../../protocols/two-phase-commit/index.ts';
+import { performExperiment } from '../../../session/testing/standard-experiments.ts';
+import { buildRunDiagram } from './build.ts';
+import { drawRun } from './drawing.ts';
+import { checkAccounts, checkOrder, listQuorumGaps } from './testing/properties.ts';
+
+const redTextsOf = ({ layout }) =>
+  layout.sections
+    .flatMap(({ shapes }) => shapes)
+    .filter(({ colour }) => colour === 'var(--bad)')
+    .map(({ lines }) => lines.map(({ text }) => text).join(' '));
+
+it('shows both ballots of Paxos and the crash between them on one slide', () => {
+  const run = storyRun(
+    paxos,
+    '# (ends 400 ms)\nwith nodes 3, clients 2, latency 10 ms\n10 ms c1 propose X to n1\n35 ms crash n1\n60 ms c2 propose Y to n2',
+  );
+  const { description, fitsSlide } = drawRun(run);
+  expect(description.join('\n')).toMatch(/PREPARE 1.*crash n1.*PREPARE 2.*ACCEPT .*Y chosen/s);
+  expect(fitsSlide).toBe(true);
+});
+
+it('names redirects and later retries in a partition, and marks nothing as harm', () => {
+  const drawing = drawRun(performExperiment(raft, 'partition').run);
+  const text = drawing.description.join('\n');
+  expect(text).toMatch(/\+\d+ lost later.*redirect to n\d.*gives up.*heal.*steps down/s);
+  expect(text.match(/isolate/g)).toHaveLength(1);
+  expect(redTextsOf(drawing)).toEqual([]);
+});
+
+it('marks a violation in red with the stage’s label, once it has happened', () => {
+  const [{ rule, scenario }] = paxos.ruleScenarios();
+  const run = runOf(paxos, { ...scenario, rulesOff: [rule] });
+  expect(redTextsOf(drawRun(run))).toEqual([harmAt(run).label]);
+  run.seekToEvent(run.broken[0].atEvent);
+  expect(redTextsOf(drawRun(run))).toEqual([]);
+});
+
+it('names the coordinator, and draws nothing before the first message', () => {
+  const run = storyRun(
+    twoPhaseCommit,
+    '# (ends 1 s)\nwith nodes 3\n10 ms c1 transaction b=1 c=1 to n1',
+  );
+  expect(drawRun(run).description[0]).toContain('n1: coordinator');
+  run.seekTo(0);
+  expect(drawRun(run)).toBeNull();
+});
+
+it('says what is missing from a run that is too large', () => {
+  const { description, fitsSlide } = drawRun(libraryRun(gossip, 'hundred'));
+  expect(description.at(-1)).toMatch(/Not drawn: .*everything from/);
+  expect(fitsSlide).toBe(false);
+});
+
+it('fails its checks with columns out of order or a round missing', () => {
+  const { run } = performExperiment(raft, 'write');
+  const diagram = buildRunDiagram(run);
+  const columns = diagram.columns.map((column) => ({
+    ...column,
+    marks: column.marks.filter((mark) => 'text' in mark || mark.message.includes('c')),
+  }));
+  expect(checkOrder(run, { ...diagram, columns: diagram.columns.toReversed() })).not.toEqual([]);
+  expect(checkAccounts(run, { ...diagram, columns })).not.toEqual([]);
+  expect(listQuorumGaps(run, diagram)).toEqual([[]]);
+  expect(listQuorumGaps(run, { ...diagram, columns }).flat()).not.toEqual([]);
+});
