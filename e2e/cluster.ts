@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './fixtures.ts';
 import { waitUntilSettled } from './settled.ts';
@@ -58,6 +59,19 @@ export const openPanels = async (page: Page): Promise<void> => {
 export const choose = async (page: Page, menu: string, item: string | RegExp): Promise<void> => {
   await page.getByRole('button', { name: new RegExp(`^${menu}`), expanded: false }).click();
   await page.getByRole('menuitem', { name: item }).click();
+};
+
+/** Saves a picture through Share, and closes Share again. */
+export const savePicture = async (page: Page, name: string): Promise<Buffer> => {
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    choose(page, 'Save picture', name),
+  ]);
+  await expect(page.getByRole('menu')).toBeHidden();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  return readFile(await file.path());
 };
 
 /** Shows a view of the dock, such as `Script`, in the wide layout or on a phone. */

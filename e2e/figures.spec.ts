@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { seriousAxeViolations } from './axe.ts';
-import { choose, nodeOf, openLink, stageOf } from './cluster.ts';
+import { choose, nodeOf, openLink, savePicture, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
 const figureOf = (page: Page) => page.getByRole('region', { name: 'Figure', exact: true });
@@ -89,17 +89,33 @@ test('pointing at the figure highlights the stage, and the other way round', asy
 
 test('a figure can be read as text and downloaded as SVG and PNG', async ({ page }) => {
   await openLink(page, '#/pbft/first-visit?t=0.127');
-  const download = async (name: string): Promise<Buffer> => {
-    const started = page.waitForEvent('download');
-    await choose(page, 'Figure options', name);
-    return readFile(await (await started).path());
-  };
-  const svg = (await download('SVG')).toString();
+  const svg = (await savePicture(page, 'Figure as SVG')).toString();
   expect(svg).toMatch(/^<svg xmlns=.*>pre-prepare<.*x=3</s);
   expect(svg).not.toMatch(/var\(|oklch/);
-  expect((await download('PNG')).subarray(1, 4).toString()).toBe('PNG');
+  expect((await savePicture(page, 'Figure as PNG')).subarray(1, 4).toString()).toBe('PNG');
   await choose(page, 'Figure options', 'Show as text');
   await expect(figureOf(page).getByRole('list').last()).toContainText(/x=3” to n3, n4/);
+});
+
+test('Share shows the whole run as a message diagram, and saves it', async ({ page }) => {
+  await openLink(page, '#/pbft/first-visit?t=0.127');
+  const svg = (await savePicture(page, 'Message diagram as SVG')).toString();
+  expect(svg).toMatch(/^<svg xmlns=.*x=1<.*>COMMIT<.*x=3</s);
+  expect(svg).not.toMatch(/var\(|oklch/);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const preview = page.getByRole('button', { name: 'Message diagram' });
+  await preview.press('Enter');
+  const dialog = page.getByRole('dialog', { name: 'Message diagram' });
+  await expect(dialog.getByRole('img', { name: 'Message diagram' })).toBeInViewport({
+    ratio: 0.99,
+  });
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    dialog.getByRole('button', { name: 'Save as PNG' }).click(),
+  ]);
+  expect((await readFile(await file.path())).subarray(1, 4).toString()).toBe('PNG');
+  await page.keyboard.press('Escape');
+  await expect(preview).toBeFocused();
 });
 
 test('an animated reorganisation ends in the same picture as no animation', async ({

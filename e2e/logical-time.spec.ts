@@ -1,6 +1,5 @@
-import { readFile } from 'node:fs/promises';
 import { seriousAxeViolations } from './axe.ts';
-import { openDockTab, openLink, waitForFrames } from './cluster.ts';
+import { openDockTab, openLink, savePicture, waitForFrames } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -40,14 +39,7 @@ test('the snapshot story opens the diagram at its cut, which an exported image i
 }) => {
   await openLink(page, '#/snapshot/first-visit?t=0.5');
   await expect(page.locator('[data-annotations] text')).toHaveText(['$30', '$100', '$70', '$100']);
-  await page
-    .getByRole('group', { name: 'Diagram', exact: true })
-    .getByRole('button')
-    .first()
-    .click();
-  const download = page.waitForEvent('download');
-  await page.getByRole('dialog').getByRole('button', { name: /SVG/ }).click();
-  const svg = await readFile(await (await download).path(), 'utf8');
+  const svg = (await savePicture(page, 'Space-time diagram as SVG')).toString();
   expect(svg).toContain('>$70<');
   expect(svg).not.toContain('var(');
 });

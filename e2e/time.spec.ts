@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { seriousAxeViolations } from './axe.ts';
-import { choose, openDockTab, openLink, openPanels, stageOf } from './cluster.ts';
+import { choose, openDockTab, openLink, openPanels, savePicture, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { dragOver } from './settled.ts';
 
@@ -251,14 +251,12 @@ test('a file that is dropped is opened, or the page says what is wrong with it',
 test('the run and the diagram can be saved', async ({ page }) => {
   await open(page, '#/raft/wrong-side?t=1.284');
   const begins: Readonly<Record<string, RegExp>> = {
-    SVG: /^<svg xmlns/,
-    PNG: /^.PNG/,
     'JSON lines': /^\{"format":"quorate-run"/,
     'ShiViz log': /^\(\?<time>.*\n\n0\.000000 s: n1 starts\nn1 \{"n1":1\}/,
   };
   const saved = new Map<string, string>();
   for (const [name, start] of Object.entries(begins)) {
-    await page.getByRole('button', { name: /Save the diagram or the run/ }).click();
+    await page.getByRole('button', { name: /Save the run as a file/ }).click();
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('dialog').getByRole('button', { name, exact: true }).click(),
@@ -271,9 +269,13 @@ test('the run and the diagram can be saved', async ({ page }) => {
   expect(JSON.parse(head ?? '').events).toBe(events.length);
   const [expression = '', , ...log] = (saved.get('ShiViz log') ?? '').split('\n');
   expect(log.join('\n').match(new RegExp(expression, 'g'))).toHaveLength(events.length);
+  const png = await savePicture(page, 'Space-time diagram as PNG');
+  expect(png.subarray(1, 4).toString()).toBe('PNG');
+  const svg = (await savePicture(page, 'Space-time diagram as SVG')).toString();
+  expect(svg).toMatch(/^<svg xmlns/);
   // The picture stands by itself, outside the page.
   await page.goto('about:blank');
-  await page.setContent(saved.get('SVG') ?? '');
+  await page.setContent(svg);
   for (const words of ['n5', 'term 3', 'leads', 'lost', 'intervention']) {
     await expect(page.locator('svg').getByText(words, { exact: true })).toBeVisible();
   }

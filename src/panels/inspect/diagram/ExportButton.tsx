@@ -3,6 +3,7 @@ import { type RefObject, useState } from 'react';
 import type { Run } from '../../../sim/run/run.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
+import { useOfferPicture } from '../picture/shown-pictures.ts';
 import styles from './DiagramTools.module.css';
 import type { DiagramView } from './diagram-view.ts';
 
@@ -15,23 +16,31 @@ interface ExportButtonProps {
   readonly view: RefObject<DiagramView | null>;
 }
 
-/** Opens the export menu. */
+/** Opens the menu of data files, and lists the diagram among Share's pictures. */
 export const ExportButton = ({ run, view }: ExportButtonProps) => {
   const [isOpen, setIsOpen] = useState(false);
+  useOfferPicture('Space-time diagram', async (format, signal) =>
+    (await import('./export/save-picture.ts')).saveDiagramPicture(
+      run,
+      view.current,
+      format,
+      signal,
+    ),
+  );
   return (
     <>
       <IconButton
         id="export"
         className={styles['tool'] ?? ''}
         look="bare"
-        label="Save the diagram or the run as a file"
+        label="Save the run as a file"
         aria-haspopup="dialog"
         aria-expanded={isOpen}
         onClick={() => setIsOpen(true)}
       >
         <Download size={15} aria-hidden="true" />
       </IconButton>
-      {isOpen && <ExportPopover run={run} view={view} onClose={() => setIsOpen(false)} />}
+      {isOpen && <ExportPopover run={run} onClose={() => setIsOpen(false)} />}
     </>
   );
 };

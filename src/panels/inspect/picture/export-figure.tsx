@@ -9,6 +9,7 @@ import type { Figure } from '../../../sim/protocol/figure.ts';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 import { pngOf } from '../diagram/export/png.ts';
 import { colourSampler } from '../diagram/palette.ts';
+import { loadFontStyles } from './page-styles.ts';
 
 /** An export has the proportions of a slide, whatever the size of the window. */
 const SPACE = { width: 840, height: 440 } as const;
@@ -38,7 +39,7 @@ export interface Picture<Layout = FigureLayout> {
   readonly layOut: (space: Size) => Layout;
 }
 
-/** Downloads a picture as a self-contained image in the current theme. */
+/** Downloads a picture as a self-contained image in the current theme, and returns the file's name. */
 export const exportPicture = async (
   {
     description,
@@ -47,8 +48,10 @@ export const exportPicture = async (
     title,
   }: Picture<FigureLayout | (Size & { readonly drawing: Element })>,
   format: 'svg' | 'png',
-): Promise<void> => {
+): Promise<string> => {
   const layout = layOut(SPACE);
+  // Without the page's font, a PNG would keep a wider one that overflows the boxes.
+  const fontStyles = format === 'png' && (await loadFontStyles());
   const width = Math.ceil(
     Math.max(layout.width, textWidth(`${title}    ${subtitle ?? ''}`, FONT.large)) + 2 * MARGIN,
   );
@@ -61,10 +64,11 @@ export const exportPicture = async (
         width={width}
         height={height}
         viewBox={`0 0 ${width} ${height}`}
-        fontFamily="'Atkinson Hyperlegible Next', Helvetica, Arial, sans-serif"
+        fontFamily="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', Helvetica, Arial, sans-serif"
       >
         <title>{title}</title>
         <desc>{description.join('\n')}</desc>
+        {fontStyles && <style>{fontStyles}</style>}
         <rect width={width} height={height} fill="var(--panel)" />
         <text x={MARGIN} y={MARGIN + FONT.small} fontSize={FONT.large} fontWeight={700} fill={INK}>
           {title}
@@ -91,16 +95,22 @@ export const exportPicture = async (
   resolveColours(container);
   const svg = new XMLSerializer().serializeToString(container.firstChild ?? container);
   root.unmount();
+  const fileName = `${fileNameOf(title)}.${format}`;
   saveFile(
-    `${fileNameOf(title)}.${format}`,
+    fileName,
     format === 'svg'
       ? new Blob([svg], { type: 'image/svg+xml' })
       : await pngOf({ svg, width, height }),
   );
+  return fileName;
 };
 
 /** Downloads a figure under a title. */
-export const exportFigure = (figure: Figure, title: string, format: 'svg' | 'png'): Promise<void> =>
+export const exportFigure = (
+  figure: Figure,
+  title: string,
+  format: 'svg' | 'png',
+): Promise<string> =>
   exportPicture(
     {
       title,

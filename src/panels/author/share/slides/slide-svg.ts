@@ -1,35 +1,9 @@
 import type { Drawing } from '../../../inspect/diagram/export/diagram-svg.ts';
-import { dataUrlOf } from '../../../inspect/diagram/export/png.ts';
 
 const SLIDE = { width: 1_280, height: 720, margin: 32 } as const;
 
 /** An image is drawn at once, so every animation must be at its end. */
 const STILL = '* { animation-duration: 0s !important; animation-delay: 0s !important }';
-
-const inlineRule = async (rule: CSSRule): Promise<string> => {
-  // The pictures were measured in this window, whose size the image does not have.
-  if (rule instanceof CSSMediaRule)
-    return matchMedia(rule.conditionText).matches ? inlineRules([...rule.cssRules]) : '';
-  const path = rule instanceof CSSFontFaceRule && /url\("?([^")]+)/.exec(rule.cssText)?.[1];
-  if (!path) return rule.cssText;
-  // Offline, a font that the page has never needed may be missing.
-  const response = await fetch(
-    new URL(path, rule.parentStyleSheet?.href ?? document.baseURI),
-  ).catch(() => null);
-  return response?.ok ? rule.cssText.replace(path, await dataUrlOf(await response.blob())) : '';
-};
-
-const inlineRules = async (rules: readonly CSSRule[]): Promise<string> =>
-  (await Promise.all(rules.map(inlineRule))).join('\n');
-
-/** Returns the page's style sheets with their fonts inside, because an image loads no other file. */
-export const loadPageStyles = (): Promise<string> =>
-  inlineRules(
-    [...document.styleSheets]
-      // A sheet that a browser's translator has added cannot be read.
-      .filter(({ href }) => href === null || new URL(href).origin === location.origin)
-      .flatMap(({ cssRules }) => [...cssRules]),
-  );
 
 /** Copies an element, with an image in place of each canvas. */
 const copyDrawn = (source: HTMLElement): HTMLElement => {

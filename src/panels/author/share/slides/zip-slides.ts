@@ -1,6 +1,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { pngOf } from '../../../inspect/diagram/export/png.ts';
-import { drawSlide, loadPageStyles } from './slide-svg.ts';
+import { loadPageStyles } from '../../../inspect/picture/page-styles.ts';
+import { drawSlide } from './slide-svg.ts';
 
 const captionOf = (slide: HTMLElement): string =>
   [...slide.querySelectorAll<HTMLElement>('[data-caption]')]

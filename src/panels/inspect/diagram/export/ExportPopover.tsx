@@ -1,8 +1,6 @@
-import type { RefObject } from 'react';
 import type { Run } from '../../../../sim/run/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Popover } from '../../../../ui/Popover.tsx';
-import type { DiagramView } from '../diagram-view.ts';
 import type { Format } from './content.ts';
 import styles from './ExportPopover.module.css';
 import { SavingProgress } from './SavingProgress.tsx';
@@ -10,7 +8,6 @@ import { useSaving } from './use-saving.ts';
 
 interface ExportPopoverProps {
   readonly run: Run;
-  readonly view: RefObject<DiagramView | null>;
   readonly onClose: () => void;
 }
 
@@ -20,12 +17,6 @@ const choices: readonly {
   readonly about: string;
 }[] = [
   {
-    format: 'svg',
-    label: 'SVG',
-    about: 'The visible part of the diagram as an editable vector image',
-  },
-  { format: 'png', label: 'PNG', about: 'The same view as a bitmap at double resolution' },
-  {
     format: 'edn',
     label: 'Client history',
     about: 'Client requests and results in Jepsen’s format',
@@ -34,9 +25,9 @@ const choices: readonly {
   { format: 'log', label: 'ShiViz log', about: 'The same with vector clocks, for ShiViz' },
 ];
 
-/** Exports the diagram as an image, or the run so far as data. */
-const ExportPopover = ({ run, view, onClose }: ExportPopoverProps) => {
-  const { state, save, cancel } = useSaving(run, view, onClose);
+/** Exports the run so far as data. */
+const ExportPopover = ({ run, onClose }: ExportPopoverProps) => {
+  const { state, save, cancel } = useSaving(run, onClose);
   return (
     <Popover
       title="Save as a file"
@@ -63,6 +54,7 @@ const ExportPopover = ({ run, view, onClose }: ExportPopoverProps) => {
           ))}
         </ul>
       )}
+      <p className={styles['about']}>For an image, choose Share, then Save picture.</p>
       {state.kind === 'failed' && <p className={styles['failed']}>{state.sentence}</p>}
     </Popover>
   );

@@ -3,17 +3,13 @@ import { jsonLines } from '../../../../scenario/files/run-lines.ts';
 import { withRevision } from '../../../../scenario/revisions.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import type { DiagramView } from '../diagram-view.ts';
-import { capturePicture } from './capture-picture.ts';
 import { clientHistory } from './client-history.ts';
-import { drawPicture } from './diagram-svg.ts';
 import { eventsSoFar } from './events-so-far.ts';
-import { pngOf } from './png.ts';
 import { fileOfLines } from './saving-lines.ts';
 import { shivizLog } from './shiviz.ts';
 
 /** An export format, named by file extension. */
-export type Format = 'svg' | 'png' | 'edn' | 'jsonl' | 'log';
+export type Format = 'edn' | 'jsonl' | 'log';
 
 /** Cancellation and progress reporting for an export. */
 export interface ExportControl {
@@ -28,22 +24,14 @@ const teller =
     return record.kind === 'intervention' || record.node === null ? text : `${record.node} ${text}`;
   };
 
-/**
- * Exports the visible diagram as an image, or the run so far as data. Rejects on abort, with ExportError, or
- * with a browser error.
- */
+/** Exports the run so far as data. Rejects on abort, with ExportError, or with a browser error. */
 export const exportContent = async (
   format: Format,
   run: Run,
-  view: DiagramView,
+
   saving: ExportControl,
 ): Promise<Blob> => {
-  const drawn = async () => drawPicture(await capturePicture(run, view, saving.signal));
   switch (format) {
-    case 'svg':
-      return new Blob([(await drawn()).svg], { type: 'image/svg+xml' });
-    case 'png':
-      return pngOf(await drawn());
     case 'edn':
       return new Blob([clientHistory(run)], { type: 'application/edn' });
     case 'jsonl': {

@@ -1,9 +1,8 @@
-import { type RefObject, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { session } from '../../../../session/store.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { fileNameOf, saveFile } from '../../../../ui/save-file.ts';
 import { useAction } from '../../../common/use-async.ts';
-import type { DiagramView } from '../diagram-view.ts';
 import { exportContent, type Format } from './content.ts';
 
 /** The state of an export. */
@@ -26,21 +25,19 @@ export type SavingState =
   | { readonly kind: 'failed'; readonly sentence: string };
 
 /** Exports files. Unmounting cancels an export in progress. */
-export const useSaving = (run: Run, view: RefObject<DiagramView | null>, onSaved: () => void) => {
+export const useSaving = (run: Run, onSaved: () => void) => {
   const [state, setState] = useState<SavingState>({ kind: 'idle', cancelled: null });
   const action = useAction();
   const chosen = useRef<Format>(null);
 
   const save = (format: Format): void => {
-    const shown = view.current;
-    if (shown === null) return;
     chosen.current = format;
     setState({ kind: 'idle', cancelled: null });
     const name = `${fileNameOf(run.scenario.title ?? run.protocol.title)}.${format}`;
     const allEvents = run.eventCount;
     action.run(
       (signal) =>
-        exportContent(format, run, shown, {
+        exportContent(format, run, {
           signal,
           onProgress: (lines) =>
             signal.aborted ||
