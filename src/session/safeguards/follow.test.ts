@@ -67,12 +67,35 @@ const actAt = ({ run, session, settle }: FreePlay, millis: number, text: string)
 };
 
 it('searches during Play, from the newest action', async () => {
+  vi.stubGlobal('navigator', { hardwareConcurrency: 4 });
   const play = await crashLeader();
   actAt(play, 1_050, 'c1 put x=1');
   play.session.play();
   const { requests } = watch(play);
   await flush();
   expect(requests).toMatchObject([{ request: { scenario: { untilMicros: 1_050_000 } } }]);
+});
+
+it('waits until Play rests if it has no spare core', async () => {
+  vi.stubGlobal('navigator', { hardwareConcurrency: 2 });
+  const play = await crashLeader();
+  play.session.play();
+  const { requests } = watch(play);
+  await flush();
+  expect(requests).toEqual([]);
+  play.session.pause();
+  await flush();
+  expect(requests).toHaveLength(1);
+});
+
+it('finds the rule without a spare core for a user who never lets Play rest', async () => {
+  vi.stubGlobal('navigator', { hardwareConcurrency: 2 });
+  const play = await crashLeader();
+  actAt(play, 1_500, 'c1 put x=1');
+  play.session.play();
+  const { answer, shown } = watch(play);
+  await answer();
+  expect(shown().current.rule).toBe('raft/one-vote-a-term');
 });
 
 it.each([
