@@ -1,3 +1,4 @@
+import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { ShownHarm } from '../../session/state.ts';
 import type { Box } from '../layout/geometry.ts';
 import type { Frame } from './frames.ts';
@@ -45,38 +46,52 @@ export const HarmUnderlay = ({ frames, harm, tails }: HarmProps) => (
   </g>
 );
 
+/** Sets an attribute of the scene around an element. A `:has` selector would restyle every message at each change of the scene. */
+const useSceneFlag = (element: RefObject<SVGGElement | null>, name: string, isSet: boolean): void =>
+  useLayoutEffect(() => {
+    const scene = isSet ? element.current?.ownerSVGElement : null;
+    scene?.setAttribute(name, '');
+    return () => scene?.removeAttribute(name);
+  }, [element, name, isSet]);
+
 /** Says in a few words what went wrong, and outlines what shows it. */
-export const HarmMark = ({ box, frames, harm, isQuiet, lines, type }: HarmProps) => (
-  // biome-ignore lint/a11y/noAriaHiddenOnFocusable: the stage's description begins with it
-  <g
-    className={styles['harm']}
-    data-harm={harm.id}
-    data-expected={harm.isExpected || undefined}
-    data-past={harm.evidence === null || undefined}
-    data-stop={isQuiet || undefined}
-    aria-hidden="true"
-  >
-    {frames.filter(({ kind }) => kind === 'chip').map(drawFrame)}
-    <g className={styles['label']} data-tip={harm.description}>
-      <rect {...rectOf(box)} rx={4} />
-      <path
-        transform={`translate(${box.left + LABEL.padding} ${(box.top + box.bottom) / 2})`}
-        d={harm.isExpected ? EXCLAMATION_MARK : CROSS}
-      />
-      {lines.map((line, row) => (
-        <text
-          key={line}
-          x={(box.left + LABEL.sign + box.right) / 2}
-          y={
-            (box.top + box.bottom) / 2 +
-            (row + 1 - lines.length / 2) * (type + LABEL.leading) -
-            DESCENT
-          }
-          fontSize={type}
-        >
-          {line}
-        </text>
-      ))}
+export const HarmMark = ({ box, frames, harm, isQuiet, lines, type }: HarmProps) => {
+  const mark = useRef<SVGGElement>(null);
+  const chips = frames.filter(({ kind }) => kind === 'chip');
+  useSceneFlag(mark, 'data-harm-stop', isQuiet);
+  useSceneFlag(mark, 'data-harm-chip', chips.length > 0);
+  return (
+    // biome-ignore lint/a11y/noAriaHiddenOnFocusable: the stage's description begins with it
+    <g
+      ref={mark}
+      className={styles['harm']}
+      data-harm={harm.id}
+      data-expected={harm.isExpected || undefined}
+      data-past={harm.evidence === null || undefined}
+      aria-hidden="true"
+    >
+      {chips.map(drawFrame)}
+      <g className={styles['label']} data-tip={harm.description}>
+        <rect {...rectOf(box)} rx={4} />
+        <path
+          transform={`translate(${box.left + LABEL.padding} ${(box.top + box.bottom) / 2})`}
+          d={harm.isExpected ? EXCLAMATION_MARK : CROSS}
+        />
+        {lines.map((line, row) => (
+          <text
+            key={line}
+            x={(box.left + LABEL.sign + box.right) / 2}
+            y={
+              (box.top + box.bottom) / 2 +
+              (row + 1 - lines.length / 2) * (type + LABEL.leading) -
+              DESCENT
+            }
+            fontSize={type}
+          >
+            {line}
+          </text>
+        ))}
+      </g>
     </g>
-  </g>
-);
+  );
+};
