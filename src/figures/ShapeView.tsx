@@ -1,9 +1,8 @@
-import { m } from 'framer-motion';
+import type { m } from 'framer-motion';
 import { memo } from 'react';
 import { isSameValue } from '../sim/data/same-value.ts';
 import type { BoxStyle } from '../sim/protocol/figure.ts';
 import { cssColour } from '../ui/epoch.ts';
-import { TRANSITION } from '../ui/SlideIn.tsx';
 import {
   type BoxShape,
   INK,
@@ -21,6 +20,8 @@ const FILL_OPACITY: Readonly<Record<BoxStyle, number>> = {
   dashed: 0,
   plain: 0,
 };
+/** The same timing as `--calm` and `--ease`. */
+const TRANSITION = { duration: 0.24, ease: [0.2, 0, 0.1, 1] } as const;
 const DASHES = '4 4';
 /** Centres text on its position. Slide editors ignore `dominant-baseline`. */
 const BASELINE_SHIFT = 0.34;
@@ -31,9 +32,13 @@ export interface SubjectHandlers {
   readonly onSelect: (subject: Subject) => void;
 }
 
+/** The animated elements of framer-motion, which loads later than a figure. */
+export type MotionElements = typeof m;
+
 interface Props<Kind extends Shape> {
   readonly shape: Kind;
-  readonly isAnimated: boolean;
+  /** Without these, the shape changes at once. */
+  readonly motion: MotionElements | undefined;
   readonly isHighlighted: boolean;
 }
 
@@ -51,7 +56,7 @@ const Text = ({ shape, isHighlighted }: Props<TextShape>) => (
   </text>
 );
 
-const Path = ({ shape, isAnimated, isHighlighted }: Props<PathShape>) => {
+const Path = ({ shape, motion, isHighlighted }: Props<PathShape>) => {
   const { d, colour, fillOpacity } = shape;
   const paint = {
     stroke: colour,
@@ -60,8 +65,8 @@ const Path = ({ shape, isAnimated, isHighlighted }: Props<PathShape>) => {
     fill: fillOpacity === undefined ? 'none' : colour,
     fillOpacity: fillOpacity ?? 0,
   };
-  if (isAnimated)
-    return <m.path {...paint} initial={false} animate={{ d }} transition={TRANSITION} />;
+  if (motion)
+    return <motion.path {...paint} initial={false} animate={{ d }} transition={TRANSITION} />;
   return (
     <>
       <path {...paint} d={d} />
@@ -72,7 +77,7 @@ const Path = ({ shape, isAnimated, isHighlighted }: Props<PathShape>) => {
   );
 };
 
-const Box = ({ shape, isAnimated, isHighlighted }: Props<BoxShape>) => {
+const Box = ({ shape, motion, isHighlighted }: Props<BoxShape>) => {
   const { x, y, width, height, radius, style, colour, lines, fraction = 0 } = shape;
   const outline = (margin: number) => ({
     x: -width / 2 - margin,
@@ -99,8 +104,8 @@ const Box = ({ shape, isAnimated, isHighlighted }: Props<BoxShape>) => {
   };
   const content = (
     <>
-      {isAnimated ? (
-        <m.rect {...paint} initial={false} animate={{ fillOpacity }} transition={TRANSITION} />
+      {motion ? (
+        <motion.rect {...paint} initial={false} animate={{ fillOpacity }} transition={TRANSITION} />
       ) : (
         <rect {...paint} fillOpacity={fillOpacity} />
       )}
@@ -138,16 +143,16 @@ const Box = ({ shape, isAnimated, isHighlighted }: Props<BoxShape>) => {
       })}
     </>
   );
-  if (!isAnimated) return <g transform={`translate(${x} ${y})`}>{content}</g>;
+  if (!motion) return <g transform={`translate(${x} ${y})`}>{content}</g>;
   return (
-    <m.g
+    <motion.g
       initial={{ x, y: y - 12, opacity: 0 }}
       animate={{ x, y, opacity: 1 }}
       exit={{ y: y + 18, opacity: 0 }}
       transition={TRANSITION}
     >
       {content}
-    </m.g>
+    </motion.g>
   );
 };
 

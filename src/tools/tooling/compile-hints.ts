@@ -2,7 +2,7 @@ import type { Plugin } from 'vite';
 
 /** The chunks of a run's first screen. */
 const EAGER_CHUNKS =
-  /^(index|start|engine|stage|around|screen|figures|guide-shared|parser|kit(-define)?|raft(-algorithm)?)$/;
+  /^(index|start|engine|stage|around|screen|figures|motion|guide-shared|parser|kit(-define)?|raft(-algorithm)?)$/;
 
 /**
  * Returns a Vite plugin that has Chromium compile these chunks on another thread as they download, and not each function
