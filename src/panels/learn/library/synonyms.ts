@@ -16,6 +16,7 @@ export const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   'primary-backup/backup-down': ['catch-up'],
   'pbft/checkpoint-and-catch-up': ['catch-up'],
   'multi-master/first-visit': ['multi-leader', 'active-active', 'optimistic replication'],
+  'raft/wrong-side': ['Raft with two leaders', 'two leaders in Raft'],
   'dynamo/first-visit': ['leaderless replication'],
   'dynamo/how-stale': ['PBS', 'probabilistically bounded staleness'],
 };
