@@ -26,7 +26,7 @@ test('Back returns to the previous story', async ({ page }) => {
 for (const [width, height] of [
   [1440, 900],
   [1024, 768],
-  [390, 844],
+  [390, 664],
 ] as const) {
   test(`it is accessible and fits at ${width} x ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
@@ -181,7 +181,7 @@ test('a protocol’s page plays its introduction, shows why a rule is needed and
   const figure = page.getByRole('figure', { name: 'Introduction' });
   await expect(figure.getByRole('button', { name: 'Next' })).toBeInViewport();
   await figure.getByRole('button', { name: 'Next' }).press('Enter');
-  await expect(figure).toContainText(/2 of 10/);
+  await expect(figure).toContainText(/3 of 10/);
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
   await page.getByRole('button', { name: 'Show why: Adopt an accepted value' }).click();
   await expect(page.getByRole('group', { name: 'Without it' })).toBeVisible();
@@ -189,4 +189,17 @@ test('a protocol’s page plays its introduction, shows why a rule is needed and
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('region', { name: 'Pseudocode' })).toBeVisible();
   await expect(steps).toBeHidden();
+});
+
+test('the first Tab on a protocol’s page skips to its content', async ({ page }) => {
+  await page.goto('./#/library?page=raft');
+  await expect(page.getByRole('figure', { name: 'Introduction' })).toContainText(/2 of \d/);
+  await page.keyboard.press('Tab');
+  const skip = page.getByRole('link', { name: 'Skip to Raft' });
+  await expect(skip).toBeFocused();
+  await expect(skip).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('link', { name: 'Summary and pseudocode' })).toBeFocused();
+  await expect(page).toHaveURL(/page=raft$/);
 });

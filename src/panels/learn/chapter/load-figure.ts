@@ -34,6 +34,8 @@ export interface LoadedFigure extends ControlledFigure {
   readonly comparedTab: SideView;
   /** The positions in which its controls start. */
   readonly opening: readonly number[];
+  /** The index of the stop at which it opens, if not the first. */
+  readonly firstIndex?: number;
 }
 
 const findTab = async ({ run, stops }: ShownFigure, name: string): Promise<SideView> => {
@@ -78,21 +80,19 @@ export const loadFigure = async (part: FigurePart): Promise<LoadedFigure> => {
   };
 };
 
-/** Opens a figure with its controls in these positions: the story at its start, or a changed run beside it, playing to its result. */
+/** Opens a figure with its controls in these positions: the story, or a changed run beside it, playing to its result. */
 export const openFigure = async (
   figure: LoadedFigure,
   part: FigurePart,
   positions: readonly number[],
 ) => {
-  const { controls, comparedTab, run, stops, tab } = figure;
+  const { controls, comparedTab, firstIndex = 0, run, stops, tab } = figure;
   const change = describeChange(controls, positions);
   if (change === '') {
     const sides = [{ label: '', session: createFigureSession(run, stops, 0, tab) }];
-    return {
-      change,
-      notices: engineNotices(run.protocol, run.scenario),
-      player: createComparisonPlayer({ sides, steps: stopsOf(stops).map((stop) => [stop]) }),
-    };
+    const player = createComparisonPlayer({ sides, steps: stopsOf(stops).map((stop) => [stop]) });
+    player.jumpTo(firstIndex);
+    return { change, notices: engineNotices(run.protocol, run.scenario), player };
   }
   const player = await compareFigure(figure, part, positions);
   for (const { session } of player.sides) session.chooseSideView(comparedTab);

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { type MouseEvent, useEffect, useRef, useState } from 'react';
 import { libraryAddress } from '../../../session/routing/page-links.ts';
 import type { Route } from '../../../session/routing/route.ts';
 import { session } from '../../../session/store.ts';
@@ -16,6 +16,14 @@ const ProtocolPage = lazyComponent(
 );
 
 type LibraryRoute = Extract<Route, { kind: 'library' }>;
+
+const TITLE_ID = 'protocol-title';
+
+const skipToTitle = (event: MouseEvent): void => {
+  // The address's fragment is the route, so the browser must not follow the link.
+  event.preventDefault();
+  document.getElementById(TITLE_ID)?.focus();
+};
 
 const openProtocol = (id: string): void => {
   location.hash = libraryAddress(id);
@@ -47,6 +55,11 @@ export const LibraryPage = ({
   }, [protocol]);
   return (
     <div className={styles['page']}>
+      {protocol && query.trim() === '' && (
+        <a className={styles['skip']} href={`#${TITLE_ID}`} onClick={skipToTitle}>
+          Skip to {protocol.title}
+        </a>
+      )}
       <TopBar
         helpPage="using-the-page/library-and-glossary"
         onSearch={() => field.current?.focus()}
@@ -66,6 +79,7 @@ export const LibraryPage = ({
                 protocol={protocol}
                 pictures={pictures}
                 section={route.section}
+                titleId={TITLE_ID}
                 why={route.why}
               />
             )

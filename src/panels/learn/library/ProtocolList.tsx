@@ -44,6 +44,7 @@ export const ProtocolList = ({ catalogue, chosen, running, onChoose }: ProtocolL
                     ref={id === chosen ? reveal : null}
                     type="button"
                     className={styles['protocol']}
+                    tabIndex={id === chosen ? 0 : -1}
                     aria-current={id === chosen ? 'true' : undefined}
                     onClick={() => onChoose(id)}
                   >
