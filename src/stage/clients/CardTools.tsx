@@ -51,6 +51,7 @@ export const CardTools = memo(({ client }: { readonly client: NodeId }) => {
         data-tool={`${client} menu`}
         data-tip={`${tools.map(({ named }) => named.label).join(' or ')} from ${client}`}
       >
+        <circle r={TOOL_WIDTH / 2} opacity={0} />
         <circle r={OPENER_RADIUS} />
         <path d={REQUEST_ICONS[first.purpose]} transform="scale(0.75) translate(-8 -8)" />
       </g>

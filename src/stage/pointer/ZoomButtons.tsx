@@ -20,7 +20,13 @@ export const ZoomButtons = ({ corner, hidesSomething }: ZoomButtonsProps) => {
   const scale = useSession(({ camera }) => camera.scale);
   if (scale === 1 && !hidesSomething) return null;
   return (
-    <div className={styles['buttons']} data-corner={corner} role="toolbar" aria-label="Zoom">
+    <div
+      className={styles['buttons']}
+      data-corner={corner}
+      data-zoomed={scale > 1}
+      role="toolbar"
+      aria-label="Zoom"
+    >
       <IconButton
         label="Zoom in"
         shortcut="Z"

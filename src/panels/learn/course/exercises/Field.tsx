@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import { type ExerciseField, isCorrect } from '../../../../course/exercises/exercise.ts';
-import { joinBoxes, splitBoxes } from '../../../../course/exercises/notation.ts';
+import { joinBoxes, parseNumbers, splitBoxes } from '../../../../course/exercises/notation.ts';
 import { lazyComponent } from '../../../../ui/lazy-component.tsx';
 import frame from '../Frame.module.css';
 import styles from './Exercise.module.css';
@@ -27,6 +27,7 @@ const Boxes = ({ field: { quantities = [] }, response, onChange, ...input }: Inp
           <input
             {...input}
             autoComplete="off"
+            inputMode="numeric"
             maxLength={80}
             value={texts[index]}
             onChange={({ target }) => onChange(joinBoxes(texts.with(index, target.value)))}
@@ -44,6 +45,8 @@ const Input = ({ field, response, onChange, ...input }: InputProps) =>
       className={frame['input']}
       aria-label={field.label}
       autoComplete="off"
+      // A phone's number pad has no comma or space.
+      inputMode={parseNumbers(field.answer)?.length === 1 ? 'numeric' : 'text'}
       placeholder={field.answer.includes(',') ? 'Numbers, separated by commas' : undefined}
       maxLength={240}
       value={response}
