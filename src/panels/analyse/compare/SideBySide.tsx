@@ -12,6 +12,7 @@ import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Stale } from '../../../ui/Stale.tsx';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
+import { useArrangement } from '../../common/use-arrangement.ts';
 import { useCommands } from '../../common/use-commands.ts';
 import { ActionTable } from '../../run/pair/ActionTable.tsx';
 import { PresentButtons } from '../../run/playback/Presentation.tsx';
@@ -40,6 +41,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
   const { clusters, isStale, error, undo, viewNow } = useClusters(shown);
   const story = storyOf(shown.order);
   const isPresenting = usePageLayout((state) => state.isPresenting);
+  const isWide = useArrangement() === 'wide';
   const isInLecture = useSlideIndex() !== null;
   const scene = sceneOf(shown.order);
   const ready = isStale ? undefined : clusters;
@@ -96,7 +98,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
               </Button>
             )}
           </div>
-          {steps}
+          {isWide && steps}
         </header>
       ) : (
         <Head shown={shown} shownNow={viewNow} />
@@ -105,7 +107,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
         {!isPresenting && (
           <div className={styles['band']}>
             <Takeaway order={shown.order} />
-            {steps}
+            {isWide && steps}
           </div>
         )}
         {error !== undefined && <ErrorMessage text={error} />}
@@ -155,6 +157,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
           <MeasuredTable shown={shown} isPresenting={isPresenting} />
         </div>
       </main>
+      {!isWide && steps}
     </div>
   );
 };

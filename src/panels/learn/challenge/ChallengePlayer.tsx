@@ -34,7 +34,7 @@ import { Tool } from '../../run/tools/Tool.tsx';
 import layout from '../design/Design.module.css';
 import { briefingOf, scoreText } from './attempt-text.ts';
 import styles from './Challenge.module.css';
-import { ChallengeGoal } from './ChallengeGoal.tsx';
+import { ChallengeGoal, ChallengeResult } from './ChallengeGoal.tsx';
 import { ChallengeTopBar } from './ChallengeTopBar.tsx';
 import { ChangedListing } from './ChangedListing.tsx';
 import { MoveList } from './MoveList.tsx';
@@ -127,13 +127,16 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
   const { attack, error, game, moves, position } = useStore(attempt.store);
   const hasNext = useStore(view.store, view.hasNext);
   const isAuthoring = useAuthoring((state) => state.isAuthoring);
-  const isWide = useArrangement() === 'wide';
+  const arrangement = useArrangement();
+  const isWide = arrangement === 'wide';
   const [chosen, setTab] = useState<Tab>('cluster');
   const tab = isWide && chosen === 'cluster' ? 'goal' : chosen;
   const panelId = useId();
   const { protocol, scenario } = challenge;
   const isOver = game.status !== 'playing' || attack !== null;
-  useEffect(() => setTab(isOver ? 'goal' : 'cluster'), [isOver]);
+  const showsResult = isOver && tab === 'cluster';
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the first tab shows the result, and the moves after Undo
+  useEffect(() => setTab('cluster'), [isOver]);
   useCommands(useMemo(() => commandsOf(attempt, view), [attempt, view]));
   useEffect(() => keepMovesInAddress(attempt), [attempt]);
   // A challenge continues its story's run, so it shows the outcomes.
@@ -142,7 +145,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
   }, [challenge, isAuthoring]);
 
   const steps = (
-    <div className={layout['steps']} data-unspoken>
+    <div className={`${layout['steps']} ${styles['steps']}`} data-unspoken>
       <Button
         large
         tip="Undo the last move"
@@ -166,7 +169,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
     </div>
   );
   const tabs = (
-    <div className={layout['tabs']}>
+    <div className={`${layout['tabs']} ${styles['tabs']}`}>
       <TabList<Tab>
         label="Views"
         tabs={TABS.filter(({ id }) =>
@@ -183,18 +186,18 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
     <>
       {mode === 'full' && <ChallengeTopBar {...{ attempt, challenge, view }} />}
       <SessionProvider value={view}>
-        <Main className={layout['main']}>
+        <Main className={`${layout['main']} ${styles['player']}`} data-layout={arrangement}>
           <Caption {...{ game, view }} briefing={briefingOf(scenario)}>
             {isWide && steps}
           </Caption>
           {!isWide && tabs}
-          <div className={layout['body']}>
+          <div className={`${layout['body']} ${styles['body']}`}>
             <div
-              className={layout['workspace']}
+              className={`${layout['workspace']} ${styles['workspace']}`}
               hidden={!isWide && tab !== 'cluster'}
               {...(tab === 'cluster' && panel)}
             >
-              <div className={styles['task']}>
+              <div className={showsResult ? 'unseen' : styles['task']}>
                 <h2 data-spoken>{game.challenge.goal}</h2>
                 <ChangedLine isBadge />
                 <small data-spoken="on-change">
@@ -202,7 +205,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
                   {scoreText(game)}
                 </small>
               </div>
-              <div className={layout['stage']}>
+              <div className={`${layout['stage']} ${styles['stage']}`}>
                 {stage}
                 {error !== null && (
                   <p className={styles['error']} role="alert">
@@ -210,9 +213,15 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
                   </p>
                 )}
               </div>
-              <MoveList {...{ game, view }} />
+              {showsResult ? (
+                <div className={styles['result']}>
+                  <ChallengeResult {...{ attempt, challenge }} />
+                </div>
+              ) : (
+                <MoveList {...{ game, view }} />
+              )}
             </div>
-            <div className={layout['side']} hidden={tab === 'cluster'}>
+            <div className={`${layout['side']} ${styles['side']}`} hidden={tab === 'cluster'}>
               {isWide && tabs}
               <div className={layout['panel']} {...(tab !== 'cluster' && panel)}>
                 <div className={layout['panel']} hidden={tab !== 'goal'}>

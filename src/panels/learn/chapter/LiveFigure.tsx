@@ -8,6 +8,7 @@ import { ComparisonView } from '../../analyse/comparison/ComparisonView.tsx';
 import { StepControls } from '../../analyse/comparison/StepControls.tsx';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { openRun } from '../../common/open-run.ts';
+import { useArrangement } from '../../common/use-arrangement.ts';
 import { useAsync } from '../../common/use-async.ts';
 import styles from './Chapter.module.css';
 import { type LoadedFigure, loadFigure, openFigure } from './load-figure.ts';
@@ -62,11 +63,14 @@ export const FigurePlayer = ({
   const { latest, isStale, error } = useAsync(
     useCallback(() => openFigure(figure, part, positions), [figure, part, positions]),
   );
-  // Two runs leave room for one picture each.
-  const [comparesStages, setPairsStages] = useState(
-    part.whatIf.view?.isStage ?? part.shows === 'stage',
-  );
-  const compared = { ...part, shows: comparesStages ? 'stage' : 'diagram' } as const;
+  const arrangement = useArrangement();
+  const isChanged = Boolean(latest?.change);
+  // Two runs, or a phone, leave room for one picture of a run.
+  const hasChoice = isChanged || (part.shows === 'both' && arrangement !== 'wide');
+  const [prefersStage, setPrefersStage] = useState<boolean>();
+  const showsStage =
+    prefersStage ?? (!isChanged || (part.whatIf.view?.isStage ?? part.shows === 'stage'));
+  const chosen = { ...part, shows: showsStage ? 'stage' : 'diagram' } as const;
   return (
     <>
       {figure.controls.length > 0 && (
@@ -75,33 +79,35 @@ export const FigurePlayer = ({
       {error !== undefined && <ErrorMessage text={error} />}
       {latest && (
         <Stale when={isStale}>
-          <ComparisonView
-            player={latest.player}
-            picture={
-              <FigurePictures
-                key={latest.change}
-                part={latest.change ? compared : part}
-                pictures={pictures}
-              />
-            }
-            firstShown={1}
-            isStacked={comparesStages && isPlaced(figure.run.scenario)}
-            isAnimated={isAnimated}
-          />
-          <div className={styles['controls']} data-changed={latest.change !== ''}>
-            <StepControls player={latest.player} isBrief>
-              {latest.change !== '' && (
-                <Button onClick={() => setPairsStages(!comparesStages)}>
-                  {comparesStages ? 'Show figures' : 'Show clusters'}
+          <div className={styles['player']} data-layout={arrangement}>
+            <ComparisonView
+              player={latest.player}
+              picture={
+                <FigurePictures
+                  key={latest.change}
+                  part={hasChoice ? chosen : part}
+                  pictures={pictures}
+                />
+              }
+              firstShown={1}
+              isStacked={showsStage && isPlaced(figure.run.scenario)}
+              isAnimated={isAnimated}
+            />
+            <div className={styles['controls']} data-changed={isChanged}>
+              <StepControls player={latest.player} isBrief>
+                {hasChoice && (
+                  <Button onClick={() => setPrefersStage(!showsStage)}>
+                    {`Show ${showsStage ? 'figure' : 'cluster'}${isChanged ? 's' : ''}`}
+                  </Button>
+                )}
+                <Button look="link" onClick={() => openInSimulator(figure, latest.player)}>
+                  Open in the simulator
                 </Button>
-              )}
-              <Button look="link" onClick={() => openInSimulator(figure, latest.player)}>
-                Open in the simulator
-              </Button>
-            </StepControls>
-            {latest.notices.map((notice) => (
-              <p key={notice}>{notice}</p>
-            ))}
+              </StepControls>
+              {latest.notices.map((notice) => (
+                <p key={notice}>{notice}</p>
+              ))}
+            </div>
           </div>
         </Stale>
       )}

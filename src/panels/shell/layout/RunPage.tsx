@@ -1,7 +1,7 @@
 import { partnerOf } from '../../../session/branches/branches.ts';
 import { useSession } from '../../../session/store.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { useArrangement, useIsUpright } from '../../common/use-arrangement.ts';
+import { useArrangement, useIsLow, useIsUpright } from '../../common/use-arrangement.ts';
 import { PhoneLayout } from './PhoneLayout.tsx';
 import type { LayoutProps } from './run-parts.tsx';
 import { WideLayout } from './WideLayout.tsx';
@@ -15,7 +15,8 @@ const PairLayout = lazyComponent(
 export const RunPage = (props: LayoutProps) => {
   const arrangement = useArrangement();
   const isUpright = useIsUpright();
-  const isWide = props.mode === 'full' ? arrangement === 'wide' : !isUpright;
+  const isLowSlide = useIsLow() && props.mode === 'presenting';
+  const isWide = props.mode === 'full' ? arrangement === 'wide' : !isUpright && !isLowSlide;
   const isPair = useSession(({ run, tree }) => run !== null && partnerOf(tree) !== undefined);
   if (isPair) return <PairLayout {...props} isWide={isWide} />;
   return isWide ? (

@@ -57,7 +57,7 @@ const Simulator = ({ stage }: Pick<LayoutProps, 'stage'>) => {
       <StoryBand>
         <Steps />
       </StoryBand>
-      <div className={phone['view']}>
+      <div className={`${phone['view']} ${styles['view']}`}>
         <FigureSlot
           others={{ before: FIRST_TABS, after: LAST_TABS, active: view }}
           trailing={<Verdict />}
