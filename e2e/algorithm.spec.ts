@@ -95,7 +95,7 @@ test('a long algorithm opens on its core, and a part unfolds for the reader or a
 });
 
 for (const [width, height, mode] of [
-  [390, 844, ''],
+  [390, 664, ''],
   [1024, 768, '&present'],
   [800, 600, '&embed'],
 ] as const) {

@@ -38,7 +38,7 @@ test('a card that is too small for Write and Read has a button that offers both'
   await choose(page, 'Partition', /^Isolate the leader/);
   const opener = nodeOf(page, 'c1').locator('[data-tool~="menu"]');
   await expect(opener).toBeHidden();
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await opener.click();
   const menu = page.getByRole('toolbar', { name: 'Actions for c1' });
   await expect(menu.getByRole('button', { name: /^Read/ })).toBeVisible();

@@ -11,7 +11,7 @@ const chooseOnStage = async (page: Page, node: string, move: string): Promise<vo
 };
 
 test('a challenge is won on a phone’s stage', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#/challenge/stale-read');
   for (const [node, move] of [
     ['n1', 'Isolate n1'],

@@ -5,7 +5,7 @@ import { expect, test } from './fixtures.ts';
 test('a chapter on a phone loads a figure when it is near, steps through it and opens it', {
   tag: '@gate',
 }, async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#/chapter/raft');
   const figure = page.getByRole('figure').last();

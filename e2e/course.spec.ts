@@ -48,7 +48,7 @@ test('a new question is assigned, solved on a phone by keyboard, handed in and m
   await expect(page.getByText('2 items · 2 points')).toBeVisible();
   expect(await seriousAxeViolations(page)).toEqual([]);
 
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto(await field('Link for students').inputValue());
   await activate(link(page, /^Start/));
   await expect(button(page, /Yes/)).toBeInViewport();

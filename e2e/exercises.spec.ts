@@ -5,7 +5,7 @@ import { expect, test } from './fixtures.ts';
 test('an exercise is answered by keyboard on a phone, and its feedback opens the run', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('#/exercise/log-repiar');
   await expect(page.getByRole('alert')).toContainText('Did you mean "log-repair"?');
   await page.getByRole('link', { name: 'Repair a follower’s log' }).press('Enter');

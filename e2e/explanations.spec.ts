@@ -39,7 +39,7 @@ test('the legend begins with the marks on the stage, and omits those of other pr
 });
 
 test.describe('on a phone', () => {
-  test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+  test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
 
   test('a tap explains a role, and still opens the menu', async ({ page }) => {
     await openLink(page, '#/raft/playground?t=1.5');

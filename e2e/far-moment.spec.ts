@@ -131,7 +131,7 @@ for (const [mode, query] of [
     });
 
   test.describe('on a phone', () => {
-    test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+    test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 
     test(`a tap stops a far link in ${mode}`, async ({ page }) => {
       await openFarLink(page, query);

@@ -30,9 +30,9 @@ test('panels are closed at first, and stay as the user left them in stories and 
 
 for (const [width, height, query] of [
   [1440, 900, ''],
-  [390, 844, ''],
+  [390, 664, ''],
   [1024, 768, '?present'],
-  [390, 844, '?present'],
+  [390, 664, '?present'],
   [800, 500, '?embed'],
 ] as const) {
   test(`stage, figure and question are whole and do not overlap at ${width} × ${height} ${query}`, async ({

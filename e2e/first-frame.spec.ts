@@ -49,9 +49,9 @@ const WINDOWS = [
   [1024, 768],
   [820, 1180],
   [412, 839],
-  [390, 844],
+  [390, 664],
   [375, 667],
-  [844, 390],
+  [844, 340],
 ] as const;
 
 for (const [width, height] of WINDOWS)
@@ -115,10 +115,10 @@ test('a mouse button that is down while the live page takes over still clicks', 
 });
 
 test('the first frame follows a turn of the phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   const release = await openHeld(page);
   await expect(frameOf(page)).toHaveAttribute('data-arrangement', 'below');
-  await page.setViewportSize({ width: 844, height: 390 });
+  await page.setViewportSize({ width: 844, height: 340 });
   await expect(frameOf(page)).toHaveAttribute('data-arrangement', 'aside');
   await expect(page.locator('[data-node="n5"]')).toBeInViewport({ ratio: 1 });
   await release();

@@ -137,7 +137,7 @@ test('Play tells an update’s steps, and rests on its result', async ({ page })
 });
 
 test('a phone’s More has Speed and Keep writing, which starts a link playing', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await openLink(page, '#/raft/free-play?t=1');
   await choose(page, 'More', 'Speed');
   await page.getByRole('slider', { name: 'Speed' }).press('ArrowRight');

@@ -45,7 +45,7 @@ test('the library lists the glossary by protocol', async ({ page }) => {
 });
 
 test.describe('on a phone', () => {
-  test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+  test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
 
   test('a tap opens a definition in an embed, and the example opens outside it', async ({
     page,

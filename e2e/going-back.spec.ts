@@ -38,7 +38,7 @@ for (const hasTouch of [false, true])
   test.describe(hasTouch ? 'with a finger on a phone' : 'with a mouse', () => {
     test.use({
       hasTouch,
-      viewport: hasTouch ? { width: 390, height: 844 } : { width: 1366, height: 768 },
+      viewport: hasTouch ? { width: 390, height: 664 } : { width: 1366, height: 768 },
     });
     const { drag, press } = hasTouch ? finger : mouse;
 

@@ -2,7 +2,7 @@ import { axeViolationsInBothThemes } from './axe.ts';
 import { stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
-test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 
 test('the FLP scheduler makes a univalent move, watches its witness and undoes it', async ({
   page,

@@ -13,7 +13,7 @@ import { expect, test } from './fixtures.ts';
 /** A laptop, a phone, a course's frame, and a projector in Present. */
 const SIZES = [
   { width: 1440, height: 900 },
-  { width: 390, height: 844 },
+  { width: 390, height: 664 },
   { width: 714, height: 666 },
   { width: 1024, height: 768 },
 ];

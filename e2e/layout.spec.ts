@@ -11,8 +11,8 @@ import { waitUntilSettled } from './settled.ts';
 const sizes = [
   [320, 568],
   [568, 320],
-  [390, 844],
-  [844, 390],
+  [390, 664],
+  [844, 340],
   [720, 450],
   [1024, 768],
   [1440, 900],
@@ -135,7 +135,7 @@ for (const [width, height] of sizes) {
 }
 
 for (const [width, height] of [
-  [390, 844],
+  [390, 664],
   [1024, 768],
   [1440, 900],
 ] as const) {
@@ -163,7 +163,7 @@ for (const [width, height] of [
 }
 
 for (const [width, height] of [
-  [390, 844],
+  [390, 664],
   [1024, 768],
   [1440, 900],
 ] as const) {
@@ -262,7 +262,7 @@ test('a link can open presenting, or for another page with the way to the whole 
 const asked = '#/chain-replication/first-visit?t=0.54';
 
 for (const [width, height] of [
-  [390, 844],
+  [390, 664],
   [800, 500],
   [1024, 768],
   [1440, 900],
@@ -369,7 +369,6 @@ const picturesOf = async (page: Page) => {
 
 for (const [width, height, query, keys] of [
   [1366, 657, '', []],
-  [390, 844, '', []],
   [900, 620, '?embed', []],
   [1024, 768, '?present', []],
   [1024, 768, '?present', ['a']],
@@ -399,13 +398,36 @@ for (const [width, height, query, keys] of [
       }
     }
     expect(seen.size).toBe(3);
-    if (width > height) await page.getByRole('button', { name: 'Show answers' }).press('Enter');
+    await page.getByRole('button', { name: 'Show answers' }).press('Enter');
     await expect(
       page.getByRole('region', { name: 'Your answers' }).getByRole('list'),
     ).toBeVisible();
     expect(await picturesOf(page)).toEqual(pictures);
   });
 }
+
+test('a phone’s stage gives up room only for a question, feedback or the score', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openLink(page, '#/raft/figure-7');
+  const part = page.getByRole('region', { name: /^(Question|Feedback|Your answers)$/ }).first();
+  const score = page.getByRole('region', { name: 'Your answers' });
+  while (!(await score.isVisible())) {
+    await jumpToNextStop(page);
+    const [stage] = await picturesOf(page);
+    const isShown = await part.isVisible();
+    expect(stage!.height).toBeGreaterThanOrEqual(isShown ? 240 : 344);
+    if (!isShown) continue;
+    await expect(part).toBeInViewport({ ratio: 1 });
+    await expect
+      .poll(async () => (await part.boundingBox())?.y)
+      .toBeGreaterThanOrEqual(stage!.y + stage!.height);
+    if (await page.getByRole('region', { name: 'Question' }).isVisible())
+      await page.keyboard.press('1');
+  }
+  await expect(score.getByRole('list')).toBeVisible();
+});
 
 test('a caption of any length can be read, and does not move the stage', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });

@@ -53,7 +53,7 @@ test('move a node, and the link keeps where it stands', async ({ page }) => {
 for (const [width, height] of [
   [1440, 900],
   [1024, 768],
-  [390, 844],
+  [390, 664],
 ] as const) {
   test(`nothing is cut off or scrolls sideways at ${width} × ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });

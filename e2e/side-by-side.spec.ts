@@ -82,7 +82,7 @@ test('from one cluster to several, with other settings, and on a phone one at a 
   await expect.poll(() => page.url()).toContain('#/compare/leader-dies/raft,primary-backup');
   await expect(stageOf(page)).toHaveCount(2);
 
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await expect(stageOf(page)).toHaveCount(1);
   await page.getByRole('tab', { name: 'Primary/backup' }).click();
   await expect(page.getByRole('group', { name: 'Asynchronous primary/backup' })).toBeVisible();

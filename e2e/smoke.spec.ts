@@ -8,8 +8,8 @@ test('the build opens from a folder deep inside a host', { tag: '@quick' }, asyn
 });
 
 for (const [width, height] of [
-  [390, 844],
-  [844, 390],
+  [390, 664],
+  [844, 340],
   [1440, 900],
 ] as const) {
   test(`at ${width} × ${height} the placeholder’s words stand where they stay`, async ({

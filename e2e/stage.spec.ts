@@ -87,7 +87,7 @@ test('a partition shows the differing values and no links across its boundary', 
 
 for (const viewport of [
   { width: 1440, height: 900 },
-  { width: 390, height: 844 },
+  { width: 390, height: 664 },
 ]) {
   test(`at ${viewport.width} pixels no fault moves a button, and Heal returns the clients`, async ({
     page,

@@ -4,7 +4,7 @@ import { expect, test } from './fixtures.ts';
 
 for (const [width, height, flags] of [
   [1024, 768, '?present'],
-  [390, 844, ''],
+  [390, 664, ''],
 ] as const)
   test(`States shows who is blocked at width ${width}`, async ({ page }) => {
     await page.setViewportSize({ width, height });

@@ -88,7 +88,7 @@ test('the empty address offers a story that asks, waits for a deed, and sums up 
 });
 
 for (const [width, height] of [
-  [390, 844],
+  [390, 664],
   [1024, 768],
 ] as const) {
   test(`the longest caption is read whole at ${width} × ${height}`, async ({ page }) => {

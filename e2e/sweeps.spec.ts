@@ -68,7 +68,7 @@ test('a sweep is changed in place, told what is wrong, and held by its link', as
   await page.getByRole('button', { name: 'Run this' }).click();
   await expect(page.getByText('20 trials', { exact: true })).toBeVisible({ timeout: 90_000 });
 
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.getByRole('combobox', { name: 'Sweep' }).selectOption('Split vote probability');
   await expect(page.getByRole('heading', { name: 'Split vote probability' })).toBeVisible();
   expect(await seriousAxeViolations(page)).toEqual([]);

@@ -301,7 +301,7 @@ test('an event that is selected lights its causes, and at a press its effects', 
 
 for (const width of [1024, 390]) {
   test(`at ${width} pixels the branches and the script are at hand`, async ({ page }) => {
-    await page.setViewportSize({ width, height: width === 390 ? 844 : 768 });
+    await page.setViewportSize({ width, height: width === 390 ? 664 : 768 });
     await open(page, '#/raft/wrong-side?t=1.284');
     await page.keyboard.press('b');
     await page.getByRole('button', { name: 'Fork here' }).click();
@@ -314,7 +314,7 @@ for (const width of [1024, 390]) {
   });
 
   test(`at ${width} pixels a comparison shows its captions and controls`, async ({ page }) => {
-    await page.setViewportSize({ width, height: width === 390 ? 844 : 768 });
+    await page.setViewportSize({ width, height: width === 390 ? 664 : 768 });
     await fork(page);
     await page.keyboard.press('b');
     await page.getByRole('button', { name: 'Compare main with the branch shown' }).click();

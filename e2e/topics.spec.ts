@@ -2,7 +2,7 @@ import { seriousAxeViolations } from './axe.ts';
 import { choose, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
-test.use({ reducedMotion: 'reduce', viewport: { width: 390, height: 844 } });
+test.use({ reducedMotion: 'reduce', viewport: { width: 390, height: 664 } });
 
 test('the search in Help leads to lessons whose widgets work by keyboard', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name });

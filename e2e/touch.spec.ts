@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { openLink, openPaused, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
-test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
 
 const toolOf = (page: Page, name: RegExp) =>
   page.getByRole('toolbar', { name: 'Tools' }).getByRole('button', { name });

@@ -45,7 +45,7 @@ test('a prepared pair keeps its table in Present and on a phone', async ({ page 
   await press(page, /^Both$/);
   await expect(row(page, /c1 reads x/)).toBeInViewport();
   await press(page, /^Exit/);
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.getByRole('tab', { name: 'Multi-master' }).click();
   await expect(stageOf(page)).toHaveCount(1);
   await expect(row(page, /c1 reads x/)).toBeInViewport();
@@ -70,7 +70,7 @@ test('a card and a server’s menu on the second stage act on both clusters', as
 
 for (const [width, height, query] of [
   [1280, 720, '?present'],
-  [390, 844, ''],
+  [390, 664, ''],
 ] as const)
   test(`at ${width} × ${height} a pair shows each setting whole or leaves it to the popover`, async ({
     page,

@@ -205,7 +205,7 @@ test('the dialog that looks for a break leads to the rules that can be switched 
 
 for (const [name, viewport, colorScheme] of [
   ['a projector', { width: 1024, height: 768 }, 'light'],
-  ['a phone', { width: 390, height: 844 }, 'dark'],
+  ['a phone', { width: 390, height: 664 }, 'dark'],
 ] as const) {
   test.describe(`on ${name}, ${colorScheme}`, () => {
     test.use({ viewport, colorScheme });

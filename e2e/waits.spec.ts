@@ -36,7 +36,7 @@ test('a card’s time loads the request’s diagram, which a link keeps', async 
   await expect(page.locator('[data-waited]')).toHaveCount(0);
   await rowTime.press('Enter');
   await expect(page).toHaveURL(/tab=wait:c1-1/);
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.reload();
   await view.getByRole('button', { name: 'As text' }).click();
   await expect(view.getByRole('list')).toContainText('has a quorum (3 of 5)');
