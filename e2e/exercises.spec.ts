@@ -11,6 +11,7 @@ test('an exercise is answered by keyboard on a phone, and its feedback opens the
   await page.getByRole('link', { name: 'Repair a follower’s log' }).press('Enter');
   await page.getByRole('button', { name: 'Check answers' }).press('Enter');
   await expect(page.getByText('Enter a whole number.')).toHaveCount(3);
+  await expect(page.getByRole('textbox').first()).toHaveAttribute('inputmode', 'numeric');
   for (const key of ['2', 'Tab', '1', 'Tab', '9', 'Enter']) await page.keyboard.press(key);
   await expect(page.getByRole('status').filter({ hasText: '2 of 3 correct' })).toBeFocused();
   expect(await axeViolationsInBothThemes(page)).toEqual([]);

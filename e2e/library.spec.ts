@@ -84,7 +84,7 @@ for (const width of [1280, 1024, 768, 390]) {
   test(`the top bar fits and leads to the library and the manual at width ${width}`, async ({
     page,
   }) => {
-    await page.setViewportSize({ width, height: 768 });
+    await page.setViewportSize({ width, height: width === 390 ? 664 : 768 });
     await openLink(page, '#/raft/figure-8?t=0.43');
     const bar = page.getByRole('banner');
     expect(await bar.evaluate(({ scrollWidth }) => scrollWidth)).toBeLessThanOrEqual(width);
