@@ -66,10 +66,13 @@ const expectTogether = async (player: Locator, scrolls = false): Promise<void> =
   const parts = partsOf(player);
   await expect(parts.picture).toBeVisible({ timeout: 90_000 });
   await waitUntilSettled(player.page());
-  for (const part of scrolls ? Object.values(parts) : [])
-    await part.evaluate((element) => element.scrollIntoView({ block: 'nearest' }));
-  for (const [name, part] of Object.entries(parts))
-    await expect(part, name).toBeInViewport({ ratio: 0.99 });
+  // A lab's checks can still grow above its run.
+  await expect(async () => {
+    for (const part of scrolls ? Object.values(parts) : [])
+      await part.evaluate((element) => element.scrollIntoView({ block: 'nearest' }));
+    for (const [name, part] of Object.entries(parts))
+      await expect(part, name).toBeInViewport({ ratio: 0.99, timeout: 3_000 });
+  }).toPass({ timeout: 30_000 });
   expect((await parts.picture.boundingBox())?.height).toBeGreaterThanOrEqual(MIN_PICTURE_PIXELS);
 };
 
