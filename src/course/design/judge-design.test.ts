@@ -90,16 +90,28 @@ it('keeps to a fixed order of succession', async () => {
 });
 
 it.each([
-  designOf('primary-backup', 'va du ca', { failover: 'controller', minInSync: 1 }),
-  designOf('dynamo', 'va du va du', { N: 2, R: 1, W: 2 }),
-])('gives $protocol a caveat for a loss that needs an earlier cut', async (design) => {
-  const { caveat, isMet } = await judge(design, DURABLE);
-  expect([isMet, caveat.label]).toEqual([true, 'Lost if Virginia is first cut off']);
-  expect(caveat.witness.claim).toMatch(
-    /^Virginia is first cut off from n2.* had not left Virginia/,
-  );
-  expect((await judge(design, DURABLE, 1)).reason).toMatch(/^Virginia is first cut off/);
-});
+  {
+    ...designOf('primary-backup', 'va du ca', { failover: 'controller', minInSync: 1 }),
+    words: 'first loses touch with n2, but still reaches its controller, and is then destroyed',
+  },
+  {
+    ...designOf('dynamo', 'va du va du', { N: 2, R: 1, W: 2 }),
+    words: 'is first cut off, and then destroyed',
+  },
+])(
+  'gives $protocol a caveat for a loss that needs an earlier cut',
+  async ({ words, ...design }) => {
+    const { caveat, isMet } = await judge(design, DURABLE);
+    expect([isMet, `${caveat.label}, ${caveat.detail}`]).toEqual([
+      true,
+      `Lost if Virginia ${words}`,
+    ]);
+    expect(caveat.witness.claim).toMatch(
+      /^Virginia is first cut off from n2.* had not left Virginia/,
+    );
+    expect((await judge(design, DURABLE, 1)).reason).toMatch(/^Virginia is first cut off/);
+  },
+);
 
 it('shows the minimum ISR where it decides, and whom a controller’s primary waits for', async () => {
   const withModes = (modes) =>
@@ -158,3 +170,20 @@ it('measures the distance from the writer to the reader, which no detour shorten
           roundTripMicros(a, via) + roundTripMicros(via, b),
         );
 });
+
+it.each([
+  [false, expect.stringMatching(/^Only because every user asks/)],
+  [true, undefined],
+])(
+  'qualifies Zab’s fresh reads at the leader, unless they sync (%s)',
+  async (syncBeforeRead, label) => {
+    const problem = { title: '', users: ['virginia'], requirements: [FRESH] };
+    const design = designOf('zab', 'va du ca', { syncBeforeRead });
+    const { verdicts } = await judgeRequest(
+      { problem, design },
+      () => {},
+      () => true,
+    );
+    expect([verdicts[0].isMet, verdicts[0].caveat?.label]).toEqual([true, label]);
+  },
+);

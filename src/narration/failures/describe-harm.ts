@@ -12,9 +12,9 @@ import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { holdingsOf, requestCopies } from '../cluster/copies.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { isCopyOf } from '../endings/holders.ts';
-import { hasAwaitedTimeout, listEntries } from './contacts.ts';
+import { hasAwaitedTimeout, isManager, listEntries } from './contacts.ts';
 import { type Drill, latencyOf } from './drill.ts';
-import { type Failure, formatLatency } from './failure.ts';
+import { type Caveat, type Failure, formatLatency } from './failure.ts';
 
 /** Words a failure for the end of a sentence: ` while Dublin is cut off`. */
 export const formatDuring = ({ kind, name, scope }: Failure): string => {
@@ -98,6 +98,24 @@ const describeEarlierCut = (
   return deaf.length > 0 && usual.every((entry) => hasAwaitedTimeout(drill, run, write, entry))
     ? `${name} is first cut off from ${formatList([...new Set(deaf)])}, and stops waiting after a timeout. `
     : '';
+};
+
+/** Words the caveat of a loss that needs an earlier cut. A place is “cut off” only if it reaches no other server. */
+export const describeCutCaveat = (
+  drill: Drill,
+  run: Run,
+  { name, servers }: Failure,
+): Pick<Caveat, 'detail' | 'label'> => {
+  const others = drill.servers.filter((id) => !servers.includes(id));
+  const reached = others.filter((to) => servers.some((from) => !run.world.isCut(from, to)));
+  if (reached.length === 0)
+    return { label: `Lost if ${name} is first cut off`, detail: 'and then destroyed' };
+  const unreached = others.filter((id) => !reached.includes(id));
+  const names = reached.map((id) => (isManager(run, id) ? 'its controller' : id));
+  return {
+    label: `Lost if ${name} first loses touch with ${formatList(unreached)}`,
+    detail: `but still reaches ${formatList(names)}, and is then destroyed`,
+  };
 };
 
 /** Says when a write was saved, and why it is gone. */

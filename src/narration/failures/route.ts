@@ -1,6 +1,8 @@
 import { isRead } from '../../sim/clients/operation.ts';
-import { regionNameOf } from '../../sim/scenario/regions.ts';
+import { formatRegion } from '../../sim/scenario/regions.ts';
+import type { WorldRegion } from '../../sim/scenario/world-regions.ts';
 import { currentLeader } from '../cluster/leader.ts';
+import { placementOf } from '../setup/placement.ts';
 import { describeLastQuorum } from '../waits/describe-wait.ts';
 import type { RequestWait } from '../waits/request-wait.ts';
 import { traceWait } from '../waits/trace-wait.ts';
@@ -9,12 +11,16 @@ import { type Drill, replay } from './drill.ts';
 import type { Service, Witness } from './failure.ts';
 import { endWith } from './findings.ts';
 
-const describeRoute = ({ setup }: Drill, { parts, request, steps }: RequestWait): string => {
-  const route = [request.client, ...steps.map(({ node }) => node)]
-    .map((node) => regionNameOf(setup.regions, node))
+const traceRoute = ({ setup }: Drill, { request, steps }: RequestWait): readonly WorldRegion[] => {
+  const placement = placementOf(setup);
+  return [request.client, ...steps.map(({ node }) => node)]
+    .flatMap((node) => placement[node] ?? [])
     .filter((region, index, all) => region !== all[index - 1]);
+};
+
+const describeRoute = (route: readonly WorldRegion[], { parts }: RequestWait): string => {
   const timer = parts.some(({ kind }) => kind === 'timer') ? ', and waits for a timer' : '';
-  return `It ${route.length > 1 ? 'travels' : 'stays in'} ${route.join(' → ')}${timer}.`;
+  return `It ${route.length > 1 ? 'travels' : 'stays in'} ${route.map(formatRegion).join(' → ')}${timer}.`;
 };
 
 /** Ends a service's run with its write or its read. If that was answered, the claim says where it had to travel. */
@@ -32,13 +38,14 @@ export const explainRequest = (drill: Drill, service: Service, kind: 'write' | '
     run,
     wait.steps.map(({ node }) => node),
   )?.id;
+  const route = traceRoute(drill, wait);
   const claim = [
     drill.leader &&
       leader &&
       leader !== drill.leader &&
       `${formatPlaced(drill, leader)} has taken over.`,
-    describeRoute(drill, wait),
+    describeRoute(route, wait),
     describeLastQuorum(wait),
   ];
-  return { ...endWith(witness, request), claim: claim.filter(Boolean).join(' ') };
+  return { ...endWith(witness, request), route, claim: claim.filter(Boolean).join(' ') };
 };

@@ -128,6 +128,20 @@ describe('the table of failures', () => {
     expect(listRunStops(run).map(headlineOf).join()).not.toContain(text);
   });
 
+  it('puts an outage before a stale read', async () => {
+    const { table } = await fill('primary-backup', THREE, {
+      acknowledge: 'one',
+      failover: 'manual',
+      backupReads: true,
+    });
+    const row = table.rows.find(({ label }) => label === 'Virginia destroyed');
+    expect(row.cells[1].results[0]).toMatchObject({
+      label: 'No writes',
+      detail: expect.stringContaining('can be stale'),
+      outcome: 'damage',
+    });
+  });
+
   it('fills row by row, and folds equal rows', async () => {
     const { reports, table } = await fill(
       'abd',
