@@ -55,13 +55,14 @@ interface CardScreenProps {
   readonly screen: ClientScreen;
   readonly queued: number;
   readonly place: ClientPlacement;
-  readonly showsRegion: boolean;
+  /** The region beside the name, or the empty string. */
+  readonly region: string;
 }
 
 /** A client's last request or reply, and its state. */
-export const CardScreen = ({ screen, queued, place, showsRegion }: CardScreenProps) => {
+export const CardScreen = ({ screen, queued, place, region }: CardScreenProps) => {
   const { card, copies, last } = screen;
-  const { icon, statusLine, texts } = layoutCard(last.client, card, queued, place, showsRegion);
+  const { icon, statusLine, texts } = layoutCard(last.client, card, queued, place, region);
   const status = texts.find(({ part }) => part === 'status');
   const stateIcon = (
     <path

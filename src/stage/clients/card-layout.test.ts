@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { formatRegion } from '../../sim/scenario/regions.ts';
+import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { CARD_SIZES, cardOf, clientPlacement } from '../layout/client-placement.ts';
-import { layoutCard, layoutRegion } from './card-layout.ts';
+import { fitsRegion, layoutCard, layoutRegion } from './card-layout.ts';
 
 const PLACES = CARD_SIZES.map((size) => clientPlacement({ x: 0, y: 0 }, size));
 const READ = {
@@ -53,9 +55,10 @@ it('keeps any text inside the card, legible and clear of other text', () => {
       fc.nat(2),
       fc.boolean(),
       (card, place, queued, hasRegion) => {
-        const showsRegion = hasRegion && place !== PLACES.at(-1);
+        const showsRegion = hasRegion && fitsRegion('c1', 'California', place, card.values);
         const texts = [
-          ...layoutCard('c1', { ...READ, ...card }, queued, place, showsRegion).texts,
+          ...layoutCard('c1', { ...READ, ...card }, queued, place, showsRegion ? 'California' : '')
+            .texts,
           ...(showsRegion ? [layoutRegion('c1', 'California', place)] : []),
         ];
         for (const each of texts) {
@@ -73,3 +76,18 @@ it('keeps any text inside the card, legible and clear of other text', () => {
     { seed: 1, numRuns: 500 },
   );
 });
+
+it.each(WORLD_REGIONS.map(formatRegion))(
+  'writes %s whole, and shortens no value for it',
+  (region) => {
+    for (const place of PLACES.slice(0, -1)) {
+      expect(fitsRegion('c1', region, place, ['1'])).toBe(true);
+      expect(layoutRegion('c1', region, place).text).toBe(region);
+      for (const value of ['1', 'tea', 'milk', 'cocoa']) {
+        const shown = fitsRegion('c1', region, place, [value]) ? region : '';
+        const { texts } = layoutCard('c1', { ...READ, values: [value] }, 0, place, shown);
+        expect(texts.map(({ text }) => text)).toContain(value);
+      }
+    }
+  },
+);

@@ -133,8 +133,9 @@ const placeData = (
     return [key, ...placeValues(values, indent(line, key.width + GAP), size)];
   };
   const needed = plainWidth(subject) + GAP + valuesWidth(values);
+  const besideKey = head.room - GAP - Math.min(plainWidth(subject), head.room / 3);
   if (form === 'strip')
-    return needed <= MAX_CONDENSING * head.room
+    return needed <= MAX_CONDENSING * head.room && valuesWidth(values) <= MAX_CONDENSING * besideKey
       ? inline(head, type)
       : placeValues(values, head, type);
   if (form === 'compact' && head.room === 0) return inline(body, type);
@@ -191,13 +192,30 @@ const headOf = (name: string, place: ClientPlacement, showsRegion: boolean): Lin
 };
 
 /** Returns the part of that line that a region takes. A strip also has its data there. */
-const regionRoom = ({ form }: ClientPlacement, { room }: Line): number =>
-  form === 'strip' ? room / 2 : room;
+const regionRoom = (region: string, { form }: ClientPlacement, { room }: Line): number =>
+  form === 'strip'
+    ? Math.max(room / 2, Math.ceil(plainWidth(region) / MAX_CONDENSING) + GAP / 2)
+    : room;
+
+/** Whether a card has room for its region's whole name. On a narrow strip, long values come first. */
+export const fitsRegion = (
+  name: string,
+  region: string,
+  place: ClientPlacement,
+  values: readonly string[] = [],
+): boolean => {
+  const head = headOf(name, place, true);
+  const needed = Math.min(
+    head.room / 2,
+    Math.max(DIVIDER_WIDTH, valuesWidth(values) / MAX_CONDENSING),
+  );
+  return place.form !== 'strip' || regionRoom(region, place, head) + needed <= head.room;
+};
 
 /** Puts a client's region beside its name. */
 export const layoutRegion = (name: string, region: string, place: ClientPlacement): CardText => {
   const head = headOf(name, place, true);
-  return placeText('region', region, { ...head, room: regionRoom(place, head) - GAP / 2 });
+  return placeText('region', region, { ...head, room: regionRoom(region, place, head) - GAP / 2 });
 };
 
 /** Lays out a client's card, given the number of requests that wait behind the one shown. */
@@ -206,13 +224,13 @@ export const layoutCard = (
   card: ClientCard,
   queued: number,
   place: ClientPlacement,
-  showsRegion = false,
+  region = '',
 ): CardLayout => {
   const { width, form } = place;
   const { padding, statusY, valueY } = FORMS[form];
   const lineAt = (y: number): Line => ({ x: padding, y, room: width - 2 * padding });
-  const rest = headOf(name, place, showsRegion);
-  const head = indent(rest, showsRegion ? regionRoom(place, rest) : 0);
+  const rest = headOf(name, place, region !== '');
+  const head = indent(rest, region ? regionRoom(region, place, rest) : 0);
   const data = placeData(card, form, head, lineAt(valueY)).filter(({ text }) => text !== '');
   const line = lineAt(statusY);
   // This form has no line of its own for the earlier request.
