@@ -116,3 +116,40 @@ test('the guide’s write around the world keeps its times, diagram and map in P
     await expect(buttonOf(page, /^Sydney/)).toBeInViewport({ ratio: 0.9 });
   }
 });
+
+test('a placed run names its regions, and its setup line cuts no item at any size', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPaused(page, '#/raft/free-play?t=1.5');
+  const line = buttonOf(page, /^Setup:/);
+  await line.click();
+  await buttonOf(page, 'Three regions').click();
+  await page.keyboard.press('Escape');
+  await expect(line).toContainText('in three regions');
+  await expect(line).not.toContainText('longer');
+  await choose(page, 'Partition', /^Cut off Virginia/);
+  await buttonOf(page, /^Write x=1/).click();
+  await expect(page.getByRole('menuitem', { name: /on the side of Virginia/ })).toBeVisible();
+  await page.keyboard.press('Escape');
+  for (const [width, height] of [
+    [1366, 657],
+    [1024, 657],
+    [390, 664],
+    [360, 640],
+    [844, 340],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await expect(line.locator('[data-changed]').first()).toBeInViewport({ ratio: 0.99 });
+    const cut = await line.evaluate((button) => {
+      const room = button.getBoundingClientRect();
+      return [...button.querySelectorAll('[data-changed]')].flatMap((item) => {
+        const { bottom, right, top } = item.getBoundingClientRect();
+        return top < room.bottom - 1 && (right > room.right + 1 || bottom > room.bottom + 1)
+          ? item.textContent
+          : [];
+      });
+    });
+    expect(cut).toEqual([]);
+  }
+});
