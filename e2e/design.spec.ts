@@ -1,6 +1,8 @@
 import type { Page } from '@playwright/test';
 import { courseAddress } from '../src/course/address.ts';
 import { createAssignment } from '../src/course/course.ts';
+import { designAddress } from '../src/course/design/address.ts';
+import { RECORD_PROBLEMS } from '../src/course/design/record-problems.ts';
 import { packText } from '../src/scenario/links/payload.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { button, download, upload } from './course-steps.ts';
@@ -76,7 +78,10 @@ test('a slow write stops on its route and diagram, and a caveat tells of its cut
     await choose(page, to);
   }
   const run = page.getByRole('button', { name: /^Watch a run: No saved write/ });
-  await expect(run).toHaveAccessibleDescription(/^Met.*Lost if Virginia is first cut off/, JUDGING);
+  await expect(run).toHaveAccessibleDescription(
+    /^Met.*Lost if Virginia .* still reaches its controller/,
+    JUDGING,
+  );
   await run.click();
   await expect(story).toContainText(/\bcut\b/, JUDGING);
 });
@@ -95,7 +100,7 @@ test('an assignment that names no judge keeps the first, also under a plain link
 
 test('an impossible problem is solved by keyboard on a phone', async ({ page }) => {
   const press = (name: string | RegExp) => page.getByRole('button', { name }).press('Enter');
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#/design/ledger');
   await expectStatus(page, 'meets 1 of 2');
   await expect(page.getByRole('list', { name: 'Requirements' })).toBeInViewport();
@@ -161,6 +166,8 @@ test('a record’s hints lead on, and the learner’s best design is kept', asyn
   await button(page, 'Add a server in Tokyo').click();
   await button(page, 'Add a server in Dublin').click();
   await expectStatus(page, 'Yours: 378 ms. Best known: 129 ms');
+  await expect(page.locator('[data-main-action]')).toHaveText('Watch the slowest');
+  await expect(button(page, 'This cannot be done')).toHaveCount(0);
   await button(page, 'Hint').click();
   await button(page, 'Show solution').click();
   await expectStatus(page, 'Its time: 255 ms');
@@ -169,6 +176,59 @@ test('a record’s hints lead on, and the learner’s best design is kept', asyn
   await button(page, 'Restore your best: 378 ms').click();
   await expectStatus(page, 'Yours: 378 ms');
 });
+
+test('a matched record shows its bound, and the distance that decides it', async ({ page }) => {
+  const problem = RECORD_PROBLEMS.find(({ id }) => id === 'permissions');
+  const attempt = { design: problem.solutions.at(-1).design, dropped: [] };
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await page.goto(`./${designAddress({ problem, attempt })}`);
+  await expectStatus(page, 'Lower bound: 121 ms');
+  await expect(page.getByRole('region', { name: 'Score' })).toContainText('cannot wait 297 ms');
+  await expect(page.locator('span[data-deciding="true"]')).toHaveText(
+    'Virginia to São Paulo and back: 121 ms',
+  );
+  await page.getByRole('group', { name: 'Sydney' }).getByText('103 ms').hover();
+  await expect(page.locator('[data-main-action]')).toHaveText('All problems');
+});
+
+for (const [width, height] of [
+  [390, 664],
+  [360, 640],
+  [844, 340],
+])
+  test(`a design and its run fit ${width}x${height}, and no edit moves a row`, async ({ page }) => {
+    const expectWhole = async (...parts) => {
+      for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
+    };
+    const adders = page.getByRole('button', { name: /^Add a server in/ });
+    const places = () =>
+      adders.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+    await page.setViewportSize({ width, height });
+    await page.goto('./#/design/bookings');
+    await expect(adders).toHaveCount(7);
+    await expectWhole(...(await adders.all()), button(page, 'Watch it fail'));
+    await button(page, 'Watch it fail').click(JUDGING);
+    await expectWhole(
+      page.getByRole('region', { name: 'Story' }),
+      page.locator('[data-node="n3"]'),
+      button(page, 'Next'),
+    );
+    await button(page, 'Back to my design').click();
+
+    const before = await places();
+    await page
+      .getByRole('button', { name: /^n\d in Pune/ })
+      .first()
+      .dragTo(page.getByRole('group', { name: 'Tokyo' }));
+    await expectStatus(page, 'Yours: 378 ms');
+    expect(await places()).toEqual(before);
+    await page.getByRole('button', { name: /^Protocol/ }).click();
+    await page.getByRole('button', { name: /^Primary/ }).click();
+    await button(page, 'More').click();
+    await expectWhole(page.getByRole('button', { name: /^Order/ }));
+    for (let added = 0; added < 4; added++) await button(page, 'Add a server in Pune').click();
+    expect(await places()).toEqual(before);
+  });
 
 test('a design’s link keeps the watched run and the table', async ({ page }) => {
   const caption = page.getByRole('region', { name: 'Story' }).locator('p').first();

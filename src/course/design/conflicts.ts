@@ -4,7 +4,7 @@ import {
   WORLD_REGIONS,
   type WorldRegion,
 } from '../../sim/scenario/world-regions.ts';
-import type { RequestKind, Requirement } from './problem.ts';
+import type { Objective, RequestKind, Requirement } from './problem.ts';
 
 /** A proof that no design meets some requirements together. */
 export interface Conflict {
@@ -38,6 +38,9 @@ const nearestTripMillis = (region: WorldRegion): number =>
   Math.min(
     ...WORLD_REGIONS.filter((each) => each !== region).map((each) => roundTripMicros(region, each)),
   ) / 1_000;
+
+const forbidsRegionLoss = ({ failures, kind }: Requirement): boolean =>
+  kind === 'no-loss' && failures.includes('region-destroyed');
 
 const conflict = (indices: readonly number[], title: string, argument: string): Conflict => ({
   indices: [...new Set(indices)].sort((a, b) => a - b),
@@ -89,8 +92,7 @@ export const findConflicts = (requirements: readonly Requirement[]): readonly Co
   const [writes, reads] = [demandsOf(requirements, 'write'), demandsOf(requirements, 'read')];
   const all = requirements.flatMap((each, index) =>
     writes.flatMap((write) => {
-      if (each.kind === 'no-loss' && each.failures.includes('region-destroyed'))
-        return findDistanceConflict(write, index);
+      if (forbidsRegionLoss(each)) return findDistanceConflict(write, index);
       return each.kind === 'fresh-reads'
         ? reads.flatMap((read) => findReadConflict(write, read, each, index))
         : [];
@@ -111,3 +113,45 @@ export const findConflict = (
     ({ indices }) =>
       indices.length === new Set(picked).size && indices.every((index) => picked.includes(index)),
   );
+
+/** A time that the distances alone impose on an objective, with its proof. */
+interface LowerBound {
+  readonly millis: number;
+  readonly argument: string;
+}
+
+const boundWrite = (user: WorldRegion): LowerBound => {
+  const millis = nearestTripMillis(user);
+  return {
+    millis,
+    argument: `No design can beat ${millis} ms. To survive the loss of ${formatRegion(user)}, a write there must wait for another region, and the shortest round trip takes that long.`,
+  };
+};
+
+/** With bounded clock skew, a write could instead wait out its one-way journey, so the argument states that condition. */
+const boundRead = (user: WorldRegion, write: Demand): LowerBound | [] => {
+  const reachable = WORLD_REGIONS.filter(
+    (region) => roundTripMicros(write.user, region) <= 1_000 * write.limitMillis,
+  );
+  if (reachable.includes(user)) return [];
+  const millis = Math.min(...reachable.map((region) => roundTripMicros(user, region))) / 1_000;
+  const [writer, reader] = [formatRegion(write.user), formatRegion(user)];
+  return {
+    millis,
+    argument: `If links can be slow, no design can beat ${millis} ms without relying on clocks. A write in ${writer} has ${write.limitMillis} ms, so it cannot wait ${roundTripMicros(write.user, user) / 1_000} ms for ${reader}. A fresh read in ${reader} must therefore ask a region that the write can wait for, and the nearest is ${millis} ms away.`,
+  };
+};
+
+/** Returns the greatest lower bound that the distances prove for an objective, if they prove any. */
+export const findLowerBound = (
+  requirements: readonly Requirement[],
+  { request, users }: Objective,
+): LowerBound | undefined =>
+  users
+    .flatMap((user) => {
+      if (request === 'write') return requirements.some(forbidsRegionLoss) ? boundWrite(user) : [];
+      return requirements.some(({ kind }) => kind === 'fresh-reads')
+        ? demandsOf(requirements, 'write').flatMap((write) => boundRead(user, write))
+        : [];
+    })
+    .sort((a, b) => b.millis - a.millis)[0];

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { roundTripMicros, WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
+import { findLowerBound } from './conflicts.ts';
 import { judgeDesign } from './judge-design.ts';
 import { findImprovement, listJudged, timeMillisOf } from './objective.ts';
 import { RECORD_PROBLEMS } from './record-problems.ts';
@@ -39,6 +40,11 @@ describe.each(RECORD_PROBLEMS)('$title', (problem) => {
       );
       expect(report.verdicts.filter(({ isMet }) => !isMet)).toEqual([]);
       expect(timeMillisOf(problem, report)).toBe(timeMillis);
+      const { route } = report.verdicts.at(-1).witness;
+      const travelMillis = route
+        .slice(1)
+        .reduce((sum, to, index) => sum + trip(route[index], to) / 2, 0);
+      expect([0, 1, 2, 3]).toContain(timeMillis - travelMillis);
     },
   );
 
@@ -52,10 +58,31 @@ describe.each(RECORD_PROBLEMS)('$title', (problem) => {
     }
   });
 
+  it('has a record within 2 ms of its lower bound, which needs the guarantees', () => {
+    const { millis } = findLowerBound(problem.requirements, objective);
+    expect([0, 1, 2]).toContain(solutions.at(-1).timeMillis - millis);
+    const weaker = problem.requirements.filter(({ kind }) => kind === 'time' || kind === 'service');
+    expect(findLowerBound(weaker, objective)).toBeUndefined();
+  });
+
   it('has a hint that leads from each solution to the next', () => {
     expect(hints).toHaveLength(solutions.length);
     const times = [undefined, ...solutions.map(({ timeMillis }) => timeMillis)];
     expect(times.map((each) => findImprovement(problem, each))).toEqual([...hints.keys(), -1]);
     expect(findImprovement(problem, solutions[0].timeMillis + 2)).toBe(1);
   });
+});
+
+it.each([
+  [150, 174],
+  [296, 121],
+  [297, undefined],
+])('bounds fresh reads in São Paulo if a write in Sydney has %i ms', (limitMillis, millis) => {
+  const requirements = [
+    { kind: 'time', request: 'write', users: ['sydney'], limitMillis, failures: [] },
+    { kind: 'fresh-reads', failures: [] },
+  ];
+  expect(findLowerBound(requirements, { request: 'read', users: ['saopaulo'] })?.millis).toBe(
+    millis,
+  );
 });

@@ -26,7 +26,7 @@ export const RECORD_PROBLEMS: readonly PreparedProblem[] = [
     objective: { request: 'write', users: CHAT_USERS, failures: [] },
     start: raft('virginia', 'virginia', 'dublin'),
     hints: [
-      'Meet the requirements first. A majority must be left without any one region.',
+      'A majority must survive the loss of any one region. Try three regions, as close to the users as possible.',
       'Every write travels to the leader, and on to its nearest follower. Must the leader be in a region that has users?',
       'A single leader is far from somebody. Which protocol lets each user’s nearest server coordinate a write, in one round trip?',
       'Tokyo waits for its second copy. Give it a closer neighbour. If W stays 2, what must R become?',
@@ -66,7 +66,7 @@ export const RECORD_PROBLEMS: readonly PreparedProblem[] = [
     objective: { request: 'write', users: ['pune'], failures: ['region-destroyed'] },
     start: raft('pune', 'pune', 'dublin'),
     hints: [
-      'Meet the requirements first. A majority must be left without any one region.',
+      'A majority must survive the loss of any one region. Try Pune and the two regions nearest to it.',
       'Without Pune’s server, the other two must reach each other for every write. Choose regions that are also close to each other.',
       'Either survivor may win the election, and the worse one counts. Without a leader, users can ask the nearer one.',
       'A quorum stays the same size after a failure. Which failover lets a server without data decide that one replica may go on alone?',
@@ -109,7 +109,7 @@ export const RECORD_PROBLEMS: readonly PreparedProblem[] = [
     objective: { request: 'read', users: PERMISSION_USERS, failures: [] },
     start: raft(...PERMISSION_USERS),
     hints: [
-      'Meet the requirements first. The users are far apart, so look for a leader between them, with a follower close by.',
+      'The users are far apart, so look for a leader between them, with a follower close by.',
       'Each read waits for a quorum, to confirm that the leader still leads. How could the leader know that without asking?',
       'A backup may answer reads if every write waits for it. Which failover lets such writes go on when a backup is lost?',
       'Writes have some time to spare. Spend it on another backup, closer to the slowest reader.',

@@ -1,5 +1,6 @@
 /* Chooses a problem's hints, and puts a design's time into words. */
 
+import { findLowerBound } from '../../course/design/conflicts.ts';
 import type { DesignReport } from '../../course/design/judge-design.ts';
 import { describeObjective, findImprovement, timeMillisOf } from '../../course/design/objective.ts';
 import type { Solution } from '../../course/design/problem.ts';
@@ -42,6 +43,8 @@ export interface Score {
   readonly remark: string;
   /** Whether it is as fast as the best known design. */
   readonly isRecord: boolean;
+  /** For a record: the proof of the lower bound. */
+  readonly proof: string | undefined;
   /** Whether its slowest request can be watched. */
   readonly hasRun: boolean;
   /** The learner's best design, if this one is worse. */
@@ -50,7 +53,7 @@ export interface Score {
 
 const remarkOn = (gapMillis: number, slowest = ''): string => {
   if (gapMillis < 0) return 'This beats the best known design.';
-  return gapMillis === 0 ? 'This matches the best known design. A faster one may exist.' : slowest;
+  return gapMillis === 0 ? 'This matches the best known design.' : slowest;
 };
 
 /** Scores a draft, if its problem has an objective. */
@@ -66,14 +69,18 @@ export const scoreDraft = (
   const recordMillis = problem.solutions.at(-1)?.timeMillis ?? 0;
   const label = source === 'solution' || source === 'link' ? 'Its time' : 'Yours';
   const isBest = best?.design === draft.design || (millis ?? Number.NaN) <= (best?.timeMillis ?? 0);
+  const isRecord = millis !== undefined && millis <= recordMillis;
+  const bound = isRecord ? findLowerBound(problem.requirements, problem.objective) : undefined;
+  const target = bound ? `Lower bound: ${bound.millis} ms.` : `Best known: ${recordMillis} ms.`;
   return {
     goal: describeObjective(problem.objective),
-    text: `${millis === undefined ? '' : `${label}: ${millis} ms. `}Best known: ${recordMillis} ms.`,
+    text: `${millis === undefined ? '' : `${label}: ${millis} ms. `}${target}`,
     remark:
       millis === undefined
         ? 'A time counts once every requirement is met.'
         : remarkOn(millis - recordMillis, report?.verdicts.at(-1)?.witness.claim),
-    isRecord: millis !== undefined && millis <= recordMillis,
+    isRecord,
+    proof: bound?.argument,
     hasRun: measuredMillis !== undefined,
     better: isBest ? undefined : best,
   };

@@ -1,5 +1,6 @@
 import { Users } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import type { DesignReport } from '../../../course/design/judge-design.ts';
 import { OFFERS } from '../../../course/design/offers.ts';
 import { DESIGN_SIZES, type Design } from '../../../course/design/problem.ts';
 import { type FailureCell, formatLatency } from '../../../narration/failures.ts';
@@ -19,18 +20,18 @@ import {
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { PlusIcon } from '../../../ui/control-icons.tsx';
 import type { MenuGroups } from '../../../ui/Menu.tsx';
-import { offsetsBetween, regionAt } from '../../run/setup/map-geometry.ts';
+import { offsetsOf, regionAt } from '../../run/setup/map-geometry.ts';
 import outline from '../../run/setup/outline.json' with { type: 'json' };
 import { RegionMap } from '../../run/setup/RegionMap.tsx';
 import styles from './DesignMap.module.css';
+import { layOutRoute } from './route-geometry.ts';
 import { ServerToken } from './ServerToken.tsx';
 
 interface DesignMapProps {
   readonly design: Design;
   readonly servers: readonly PlacedServer[];
   readonly users: readonly WorldRegion[];
-  /** The service of each region's users while nothing fails, once it is measured. */
-  readonly healthy: readonly FailureCell[] | undefined;
+  readonly report: DesignReport | undefined;
   readonly onChange: (design: Design) => void;
 }
 
@@ -55,7 +56,7 @@ const UserTimes = ({ cell }: { readonly cell: FailureCell | undefined }) => (
 );
 
 /** The map of a design, on which servers are added, moved and removed. */
-export const DesignMap = ({ design, healthy, onChange, servers, users }: DesignMapProps) => {
+export const DesignMap = ({ design, onChange, report, servers, users }: DesignMapProps) => {
   const map = useRef<HTMLDivElement>(null);
   const [target, setTarget] = useState<WorldRegion>();
   // A server that moves or goes takes the focus with it, so the region's nearest control gets it.
@@ -66,7 +67,11 @@ export const DesignMap = ({ design, healthy, onChange, servers, users }: DesignM
     (controls.at(-2) ?? controls.at(-1))?.focus({ preventScroll: true });
   }, [focus]);
   const origin = originOf(design, users);
-  const routes = listRoutes(design, users);
+  const routes = listRoutes(design, users, report).map((route) => ({
+    ...route,
+    ...layOutRoute(route),
+  }));
+  const healthy = report?.rows[0]?.cells;
   const { roles } = OFFERS[design.protocol];
   const isFull = servers.length >= DESIGN_SIZES.maximum;
   const change = (next: Design, region: WorldRegion): void => {
@@ -109,10 +114,11 @@ export const DesignMap = ({ design, healthy, onChange, servers, users }: DesignM
     map.current ? regionAt(map.current, x, y) : undefined;
   const overlay = (
     <>
-      {routes.map(([from, to]) => {
-        const [{ x: x1, y: y1 }, { x: x2, y: y2 }] = [outline.sites[from], outline.sites[to]];
-        return <line key={from + to} {...{ x1, x2, y1, y2 }} />;
-      })}
+      {routes.flatMap(({ from, isDeciding, segments, to }) =>
+        segments.map(([{ x: x1, y: y1 }, { x: x2, y: y2 }]) => (
+          <line key={from + to + x1} data-deciding={isDeciding} {...{ x1, x2, y1, y2 }} />
+        )),
+      )}
       {[...new Set(design.servers)].map((region) => (
         <circle key={region} cx={outline.sites[region].x} cy={outline.sites[region].y} r={9} />
       ))}
@@ -175,13 +181,13 @@ export const DesignMap = ({ design, healthy, onChange, servers, users }: DesignM
         classes={styles}
         {...{ overlay, renderSite, siteAttributes }}
       >
-        {routes.map(([from, to]) => (
+        {routes.map(({ from, isDeciding, label, to }) => (
           <span
             key={from + to}
             className={styles['trip']}
-            style={offsetsBetween(from, to)}
-            data-route={[from, to].sort().join()}
-            data-tip={`The round trip between ${formatRegion(from)} and ${formatRegion(to)}`}
+            style={offsetsOf(label)}
+            data-deciding={isDeciding}
+            data-tip={`The round trip between ${formatRegion(from)} and ${formatRegion(to)}${isDeciding ? '. The slowest request travels this way' : ''}`}
           >
             <span className="unseen">{`${formatRegion(from)} to ${formatRegion(to)} and back: `}</span>
             {formatTrip(from, to)}

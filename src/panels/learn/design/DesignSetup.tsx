@@ -15,6 +15,7 @@ import { IconButton } from '../../../ui/IconButton.tsx';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
+import { useContentSize } from '../../common/use-content-size.ts';
 import styles from './DesignSetup.module.css';
 
 interface DesignSetupProps {
@@ -27,6 +28,32 @@ const SIZES = Array.from(
   { length: DESIGN_SIZES.maximum - DESIGN_SIZES.minimum + 1 },
   (_, index) => DESIGN_SIZES.minimum + index,
 );
+
+/** The line of settings. A phone shows those that fit on one row, and More unfolds the rest over the map. */
+const FoldedLine = ({ children }: { readonly children: ReactNode }) => {
+  const [isOpen, setIsOpen] = useState(false);
+  const [row, rowRef] = useContentSize();
+  const [line, lineRef] = useContentSize();
+  const overflows = line !== null && row !== null && line.height > row.height;
+  return (
+    <div
+      ref={rowRef}
+      className={styles['row']}
+      role="group"
+      aria-label="Setup"
+      data-open={isOpen && overflows}
+    >
+      <div ref={lineRef} className={styles['line']}>
+        {children}
+      </div>
+      {overflows && (
+        <Button look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+          {isOpen ? 'Less' : 'More'}
+        </Button>
+      )}
+    </div>
+  );
+};
 
 interface PopoverSettingProps {
   readonly title: string;
@@ -92,7 +119,7 @@ export const DesignSetup = (props: DesignSetupProps) => {
   });
   const leader = design.leader ?? design.servers[0] ?? '';
   return (
-    <div className={styles['line']} role="group" aria-label="Setup">
+    <FoldedLine>
       <PopoverSetting
         title="Choose a protocol"
         words={
@@ -185,6 +212,6 @@ export const DesignSetup = (props: DesignSetupProps) => {
           )}
         </PopoverSetting>
       )}
-    </div>
+    </FoldedLine>
   );
 };

@@ -2,7 +2,7 @@ import { designAddress } from '../../../course/design/address.ts';
 import type { Solution } from '../../../course/design/problem.ts';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { introduce } from '../../../session/design/goal-view.ts';
-import type { Help } from '../../../session/design/score-view.ts';
+import type { Help, Score } from '../../../session/design/score-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
 import { viewExit } from '../../../session/page/step-key.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -10,6 +10,7 @@ import { Button } from '../../../ui/Button.tsx';
 interface DesignStepsProps extends Help {
   readonly draft: Draft;
   readonly isSolved: boolean;
+  readonly score: Score | undefined;
   /** Missing once all the hints are shown. */
   readonly nextHint: Help['hints'][number] | undefined;
   readonly onHint: () => void;
@@ -18,12 +19,15 @@ interface DesignStepsProps extends Help {
   readonly onReview: (() => void) | undefined;
   /** Missing while no requirement is known to be unmet. */
   readonly onWatch: (() => void) | undefined;
+  readonly onWatchSlowest: () => void;
 }
 
-/** Hint, which becomes Show solution except in homework, and the main button. */
+/** Hint, which becomes Show solution except in homework, and the main button. A course can go on without a record. */
 export const DesignSteps = (props: DesignStepsProps) => {
   const { hints, isSolved, nextHint, onHint, onReview, onShowSolution, onWatch, solution } = props;
-  const { problem } = props.draft;
+  const { draft, onWatchSlowest, score } = props;
+  const { problem } = draft;
+  const canImprove = isSolved && score?.isRecord === false;
   const isHomework = useCourseContext(({ scope }) => scope !== '');
   const nextInCourse = useCourseContext(({ next }) => next?.address);
   const { next } = introduce(problem);
@@ -37,8 +41,17 @@ export const DesignSteps = (props: DesignStepsProps) => {
   };
   const onward = nextInCourse ? 'Continue' : next ? 'Next problem' : 'All problems';
   const help = offersSolution ? () => onShowSolution(solution) : hasHint && onHint;
+  const whenSolved = canImprove
+    ? { label: 'Watch the slowest', onClick: score.hasRun ? onWatchSlowest : undefined }
+    : { label: onward, onClick: leave };
+  const main = isSolved ? whenSolved : { label: 'Watch it fail', onClick: onWatch };
   return (
     <>
+      {canImprove && nextInCourse && (
+        <Button large onClick={leave}>
+          {onward}
+        </Button>
+      )}
       {offersReview && (
         <Button large onClick={onReview}>
           See what it gave up
@@ -53,10 +66,10 @@ export const DesignSteps = (props: DesignStepsProps) => {
         large
         look="accent"
         data-main-action
-        aria-disabled={!isSolved && !onWatch}
-        onClick={isSolved ? leave : onWatch}
+        aria-disabled={!main.onClick}
+        onClick={main.onClick}
       >
-        {isSolved ? onward : 'Watch it fail'}
+        {main.label}
       </Button>
     </>
   );

@@ -40,15 +40,24 @@ const listRows = ({ dropped, problem }: Draft, { error, report }: Judgement): Re
     return { ...row, status: 'pending', detail: 'Testing…' };
   });
 
-/** The first unmet requirement, for a screen on which the map hides the list. */
-export const NextRequirement = ({ draft, judgement }: Pick<GoalProps, 'draft' | 'judgement'>) => {
+/** The first unmet requirement, or else the reason for the score, for a screen on which the map hides the list. */
+export const NextRequirement = ({
+  draft,
+  judgement,
+  score,
+}: Pick<GoalProps, 'draft' | 'judgement' | 'score'>) => {
   const rows = listRows(draft, judgement);
   const ranked = (['unmet', 'pending', 'unknown', 'met'] as const).flatMap((status) =>
     rows.filter((row) => row.status === status),
   );
   return (
-    <div className={styles['next']}>
-      <RequirementList rows={ranked.slice(0, 1)} isCompact />
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long text scrolls, also by keyboard
+    <div className={`${styles['next']} ${styles['fixed']}`} tabIndex={0}>
+      {score && ranked[0]?.status === 'met' ? (
+        <p className={styles['note']}>{score.proof ?? score.remark}</p>
+      ) : (
+        <RequirementList rows={ranked.slice(0, 1)} isCompact />
+      )}
     </div>
   );
 };
@@ -88,7 +97,7 @@ export const Goal = ({
   const [refuted, setRefuted] = useState<{ readonly draft: Draft; readonly text: string }>();
   const isHomework = useCourseContext(({ scope }) => scope !== '');
   const { isSolved, met } = summarise(draft, report);
-  const task = chosen === 'conflict' && isSolved ? 'design' : chosen;
+  const task = chosen === 'conflict' && (isSolved || score) ? 'design' : chosen;
   const panel = useRef<HTMLDivElement>(null);
   const close = (): void => setTask('design');
   const finishEditing = (): void => {
@@ -153,14 +162,16 @@ export const Goal = ({
         {!isSolved && shownHints}
       </div>
       <div className={styles['foot']}>
-        <Button
-          large
-          aria-disabled={isSolved || task !== 'design'}
-          tip="Pick the requirements that no design can meet together"
-          onClick={() => !isSolved && task === 'design' && setTask('conflict')}
-        >
-          This cannot be done
-        </Button>
+        {!score && (
+          <Button
+            large
+            aria-disabled={isSolved || task !== 'design'}
+            tip="Pick the requirements that no design can meet together"
+            onClick={() => !isSolved && task === 'design' && setTask('conflict')}
+          >
+            This cannot be done
+          </Button>
+        )}
         {!isHomework && (
           <Button
             large

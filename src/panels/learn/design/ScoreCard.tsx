@@ -10,7 +10,7 @@ interface ScoreCardProps extends Score {
 
 /** The time to minimise, beside the record and the learner's own best. */
 export const ScoreCard = (props: ScoreCardProps) => {
-  const { better, goal, hasRun, isRecord, onRestore, onWatch, remark, text } = props;
+  const { better, goal, hasRun, isRecord, onRestore, onWatch, proof, remark, text } = props;
   return (
     <section
       className={styles['card']}
@@ -20,6 +20,7 @@ export const ScoreCard = (props: ScoreCardProps) => {
       <h2>{text}</h2>
       <p>{goal}</p>
       <small>{remark}</small>
+      {proof && <p>{proof}</p>}
       <p className={styles['links']}>
         <Button look="link" disabled={!hasRun} onClick={onWatch}>
           Watch the slowest

@@ -30,6 +30,7 @@ export const ServerToken = ({ menu, onRemove, server, ...actions }: ServerTokenP
         type="button"
         className={styles['server']}
         data-leads={isLeader}
+        data-role={(showsRole && role) || undefined}
         aria-label={`${id} in ${formatRegion(region)}${role && `: ${role}`}`}
         aria-haspopup="menu"
         aria-expanded={anchor !== null}

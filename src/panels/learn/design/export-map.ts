@@ -2,7 +2,7 @@ import { describeDesign } from '../../../course/design/describe-design.ts';
 import { INK, LINE_HEIGHT, label, path, type Shape, SOFT } from '../../../figures/shapes.ts';
 import { FONT, wrapText } from '../../../figures/text.ts';
 import { formatLatency } from '../../../narration/failures.ts';
-import { listRoutes, listServers } from '../../../session/design/map-view.ts';
+import { listRoutes, listServers, type Route } from '../../../session/design/map-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import { roundTripMicros, type WorldRegion } from '../../../sim/scenario/world-regions.ts';
@@ -10,6 +10,7 @@ import { cssColour } from '../../../ui/epoch.ts';
 import { fileNameOf } from '../../../ui/save-file.ts';
 import { exportPicture } from '../../inspect/picture/export-figure.tsx';
 import outline from '../../run/setup/outline.json' with { type: 'json' };
+import { layOutRoute } from './route-geometry.ts';
 import type { Judgement } from './use-judgement.ts';
 
 /** At this size, the labels of neighbouring regions do not touch. */
@@ -29,12 +30,15 @@ const drawLand = (): Shape =>
     { strokeWidth: 0, fillOpacity: 0.15 },
   );
 
-const drawRoute = ([from, to]: readonly [WorldRegion, WorldRegion]): readonly Shape[] => {
-  const [a, b] = [pointOf(from), pointOf(to)];
-  const time = formatLatency(roundTripMicros(from, to));
+const drawRoute = (route: Route): readonly Shape[] => {
+  const { label: centre, segments } = layOutRoute(route);
+  const lines = segments.map(
+    ([a, b]) => `M${SCALE * a.x} ${SCALE * a.y}L${SCALE * b.x} ${SCALE * b.y}`,
+  );
+  const time = formatLatency(roundTripMicros(route.from, route.to));
   return [
-    path(`M${a.x} ${a.y}L${b.x} ${b.y}`, ACCENT, { isDashed: true }),
-    label(time, (a.x + b.x) / 2, (a.y + b.y) / 2 - LINE_HEIGHT, { colour: ACCENT }),
+    path(lines.join(''), ACCENT, { isDashed: !route.isDeciding }),
+    label(time, SCALE * centre.x, SCALE * centre.y - LINE_HEIGHT, { colour: ACCENT }),
   ];
 };
 
@@ -51,7 +55,7 @@ const drawSite = (region: WorldRegion, lines: readonly string[]): readonly Shape
 /** Downloads the map of a design with its servers, users and round trips, and returns the file's name. */
 export const exportMap = async (
   draft: Draft,
-  { built }: Judgement,
+  { built, report }: Judgement,
   format: 'svg' | 'png',
 ): Promise<string> => {
   const { title, users } = draft.problem;
@@ -66,7 +70,7 @@ export const exportMap = async (
   ];
   const shapes = [
     drawLand(),
-    ...listRoutes(design, users).flatMap(drawRoute),
+    ...listRoutes(design, users, report).flatMap(drawRoute),
     ...[...new Set([...design.servers, ...users])].flatMap((each) => drawSite(each, linesOf(each))),
     ...description.map((text, index) =>
       label(text, 0, mapHeight + (index + 2) * LINE_HEIGHT, { anchor: 'start', colour: INK }),

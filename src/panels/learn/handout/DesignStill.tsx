@@ -42,7 +42,7 @@ export const DesignStill = ({ attempt, problem }: LinkedProblem) => {
           design={shown}
           servers={listServers(shown, built)}
           users={problem.users}
-          healthy={report?.rows[0]?.cells}
+          report={report}
           onChange={() => {}}
         />
       </div>

@@ -4,19 +4,16 @@ import outline from './outline.json' with { type: 'json' };
 /** These regions have their names and nodes above their dots, so that neighbours do not overlap. */
 const ABOVE: readonly WorldRegion[] = ['virginia', 'tokyo'];
 
-/** Returns the point halfway between two regions' dots, as CSS offsets. */
-export const offsetsBetween = (from: WorldRegion, to: WorldRegion) => {
-  const [a, b] = [outline.sites[from], outline.sites[to]];
-  return {
-    left: `${(50 * (a.x + b.x)) / outline.width}%`,
-    top: `${(50 * (a.y + b.y)) / outline.height}%`,
-  };
-};
+/** Converts a point of the outline to CSS offsets. */
+export const offsetsOf = ({ x, y }: { readonly x: number; readonly y: number }) => ({
+  left: `${(100 * x) / outline.width}%`,
+  top: `${(100 * y) / outline.height}%`,
+});
 
 /** Each region's dot, as CSS offsets. */
 export const SITES = WORLD_REGIONS.map((region) => ({
   region,
-  offsets: offsetsBetween(region, region),
+  offsets: offsetsOf(outline.sites[region]),
   isAbove: ABOVE.includes(region),
 }));
 

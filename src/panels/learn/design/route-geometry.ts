@@ -1,0 +1,60 @@
+import type { Route } from '../../../session/design/map-view.ts';
+import type { WorldRegion } from '../../../sim/scenario/world-regions.ts';
+import outline from '../../run/setup/outline.json' with { type: 'json' };
+
+type Point = typeof outline.sites.tokyo;
+
+/** A figure for some pairs of regions, with the western one first. */
+type RouteTable = Readonly<Partial<Record<`${WorldRegion},${WorldRegion}`, number>>>;
+
+/** The height at which each route across the Pacific leaves the map and enters it again. */
+const PACIFIC_Y: RouteTable = {
+  'california,tokyo': 120,
+  'virginia,tokyo': 96,
+  'california,sydney': 205,
+  'virginia,sydney': 228,
+};
+
+/** The horizontal position of each time that would lie under servers, users or another time if it were halfway. */
+const LABEL_X: RouteTable = {
+  'california,saopaulo': 144,
+  'california,dublin': 234,
+  'california,pune': 221,
+  'california,tokyo': 572,
+  'california,sydney': 28,
+  'virginia,saopaulo': 178,
+  'virginia,dublin': 208,
+  'virginia,pune': 332,
+  'virginia,tokyo': 572,
+  'virginia,sydney': 50,
+  'saopaulo,pune': 334,
+  'saopaulo,tokyo': 280,
+  'dublin,pune': 357,
+  'dublin,sydney': 484,
+  'pune,tokyo': 476,
+  'pune,sydney': 470,
+  'tokyo,sydney': 531.5,
+};
+
+/** A route's lines and the centre of its time, in the outline's coordinates. */
+interface RouteShape {
+  readonly segments: readonly (readonly [Point, Point])[];
+  readonly label: Point;
+}
+
+/** Lays out a route on the map. One that crosses the Pacific has a segment to each edge. */
+export const layOutRoute = ({ from, to }: Route): RouteShape => {
+  const [west, east] = outline.sites[from].x < outline.sites[to].x ? [from, to] : [to, from];
+  const [start, end] = [outline.sites[west], outline.sites[east]];
+  const edgeY = PACIFIC_Y[`${west},${east}`];
+  const segments: RouteShape['segments'] =
+    edgeY === undefined
+      ? [[start, end]]
+      : [
+          [{ x: 0, y: edgeY }, start],
+          [end, { x: outline.width, y: edgeY }],
+        ];
+  const x = LABEL_X[`${west},${east}`] ?? (start.x + end.x) / 2;
+  const [a, b] = segments.find(([, right]) => x <= right.x) ?? [start, end];
+  return { segments, label: { x, y: a.y + ((b.y - a.y) * (x - a.x)) / (b.x - a.x) } };
+};
