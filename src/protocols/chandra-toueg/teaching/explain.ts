@@ -40,10 +40,14 @@ const meterOf = (server: Server): QuorumMeter => {
     server.awaiting === 'estimates'
       ? received(server, 'estimate')
       : received(server, 'ack', 'nack');
+  const rule =
+    server.awaiting === 'estimates'
+      ? 'chandra-toueg/majority-of-estimates'
+      : 'chandra-toueg/majority-of-acks';
   return {
     label: server.awaiting,
     have: messages.map(({ from }) => from),
-    needed: majorityOf(of.length),
+    needed: server.self.rules[rule] ? majorityOf(of.length) : 1,
     total: of.length,
     of,
   };

@@ -16,12 +16,15 @@ import { shard } from '../algorithm/server.ts';
 
 /** Returns a leader's progress towards a quorum of acceptors. */
 export const meterOf = (
-  { configuration }: Pick<Server, 'configuration'>,
+  { configuration, self }: Pick<Server, 'configuration' | 'self'>,
   ballot: Ballot,
 ): QuorumMeter => ({
   label: `${ballot.phase === 1 ? 'promises' : 'accepts'} for ${operationOf(ballot.transaction)}`,
   have: [...ballot.replies.keys()],
-  needed: configuration.quorum,
+  needed:
+    ballot.phase === 1 || self.rules['paxos-commit/majority-of-acceptors']
+      ? configuration.quorum
+      : 1,
   total: configuration.acceptors.length,
   of: configuration.acceptors,
 });
