@@ -4,6 +4,7 @@ import { withAwaitedActionsUntil } from '../scenario/stories/pending-stops.ts';
 import { blanksOf } from '../sim/changes/blank.ts';
 import { formulaWarnings, withChange } from '../sim/changes/changes.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
+import { omitFields } from '../sim/scenario/fields.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { unknownName } from '../story/names.ts';
 import { collect, UsageError } from './command.ts';
@@ -57,10 +58,13 @@ const withChanges = (
   change: readonly string[],
 ): Scenario => {
   if (change.length === 0) return scenario;
-  const { afterwards, captions, ...played } = scenario.captions?.some(({ awaits }) => awaits)
+  const played = scenario.captions?.some(({ awaits }) => awaits)
     ? withAwaitedActionsUntil(protocol, scenario, scenario.untilMicros)
     : scenario;
-  return change.reduce<Scenario>((each, text) => applyChange(protocol, each, text), played);
+  return change.reduce<Scenario>(
+    (each, text) => applyChange(protocol, each, text),
+    omitFields(played, 'narration'),
+  );
 };
 
 /** Applies `--change`, and warns of any misleading formula, including the scenario's own. */

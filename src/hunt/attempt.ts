@@ -3,6 +3,7 @@ import type { Micros } from '../sim/data/time.ts';
 import { isCriterion } from '../sim/protocol/criteria.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import { ProtocolError, ScenarioError } from '../sim/scenario/errors.ts';
+import { omitFields, STORY_GROUPS } from '../sim/scenario/fields.ts';
 import { defaultDiskMicros, defaultLinkSettings, type Scenario } from '../sim/scenario/scenario.ts';
 import { clientIds, serverIds } from '../sim/world/nodes.ts';
 import { World } from '../sim/world/world.ts';
@@ -63,24 +64,13 @@ export interface Attempt {
 }
 
 /** Strips the story and the workloads: operations go into the script, where they can be shrunk. */
-const bareScenario = ({ scenario, bounds }: HuntPlan, seed: number): Scenario => {
-  const {
-    captions: _captions,
-    afterwards: _afterwards,
-    challenge: _challenge,
-    expectations: _expectations,
-    expectedValues: _expectedValues,
-    positions: _positions,
-    ...rest
-  } = scenario;
-  return {
-    ...rest,
-    seed,
-    clients: scenario.clients.map(({ workload: _workload, ...client }) => client),
-    script: scenario.script.filter(({ atMicros }) => atMicros <= bounds.untilMicros),
-    untilMicros: bounds.untilMicros,
-  };
-};
+const bareScenario = ({ scenario, bounds }: HuntPlan, seed: number): Scenario => ({
+  ...omitFields(scenario, ...STORY_GROUPS, 'layout'),
+  seed,
+  clients: scenario.clients.map(({ workload: _workload, ...client }) => client),
+  script: scenario.script.filter(({ atMicros }) => atMicros <= bounds.untilMicros),
+  untilMicros: bounds.untilMicros,
+});
 
 /** Returns a run's kinds of fault. A variant that the search chose, such as leases, keeps its assumptions. */
 export const allowedFaults = (plan: HuntPlan, varied: Scenario): readonly FaultKind[] => {

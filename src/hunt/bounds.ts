@@ -71,9 +71,16 @@ export const meanLatencyMicros = ({ network }: Scenario): Micros => {
   return Math.max(1, Math.round((shortest + longest) / 2));
 };
 
-/** Returns the time of the last script entry, or 0. */
-export const scriptEndMicros = ({ script }: Scenario): Micros =>
-  script.reduce((last, { atMicros }) => Math.max(last, atMicros), 0);
+/** Returns the time of the last scripted action, which may be switching rules off. */
+export const scriptEndMicros = ({
+  rulesOff = [],
+  rulesOffFromMicros = 0,
+  script,
+}: Scenario): Micros =>
+  script.reduce(
+    (last, { atMicros }) => Math.max(last, atMicros),
+    rulesOff.length > 0 ? rulesOffFromMicros : 0,
+  );
 
 /** Returns when the fault phase ends at the latest. A short run shortens recovery first. */
 export const latestHealMicros = ({ recoveryMicros, untilMicros }: HuntBounds): Micros =>

@@ -3,7 +3,8 @@ import { isServerId, type NodeId } from '../sim/data/identifiers.ts';
 import { seconds } from '../sim/data/time.ts';
 import type { LibraryScenario } from '../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
-import { findStory, withoutOrigin } from '../sim/scenario/origin.ts';
+import { omitFields, STORY_GROUPS } from '../sim/scenario/fields.ts';
+import { findStory } from '../sim/scenario/origin.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 
 /** The ID of the scenario in which only the user's actions disturb the cluster. */
@@ -52,17 +53,8 @@ export const libraryIdOf = ({ scenarios }: Source, scenario: Scenario): string |
 
 /** Derives free play from a protocol's first scenario, without its workloads, faults and captions. */
 const derive = (protocol: Source, first: LibraryScenario): LibraryScenario => {
-  const {
-    afterwards,
-    captions,
-    challenge,
-    expectations,
-    expectedValues,
-    rulesOff,
-    rulesOffFromMicros,
-    ...given
-  } = withoutOrigin(first.scenario);
-  const { nodes, regions, positions, script } = given;
+  const { rulesOff, ...given } = omitFields(first.scenario, ...STORY_GROUPS, 'actions', 'origin');
+  const { nodes, regions, positions } = given;
   const count = Math.min(MOST_CLIENTS, given.clients.length || protocol.operations.length);
   const exists = (id: NodeId): boolean => isServerId(id) || Number(id.slice(1)) <= count;
   return {
@@ -86,7 +78,7 @@ const derive = (protocol: Source, first: LibraryScenario): LibraryScenario => {
         positions: Object.fromEntries(Object.entries(positions).filter(([id]) => exists(id))),
       }),
       // Clock errors at time 0 are part of the setting.
-      script: script.filter(
+      script: first.scenario.script.filter(
         ({ atMicros, intervention: { kind } }) =>
           atMicros === 0 && (kind === 'setClock' || kind === 'jumpClock'),
       ),

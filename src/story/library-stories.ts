@@ -1,15 +1,14 @@
 import { isSameValue } from '../sim/data/same-value.ts';
 import type { LibraryScenario, RuleScenario } from '../sim/protocol/parts/teaching.ts';
+import { omitFields } from '../sim/scenario/fields.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import type { Story } from './story.ts';
 
 /** Returns a comparable form of a scenario that ignores rules and expectations. */
-const withoutRules = ({
-  rulesOff: _,
-  expectations: __,
-  expectedValues: _expectedValues,
-  ...rest
-}: Scenario): unknown => Object.entries(rest).toSorted(([one], [other]) => (one < other ? -1 : 1));
+const withoutRules = (scenario: Scenario): unknown =>
+  Object.entries({ ...omitFields(scenario, 'expectations'), rulesOff: [] }).toSorted(
+    ([one], [other]) => (one < other ? -1 : 1),
+  );
 
 const ruleOf = ({ rule, breaks }: RuleScenario, { rulesOff = [] }: Scenario): Story['rule'] => ({
   id: rule,

@@ -1,6 +1,7 @@
 import type { RuleId } from '../sim/data/identifiers.ts';
 import type { Micros } from '../sim/data/time.ts';
 import type { LibraryScenario, RuleScenario } from '../sim/protocol/parts/teaching.ts';
+import { omitFields } from '../sim/scenario/fields.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 
 /**
@@ -39,7 +40,10 @@ export const ruleScenarios = (stories: readonly Story[]): readonly RuleScenario[
   stories.flatMap(({ rule, scenario }) => {
     if (rule === null || !hasTitle(scenario)) return [];
     if (!rule.isOff) return [{ rule: rule.id, breaks: rule.breaks, scenario }];
-    const { rulesOff = [], expectations: _, expectedValues: _expectedValues, ...rest } = scenario;
+    const { rulesOff = [], ...rest } = {
+      ...omitFields(scenario, 'expectations'),
+      title: scenario.title,
+    };
     const others = rulesOff.filter((id) => id !== rule.id);
     return [
       {

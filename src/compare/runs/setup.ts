@@ -4,6 +4,7 @@ import type { Evaluation } from '../../sim/protocol/evaluation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { CostModel } from '../../sim/scenario/cost-model.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import type { ClientSettings, Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import {
@@ -58,12 +59,11 @@ const loadTest = ({ scenario: { regions: _, ...scenario }, ...story }: Story): S
   mendedAtMicros: null,
   endsAtMicros: LOAD_WINDOW_MICROS[1],
   scenario: {
-    ...scenario,
+    ...omitFields(scenario, 'actions'),
     clientSettings: { timeoutMicros: seconds(1) },
     network: { latencyMicros: [100, 200] },
     diskMicros: [0, 0],
     costs: loadTestCosts,
-    script: [],
   },
 });
 

@@ -4,6 +4,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Challenge, Move } from '../../sim/scenario/challenge.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { advanceTo, settle, stepToNextEvent } from './advance.ts';
@@ -40,13 +41,8 @@ export class Game {
 
   /** Runs the scenario until the player takes over. Throws a ScenarioError if it cannot be run. */
   constructor(protocol: Protocol, scenario: Scenario) {
-    const {
-      challenge,
-      captions: _captions,
-      expectations: _expectations,
-      expectedValues: _expectedValues,
-      ...setup
-    } = scenario;
+    const { afterwards, challenge } = scenario;
+    const setup = { ...omitFields(scenario, ...STORY_GROUPS), ...(afterwards && { afterwards }) };
     if (challenge === undefined)
       throw new ScenarioError({
         problem: 'wrong-state',

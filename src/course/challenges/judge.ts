@@ -4,6 +4,7 @@ import { withProtection } from '../../scenario/schema/protection.ts';
 import { withoutChanges } from '../../sim/changes/changes.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { excerpt, unknownName } from '../../story/names.ts';
 import { printMove } from '../../story/print-challenge.ts';
@@ -80,7 +81,7 @@ export const withWinningEngine = (
 ): Scenario => {
   const wins = (each: Scenario): boolean => judgeChallenge(protocol, each, moves).status === 'won';
   const former = { ...scenario, engineRevision: FIRST_ENGINE_REVISION };
-  const { challenge: _challenge, ...run } = scenario;
+  const run = omitFields(scenario, 'challenge');
   const mayDiffer = dependsOnEngine(run) || moves.some((move) => move.includes('pause'));
   return scenario.engineRevision === undefined && mayDiffer && !wins(scenario) && wins(former)
     ? former

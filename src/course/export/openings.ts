@@ -2,6 +2,7 @@ import type { LinkPosition } from '../../scenario/links/link.ts';
 import { type View, withView } from '../../scenario/links/view.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Opening } from '../../standalone/page.ts';
 import { mergeSlides } from '../../standalone/slides.ts';
@@ -22,7 +23,7 @@ export const openingOfRun = ({
   atMicros,
   eventCount = null,
   protocol,
-  scenario: { challenge: _, ...scenario },
+  scenario,
   view = {},
 }: SavedRun): Opening => {
   const title = scenario.title ?? protocol.title;
@@ -30,7 +31,12 @@ export const openingOfRun = ({
   return {
     title,
     protocols: [protocol.id],
-    run: { scenario: { ...scenario, title }, opensAtMicros, eventCount, view: withView('', view) },
+    run: {
+      scenario: { ...omitFields(scenario, 'challenge'), title },
+      opensAtMicros,
+      eventCount,
+      view: withView('', view),
+    },
   };
 };
 

@@ -1,4 +1,5 @@
 import { makeOperation } from '../../sim/clients/operation.ts';
+import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
@@ -29,26 +30,12 @@ const oneEach = ({ clients }: Scenario): readonly Intervention[] =>
  * operations start at time 0.
  */
 export const initialScenario = (scenario: Scenario): Scenario => {
-  const {
-    network: _network,
-    regions: _regions,
-    jitterMicros: _jitterMicros,
-    costs: _costs,
-    diskSettings: _diskSettings,
-    captions: _captions,
-    afterwards: _afterwards,
-    challenge: _challenge,
-    expectations: _expectations,
-    expectedValues: _expectedValues,
-    positions: _positions,
-    ...rest
-  } = scenario;
   const scripted = scenario.script.flatMap(({ intervention }) =>
     intervention.kind === 'operation' ? [intervention] : [],
   );
   const asked = scripted.length > 0 ? scripted : oneEach(scenario);
   return {
-    ...rest,
+    ...omitFields(scenario, ...STORY_GROUPS, 'actions', 'environment', 'layout'),
     clients: scenario.clients.map(({ workload: _workload, ...client }) => client),
     diskMicros: [0, 0],
     script: [{ kind: 'hold' } as const, ...asked].map((intervention) => ({

@@ -1,4 +1,5 @@
 import { Draws } from '../../sim/data/draws.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { allowedFaults, type HuntPlan } from '../attempt.ts';
 import { initialScenario } from '../explore/initial-scenario.ts';
@@ -37,9 +38,8 @@ interface Pass {
 /** Returns the state from which all orders start: idle clients, and a network that holds every message. */
 export const openingOf = (scenario: Scenario): Scenario =>
   initialScenario({
-    ...scenario,
+    ...omitFields(scenario, 'actions'),
     clients: scenario.clients.length === 0 ? [] : Array.from({ length: CLIENTS }, () => ({})),
-    script: [],
   });
 
 /** Plays a few rounds, usually from a situation that an earlier walk reached. */

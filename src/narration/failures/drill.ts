@@ -5,6 +5,7 @@ import { type Micros, milliseconds } from '../../sim/data/time.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
+import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
 import { withoutOrigin } from '../../sim/scenario/origin.ts';
 import { latencyByRegion } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -72,7 +73,7 @@ export const longestTrip = (setup: Scenario, nodes: readonly NodeId[]): Micros =
 /** Returns a scenario's setup without actions, other traffic and manual timeouts. */
 export const failureSetupOf = (protocol: Protocol, scenario: Scenario): Scenario => {
   const automatic = withAutomaticTimeouts(protocol, setupOf(scenario));
-  const { afterwards, captions, challenge, expectations, expectedValues, ...rest } = automatic;
+  const rest = omitFields(automatic, ...STORY_GROUPS);
   return {
     ...withoutOrigin(rest),
     ...labelFreePlay(scenario),

@@ -4,6 +4,7 @@ import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import type { Regions } from '../../sim/scenario/regions.ts';
 import {
   type ClientSettings,
@@ -137,7 +138,7 @@ export const partnerSetup = (
   } = first.scenario;
   const { protocol, scenario } = second;
   const rename = (id: string): string => counterpartOf(map, id);
-  const setup = rebaseScenario(changeSetup(protocol, { ...scenario, script: [] }, { nodes }), {
+  const setup = rebaseScenario(changeSetup(protocol, omitFields(scenario, 'actions'), { nodes }), {
     costs,
     diskMicros,
     jitterMicros,

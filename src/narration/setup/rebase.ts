@@ -1,5 +1,6 @@
 import { sameData } from '../../scenario/schema/same-data.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import { type Intervention, namedIn } from '../../sim/scenario/intervention.ts';
 import { defaultDiskMicros, type Scenario } from '../../sim/scenario/scenario.ts';
 import { clientIn, isSelector } from '../../sim/scenario/selector.ts';
@@ -96,14 +97,7 @@ const surroundingsOf = ({
  * specific messages and timers, along with the story and expectations. Rules are then off from the start.
  */
 export const rebaseScenario = (scenario: Scenario, changes: ScenarioChanges): Scenario => {
-  const {
-    captions: _captions,
-    afterwards: _afterwards,
-    expectations: _expectations,
-    expectedValues: _expectedValues,
-    rulesOffFromMicros: _rulesOffFromMicros,
-    ...rest
-  } = scenario;
+  const rest = omitFields(scenario, 'actions', 'narration', 'expectations');
   const next = withoutEmpty({ ...rest, ...changes });
   // A rule or a parameter changes a run only from where it matters; these change it from the start.
   const isAnotherRun =

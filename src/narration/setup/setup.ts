@@ -1,5 +1,4 @@
 import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
-import { withCurrentEngine } from '../../scenario/engine-revision.ts';
 import type { Blank } from '../../sim/changes/blank.ts';
 import { withChange } from '../../sim/changes/changes.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -7,6 +6,7 @@ import { parsePerServer } from '../../sim/protocol/per-server.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { defaultLinkSettings, type Scenario } from '../../sim/scenario/scenario.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
@@ -22,8 +22,8 @@ export const isSetupEntry = ({ atMicros, intervention: { kind } }: ScriptEntry):
   atMicros === 0 && (kind === 'setClock' || kind === 'jumpClock');
 
 /** Returns a scenario without its actions, and so without a reason for an earlier revision of the engine or for switching rules off late. */
-export const setupOf = ({ rulesOffFromMicros: _, ...scenario }: Scenario): Scenario => ({
-  ...withCurrentEngine(scenario),
+export const setupOf = (scenario: Scenario): Scenario => ({
+  ...omitFields(scenario, 'actions', 'engine'),
   script: scenario.script.filter(isSetupEntry),
 });
 

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { ANNOTATION_GROUPS, omitFields } from '../../sim/scenario/fields.ts';
 import { withoutOrigin, withoutStoryId } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { sameData } from '../schema/same-data.ts';
@@ -6,19 +7,8 @@ import { type ParsedScenario, parseScenario, scenarioKeys } from '../schema/sche
 import { textChecksum } from './payload.ts';
 
 /** Returns a checksum of a scenario's inputs, excluding its annotations and the engine's revision, which opening a link can add. */
-const runChecksum = ({
-  engineRevision: _engineRevision,
-  title: _title,
-  story: _story,
-  freePlay: _freePlay,
-  captions: _captions,
-  afterwards: _afterwards,
-  challenge: _challenge,
-  expectations: _expectations,
-  expectedValues: _expectedValues,
-  positions: _positions,
-  ...settings
-}: Scenario): string => textChecksum(JSON.stringify(settings));
+const runChecksum = (scenario: Scenario): string =>
+  textChecksum(JSON.stringify(omitFields(scenario, ...ANNOTATION_GROUPS, 'engine')));
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 

@@ -1,5 +1,6 @@
 import type { RuleScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import { findStory } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
@@ -8,11 +9,10 @@ export const counterexampleOf = (
   { scenarios }: Pick<Protocol, 'scenarios'>,
   { breaks, rule, scenario }: RuleScenario,
 ): Scenario => {
-  const { afterwards: _afterwards, captions: _captions, ...uncaptioned } = scenario;
   const listed = findStory(scenarios, scenario)?.scenario;
   const isToldWithRule = listed !== undefined && !listed.rulesOff?.includes(rule);
   return {
-    ...(isToldWithRule ? uncaptioned : scenario),
+    ...(isToldWithRule ? omitFields(scenario, 'narration') : scenario),
     rulesOff: [rule],
     expectations: [{ verdict: breaks, holds: false }],
   };

@@ -5,6 +5,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 const EVENTS_PER_SLICE = 1_000;
@@ -31,13 +32,16 @@ export const lookAt = <Result>(run: Run, atMicros: Micros, read: () => Result): 
 /** Simulates a scenario without its story, yielding to the page. Rejects with a `ScenarioError` if it cannot start. */
 export const recordRun = async (
   protocol: Protocol,
-  { afterwards: _afterwards, captions: _captions, ...scenario }: Scenario,
+  scenario: Scenario,
   untilMicros: Micros,
   signal?: AbortSignal,
 ): Promise<RecordedRun> => {
   const run = Run.start(
     protocol,
-    { ...withoutExperiment(scenario), untilMicros: Math.max(scenario.untilMicros, untilMicros) },
+    {
+      ...withoutExperiment(omitFields(scenario, 'narration')),
+      untilMicros: Math.max(scenario.untilMicros, untilMicros),
+    },
     runOptions,
   );
   try {

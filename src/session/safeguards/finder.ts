@@ -9,6 +9,7 @@ import {
 import { endedAt } from '../../hunt/why/ended-at.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
+import { omitFields } from '../../sim/scenario/fields.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { PoolWorker } from '../../workers/pool.ts';
 import type { Queue } from '../../workers/queue.ts';
@@ -30,8 +31,10 @@ interface Finder {
   readonly list: () => readonly Safeguard[];
 }
 
-const prefixesOf = ({ positions: _, ...scenario }: Scenario): readonly Scenario[] =>
-  examinedTimesOf(scenario, scenario.untilMicros).map((atMicros) => endedAt(scenario, atMicros));
+const prefixesOf = (scenario: Scenario): readonly Scenario[] =>
+  examinedTimesOf(scenario, scenario.untilMicros).map((atMicros) =>
+    endedAt(omitFields(scenario, 'layout'), atMicros),
+  );
 
 /** A client that joins for a later request changes nothing in the past. */
 const withoutAddedClients = (scenario: Scenario): Scenario => ({

@@ -1,3 +1,4 @@
+import { omitFields } from './fields.ts';
 import type { Scenario } from './scenario.ts';
 
 /** The members that tell one story from another. */
@@ -22,5 +23,4 @@ export const findStory = <Entry extends { readonly id: string; readonly scenario
 export const withoutStoryId = ({ story: _story, ...scenario }: Scenario): Scenario => scenario;
 
 /** Returns a scenario that is neither free play nor a library story, as the start of something new. */
-export const withoutOrigin = ({ freePlay: _freePlay, ...scenario }: Scenario): Scenario =>
-  withoutStoryId(scenario);
+export const withoutOrigin = (scenario: Scenario): Scenario => omitFields(scenario, 'origin');

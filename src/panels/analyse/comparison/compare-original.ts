@@ -2,6 +2,7 @@ import { findStaleInterventions } from '../../../session/branches/stale-interven
 import type { RunComparison } from '../../../session/state.ts';
 import { withoutChanges } from '../../../sim/changes/changes.ts';
 import type { Run } from '../../../sim/run/run.ts';
+import { omitFields } from '../../../sim/scenario/fields.ts';
 import { comparedUntil } from './compare-rule.ts';
 
 /** Compares a changed run with the same actions under the paper's algorithm, as far as they apply there. */
@@ -10,7 +11,7 @@ export const comparisonWithOriginal = ({
   protocol,
   scenario: shown,
 }: Run): RunComparison => {
-  const { expectations: _expectations, expectedValues: _expectedValues, ...scenario } = shown;
+  const scenario = omitFields(shown, 'expectations');
   const original = withoutChanges(scenario);
   const stale = findStaleInterventions(protocol, original);
   const script = original.script.filter((entry) => !stale.includes(entry));

@@ -3,6 +3,7 @@ import { session } from '../../../session/store.ts';
 import type { RuleId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { omitFields } from '../../../sim/scenario/fields.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 
 /** A long run is compared only for this long after its last intervention. */
@@ -19,13 +20,10 @@ export const comparedUntil = (scenario: Scenario, playedMicros: Micros): Micros 
 
 /** Returns the scenario with a rule enabled or disabled from the start, and without its expectations. */
 export const withRule = (scenario: Scenario, rule: RuleId, on: boolean): Scenario => {
-  const {
-    expectations: _expectations,
-    expectedValues: _expectedValues,
-    rulesOff: before = [],
-    rulesOffFromMicros: _rulesOffFromMicros,
-    ...rest
-  } = scenario;
+  const { rulesOff: before = [], ...rest } = {
+    ...omitFields(scenario, 'actions', 'expectations'),
+    script: scenario.script,
+  };
   const others = before.filter((each) => each !== rule);
   const rulesOff = on ? others : [...others, rule];
   return rulesOff.length === 0 ? rest : { ...rest, rulesOff };

@@ -6,6 +6,7 @@ import type { FormValues } from '../../../session/storage/drafts.ts';
 import { type Micros, seconds } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { Allowance, Challenge, WinCondition } from '../../../sim/scenario/challenge.ts';
+import { omitFields } from '../../../sim/scenario/fields.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { impliedClients } from '../../../story/client-settings.ts';
@@ -153,18 +154,13 @@ export const applyGoal = (run: Run, values: FormValues): Scenario => {
   const untilMicros = readSeconds(values, 'end');
   if (untilMicros <= challenge.fromMicros)
     throw new FieldError('end', 'The run must end after the player takes over.');
-  const {
-    expectations: _expectations,
-    expectedValues: _expectedValues,
-    freePlay: _freePlay,
-    clients,
-    captions,
-    ...before
-  } = renameStory(
+  const renamed = renameStory(
     run.protocol.scenarios,
     run.scenario,
     readText(values, 'title', 'Enter a title.'),
   );
+  // A challenge is not free play, but it can still be a library story.
+  const { freePlay: _freePlay, clients, captions, ...before } = omitFields(renamed, 'expectations');
   const script = readScript(run.scenario, values, challenge.fromMicros);
   const scenario = {
     ...before,
