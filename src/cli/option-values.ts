@@ -75,14 +75,10 @@ export const parseSetting = (
   return { name, value: parseDuration(value) ?? value };
 };
 
-/** Parses the values of `--set`. */
-export const parseParameters = (
-  settings: readonly string[] = [],
-): Readonly<Record<string, ParameterValue>> =>
-  Object.fromEntries(
-    settings.map((text) => {
-      const setting = parseSetting(text);
-      if (setting === null) throw new UsageError(`--set must be name=value, not "${text}".`);
-      return [setting.name, setting.value];
-    }),
-  );
+/** Checks the form of the values of `--set`. Their meaning depends on the protocol. */
+export const checkSettings = (settings: readonly string[] = []): readonly string[] => {
+  // Some real systems put a colon or a space after the name.
+  const invalid = settings.find((text) => !/.[=: ]/.test(text));
+  if (invalid !== undefined) throw new UsageError(`--set must be name=value, not "${invalid}".`);
+  return settings;
+};

@@ -15,11 +15,12 @@ import type { Vocabulary } from './vocabulary.ts';
 /** The largest number of clients in a scenario. */
 export const MAX_CLIENTS = 16;
 
-/** Returns default clients up to the highest one that the script or the challenge gives an operation. */
+/** Returns default clients up to the highest one that has a region, or an operation in the script or the challenge. */
 export const impliedClients = ({
   script,
   challenge,
-}: Pick<Scenario, 'script' | 'challenge'>): readonly ClientSpecification[] => {
+  regions,
+}: Pick<Scenario, 'script' | 'challenge' | 'regions'>): readonly ClientSpecification[] => {
   const indices = [
     ...script.map(({ intervention }) => intervention),
     ...(challenge?.allowances ?? []).flatMap(({ moves }) => moves),
@@ -28,6 +29,8 @@ export const impliedClients = ({
       ? [Number(action.client.slice(1))]
       : [],
   );
+  for (const { nodes } of regions?.names ?? [])
+    indices.push(...nodes.filter((id) => /^c\d+$/.test(id)).map((id) => Number(id.slice(1))));
   const count = Math.max(0, ...indices.filter((index) => index <= MAX_CLIENTS));
   return Array.from({ length: count }, () => ({}));
 };

@@ -92,7 +92,7 @@ const storyOf = (heading: Heading, draft: Draft, vocabulary: Vocabulary): Story 
   const { seed = 1, nodes = 5, clients: declared = [], ...settings } = draft.settings;
   const clients = draft.hasClientCount
     ? declared
-    : [...declared, ...impliedClients(draft).slice(declared.length)];
+    : [...declared, ...impliedClients({ ...settings, ...draft }).slice(declared.length)];
   const protocol = draft.protocol ?? vocabulary.protocol ?? '';
   const { rulesOff, captions, emptyParts } = draft;
   const expectations = expectationsIn(draft, vocabulary);
@@ -123,6 +123,8 @@ const storyOf = (heading: Heading, draft: Draft, vocabulary: Vocabulary): Story 
 };
 
 interface ParsedParagraph {
+  /** The ID of the real system that the `on` line names. */
+  readonly system: string | undefined;
   readonly story: Story;
   readonly lines: StoryLines;
   /** The lines that are valid but may not mean what their author intended. */
@@ -178,6 +180,7 @@ const parseParagraph = (
     story: storyOf(heading, draft, vocabulary),
     lines: { heading: first.number, ...draft.lines },
     notices: draft.notices,
+    system: draft.system,
   };
 };
 

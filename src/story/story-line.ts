@@ -48,6 +48,8 @@ export interface Draft {
   settings: StorySettings;
   readonly emptyParts: Set<EmptyPart>;
   protocol: string | null;
+  /** The ID of the real system that the `on` line names. */
+  system?: string;
   readonly rulesOff: RuleId[];
   rule: Story['rule'];
   readonly items: ExpectationItem[];
@@ -158,9 +160,9 @@ const continuesDisk = (after: Reader, before: readonly Token[]): boolean =>
   peekNode(after, after.keyword() === 'and' ? 1 : 0) !== null;
 
 /** Splits a `with` line into its settings. A comma between the numbers of a list does not end one. */
-const splitSettings = (tokens: readonly Token[], { parameters, phrases = {} }: Vocabulary) =>
+const splitSettings = (text: string, { parameters, phrases = {}, systemWords }: Vocabulary) =>
   splitAtCommas(
-    tokens,
+    (systemWords?.tokenize ?? tokenize)(text),
     (after, before) =>
       continuesSetting(after, before) ||
       continuesDisk(after, before) ||
@@ -197,13 +199,13 @@ const addPhrase = (draft: Draft, settings: StorySettings, line: number): void =>
   addSettings(draft, settings, line);
 };
 
-const readWith: LineReader = (tokens, draft, attempt, vocabulary) =>
-  readItems(splitSettings(tokens, vocabulary), attempt, (reader) => {
+const readWith = (text: string, draft: Draft, attempt: Attempt, vocabulary: Vocabulary): void =>
+  readItems(splitSettings(text, vocabulary), attempt, (reader) => {
     draft.hasClientCount ||= /^clients?$/.test(reader.keyword() ?? '');
     const item = readSetting(reader, vocabulary, draft.settings);
     const { line } = draft;
-    if (item.kind === 'settings') addSettings(draft, item.settings);
-    else if (item.kind === 'phrase')
+    if ('settings' in item) addSettings(draft, item.settings);
+    if (item.kind === 'phrase')
       draft.phrases.push(() =>
         attempt(() =>
           addPhrase(
@@ -213,7 +215,7 @@ const readWith: LineReader = (tokens, draft, attempt, vocabulary) =>
           ),
         ),
       );
-    else {
+    else if (item.kind === 'empty') {
       draft.emptyParts.add(item.part);
       draft.settings = withEmptyPart(draft.settings, item.part);
     }
@@ -317,6 +319,7 @@ const readSystem = (
   if (nodes !== undefined && !('nodes' in draft.lines.settings)) addSettings(draft, { nodes });
   if (parameters) draft.settings = mergeSettings({ parameters }, draft.settings);
   draft.rulesOff.push(...rulesOff.filter((id) => !draft.rulesOff.includes(id)));
+  draft.system = system.id;
   return system.protocol;
 };
 
@@ -586,7 +589,6 @@ const MAX_DESCRIPTION_LINES = 200;
 const SENTENCE = /^\p{Lu}.*[.!]$/u;
 
 const readers = {
-  with: readWith,
   expect: readExpect,
   without: readWithout,
   highlight: readPoints,
@@ -621,6 +623,7 @@ const readLine = (
   if (kind === 'unknown') throw unknownLine(rest);
   if (kind === 'description') readSummary(rest, draft);
   else if (kind === 'change') addChange(rest, draft);
+  else if (kind === 'with') readWith(rest, draft, attempt, vocabulary);
   else if (kind === 'on') {
     const [name, settings] = splitProtocolLine(rest, vocabulary);
     const protocol = readSystem(name, draft, vocabulary) ?? name;
@@ -631,17 +634,11 @@ const readLine = (
     }
     draft.protocol = protocol;
     noteLine(draft, 'protocol');
-    if (settings !== '') readWith(tokenize(settings), draft, attempt, vocabulary);
+    if (settings !== '') readWith(settings, draft, attempt, vocabulary);
   } else {
     const stop = draft.captions.length - 1;
     if (kind === 'option') draft.optionCounts[stop] = (draft.optionCounts[stop] ?? 0) + 1;
-    const tokens = tokenize(rest);
-    readers[kind](
-      kind === 'with' ? tokens : translated(tokens, draft, vocabulary),
-      draft,
-      attempt,
-      vocabulary,
-    );
+    readers[kind](translated(tokenize(rest), draft, vocabulary), draft, attempt, vocabulary);
   }
 };
 

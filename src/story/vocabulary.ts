@@ -4,6 +4,19 @@ import type { ParameterSpecification } from '../sim/protocol/paper.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { StorySettings, StoryWords } from '../sim/protocol/story-words.ts';
 import type { ProtocolName } from './protocol-names.ts';
+import type { EmptyPart } from './settings.ts';
+import type { Reader, Token } from './tokens.ts';
+
+/** One item of a `with` line. */
+export type SettingItem =
+  | { readonly kind: 'settings'; readonly settings: StorySettings }
+  | {
+      readonly kind: 'phrase';
+      /** Applied at once, before the phrase is expanded. */
+      readonly settings?: StorySettings;
+      readonly expand: (others: StorySettings, notify: (sentence: string) => void) => StorySettings;
+    }
+  | { readonly kind: 'empty'; readonly part: EmptyPart };
 
 /** The protocol-specific names that a story may use. */
 export interface Vocabulary
@@ -28,6 +41,12 @@ export interface Vocabulary
     readonly protocol: string;
     readonly settings: StorySettings & { readonly rulesOff?: readonly string[] };
   }[];
+  /** Reads settings as the protocol's real systems write them: `acks=1`. */
+  readonly systemWords?: {
+    readonly tokenize: (text: string) => readonly Token[];
+    /** Returns null, and consumes nothing, at any other setting. */
+    readonly read: (reader: Reader, before: StorySettings) => SettingItem | null;
+  };
   /** Returns why a blank cannot take a formula, or null if it can. */
   readonly checkChange?: (blank: string, formula: string) => string | null;
   /** The number of servers in a story that gives none; 5 by default. */

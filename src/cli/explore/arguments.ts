@@ -1,5 +1,4 @@
 import type { ExploreBounds } from '../../hunt/explore/explore.ts';
-import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 import { type ChangeOption, changeOption } from '../changes.ts';
 import {
   collect,
@@ -8,7 +7,7 @@ import {
   parserWithProtocols,
   SCENARIO_HELP,
 } from '../command.ts';
-import { parseInteger, parseList, parseParameters } from '../option-values.ts';
+import { checkSettings, parseInteger, parseList } from '../option-values.ts';
 
 /** The validated arguments of `explore`. */
 export interface ExploreArguments extends ChangeOption {
@@ -22,7 +21,7 @@ export interface ExploreArguments extends ChangeOption {
   readonly servers: number | null;
   /** Rules to disable in addition to the scenario's. */
   readonly rulesOff: readonly string[];
-  readonly parameters: Readonly<Record<string, ParameterValue>>;
+  readonly settings: readonly string[];
 }
 
 /** The range and default of each bound. */
@@ -99,7 +98,7 @@ export const parseExploreArguments = (args: readonly string[]): ExploreArguments
     },
     servers: parseInteger('servers', values.servers, [1, 100], null),
     rulesOff: parseList(values.rulesOff),
-    parameters: parseParameters(values.set),
+    settings: checkSettings(values.set),
     change: values.change,
   };
 };

@@ -3,7 +3,6 @@ import { DEFAULT_BUDGET } from '../../hunt/design/schedule.ts';
 import { ANY } from '../../hunt/target.ts';
 import { formatList } from '../../kit/presentation/words.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 import { type ChangeOption, changeOption } from '../changes.ts';
 import {
   collect,
@@ -13,13 +12,7 @@ import {
   SCENARIO_HELP,
   UsageError,
 } from '../command.ts';
-import {
-  MAX_SEED,
-  parseInteger,
-  parseList,
-  parseParameters,
-  parseUntil,
-} from '../option-values.ts';
+import { checkSettings, MAX_SEED, parseInteger, parseList, parseUntil } from '../option-values.ts';
 
 /** The validated arguments of `hunt`. */
 export interface HuntArguments extends ChangeOption {
@@ -38,7 +31,7 @@ export interface HuntArguments extends ChangeOption {
   readonly workers: number | null;
   /** Rules to disable in addition to the scenario's. */
   readonly rulesOff: readonly string[];
-  readonly parameters: Readonly<Record<string, ParameterValue>>;
+  readonly settings: readonly string[];
   /** Null injects every fault except lost disk writes. */
   readonly faults: readonly FaultKind[] | null;
   /** The length of each run; null for the protocol's default. */
@@ -126,7 +119,7 @@ export const parseHuntArguments = (args: readonly string[]): HuntArguments => {
     firstSeed: parseInteger('seed', values.seed, [0, MAX_SEED], null),
     workers: parseInteger('workers', values.workers, [1, 256], null),
     rulesOff: parseList(values.rulesOff),
-    parameters: parseParameters(values.set),
+    settings: checkSettings(values.set),
     change: values.change,
     faults: values.faults === undefined ? null : parseFaults(values.faults),
     untilMicros: parseUntil(values.until),

@@ -16,7 +16,7 @@ describe('the command’s arguments', () => {
       captions: false,
       waits: false,
       why: false,
-      parameters: {},
+      settings: [],
     });
   });
 
@@ -57,7 +57,7 @@ describe('the command’s arguments', () => {
   it('can set parameters and request a trace', () => {
     expect(parse('raft/figure-8 --set batchSize=3 --set noOpOnElection=off --trace')).toMatchObject(
       {
-        parameters: { batchSize: 3, noOpOnElection: false },
+        settings: ['batchSize=3', 'noOpOnElection=off'],
         trace: true,
       },
     );

@@ -1,5 +1,4 @@
 import type { Micros } from '../../sim/data/time.ts';
-import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 import { type ChangeOption, changeOption } from '../changes.ts';
 import {
   collect,
@@ -9,7 +8,7 @@ import {
   SCENARIO_HELP,
   UsageError,
 } from '../command.ts';
-import { parseParameters, parseSeeds, parseUntil, type SeedRange } from '../option-values.ts';
+import { checkSettings, parseSeeds, parseUntil, type SeedRange } from '../option-values.ts';
 
 /** The output format of `--history`. */
 export type HistoryFormat = 'edn' | 'json';
@@ -35,7 +34,7 @@ export interface SimArguments extends ChangeOption {
   /** Also explain the violations and blocked requests by replay. */
   readonly why: boolean;
   /** Overrides the scenario's parameters. */
-  readonly parameters: Readonly<Record<string, ParameterValue>>;
+  readonly settings: readonly string[];
 }
 
 type Options = ProtocolOption &
@@ -117,7 +116,7 @@ export const parseSimArguments = (args: readonly string[]): SimArguments => {
     captions: values.captions ?? false,
     waits: values.waits ?? false,
     why: values.why ?? false,
-    parameters: parseParameters(values.set),
+    settings: checkSettings(values.set),
     change: values.change,
   };
 };

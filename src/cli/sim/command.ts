@@ -1,9 +1,11 @@
+import { causeOf } from '../../check/violation-cause.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
 import { wrongExpectation } from '../../scenario/stories/expectations.ts';
 import { applyChanges } from '../changes.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { loadCustomProtocols } from '../custom/load.ts';
 import { authorWarnings, formatWarnings } from '../custom/warnings.ts';
+import { applySettings } from '../settings.ts';
 import { parseSimArguments } from './arguments.ts';
 import { historyText } from './history-text.ts';
 import { loadScenario } from './load.ts';
@@ -33,10 +35,7 @@ export const simCommand = defineCommand(async (args, { write, writeError, progre
   if (loaded.kind === 'problem') throw new UsageError(loaded.sentence);
   const { lineOf, protocol } = loaded;
   const changed = applyChanges(loaded, options, writeError);
-  const scenario =
-    Object.keys(options.parameters).length === 0
-      ? changed
-      : { ...changed, parameters: { ...changed.parameters, ...options.parameters } };
+  const scenario = applySettings(loaded, changed, options.settings, writeError);
   const mistake = wrongExpectation(protocol, scenario);
   if (mistake !== null) {
     throw new UsageError(
@@ -89,7 +88,14 @@ export const simCommand = defineCommand(async (args, { write, writeError, progre
     const result = runOne(range.first);
     if (result.kind === 'problem') throw new UsageError(result.sentence);
     const { report } = result;
-    if (!options.json) write(reportText(report, protocol));
+    if (!options.json)
+      write(
+        reportText(
+          report,
+          protocol,
+          (verdict) => causeOf({ protocol, scenario }, verdict) === 'rule',
+        ),
+      );
     if (options.why && report.stopped !== null)
       writeError('--why cannot explain a run that stopped early.\n');
     const why =

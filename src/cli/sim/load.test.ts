@@ -6,6 +6,7 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { storyCommand } from '../story/command.ts';
 import { simCommand } from './command.ts';
+import { loadScenario } from './load.ts';
 
 const run = async (input: string, command: typeof simCommand = simCommand) => {
   const out: string[] = [];
@@ -71,4 +72,11 @@ it('lists the prepared pairs when a name is wrong', async () => {
     status: 2,
     errors: expect.stringContaining('Choose one of who-answers,'),
   });
+});
+
+it('keeps the time of a link for an export', async () => {
+  expect(await loadScenario('#/raft/free-play?t=1')).toMatchObject({
+    saved: { atMicros: 1_000_000 },
+  });
+  expect(await loadScenario('#/raft/first-visit')).not.toHaveProperty('saved.atMicros');
 });

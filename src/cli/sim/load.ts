@@ -20,6 +20,7 @@ import { findNamedPartner, withoutPartner } from '../../scenario/links/partner-l
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { hasPartner, readView, type View } from '../../scenario/links/view.ts';
 import { findPreparedPair } from '../../scenario/prepared-pairs.ts';
+import type { RealSystem } from '../../scenario/real-systems.ts';
 import type { ScenarioPath } from '../../scenario/schema/report.ts';
 import { timeoutNotices } from '../../scenario/timeout-notices.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -37,7 +38,9 @@ export type LoadedScenario =
       readonly protocol: Protocol;
       readonly scenario: Scenario;
       readonly details?: StoryDetails | null;
-      /** For a link, its view, and its moment if it names a tab. */
+      /** The real system that a story file names. */
+      readonly system?: RealSystem;
+      /** For a link, its view, and its moment if it names a tab or a time after the start. */
       readonly saved?: Partial<LinkPosition> & { readonly view: View };
       /** For a file, returns the line number of a part of the scenario. */
       readonly lineOf?: (path: ScenarioPath) => number;
@@ -121,6 +124,7 @@ const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
   if (hasPartner(hash) || findPreparedPair(hash)) return loadFirstCluster(hash, warn);
   const view = readView(hash);
   const decoded = decodeLink(link);
+  const hasTime = 'position' in decoded && (decoded.position?.atMicros ?? 0) > 0;
   const resolved = await resolveLink(decoded, loadProtocol);
   switch (resolved.kind) {
     case 'empty':
@@ -138,7 +142,7 @@ const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
         kind: 'scenario',
         protocol: resolved.protocol,
         scenario: resolved.scenario,
-        saved: { view, ...(view.tab && resolved.position) },
+        saved: { view, ...((view.tab || hasTime) && resolved.position) },
       };
   }
 };

@@ -3,6 +3,7 @@ import { formatAlternatives } from '../../kit/presentation/words.ts';
 import { fillTable } from '../../narration/run-cases.ts';
 import { changePlacedSetup, setupOf } from '../../narration/setup.ts';
 import {
+  type CaseTable,
   cellsOf,
   DEFAULT_QUESTION,
   FAILURE_SCOPES,
@@ -25,7 +26,8 @@ import {
 } from '../../narration/what-if.ts';
 import { FREE_PLAY } from '../../protocols/free-play.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
-import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
+import { systemNotesOf } from '../../scenario/real-system-notes.ts';
+import { REAL_SYSTEMS, type RealSystem, systemSetupOf } from '../../scenario/real-systems.ts';
 import type { Tables } from '../../sim/protocol/tables.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { findProtocolId } from '../../story/protocol-names.ts';
@@ -40,7 +42,8 @@ import {
   UsageError,
 } from '../command.ts';
 import { loadCustomProtocols } from '../custom/load.ts';
-import { parseInteger, parseList, parseParameters } from '../option-values.ts';
+import { checkSettings, parseInteger, parseList } from '../option-values.ts';
+import { applySettings } from '../settings.ts';
 import { type LoadedScenario, loadScenario } from '../sim/load.ts';
 import { modifiedText } from '../sim/text.ts';
 import { formatJson, formatLinks, formatTable } from './report.ts';
@@ -131,6 +134,12 @@ const listQuestions = ({ questions }: Tables, hasFailures: boolean) => [
     .map((each) => ({ id: each.id, title: formatQuestion(each) })),
 ];
 
+/** Adds a system's caveat to a table of failures. The table cannot find it for a story, whose scenario names no system. */
+const withSystemNote = (table: CaseTable, system: RealSystem | undefined): CaseTable => {
+  const note = system && failureScopeOf(table.question) && systemNotesOf(system).inFailures;
+  return note ? { ...table, notes: [...new Set([...(table.notes ?? []), note])] } : table;
+};
+
 /** Runs `quorate what-if`. */
 export const whatIfCommand = defineCommand(async (args, { progress, write, writeError }) => {
   const {
@@ -149,11 +158,15 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
     throw new UsageError(
       `${protocol.title} has no read that could follow. Use --afterwards request.`,
     );
+  const nodes = parseInteger('servers', values.servers, [1, 100], scenario.nodes);
+  const { parameters = {} } = applySettings(
+    loaded,
+    { ...scenario, nodes },
+    checkSettings(values.set),
+    writeError,
+  );
   const setup = {
-    ...changePlacedSetup(protocol, setupOf(scenario), {
-      nodes: parseInteger('servers', values.servers, [1, 100], scenario.nodes),
-      parameters: { ...scenario.parameters, ...parseParameters(values.set) },
-    }),
+    ...changePlacedSetup(protocol, setupOf(scenario), { nodes, parameters }),
     rulesOff: [...new Set([...(scenario.rulesOff ?? []), ...parseList(values.rulesOff)])],
   };
   const questions = listQuestions(tables, offersFailures(protocol, setup));
@@ -164,7 +177,7 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
   // The question may replace a setting, and a wrong value should not pass unnoticed.
   if (id !== undefined) checkScenario(protocol, setup);
   const keepsSize = values.servers !== undefined && failureScopeOf(question);
-  const table = await fillTable(
+  const filled = await fillTable(
     protocol,
     tableRequestOf(
       protocol,
@@ -184,6 +197,7 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
       );
     },
   );
+  const table = withSystemNote(filled, loaded.system);
   if (values.json) write(formatJson(protocol, table));
   else
     write(

@@ -3,6 +3,7 @@ import { fileVocabulary, readRunnableFile } from '../../scenario/files/read-file
 import { withRevision } from '../../scenario/revisions.ts';
 import { sameData } from '../../scenario/schema/same-data.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import {
   defaultClientSettings,
@@ -32,18 +33,11 @@ export interface LoadedControl {
   readonly rule: string | null;
 }
 
-/** Returns a scenario's settings, without its script and anything that describes its run. */
-const settingsOf = ({
-  afterwards: _afterwards,
-  captions: _captions,
-  challenge: _challenge,
-  expectations: _expectations,
-  expectedValues: _expectedValues,
-  title: _title,
-  story: _story,
-  freePlay: _freePlay,
-  ...settings
-}: Scenario): Scenario => ({ ...settings, script: [] });
+/** Returns a scenario's settings. A control puts the script back, so the time at which rules go off stays. */
+const settingsOf = (scenario: Scenario): Scenario => ({
+  ...omitFields(scenario, ...STORY_GROUPS, 'title', 'origin'),
+  script: [],
+});
 
 /** Returns whether a line places a node that the story has placed already. */
 const movesNode = ({ regions }: Scenario, line: string): boolean =>
@@ -64,8 +58,10 @@ const readLines = async (
   const read = await readRunnableFile(`${head}${lines.join('\n')}`, loadProtocol);
   if (read.kind === 'problem')
     throw new CourseError(read.problem.mistakes?.[0]?.sentence ?? read.problem.sentence);
-  // Only the chapter's own lines can be mistaken.
-  const notice = read.notices?.find(({ line }) => line >= head.split('\n').length);
+  // Only the chapter's own lines can be mistaken, and another control may complete their setup.
+  const notice = read.notices?.find(
+    ({ isAboutSetup, line }) => !isAboutSetup && line >= head.split('\n').length,
+  );
   if (notice !== undefined) throw new CourseError(notice.sentence);
   if (read.details?.summary || read.scenario.captions?.length)
     throw new CourseError(

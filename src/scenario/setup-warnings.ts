@@ -1,0 +1,44 @@
+/* Finds settings that are valid, but together do not do what they seem to. */
+
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { type Cluster, productSettingsOf } from './real-system-settings.ts';
+import type { RealSystem } from './real-systems.ts';
+
+/** Warns if a new replication factor has taken R or W away from QUORUM. A level that the user has given is left alone. */
+export const warnOfLostQuorum = (
+  system: RealSystem,
+  before: Cluster,
+  after: Cluster,
+  isGiven: (parameter: string) => boolean,
+): readonly string[] => {
+  const lost = Object.entries(productSettingsOf(system.id)).flatMap(([name, { spell }]) => {
+    const isQuorum = (cluster: Cluster): boolean =>
+      spell?.(cluster.parameters?.[name] ?? '', cluster) === 'QUORUM';
+    return isQuorum(before) && !isQuorum(after) && !isGiven(name) ? name : [];
+  });
+  if (lost.length === 0) return [];
+  const values = lost.map((name) => `${name} = ${after.parameters?.[name]}`).join(' and ');
+  const remedy = lost.map((name) => `${name}=QUORUM`).join(' and ');
+  return [
+    `With a replication factor of ${after.parameters?.['N']}, ${values} ${lost.length > 1 ? 'are' : 'is'} no longer QUORUM. To keep that consistency level, also set ${remedy}.`,
+  ];
+};
+
+/** Warns if `rules-off-from` delays no rule, or one that a system's model needs off from the start. */
+export const warnOfLateRules = (
+  system: RealSystem | undefined,
+  { rulesOff = [], rulesOffFromMicros }: Scenario,
+): readonly string[] => {
+  if (rulesOffFromMicros === undefined) return [];
+  if (rulesOff.length === 0)
+    return [
+      '"rules-off-from" has no effect, because no rule is switched off. Name one on a "without" line.',
+    ];
+  if (system === undefined || rulesOffFromMicros === 0) return [];
+  return rulesOff
+    .filter((rule) => system.settings.rulesOff?.includes(rule))
+    .map(
+      (rule) =>
+        `${system.name} is modelled with ${rule} off, but "rules-off-from" keeps that rule on until its time. Remove "rules-off-from" for a run that behaves like ${system.name} from the start.`,
+    );
+};
