@@ -54,3 +54,14 @@ export const withStateGuards = (listing: Listing, chart: HandlersByState): Listi
     const comment = heading.comment === null ? guard : `${guard}; ${heading.comment}`;
     return { ...block, heading: { ...heading, comment } };
   });
+
+/** Leaves out the states that are named after a Byzantine behaviour, because pseudocode describes a correct server. */
+export const withoutAttacks = (
+  chart: HandlersByState,
+  behaviours: readonly string[],
+): HandlersByState =>
+  Object.fromEntries(
+    Object.entries(chart).filter(
+      ([state]) => !behaviours.includes(nameOf(state).replaceAll(' ', '-')),
+    ),
+  );

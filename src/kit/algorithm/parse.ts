@@ -1,6 +1,7 @@
+import { behaviourNames } from '../../sim/protocol/parts/byzantine.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { invariant } from '../../sim/scenario/errors.ts';
-import { type HandlersByState, withStateGuards } from './guards.ts';
+import { type HandlersByState, withoutAttacks, withStateGuards } from './guards.ts';
 import {
   BLOCK_KINDS,
   type Block,
@@ -126,10 +127,16 @@ export const parseListing = (source: string): Listing => {
 /** Loads and parses a protocol's pseudocode, with all its variants and its chart's guards. Returns null if it has none. */
 export const loadListing = async ({
   algorithm,
+  behaviours = {},
   machine,
-}: Pick<Protocol, 'algorithm'> & Partial<Pick<Protocol, 'machine'>>): Promise<Listing | null> => {
+  modes = {},
+}: Pick<Protocol, 'algorithm'> &
+  Partial<Pick<Protocol, 'behaviours' | 'machine' | 'modes'>>): Promise<Listing | null> => {
   if (algorithm === undefined) return null;
   const chart: HandlersByState = machine?.config.meta?.definition?.states ?? {};
   const source = typeof algorithm === 'string' ? algorithm : await algorithm();
-  return withStateGuards(parseListing(source), chart);
+  return withStateGuards(
+    parseListing(source),
+    withoutAttacks(chart, behaviourNames({ behaviours, modes })),
+  );
 };
