@@ -61,7 +61,7 @@ export const summariseCell = (
   const lack = gap && until ? `${gap} ${until}` : gap;
   const outage = service.outageMicros > 0 && `back after ${formatLatency(service.outageMicros)}`;
   // An outage matters more to an operator than a stale read, but less than a loss.
-  if (gap && worst?.kind === 'stale') return words(gap, until, 'a read can be stale', ...changed);
+  if (gap && worst?.kind === 'stale') return words(gap, until, ...times, 'can be stale');
   if (worst) return words(HARM_LABELS[worst.kind], lack.toLowerCase(), outage, ...changed);
   if (gap) return words(gap, until, ...times);
   if (outage) return words(outage, ...times);

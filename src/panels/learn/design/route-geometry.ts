@@ -17,12 +17,12 @@ const PACIFIC_Y: RouteTable = {
 
 /** The horizontal position of each time that would lie under servers, users or another time if it were halfway. */
 const LABEL_X: RouteTable = {
-  'california,saopaulo': 144,
-  'california,dublin': 234,
-  'california,pune': 221,
+  'california,saopaulo': 158,
+  'california,dublin': 226,
+  'california,pune': 215,
   'california,tokyo': 572,
   'california,sydney': 28,
-  'virginia,saopaulo': 178,
+  'virginia,saopaulo': 175,
   'virginia,dublin': 208,
   'virginia,pune': 332,
   'virginia,tokyo': 572,
