@@ -123,22 +123,23 @@ test('in a strict sandbox, the page names the permission that it needs', async (
 });
 
 /** Opens a reveal.js deck whose slides are made from the embed code that Share gives for a link. */
-const openDeck = async (page, host, link, slidesWith) => {
+const openDeck = async (page, host, link, slidesWith, options = '') => {
   await page.goto(host.url + link);
   await waitForRun(page);
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByText('Embed code and QR code').click();
   const code = await page.getByLabel('Embed code').inputValue();
-  for (const name of ['reveal.js', 'reveal.css'])
+  for (const name of ['reveal.js', 'reveal.css', 'plugin/notes.js'])
     host.files.set(
       name,
       readFileSync(new URL(`../node_modules/reveal.js/dist/${name}`, import.meta.url)),
     );
   host.files.set(
     'deck.html',
-    `<!doctype html><link rel="stylesheet" href="reveal.css">
+    `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal.css">
      <div class="reveal"><div class="slides"><section>${slidesWith(code).join('</section><section>')}</section></div></div>
-     <script src="reveal.js"></script><script>Reveal.initialize()</script>`,
+     <script src="reveal.js"></script><script src="plugin/notes.js"></script>
+     <script>Reveal.initialize({ plugins: [RevealNotes], ${options} })</script>`,
   );
   await page.goto(`${host.url}deck.html`);
 };
@@ -167,6 +168,58 @@ test('in a reveal.js deck, a remote plays a story’s stops and then turns the s
   await turnTo('PageDown', 2);
   await turnTo('PageUp', 1);
   await expect(caption).toContainText('The end');
+});
+
+test('reveal.js’s speaker view steps the audience’s story, and its preview follows', async ({
+  page,
+  host,
+}) => {
+  test.slow();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openDeck(page, host, '#/raft/figure-8', (code) => [code, 'After', 'Last']);
+  const caption = page.frameLocator('iframe').locator('[aria-label="Story"]');
+  await expect(caption).toContainText(/1 of \d/);
+  await page.keyboard.press('PageDown');
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  const preview = speaker
+    .frameLocator('#current-slide iframe')
+    .frameLocator('iframe')
+    .locator('[aria-label="Story"]');
+  await expect(preview).toContainText(/2 of \d/, { timeout: 60_000 });
+  await speaker.keyboard.press('PageDown');
+  for (const each of [caption, preview]) await expect(each).toContainText(/3 of \d/);
+  // A click moves the focus into the preview's own deck.
+  await speaker.locator('#current-slide iframe').click();
+  await speaker.keyboard.press('PageUp');
+  for (const each of [caption, preview]) await expect(each).toContainText(/2 of \d/);
+  await page.evaluate(() => frames[0].postMessage({ quorate: 'go', seconds: 100 }, '*'));
+  await expect(caption).toContainText('The end');
+  expect(await page.evaluate('Reveal.getIndices().h')).toBe(0);
+  await speaker.keyboard.press('PageDown');
+  await expect(speaker.frameLocator('#current-slide iframe').locator('section.present')).toHaveText(
+    'After',
+  );
+  expect(await page.evaluate('Reveal.getIndices().h')).toBe(1);
+});
+
+test('a deck inside a page takes Page Down only while it has the focus', async ({ page, host }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openDeck(
+    page,
+    host,
+    '#/raft/figure-8',
+    (code) => [code],
+    "embedded: true, keyboardCondition: 'focused'",
+  );
+  await page.addStyleTag({ content: '.reveal { height: 600px; margin-bottom: 3000px }' });
+  await page.evaluate('Reveal.layout()');
+  const caption = page.frameLocator('iframe').locator('[aria-label="Story"]');
+  await expect(caption).toContainText(/1 of \d/);
+  await page.keyboard.press('PageDown');
+  await page.waitForFunction(() => scrollY > 0);
+  await page.locator('.reveal').click({ position: { x: 5, y: 5 } });
+  await page.keyboard.press('PageDown');
+  await expect(caption).toContainText(/2 of \d/);
 });
 
 test('a busy cluster plays when a reveal.js deck opens on its slide, and only there', async ({

@@ -8,6 +8,8 @@ import { stopsOf } from '../../../scenario/stories/story-stops.ts';
 import { writeNow } from '../../../session/actions/instant-requests.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
 import { startExperiment } from '../../../session/free-play/actions.ts';
+import { loadLastRun } from '../../../session/lecture/last-run.ts';
+import { controls } from '../../../session/page/controls.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { stepRun } from '../../../session/page/stepping.ts';
 import { openLink } from '../../../session/routing/open-link.ts';
@@ -16,6 +18,8 @@ import { story } from '../../../session/story/story.ts';
 import { isStory } from '../../../session/story/story-state.ts';
 import { shuffled, streamKey } from '../../../sim/data/random.ts';
 import { bandContentOf } from '../../run/story/band-content.ts';
+import { loadPrintout } from '../print/load-printout.ts';
+import { embedLinksOf } from './embed-links.ts';
 import { lectureItem, partOf } from './lecture-item.ts';
 import { defaultLinkStart } from './share-link.ts';
 
@@ -40,7 +44,7 @@ const settle = (): string => {
   return bandContentOf(getState()).text;
 };
 
-/** Presses one key of the remote until it leaves the item, and returns the captions. */
+/** Opens an item of a lecture, and steps through it. */
 const walk = async (protocol, address: string, direction): Promise<string[]> => {
   usePageLayout.setState({ isPresenting: true });
   useCourseContext.setState({
@@ -50,6 +54,11 @@ const walk = async (protocol, address: string, direction): Promise<string[]> => 
     isReturning: direction === 'back',
   });
   await openLink(address, { loadProtocol: async () => protocol }, new AbortController().signal);
+  return pressUntilLeft(direction);
+};
+
+/** Presses one key of the remote until it leaves the run, and returns the captions. */
+const pressUntilLeft = async (direction): Promise<string[]> => {
   const captions = [];
   const leave = vi.fn();
   while (leave.mock.calls.length === 0 && captions.length < MAX_PRESSES) {
@@ -86,6 +95,7 @@ export const tests: SharedTests = (protocol) => {
 
   afterEach(() => {
     vi.unstubAllGlobals();
+    controls.setState({ deck: null });
     usePageLayout.setState({ isPresenting: false });
     useCourseContext.setState(NO_COURSE);
   });
@@ -111,6 +121,27 @@ export const tests: SharedTests = (protocol) => {
     const { length } = run().scenario.script;
     expect(await present(protocol)).toEqual(rehearsed);
     expect(run().scenario.script).toHaveLength(length);
+  });
+
+  it('has the same steps in a deck, on slides and in a handout, and adds no action', async () => {
+    const { signal } = new AbortController();
+    expect(await embedLinksOf(session.currentPlace(), 'moment', 'branch')).toBeUndefined();
+    writeNow(undefined, session);
+    settle();
+    if (getState().touched) session.nextMoment();
+    settle();
+    session.intervene({ kind: 'kill', node: pick('victim', ['n1', 'n2']) });
+    settle();
+    const { script } = run().scenario;
+    const { play } = await embedLinksOf(session.currentPlace(), 'moment', 'branch');
+    const slides = (await loadPrintout(signal)).pages.map(({ sides }) => sides[0].caption);
+    const handout = await loadLastRun(play, signal);
+    expect([...handout.steps, handout.caption]).toEqual(slides);
+    controls.setState({ deck: { leave: vi.fn(), blank: vi.fn() } });
+    await openLink(play, { loadProtocol: async () => protocol }, signal);
+    expect(await pressUntilLeft('next')).toEqual(slides);
+    expect(await pressUntilLeft('back')).toEqual(slides.toReversed());
+    expect(run().scenario.script).toEqual(script);
   });
 
   it.each([0, 1])(
