@@ -29,7 +29,7 @@ it('gives an idle cluster one page', async () => {
 
 it('ends a busy cluster at the moment shown', async () => {
   const { pages } = await printoutOf('#/raft/playground?t=1');
-  expect(pages.map(({ sides }) => sides[0].caption).join()).toMatch(/n\d.*leader/);
+  expect(pages.map(({ sides }) => sides[0].caption).join()).toMatch(/n\d wins term 1/);
   expect(pages.at(-1).atMicros).toBeLessThanOrEqual(1_000_000);
 });
 

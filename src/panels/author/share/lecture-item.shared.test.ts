@@ -16,6 +16,7 @@ import { openLink } from '../../../session/routing/open-link.ts';
 import { session } from '../../../session/store.ts';
 import { story } from '../../../session/story/story.ts';
 import { isStory } from '../../../session/story/story-state.ts';
+import { addressViewer } from '../../../session/text/address-viewer.ts';
 import { shuffled, streamKey } from '../../../sim/data/random.ts';
 import { bandContentOf } from '../../run/story/band-content.ts';
 import { loadPrintout } from '../print/load-printout.ts';
@@ -139,8 +140,9 @@ export const tests: SharedTests = (protocol) => {
     expect([...handout.steps, handout.caption]).toEqual(slides);
     controls.setState({ deck: { leave: vi.fn(), blank: vi.fn() } });
     await openLink(play, { loadProtocol: async () => protocol }, signal);
-    expect(await pressUntilLeft('next')).toEqual(slides);
-    expect(await pressUntilLeft('back')).toEqual(slides.toReversed());
+    const address = (text: string) => addressViewer(text, null, getState());
+    expect((await pressUntilLeft('next')).map(address)).toEqual(slides);
+    expect((await pressUntilLeft('back')).map(address)).toEqual(slides.toReversed());
     expect(run().scenario.script).toEqual(script);
   });
 
