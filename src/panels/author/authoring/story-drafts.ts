@@ -1,6 +1,7 @@
 import { keepFormerEngine } from '../../../scenario/engine-revision.ts';
 import { formatScenario, parseScenarioFile } from '../../../scenario/files/file.ts';
 import { withRevision } from '../../../scenario/revisions.ts';
+import { UNTITLED_STORY } from '../../../scenario/stories/untitled.ts';
 import { createDraftSaver, type Draft, readDrafts } from '../../../session/course/drafts.ts';
 import { session } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -32,7 +33,7 @@ const unsavedDraft = (): Draft | null => {
   if (!isOwn || !(scenario.captions?.length || scenario.challenge)) return null;
   const text = formatScenario(withRevision(protocol, scenario));
   if (listStoryDrafts().some((draft) => draft.text === text)) return null;
-  return { title: `${protocol.title}: ${scenario.title ?? 'Untitled story'}`, text };
+  return { title: `${protocol.title}: ${scenario.title ?? UNTITLED_STORY}`, text };
 };
 
 /** Stores the open story, because the author has worked on its text. */

@@ -1,5 +1,6 @@
 import { FREE_PLAY_TITLE } from '../../../protocols/free-play.ts';
 import type { View } from '../../../scenario/links/view.ts';
+import { UNTITLED_STORY } from '../../../scenario/stories/untitled.ts';
 import { partnerOf } from '../../../session/branches/branches.ts';
 import { openStill } from '../../../session/lecture/open-still.ts';
 import { linkedTab } from '../../../session/routing/shown-view.ts';
@@ -48,7 +49,9 @@ export const loadPrintout = async (signal: AbortSignal): Promise<Printout> => {
   const names = [protocol.title, scenario.title, modifiedText(protocol, scenario)];
   return {
     ...loaded,
-    title: [...new Set(names)].filter((name) => name && name !== FREE_PLAY_TITLE).join(' · '),
+    title: [...new Set(names)]
+      .filter((name) => name && name !== FREE_PLAY_TITLE && name !== UNTITLED_STORY)
+      .join(' · '),
     diagram: await loadDiagram(loaded.pages.at(-1)?.sides[0]?.view.playback.theRun()),
   };
 };
