@@ -3,13 +3,17 @@ import { type RefObject, useState } from 'react';
 import type { Run } from '../../../sim/run/run.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { useOfferPicture } from '../picture/shown-pictures.ts';
+import { useOfferPicture } from '../../common/shown-pictures.ts';
 import styles from './DiagramTools.module.css';
 import type { DiagramView } from './diagram-view.ts';
+import type { saveDiagramPicture } from './export/save-picture.ts';
 
 const ExportPopover = lazyComponent(
   async () => (await import('./export/ExportPopover.tsx')).default,
 );
+
+const download: typeof saveDiagramPicture = async (...request) =>
+  (await import('./export/save-picture.ts')).saveDiagramPicture(...request);
 
 interface ExportButtonProps {
   readonly run: Run;
@@ -19,13 +23,8 @@ interface ExportButtonProps {
 /** Opens the menu of data files, and lists the diagram among Share's pictures. */
 export const ExportButton = ({ run, view }: ExportButtonProps) => {
   const [isOpen, setIsOpen] = useState(false);
-  useOfferPicture('Space-time diagram', async (format, signal) =>
-    (await import('./export/save-picture.ts')).saveDiagramPicture(
-      run,
-      view.current,
-      format,
-      signal,
-    ),
+  useOfferPicture('Space-time diagram', (format, signal) =>
+    download(run, view.current, format, signal),
   );
   return (
     <>

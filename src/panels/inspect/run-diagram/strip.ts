@@ -1,6 +1,6 @@
 import { FONT, fitText, textWidth, wrapText } from '../../../figures/text.ts';
 import { clamp } from '../../../sim/data/arithmetic.ts';
-import type { MessageId, NodeId } from '../../../sim/data/identifiers.ts';
+import type { MessageId } from '../../../sim/data/identifiers.ts';
 import type { Mark, Phrase, RunColumn } from './model.ts';
 
 const PADDING = 5;
@@ -76,13 +76,30 @@ const gapBetween = (before: Mark, mark: Mark, starts: ReadonlyMap<MessageId, num
   return isLate ? GAPS.late : GAPS.usual;
 };
 
+/** Returns the first position from `least` on at which no box lies above or below a send, where it would block the arrow. */
+const findFreeX = (
+  mark: Mark,
+  least: number,
+  width: number,
+  placed: readonly PlacedMark[],
+): number => {
+  const blocker = placed.find(
+    ({ left, mark: other, right }) =>
+      other.node !== mark.node &&
+      (mark.kind === 'send' ? 'text' in other : 'text' in mark && other.kind === 'send') &&
+      left < least + width + GAPS.attached &&
+      least < right + GAPS.attached,
+  );
+  return blocker ? findFreeX(mark, blocker.right + GAPS.attached, width, placed) : least;
+};
+
 /** Places a column's marks, each after the previous one of its node and after its own send. */
 const placeMarks = (
   { kind, marks }: RunColumn,
   left: number,
   width: number,
 ): readonly PlacedMark[] => {
-  const previous = new Map<NodeId, PlacedMark>();
+  const placed: PlacedMark[] = [];
   const starts = new Map<MessageId, number>();
   const preferredX = (mark: Mark, later: readonly Mark[]): number => {
     const centre = left + width / 2;
@@ -97,19 +114,20 @@ const placeMarks = (
     const room = GAPS.usual * (untilNote < 0 ? later.length : untilNote);
     return Math.max(start + MIN_ARROW_WIDTH, edge - room);
   };
-  return marks.map((mark, index) => {
-    const before = previous.get(mark.node);
+  for (const [index, mark] of marks.entries()) {
+    const before = placed.findLast((each) => each.mark.node === mark.node);
     const later = marks.slice(index + 1).filter(({ node }) => node === mark.node);
-    const x = Math.max(
+    const least = Math.max(
       before ? before.right + gapBetween(before.mark, mark, starts) : left + PADDING,
       preferredX(mark, later),
     );
-    if (mark.kind === 'send') starts.set(mark.message, x);
     const lines = 'text' in mark ? wrapNote(mark.text) : [];
-    const placed = { mark, lines, left: x, right: lines[0] ? x + widthOf(lines) + 2 * PADDING : x };
-    previous.set(mark.node, placed);
-    return placed;
-  });
+    const boxWidth = lines.length > 0 ? widthOf(lines) + 2 * PADDING : 0;
+    const x = findFreeX(mark, least, boxWidth, placed);
+    if (mark.kind === 'send') starts.set(mark.message, x);
+    placed.push({ mark, lines, left: x, right: x + boxWidth });
+  }
+  return placed;
 };
 
 /** Lays the columns out from left to right, in one strip. */
