@@ -1,6 +1,7 @@
 import { seriousAxeViolations } from './axe.ts';
 import { choose, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
+import { waitUntilSettled } from './settled.ts';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 390, height: 664 } });
 
@@ -15,6 +16,7 @@ test('the search in Help leads to lessons whose widgets work by keyboard', async
   };
   const openTopic = async (name: string) => {
     await page.goto('#/help/topics');
+    await waitUntilSettled(page);
     await choose(page, 'Menu', 'Search');
     await page.getByRole('searchbox').fill(name);
     await page

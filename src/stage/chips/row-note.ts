@@ -2,10 +2,12 @@ import type { Column } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import { centreWithin, type LabelSpan, textWidth, wrapText } from '../labels/text-fit.ts';
-import { noteTopOf, rowTopOf, serverParts } from '../layout/docks.ts';
-import { boxAround, boxesOverlap } from '../layout/geometry.ts';
+import { noteTopOf, rolePoint, rowTopOf, serverParts } from '../layout/docks.ts';
+import { type Box, boxAround, boxesOverlap, moveBox, ORIGIN } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { nodeBox } from '../layout/node-metrics.ts';
+import { fitRoleLine } from '../nodes/role-line.ts';
+import type { StageView } from '../stage-view.ts';
 import { type RowChip, siblingsIn } from './cells.ts';
 import { NOTE_HEIGHT } from './chip-geometry.ts';
 
@@ -72,8 +74,23 @@ export const noteMiddle = (layout: StageLayout, id: NodeId, hasChips: boolean): 
   return top + (top < 0 ? NOTE_HEIGHT - HALF_LINE - 4 : HALF_LINE + 1);
 };
 
+/** Returns the boxes of the roles above small discs, which can be wider than the room that a node reserves. */
+const smallRoleBoxes = (layout: StageLayout, labels: StageView['labels']): readonly Box[] =>
+  [...labels].flatMap(([id, { role }]) => {
+    if (role === '' || layout.metrics.detail !== 'small' || layout.docks?.has(id)) return [];
+    const { width } = fitRoleLine(layout, id, role, '');
+    const { x, y } = rolePoint(layout, id, width);
+    const box = boxAround({ x, y: y - HALF_LINE / 2 }, width / 2, HALF_LINE);
+    return moveBox(box, layout.points.get(id) ?? ORIGIN);
+  });
+
 /** Returns whether a note fits next to its row. Only the largest nodes reserve a line for it. */
-export const hasRoomForNote = (layout: StageLayout, id: NodeId, note: RowNote): boolean => {
+export const hasRoomForNote = (
+  layout: StageLayout,
+  id: NodeId,
+  note: RowNote,
+  labels: StageView['labels'] = new Map(),
+): boolean => {
   const { clients, docks, metrics, points, size } = layout;
   if (metrics.detail === 'full') return true;
   const { x = 0, y = 0 } = points.get(id) ?? {};
@@ -89,6 +106,8 @@ export const hasRoomForNote = (layout: StageLayout, id: NodeId, note: RowNote): 
   return (
     box.top >= 0 &&
     box.bottom <= size.height &&
-    ![...others, ...(layout.reserved ?? [])].some((it) => boxesOverlap(box, it))
+    ![...others, ...smallRoleBoxes(layout, labels), ...(layout.reserved ?? [])].some((it) =>
+      boxesOverlap(box, it),
+    )
   );
 };
