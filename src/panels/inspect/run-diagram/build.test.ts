@@ -35,7 +35,9 @@ it('names redirects and later retries in a partition, and marks nothing as harm'
 });
 
 it('marks a violation in red with the stage’s label, once it has happened', () => {
-  const { rule, scenario } = paxos.ruleScenarios().find(({ breaks }) => breaks === 'agreement');
+  const { rule, scenario } = paxos
+    .ruleScenarios()
+    .find(({ breaks }) => breaks === 'paxos/agreement');
   const run = runOf(paxos, { ...scenario, rulesOff: [rule] });
   expect(redTextsOf(drawRun(run))).toEqual([harmAt(run).label]);
   run.seekToEvent(run.broken[0].atEvent);

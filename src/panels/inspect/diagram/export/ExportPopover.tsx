@@ -1,4 +1,5 @@
 import type { Run } from '../../../../sim/run/run.ts';
+import { standalone } from '../../../../standalone/page.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Popover } from '../../../../ui/Popover.tsx';
 import type { Format } from './content.ts';
@@ -54,7 +55,9 @@ const ExportPopover = ({ run, onClose }: ExportPopoverProps) => {
           ))}
         </ul>
       )}
-      <p className={styles['about']}>For an image, choose Share, then Save picture.</p>
+      {standalone === undefined && (
+        <p className={styles['about']}>For an image, choose Share, then Save picture.</p>
+      )}
       {state.kind === 'failed' && <p className={styles['failed']}>{state.sentence}</p>}
     </Popover>
   );
