@@ -26,6 +26,9 @@ interface Placed {
   readonly formerMicros?: Micros;
 }
 
+const isCopy = ({ text }: Caption, step: NarratedStep): boolean =>
+  text === step.text || text === step.directText;
+
 /** Finds the step whose place each caption takes. An added or moved caption takes none. */
 const findPlaces = (
   captions: readonly Caption[],
@@ -33,7 +36,7 @@ const findPlaces = (
   after: Narration,
 ): ReadonlyMap<Caption, NarratedStep> =>
   pairUp(captions, before.steps, [
-    [hasSameText, isNear],
+    [isCopy, isNear],
     [isSimultaneous, (caption, step) => hasBegun(step, caption, before, after)],
     [isNear, (caption, step) => hasBegun(step, caption, before, after)],
   ]);
@@ -99,7 +102,7 @@ export const mergeCaptions = (
 ): Merge => {
   const successors = pairSteps(before, after);
   const places = findPlaces(captions, before, after);
-  const sources = pairUp(captions, before.steps, [[hasSameText, isNear], [hasSameText]]);
+  const sources = pairUp(captions, before.steps, [[isCopy, isNear], [isCopy]]);
   const isChanged = isNoticeable(before, after);
   const toCheck: string[] = [];
 

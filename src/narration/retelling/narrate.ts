@@ -8,7 +8,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { advanceInSteps, type Task } from '../forecast/task.ts';
 import { stepOf } from '../model/stop.ts';
 import { episodeAt, prepareEpisodeAt } from '../stops/guide.ts';
-import { listCaptions } from '../stops/to-story.ts';
+import { forReader, listCaptions } from '../stops/to-story.ts';
 
 /** The script entries of one instant. */
 export interface NarratedAction {
@@ -20,6 +20,8 @@ export interface NarratedAction {
 export interface NarratedStep {
   readonly atMicros: Micros;
   readonly text: string;
+  /** Its text as free play addresses the user, which older stories have copied. */
+  readonly directText: string;
   /** Its phase, or else its type and kind. */
   readonly name: string;
   readonly isAction: boolean;
@@ -97,7 +99,8 @@ export function* narrate(protocol: Protocol, scenario: Scenario): Task<Narration
     const actedMicros = run.interventions.findLast(({ index }) => index <= stop.event)?.atMicros;
     const { kind, phase, type } = stepOf(stop);
     return {
-      ...caption,
+      ...forReader(caption, scenario),
+      directText: caption.text,
       name: phase?.id ?? `${type} ${kind}`,
       isAction: type === 'action',
       isEnding: stop.type === 'ending',

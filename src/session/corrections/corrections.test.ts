@@ -84,6 +84,15 @@ describe('a story with computed captions', () => {
     expect(captions[2].atMicros).toBe(story.computed()[2].atMicros);
   });
 
+  it('updates an older story, whose captions say “your value”', async () => {
+    const play = await playAfterRequest('paxos', []);
+    const text = play.look();
+    const story = await authorStory(play, (all) => all.with(-1, { ...all.at(-1), text }));
+    propose(play, 'Z');
+    expect(text).toContain('Your value A');
+    expect((await story.captions()).at(-1).text).toContain('The value Z');
+  });
+
   it('is left alone once every caption is the author’s', async () => {
     const play = await playAfterRequest('paxos', []);
     const story = await authorStory(play);

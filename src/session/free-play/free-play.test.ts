@@ -275,7 +275,9 @@ it('keeps the captions as the stops of a story, including a phase that an action
   session.intervene({ kind: 'kill', node: 'n1' });
   texts.push(look(), ...follow());
   const scenario = toStory(run());
-  expect(scenario.captions.map(({ text }) => text).join(' ')).toBe(texts.join(' '));
+  expect(scenario.captions.map(({ text }) => text).join(' ')).toBe(
+    texts.join(' ').replace('Your ', 'The '),
+  );
   // The ending is too long for one stop of a story.
   expect(scenario.captions).toHaveLength(texts.length + 1);
   expect(parseScenario(scenario)).toEqual({ kind: 'scenario', scenario });

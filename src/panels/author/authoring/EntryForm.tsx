@@ -122,7 +122,7 @@ export const EntryForm = ({
             />
           </label>
         ) : (
-          <div key={name} className={styles['field']}>
+          <div key={name} className={styles['field']} data-wide={name === 'message'}>
             <span aria-hidden="true">{label}</span>
             <Select
               label={label}
