@@ -11,6 +11,7 @@ import { startExperiment } from '../../../session/free-play/actions.ts';
 import { loadLastRun } from '../../../session/lecture/last-run.ts';
 import { controls } from '../../../session/page/controls.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
+import { hasStopAfter } from '../../../session/page/run-edges.ts';
 import { stepRun } from '../../../session/page/stepping.ts';
 import { openLink } from '../../../session/routing/open-link.ts';
 import { session } from '../../../session/store.ts';
@@ -166,6 +167,21 @@ export const tests: SharedTests = (protocol) => {
       expect((await present(protocol, previous))[0]).toBe(seedChange === 0 ? second : first);
     },
   );
+
+  if (protocol.id === 'raft')
+    it('keeps suggesting actions in a deck that has embedded an empty free play', async () => {
+      controls.setState({ deck: { leave: vi.fn(), blank: vi.fn() } });
+      await openLink(
+        '#/raft/free-play?t=1',
+        { loadProtocol: async () => protocol },
+        new AbortController().signal,
+      );
+      expect(hasStopAfter(run())).toBe(true);
+      session.intervene({ kind: 'kill', node: 'n1' });
+      session.skipToEnding();
+      settle();
+      expect([nextStopMicros(run()), hasStopAfter(run())]).toEqual([null, true]);
+    });
 
   if (protocol.id === 'raft')
     it('plays a found run from its start, although it was opened at its end', async () => {
