@@ -14,7 +14,6 @@ test('a clicked run’s slides end on its diagram, and are saved as PNG files', 
     .first()
     .click();
   await expect(captionOf(page)).toContainText(/^c\d/);
-  const caption = await captionOf(page).textContent();
   await buttonOf(page, 'Share').click();
   await button(page, 'Slides').click();
   const [download] = await Promise.all([
@@ -27,7 +26,7 @@ test('a clicked run’s slides end on its diagram, and are saved as PNG files', 
     slides.locator('[data-tool$=" write"]:visible, [data-tool$=" menu"]:visible'),
   ).toHaveCount(0);
   const { 'captions.txt': captions, ...images } = unzipSync(readFileSync(await download.path()));
-  expect(strFromU8(captions)).toContain(`slide-01.png\n${caption}`);
+  expect(strFromU8(captions)).toContain('slide-01.png\nc1 asks n4 to read x.');
   const files = Object.values(images).map((bytes) => Buffer.from(bytes));
   // Blank pictures would all be the same.
   expect(new Set(files.map((file) => file.toString('base64'))).size).toBe(await slides.count());

@@ -14,7 +14,7 @@ import { Stale } from '../../../ui/Stale.tsx';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { useArrangement } from '../../common/use-arrangement.ts';
 import { useCommands } from '../../common/use-commands.ts';
-import { ActionTable } from '../../run/pair/ActionTable.tsx';
+import { ActionTable } from '../../run/action-table/ActionTable.tsx';
 import { PresentButtons } from '../../run/playback/Presentation.tsx';
 import { ToolRow } from '../../run/tools/ToolRow.tsx';
 import { ComparisonView } from '../comparison/ComparisonView.tsx';

@@ -3,7 +3,7 @@ import { loadProtocol } from '../../../protocols/index.ts';
 import { openComparison } from '../../../session/comparison/open-comparison.ts';
 import { openLink } from '../../../session/routing/open-link.ts';
 import { session } from '../../../session/store.ts';
-import { loadComparisonPages } from '../share/slides/comparison-pages.ts';
+import { loadComparisonPages } from './export/comparison-pages.ts';
 import { loadPrintout } from './load-printout.ts';
 
 const { signal } = new AbortController();

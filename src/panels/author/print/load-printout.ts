@@ -37,14 +37,13 @@ export const loadPrintout = async (signal: AbortSignal): Promise<Printout> => {
   const run = session.playback.theRun();
   const { protocol, scenario } = run;
   const partner = partnerOf(session.treeNow());
-  if (partner)
-    return (await import('../share/slides/pair-pages.ts')).loadPairPages(run, partner, signal);
+  if (partner) return (await import('./export/pair-pages.ts')).loadPairPages(run, partner, signal);
   const { sideView } = session.store.getState();
   const isFigure = sideView === 'messages' || sideView.startsWith('figure');
   const view = { tab: isFigure ? linkedTab(sideView) : 'figure' };
   const loadPages = isStory(scenario)
     ? loadStoryPages
-    : (await import('../share/slides/run-pages.ts')).loadRunPages;
+    : (await import('./export/run-pages.ts')).loadRunPages;
   const loaded = await loadPages(run, view, signal);
   const names = [protocol.title, scenario.title, modifiedText(protocol, scenario)];
   return {

@@ -1,6 +1,6 @@
 import type { ComparisonPlayer } from '../../../../session/comparison/player.ts';
 import { openStill } from '../../../../session/lecture/open-still.ts';
-import { MAX_PAGES, type Page, type Printout } from '../../print/printout.ts';
+import { MAX_PAGES, type Page, type Printout } from '../printout.ts';
 
 /** Makes a page for each step of two runs. A last step that is only offered is left out until the user takes it. */
 export const loadComparisonPages = async (

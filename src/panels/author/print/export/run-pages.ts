@@ -5,7 +5,7 @@ import { playToEnding } from '../../../../session/lecture/enter-item.ts';
 import { openStill } from '../../../../session/lecture/open-still.ts';
 import { listRunSteps } from '../../../../session/lecture/run-steps.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { MAX_PAGES, type Page, type Printout } from '../../print/printout.ts';
+import { MAX_PAGES, type Page, type Printout } from '../printout.ts';
 
 /** Makes a page for each step of a run without written captions, up to its last action's result. An idle cluster gets one. */
 export const loadRunPages = async (

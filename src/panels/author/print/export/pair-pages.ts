@@ -18,7 +18,7 @@ import {
 import { nextPairMicros } from '../../../../session/two-clusters/steps.ts';
 import type { Micros } from '../../../../sim/data/time.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { MAX_PAGES, type Page, type Printout } from '../../print/printout.ts';
+import { MAX_PAGES, type Page, type Printout } from '../printout.ts';
 
 const NO_CAPTION = { caption: '', subject: undefined };
 
