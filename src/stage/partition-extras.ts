@@ -1,4 +1,4 @@
-// The code that only a partition needs, which loads after the first paint.
+// The code that only a partition or a hash ring needs, which loads after the first paint.
 export { bridgingClients, changeSide } from '../session/network/change-side.ts';
 export { partitionZones } from './partitions/partition-zones.ts';
 export { withLinksInZones } from './partitions/route-links.ts';
@@ -10,3 +10,4 @@ export { rectangleZones, zoomAreas } from './sides/areas.ts';
 export { destinationAt } from './sides/drop.ts';
 export { labelHeadings } from './sides/headings.ts';
 export { splitStage } from './sides/split-stage.ts';
+export { ringGeometry } from './topology/ring-geometry.ts';

@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
 import { withoutPreloads } from '../../standalone/link-modules.ts';
-import { loadedWith, withTableLast } from './lazy-dependencies.ts';
+import { loadedWith, withPlainImports, withTableLast } from './lazy-dependencies.ts';
 
 const TABLE =
   'const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["./a-1.js","./b-2.css"])))=>i.map(i=>d[i]);';
@@ -37,4 +37,11 @@ it('leaves a table that an exported page can remove', () => {
 
 it('leaves a chunk without lazy imports as it is', () => {
   expect(withTableLast('export{}')).toBe('export{}');
+});
+
+it('unwraps a lazy import only if the wrapper returns the same exports', () => {
+  const wrap = (result: string): string =>
+    `async()=>{let{Help:e}=await import(\`./a.js\`).then(e=>e.t);return${result}}`;
+  expect(withPlainImports(wrap('{Help:e}'))).toBe('()=>import(`./a.js`).then(e=>e.t)');
+  expect(withPlainImports(wrap('{default:e}'))).toBe(wrap('{default:e}'));
 });

@@ -29,6 +29,12 @@ export const withTableLast = (code: string): string => {
     : `${code.replace(TABLE, '')}\nfunction __vite__mapDeps(e){return e.map(e=>${files.replaceAll('"', '`')}[e])}`;
 };
 
+const WRAPPED_IMPORT =
+  /async\(\)=>\{let(\{[\w$:,]+\})=await (import\(`[^`]+`\)(?:\.then\(\w=>\w\.[\w$]+\))?);return\1\}/g;
+
+/** Removes the wrapper with which Vite tells the bundler which exports a lazy import uses. Minified code no longer needs it. */
+export const withPlainImports = (code: string): string => code.replace(WRAPPED_IMPORT, '()=>$2');
+
 /** Returns the Vite plugins that leave loaded scripts out of the tables, and put the tables where they compress best. */
 export const lazyDependencies = (): Plugin[] => {
   let chunks: readonly Chunk[] = [];
@@ -53,7 +59,7 @@ export const lazyDependencies = (): Plugin[] => {
         order: 'post',
         handler(_, bundle) {
           for (const file of Object.values(bundle))
-            if (file.type === 'chunk') file.code = withTableLast(file.code);
+            if (file.type === 'chunk') file.code = withTableLast(withPlainImports(file.code));
         },
       },
     },
