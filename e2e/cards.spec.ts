@@ -34,8 +34,7 @@ test('a stale read is tagged outside its card, and spoken', async ({ page }) => 
 test('a card that is too small for Write and Read has a button that offers both', async ({
   page,
 }) => {
-  await openPaused(page, '#/raft/free-play?t=1');
-  await choose(page, 'Partition', /^Isolate the leader/);
+  await openPaused(page, '#/raft/first-visit?t=1.5');
   const opener = nodeOf(page, 'c1').locator('[data-tool~="menu"]');
   await expect(opener).toBeHidden();
   await page.setViewportSize({ width: 390, height: 664 });
@@ -43,5 +42,6 @@ test('a card that is too small for Write and Read has a button that offers both'
   const menu = page.getByRole('toolbar', { name: 'Actions for c1' });
   await expect(menu.getByRole('button', { name: /^Read/ })).toBeVisible();
   await menu.getByRole('button', { name: /^Write/ }).click();
+  await expect(page.getByRole('button', { name: /^client c1, put x=10,/ })).toBeVisible();
   await expect(nodeOf(page, 'c1').locator('[data-reply]')).toBeVisible();
 });
