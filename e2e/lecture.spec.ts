@@ -104,6 +104,10 @@ test('a file from Share has free play, verdicts and the search, and no way to a 
     /Dark/,
   ]);
   await page.keyboard.press('Escape');
+  await button(page, 'Save picture').click();
+  const saved = page.waitForEvent('download');
+  await page.getByRole('menuitem', { name: 'Figure as PNG' }).click();
+  expect((await saved).suggestedFilename()).toMatch(/^raft.*\.png$/i);
   await page.getByRole('button', { name: /Open another story/ }).click();
   expect(await seriousAxeViolations(page)).toEqual([]);
   await page.getByRole('link', { name: 'Free play' }).click();

@@ -8,7 +8,7 @@ import styles from './TypedProblem.module.css';
 
 const DEFAULT_SPACE = { width: 720, height: 440 } as const;
 
-const download = async (picture: Picture, format: 'svg' | 'png'): Promise<void> =>
+const download = async (picture: Picture, format: 'svg' | 'png'): Promise<string> =>
   (await import('../../inspect/picture/export-figure.tsx')).exportPicture(picture, format);
 
 /** The buttons that save a picture. */
