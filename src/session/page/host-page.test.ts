@@ -125,6 +125,10 @@ it('lets a deck’s remote set the pace, and turns the slide at either end of a 
   expect(postMessage).toHaveBeenLastCalledWith({ quorate: 'end' }, '*');
   send('remote:next');
   expect(postMessage).toHaveBeenLastCalledWith('{"method":"next"}', '*');
+  // Embed code that is already in a deck sends this from the speaker view.
+  vi.stubGlobal('location', { hash: '#/raft/figure-8?t=2' });
+  send('remote:where');
+  expect(postMessage).toHaveBeenLastCalledWith({ remoteHash: '#/raft/figure-8?t=2' }, '*');
   stop();
   vi.unstubAllGlobals();
 });
