@@ -7,6 +7,7 @@ import { applySetup } from '../setup/apply-setup.ts';
 import { authorStory } from '../testing/author-story.ts';
 import { playAfterRequest, sendMainRequest } from '../testing/main-request.ts';
 import type { FreePlay } from '../testing/open-free-play.ts';
+import { summariseCluster } from '../view/cluster-summary.ts';
 import { repeatLaterActions } from './repeat-later.ts';
 import { describeStopsToCheck } from './stops-to-check.ts';
 
@@ -53,6 +54,23 @@ describe('a story with computed captions', () => {
     expect(noticeIn(play)).toBe('Check your own words at stops 1 and 3.');
     play.session.store.getState().ownWords.accept();
     expect(noticeIn(play)).toBeNull();
+  });
+
+  it.each(['chain-replication', 'abd'])('keeps the colours of free play in %s', async (id) => {
+    const crashFirst = ({ session }: FreePlay) => session.intervene({ kind: 'kill', node: 'n1' });
+    const play = await playAfterRequest(id, [crashFirst, sendMainRequest]);
+    const colours = () => {
+      const { world } = play.run();
+      return summariseCluster(
+        play.run(),
+        world.nodeIds.map((node) => world.node(node)),
+        {},
+      ).colours;
+    };
+    const before = colours();
+    await authorStory(play);
+    expect(before.size).toBeGreaterThan(1);
+    expect(colours()).toEqual(before);
   });
 
   it('catches up after edits, Undo and Redo that do not wait for it', async () => {
