@@ -7,9 +7,10 @@ import type { PlacedColumn } from './strip.ts';
 const SHORTFALL = 0.27;
 /** A round with more arrows than this has thin ones. */
 const MAX_BOLD_ARROWS = 8;
+const STROKE_WIDTHS = { thin: 0.9, bold: 1.4 } as const;
 
 /** A message's line in the strip. `y` counts lifelines from 0. */
-export interface Flight extends Pick<ArrowMark, 'colour' | 'kind'> {
+export interface Flight extends Pick<ArrowMark, 'colour' | 'isRefusal' | 'kind'> {
   readonly from: Point;
   readonly to: Point;
   readonly strokeWidth: number;
@@ -25,11 +26,11 @@ export const listFlights = (
       const sends = marks.flatMap(({ left, mark }) =>
         mark.kind === 'send' ? { ...mark, left } : [],
       );
-      const strokeWidth = sends.length > MAX_BOLD_ARROWS ? 0.9 : 1.4;
-      return sends.map(
-        ({ left, message, node }) =>
-          [message, { from: { x: left, y: laneOf(node) }, strokeWidth }] as const,
-      );
+      return sends.map(({ isRefusal, left, message, node }) => {
+        const strokeWidth =
+          isRefusal || sends.length > MAX_BOLD_ARROWS ? STROKE_WIDTHS.thin : STROKE_WIDTHS.bold;
+        return [message, { from: { x: left, y: laneOf(node) }, strokeWidth }] as const;
+      });
     }),
   );
   return columns
@@ -37,10 +38,10 @@ export const listFlights = (
     .flatMap(({ left, mark }) => {
       const start = 'message' in mark && mark.kind !== 'send' && starts.get(mark.message);
       if (!start) return [];
-      const { colour, kind, node } = mark;
+      const { colour, isRefusal, kind, node } = mark;
       const shortfall =
         kind === 'delivered' ? 0 : SHORTFALL * Math.sign(laneOf(node) - start.from.y);
-      return { ...start, to: { x: left, y: laneOf(node) - shortfall }, kind, colour };
+      return { ...start, to: { x: left, y: laneOf(node) - shortfall }, kind, colour, isRefusal };
     });
 };
 
@@ -48,10 +49,19 @@ export const listFlights = (
 export const ringPath = ({ x, y }: Point): string =>
   `M${x - 3.5} ${y}a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0`;
 
+/** Returns an arrow with a hollow head, which differs from the others even in black and white. */
+const hollowArrow = (from: Point, to: Point, colour: string, strokeWidth: number): Shape => {
+  const angle = Math.atan2(to.y - from.y, to.x - from.x);
+  const behind = (distance: number, turn = 0): string =>
+    `${(to.x - distance * Math.cos(angle + turn)).toFixed(1)} ${(to.y - distance * Math.sin(angle + turn)).toFixed(1)}`;
+  const head = `M${behind(1)}L${behind(12, 0.38)}L${behind(12, -0.38)}Z`;
+  return path(`M${from.x} ${from.y}L${behind(11)}${head}`, colour, { strokeWidth });
+};
+
 /** Draws a message along its route. One that continues in the next row has no head, cross or ring. */
 export const drawFlight = (
   route: readonly Point[],
-  { kind, strokeWidth }: Flight,
+  { isRefusal, kind, strokeWidth }: Flight,
   colour: string,
   continues: boolean,
 ): readonly Shape[] => {
@@ -67,7 +77,7 @@ export const drawFlight = (
   if (kind === 'delivered')
     return [
       ...(route.length > 2 ? [lineAlong(route.slice(0, -1))] : []),
-      arrow(bend, end, colour, strokeWidth),
+      (isRefusal ? hollowArrow : arrow)(bend, end, colour, strokeWidth),
     ];
   return [
     lineAlong(route),

@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest';
+import { loadExperiments } from '../../../narration/experiments/experiment.ts';
 import { harmAt } from '../../../narration/violations.ts';
+import { brachaBroadcast } from '../../../protocols/bracha-broadcast/index.ts';
+import { clockSync } from '../../../protocols/clock-sync/index.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { paxos } from '../../../protocols/paxos/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
+import { swim } from '../../../protocols/swim/index.ts';
 import { libraryRun, runOf, storyRun } from '../../../protocols/testing/scenario-runs.ts';
 import { twoPhaseCommit } from '../../../protocols/two-phase-commit/index.ts';
 import { performExperiment } from '../../../session/testing/standard-experiments.ts';
+import { walkExperiment } from '../../../session/testing/walks.ts';
 import { buildRunDiagram } from './build.ts';
 import { drawRun } from './drawing.ts';
 import { checkAccounts, checkOrder, listQuorumGaps } from './testing/properties.ts';
@@ -15,6 +20,14 @@ const redTextsOf = ({ layout }) =>
     .flatMap(({ shapes }) => shapes)
     .filter(({ colour }) => colour === 'var(--bad)')
     .map(({ lines }) => lines.map(({ text }) => text).join(' '));
+
+const drawExperiment = async (protocol, title: string) => {
+  const experiment = (await loadExperiments(protocol)).find((each) => each.title === title);
+  const { description, layout } = drawRun(
+    (await walkExperiment(protocol, experiment, () => {})).run(),
+  );
+  return { text: description.join('\n'), shapes: layout.sections.flatMap(({ shapes }) => shapes) };
+};
 
 it('shows both ballots of Paxos and the crash between them on one slide', () => {
   const run = storyRun(
@@ -52,6 +65,31 @@ it('names the coordinator, and draws nothing before the first message', () => {
   expect(drawRun(run).description[0]).toContain('n1: coordinator');
   run.seekTo(0);
   expect(drawRun(run)).toBeNull();
+});
+
+it('says once that a server delivers, and when it counts a message that it has yet to send', async () => {
+  const { text } = await drawExperiment(brachaBroadcast, 'Make the sender equivocate');
+  expect(text.match(/n[34]: [^;.]*delivered[^;.]*/g)).toEqual([
+    'n3: A delivered',
+    'n4: A delivered, counting its own READY A',
+  ]);
+});
+
+it('tells denied votes from granted ones', async () => {
+  const { shapes, text } = await drawExperiment(raft, 'Split the vote');
+  expect(text).toMatch(/n4 to n5, n1 to n2: granted; others: denied.*Hollow head/s);
+  expect(shapes.filter(({ d, fillOpacity }) => d?.endsWith('Z') && !fillOpacity)).toHaveLength(4);
+});
+
+it('says how a clock is corrected', async () => {
+  expect((await drawExperiment(clockSync, 'Set a clock ahead')).text).toContain(
+    'n2: slews −92.9 ms.',
+  );
+});
+
+it('shows incarnation numbers, and one box for a suspicion', async () => {
+  const { text } = await drawExperiment(swim, 'Pause a member briefly');
+  expect(text).toMatch(/n3: n4 suspected\..*Suspect\(n4, 0\).*Alive\(n4, 1\)/s);
 });
 
 it('says what is missing from a run that is too large', () => {

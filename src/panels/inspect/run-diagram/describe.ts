@@ -8,6 +8,7 @@ export const footerOf = ({ columns, cutOff, folds, omissions }: RunDiagram): str
   const isAllowed = marks.some((mark) => mark.kind === 'harm' && mark.colour !== 'bad');
   return [
     has('send') && 'A heading names the arrows that start below it.',
+    marks.some((mark) => mark.kind === 'delivered' && mark.isRefusal) && 'Hollow head: a refusal.',
     has('lost') && 'Small cross: lost.',
     has('in flight') && 'Ring: still on its way.',
     [{ cutOff }, ...columns].some((each) => each.cutOff?.length) && 'Shaded: cut off.',

@@ -29,15 +29,15 @@ const labelOf = ({ cells, label, sent: { message } }: TracedMessage): string => 
   return isValue && label === outcomeText(outcome) ? `returns ${label}` : label;
 };
 
-/** Tells some messages from the rest of their round: by sender, by receiver or by both. */
-const identify = (some: readonly TracedMessage[], all: readonly TracedMessage[]): string => {
+/** Tells some messages from the rest of their round: by sender, by receiver or by both. Null if that takes too many words. */
+const identify = (some: readonly TracedMessage[], all: readonly TracedMessage[]): string | null => {
   const others = all.filter((each) => !some.includes(each));
   const senders = some.map(({ sent }) => sent.from);
   const receivers = some.map(({ sent }) => sent.to);
   if (others.every(({ sent }) => !senders.includes(sent.from))) return listNodes(senders);
   if (others.every(({ sent }) => !receivers.includes(sent.to))) return `to ${listNodes(receivers)}`;
   return some.length > 2
-    ? listNodes(senders)
+    ? null
     : distinct(some.map(({ sent }) => `${sent.from} to ${sent.to}`)).join(', ');
 };
 
@@ -51,11 +51,17 @@ const nameMessages = (messages: readonly TracedMessage[]): readonly Phrase[] => 
   const name = messages.every((each) => labelOf(each).startsWith(`${word} `)) ? word : '';
   if (groups.length > MAX_LABELS)
     return [{ text: name || wordsOf(first.sent.message.type), colour }, detail('contents differ')];
+  // Naming the remaining group by its senders would list a server under two answers.
+  const unnamed = groups.filter((group) => identify(group, messages) === null);
+  const rest = unnamed.length === 1 ? unnamed : [];
+  const subjectOf = (group: readonly TracedMessage[]): string =>
+    identify(group, messages) ??
+    (rest.length > 0 ? 'others' : listNodes(group.map(({ sent }) => sent.from)));
   return [
     ...(name ? [{ text: name, colour }] : []),
-    ...groups.map((group): Phrase => {
+    ...[...groups.filter((group) => !rest.includes(group)), ...rest].map((group): Phrase => {
       const [sample = first] = group;
-      const text = `${identify(group, messages)}: ${labelOf(sample).slice(name.length).trim()}`;
+      const text = `${subjectOf(group)}: ${labelOf(sample).slice(name.length).trim()}`;
       return { text, colour: colourOf(sample), isDetail: true };
     }),
   ];

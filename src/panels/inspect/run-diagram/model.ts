@@ -26,6 +26,7 @@ export interface ArrowMark extends MarkBase {
   readonly kind: 'send' | SequenceArrow['status'];
   readonly message: MessageId;
   readonly colour: FigureColour;
+  readonly isRefusal: boolean;
 }
 
 /** The point at which a server stops or starts running. */

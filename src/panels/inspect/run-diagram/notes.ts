@@ -2,7 +2,7 @@ import { formatDuration } from '../../../kit/presentation/words.ts';
 import { descriptionOf } from '../../../narration/cluster.ts';
 import type { MarkedHarm } from '../../../narration/violations.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
-import type { NoteOutcome } from '../../../sim/machine/effect.ts';
+import type { NoteEffect, NoteOutcome } from '../../../sim/machine/effect.ts';
 import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -31,6 +31,24 @@ const describeClientStep = (run: Run, { atMicros, effects, index }: EventRecord)
     : [];
 };
 
+/** A box precedes its step's arrows, so it names a message that the step sent first and then counted in its quorum. */
+const nameOwnVote = (protocol: Run['protocol'], event: EventRecord, note: NoteEffect): string => {
+  if (event.kind !== 'deliver' || !note.quorum?.includes(event.message.message.type)) return '';
+  const { label } = protocol.describeMessage(event.message.message);
+  const hasVoted = event.effects
+    .slice(0, event.effects.indexOf(note))
+    .some((each) => each.kind === 'send' && protocol.describeMessage(each.message).label === label);
+  return hasVoted ? `, counting its own ${label}` : '';
+};
+
+/** Returns whether a box has a stored value's words or amount: `n4 suspected` says `n4?`, and `slews −2 ms` says `moved −2 ms`. */
+const says = (text: string, value: string): boolean =>
+  value.includes(text) ||
+  value
+    .replace(/^[a-z]+ (?=[−+]?[\d.]+ \S+$)/, '')
+    .split(/[ ?]/)
+    .every((word) => text.includes(word));
+
 /** Returns a step's outcomes and callouts, a role that a request gives it and, without epochs, a value that it stores. */
 const describeServerStep = ({ protocol }: Run, event: EventRecord): Content[] => {
   const { after, before, effects, node } = event;
@@ -38,19 +56,18 @@ const describeServerStep = ({ protocol }: Run, event: EventRecord): Content[] =>
   const { epoch, leads, role, value } = descriptionOf(protocol, after);
   const earlier = descriptionOf(protocol, before ?? after);
   const office = role.toLowerCase() + (epoch === null ? '' : `, ${protocol.epochWord} ${epoch}`);
-  const noted = effectsByKind(effects).notes.flatMap(
-    ({ callout, important, label, outcome }): Content[] => {
-      if (outcome === undefined)
-        return important && callout ? [{ kind: 'state', text: callout, colour: { epoch } }] : [];
-      const words = label ?? (outcome === 'elected' ? office : outcome);
-      const text = words.replace(RegExp(`^${node}:? `), '');
-      return [
-        SETBACKS.includes(outcome)
-          ? plain('setback', text)
-          : { kind: 'result', text, colour: { epoch } },
-      ];
-    },
-  );
+  const noted = effectsByKind(effects).notes.flatMap((note): Content[] => {
+    const { callout, important, label, outcome } = note;
+    if (outcome === undefined)
+      return important && callout ? [{ kind: 'state', text: callout, colour: { epoch } }] : [];
+    const words = label ?? (outcome === 'elected' ? office : outcome);
+    const text = words.replace(RegExp(`^${node}:? `), '') + nameOwnVote(protocol, event, note);
+    return [
+      SETBACKS.includes(outcome)
+        ? plain('setback', text)
+        : { kind: 'result', text, colour: { epoch } },
+    ];
+  });
   const isAsked = event.kind === 'deliver' && !isServerId(event.message.from);
   const isPromoted = isAsked && leads && !earlier.leads && noted.length === 0;
   const all = isPromoted ? [plain('state', role.toLowerCase())] : noted;
@@ -58,9 +75,7 @@ const describeServerStep = ({ protocol }: Run, event: EventRecord): Content[] =>
     epoch === null &&
     value !== '' &&
     value !== earlier.value &&
-    all.every(
-      ({ text }) => !value.split(' ').every((word) => text.includes(word)) && !value.includes(text),
-    );
+    all.every(({ text }) => !says(text, value));
   return isStored ? [...all, plain('state', value)] : all;
 };
 

@@ -91,7 +91,8 @@ export class Placement {
   #addArrowMark(column: number, kind: ArrowMark['kind'], message: TracedMessage, event: number) {
     const node = kind === 'send' ? message.sent.from : message.sent.to;
     const colour = colourOf(message);
-    this.columns[column]?.marks.push({ kind, event, node, message: message.id, colour });
+    const isRefusal = message.family === 'refusal';
+    this.columns[column]?.marks.push({ kind, event, node, message: message.id, colour, isRefusal });
   }
 
   #addFault(event: InterventionRecord): void {

@@ -9,6 +9,7 @@ import { isNamedFault } from './faults.ts';
 const MAX_EVENTS = 10_000;
 /** How far before the first action the causes of later events are sought. */
 const EARLIER_EVENTS = 400;
+const MAX_LABEL_LENGTH = 28;
 
 /** A message with its cause and its fate. */
 export interface TracedMessage extends MessageDescription {
@@ -53,6 +54,12 @@ const findFirstAction = ({ eventCount, firstEventCount, interventions, scenario 
     ({ atMicros, index }) => index < eventCount && (atMicros > 0 || !isFreePlay(scenario)),
   )?.index ?? firstEventCount;
 
+/** A heading has more room than a message on the stage. */
+const withFullLabel = (description: MessageDescription): MessageDescription => {
+  const { label, longLabel = label } = description;
+  return longLabel.length > MAX_LABEL_LENGTH ? description : { ...description, label: longLabel };
+};
+
 /** Links the events and messages of a run, up to its current moment. */
 export const traceRun = (run: Run): Trace => {
   const firstEvent = findFirstAction(run);
@@ -77,7 +84,7 @@ export const traceRun = (run: Run): Trace => {
       const id = messageIdOf(sent);
       const end = ends.get(id);
       const message = {
-        ...run.protocol.describeMessage(sent.message),
+        ...withFullLabel(run.protocol.describeMessage(sent.message)),
         id,
         sent,
         step,

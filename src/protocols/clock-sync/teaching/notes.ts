@@ -16,7 +16,10 @@ interface Bounds {
   readonly bestMicros: Micros;
 }
 
-const correctionLabel = ({ byMicros, id }: Correction): string => `${id} ${formatOffset(byMicros)}`;
+const correctionLabel =
+  (verb: string) =>
+  ({ byMicros, id }: Correction): string =>
+    `${id} ${verb} ${formatOffset(byMicros)}`;
 
 /** Emits one of the protocol's notes. */
 export const note = defineNotes({
@@ -56,12 +59,12 @@ export const note = defineNotes({
   },
   step: {
     outcome: 'committed',
-    label: correctionLabel,
+    label: correctionLabel('steps'),
     text: ({ byMicros }: Correction) => `steps its clock by ${formatOffset(byMicros)}`,
   },
   slew: {
     outcome: 'committed',
-    label: correctionLabel,
+    label: correctionLabel('slews'),
     text: ({ byMicros }: Correction) =>
       byMicros === 0
         ? 'needs no correction'

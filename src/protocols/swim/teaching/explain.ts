@@ -21,6 +21,7 @@ import {
   type Message,
   type Status,
   UPDATE_NAMES,
+  type Update,
 } from '../algorithm/member.ts';
 import { swimNode } from '../algorithm/node.ts';
 import { cite, rules } from '../paper.ts';
@@ -80,28 +81,30 @@ const describeNode = (state: NodeState) => {
   });
 };
 
-const withUpdate = (
-  family: MessageStyle[0],
-  name: string,
-  { updates: [first] }: Message,
-): MessageStyle =>
-  first === undefined
-    ? [family, name]
-    : ['data', `${name} + ${UPDATE_NAMES[first.status]} ${first.member}`];
+const createLabeller = (nameUpdate: (update: Update) => string) => {
+  const withUpdate = (
+    family: MessageStyle[0],
+    name: string,
+    { updates: [first] }: Message,
+  ): MessageStyle =>
+    first === undefined ? [family, name] : ['data', `${name} + ${nameUpdate(first)}`];
+  return messageDescriber<Message>({
+    ping: (message) => withUpdate('heartbeat', 'PING', message),
+    pingReq: ({ probe }) => ['vote', `PING-REQ ${probe.target}`],
+    ack: (message) =>
+      withUpdate(
+        'acknowledgement',
+        message.sender.member === message.probe.target ? 'ACK' : `ACK ${message.probe.target}`,
+        message,
+      ),
+  });
+};
 
-const labelMessage = messageDescriber<Message>({
-  ping: (message) => withUpdate('heartbeat', 'PING', message),
-  pingReq: ({ probe }) => ['vote', `PING-REQ ${probe.target}`],
-  ack: (message) =>
-    withUpdate(
-      'acknowledgement',
-      message.sender.member === message.probe.target ? 'ACK' : `ACK ${message.probe.target}`,
-      message,
-    ),
-});
+const labelBriefly = createLabeller(({ member, status }) => `${UPDATE_NAMES[status]} ${member}`);
+const labelWithIncarnation = createLabeller(formatUpdate);
 
 const describeMessage = (message: WireMessage) => {
-  const description = labelMessage(message);
+  const description = { ...labelBriefly(message), longLabel: labelWithIncarnation(message).label };
   return description.family === 'acknowledgement'
     ? { ...description, isRoutine: true }
     : description;
