@@ -40,6 +40,8 @@ const SMALLEST: Readonly<Record<Reading['kind'], Form>> = {
 const CLEAR_MARGIN = 24;
 /** The gaps from the disc to try. */
 const GAPS = [5, 16];
+/** On a phone, cards can hem a server in. This gap leads past its role. */
+const FAR_GAP = 28;
 const DIRECTIONS = 40;
 /** The turns away from the outward direction, smallest first. */
 const TURNS = Array.from(
@@ -50,7 +52,7 @@ const TURNS = Array.from(
 /** Places each server's instrument against its disc, and where there is room, off the links and away from other servers. */
 export const placeInstruments = (
   wanted: readonly Pick<Reading, 'id' | 'kind'>[],
-  { clients, metrics: { radius }, points, reserved = [], size }: StageLayout,
+  { clients, isOnPhone, metrics: { radius }, points, reserved = [], size }: StageLayout,
   texts: readonly Box[],
   links: readonly Segment[],
 ): ReadonlyMap<NodeId, InstrumentBox> => {
@@ -73,9 +75,9 @@ export const placeInstruments = (
       );
     const missesLinks = (box: Box): boolean =>
       !links.some(([from, to]) => segmentMeetsBox(from, to, box));
-    const placesFor = (form: Form): readonly InstrumentBox[] =>
+    const placesFor = (form: Form, gaps = GAPS): readonly InstrumentBox[] =>
       TURNS.flatMap((turn) =>
-        GAPS.map((gap): InstrumentBox => {
+        gaps.map((gap): InstrumentBox => {
           const angle = outwards + turn;
           const outerSide = Math.cos(angle) < 0 ? 'left' : 'right';
           return {
@@ -84,12 +86,13 @@ export const placeInstruments = (
           };
         }),
       ).filter((box) => isFree(box, taken, size) && isOwn(box, 0));
-    const places = FORMS[kind].flatMap(placesFor);
+    const places = FORMS[kind].flatMap((form) => placesFor(form));
     const all = [...places, ...placesFor(SMALLEST[kind])];
     const box =
       places.find((each) => missesLinks(each) && isOwn(each, CLEAR_MARGIN)) ??
       all.find(missesLinks) ??
-      all[0];
+      all[0] ??
+      (isOnPhone ? placesFor(SMALLEST[kind], [FAR_GAP])[0] : undefined);
     if (box !== undefined) placed.set(id, box);
   }
   return placed;

@@ -22,7 +22,8 @@ import { nameBoxOf, planBoxes } from './plan-boxes.ts';
 import { nodesOf, turnWestLeft } from './region-groups.ts';
 
 const LAPTOP = { width: 907, height: 377 };
-const PHONE = { width: 390, height: 486 };
+const PHONE = { width: 390, height: 346 };
+const TALL_PHONE = { width: 390, height: 486 };
 const CAMERA = { x: 0.5, y: 0.5, scale: 1 };
 const THREE_REGIONS = ['virginia', 'virginia', 'dublin', 'dublin', 'california'];
 const WORLD = ['virginia', 'california', 'tokyo', 'pune', 'dublin'];
@@ -193,6 +194,7 @@ it('marks the side with fewer regions as cut off, and neither of two', () => {
 
 it('has no boxes on a phone, for one region, or for a partition that splits a region or crosses itself', () => {
   expect(layOut(THREE_REGIONS, USERS, PHONE).plan).toBeNull();
+  expect(layOut(THREE_REGIONS, USERS, TALL_PHONE).plan).toBeNull();
   expect(layOut(['dublin', 'dublin'], ['dublin']).plan).toBeNull();
   expect(layOut(THREE_REGIONS, USERS).cutOff(['n1', 'c1'])).toBeNull();
   expect(layOut(WORLD, []).cutOff(['n1', 'n4'])).toBeNull();
@@ -220,8 +222,8 @@ it.each(['dublin', 'tokyo'])(
   },
 );
 
-it.each([LAPTOP, PHONE])(
-  'turns a ring of width $width so that west is left, with a card near its region',
+it.each([LAPTOP, PHONE, TALL_PHONE])(
+  'turns a ring of $width × $height so that west is left, with a card near its region',
   (pixels) => {
     const { clients, servers } = layOut(WORLD, ['tokyo'], pixels).ring();
     const [california, tokyo] = [servers.get('n2'), servers.get('n3')];

@@ -1,15 +1,17 @@
 import { describe, expect, it } from 'vitest';
+import { arrangeStage } from '../layout/arrange-stage.ts';
 import { serverParts } from '../layout/docks.ts';
 import { boxesOverlap, distanceToBox, growBox, insideBox, type Size } from '../layout/geometry.ts';
-import { layoutStage } from '../layout/layout.ts';
-import { planStage } from '../layout/stage-plan.ts';
+import { layoutStage, MAX_PHONE_PIXELS } from '../layout/layout.ts';
 import { MIN_FOR_TWO_LINES } from '../nodes/glyph-geometry.ts';
 import { gapBetween } from './areas.ts';
 import { destinationAt } from './drop.ts';
 import { type SplitRequest, splitStage } from './split-stage.ts';
 
 const LOW = { width: 907, height: 377 };
-const PHONE = { width: 390, height: 486 };
+const PHONE = { width: 390, height: 346 };
+const PHONE_STORY = { width: 390, height: 380 };
+const TALL_PHONE = { width: 390, height: 486 };
 
 const split = (
   size: Size,
@@ -20,8 +22,13 @@ const split = (
   const servers = Array.from({ length: count }, (_, index) => `n${index + 1}`);
   const rest = servers.filter((id) => !minority.includes(id));
   const homes = new Map(Object.entries({ c1: rest[0], c2: minority[0] }));
+  const planned = { servers, clients: changes.planned ?? clients };
+  const plan = arrangeStage({ planned, clients, homes, positions: {} }, { size, covered: [] });
   return splitStage({
-    whole: layoutStage(planStage(servers, clients, size, homes), {}),
+    whole: {
+      ...layoutStage(plan, {}),
+      isOnPhone: size.width <= MAX_PHONE_PIXELS,
+    },
     parts: [
       { servers: rest, clients: ['c1'] },
       { servers: minority, clients: clients.slice(1) },
@@ -37,7 +44,8 @@ const split = (
 
 describe.each([
   { name: 'a low stage', size: LOW, most: 9 },
-  { name: 'a phone', size: PHONE, most: 9 },
+  { name: 'a phone', size: PHONE, most: 7 },
+  { name: 'a tall phone', size: TALL_PHONE, most: 9 },
   { name: 'a presented stage', size: { width: 590, height: 343 }, most: 7 },
   { name: 'half of a low stage', size: { width: 450, height: 380 }, most: 5 },
 ])('on $name', ({ size, most }) => {
@@ -66,6 +74,26 @@ describe.each([
   });
 });
 
+it.each([
+  [3, 1],
+  [4, 1],
+  [4, 2],
+  [5, 1],
+  [5, 2],
+])('leaves room for terms in the discs of %i servers on a phone, with %i cut off', (count, few) => {
+  const { metrics } = split(PHONE, count, ['n2', 'n3'].slice(0, few)).layout;
+  expect(metrics.radius).toBeGreaterThanOrEqual(MIN_FOR_TWO_LINES);
+});
+
+it.each([
+  [8, 1],
+  [8, 3],
+  [9, 1],
+  [9, 4],
+])('leaves %i servers in their places on a phone, with %i cut off', (count, few) => {
+  expect(split(PHONE, count, ['n2', 'n3', 'n4', 'n5'].slice(0, few))).toBeNull();
+});
+
 it('opens a wide ring on the side where the minority stands', () => {
   const [right, left] = [
     ['n2', 'n3'],
@@ -91,25 +119,32 @@ it('keeps a hash ring in order, and leaves it alone if no line parts it', () => 
   expect(split(LOW, 5, ['n1', 'n3'])).not.toBeNull();
 });
 
-it.each([LOW, PHONE])('stands a client that reaches both sides on the gap at $width', (size) => {
-  const { areas, layout } = split(size, 5, ['n2', 'n3'], { bridging: ['c2'] });
-  const point = layout.points.get('c2');
-  expect(distanceToBox(point, gapBetween(areas))).toBe(0);
-  expect(destinationAt(areas, point, true)).toBe('both');
-  expect(destinationAt(areas, layout.points.get('n2'), true)).toBe(1);
-});
+it.each([LOW, PHONE, TALL_PHONE])(
+  'stands a client that reaches both sides on the gap at $width × $height',
+  (size) => {
+    const { areas, layout } = split(size, 5, ['n2', 'n3'], { bridging: ['c2'] });
+    const point = layout.points.get('c2');
+    expect(distanceToBox(point, gapBetween(areas))).toBe(0);
+    expect(destinationAt(areas, point, true)).toBe('both');
+    expect(destinationAt(areas, layout.points.get('n2'), true)).toBe(1);
+  },
+);
 
-it.each([LOW, PHONE])('moves nothing when a side gets its first client at $width', (size) => {
-  const before = split(size, 5, ['n3'], { clients: ['c1'] }).layout.points;
-  const after = split(size, 5, ['n3'], { planned: ['c1'] }).layout.points;
-  expect([...after].slice(0, -1)).toEqual([...before]);
-});
+it.each([LOW, PHONE, TALL_PHONE])(
+  'moves nothing when a side gets its first client at $width × $height',
+  (size) => {
+    const before = split(size, 5, ['n3'], { clients: ['c1'] }).layout.points;
+    const after = split(size, 5, ['n3'], { planned: ['c1'] }).layout.points;
+    expect([...after].slice(0, -1)).toEqual([...before]);
+  },
+);
 
 it.each([
   [3, LOW],
   [4, LOW],
-  [3, PHONE],
-  [4, PHONE],
+  [3, TALL_PHONE],
+  [4, TALL_PHONE],
+  [4, PHONE_STORY],
 ])(
   'leaves room for identifiers in the discs when %i of a ring of 8 pointers are cut off',
   (few, size) => {

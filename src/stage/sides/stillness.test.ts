@@ -43,22 +43,21 @@ const watch = (screen: (typeof WINDOWS)[number]) => {
   return { faults, look, texts };
 };
 
-it.each(
-  [
-    'raft',
-    'multi-paxos',
-    'zab',
-    'pbft',
-    'abd',
-    'dynamo',
-    'two-phase-commit',
-    'mutual-exclusion',
-  ].map((id, seed) => [id, seed] as const),
-)(
+it.each([
+  ['raft', 0, WINDOWS[0]],
+  ['multi-paxos', 1, WINDOWS[1]],
+  ['zab', 2, WINDOWS[2]],
+  ['pbft', 3, WINDOWS[3]],
+  ['abd', 4, WINDOWS[4]],
+  ['dynamo', 5, WINDOWS[0]],
+  ['two-phase-commit', 6, WINDOWS[1]],
+  ['mutual-exclusion', 7, WINDOWS[2]],
+  ['raft', 8, WINDOWS[5]],
+] as const)(
   'no card, disc or count of %s moves from frame to frame (seed %i)',
-  async (id, seed) => {
+  async (id, seed, screen) => {
     const { run, session, settle } = await playMessily(await loadProtocol(id), seed);
-    const { faults, look, texts } = watch(WINDOWS[seed % WINDOWS.length]);
+    const { faults, look, texts } = watch(screen);
     for (const action of new Set(run().scenario.script.map(({ atMicros }) => atMicros)))
       for (const millis of FRAME_MILLIS) {
         session.seekTo(action + 1_000 * millis);

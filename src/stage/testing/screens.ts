@@ -5,7 +5,7 @@ import { actingClients } from '../clients/acting-clients.ts';
 import { arrangeStage, frameStage, plannedMembers } from '../layout/arrange-stage.ts';
 import type { Size } from '../layout/geometry.ts';
 import { withGridPositions } from '../layout/grid-positions.ts';
-import { layoutStage } from '../layout/layout.ts';
+import { layoutStage, MAX_PHONE_PIXELS, type StageLayout } from '../layout/layout.ts';
 import { textWidthsOf } from '../layout/text-boxes.ts';
 import type { StageView } from '../stage-view.ts';
 
@@ -16,21 +16,23 @@ export interface Screen {
   readonly isPresenting: boolean;
 }
 
-/** The stage in CSS pixels, in windows of 1440x900, 1024x768 (presenting), 390x844 and 714x666. */
+/** A story's stage in CSS pixels, in windows of 1440x900, 1024x768 (presenting), 390x844, 714x666 and 390x664. */
 export const SCREENS = [
   { name: 'a laptop', pixels: { width: 925, height: 652 }, isPresenting: false },
   { name: 'a projector', pixels: { width: 614, height: 566 }, isPresenting: true },
-  { name: 'a phone', pixels: { width: 390, height: 551 }, isPresenting: false },
+  { name: 'a tall phone', pixels: { width: 390, height: 551 }, isPresenting: false },
   { name: 'a course’s frame', pixels: { width: 714, height: 394 }, isPresenting: false },
+  { name: 'a phone', pixels: { width: 390, height: 380 }, isPresenting: false },
 ] as const;
 
-/** The stage in CSS pixels in five common windows. */
+/** Free play's stage in CSS pixels in six common windows. */
 export const WINDOWS = [
   { name: '1440x900', pixels: { width: 956, height: 614 }, isPresenting: false },
   { name: '1366x657', pixels: { width: 907, height: 377 }, isPresenting: false },
   { name: '1280x720 Present', pixels: { width: 844, height: 490 }, isPresenting: true },
   { name: '820x1180', pixels: { width: 820, height: 497 }, isPresenting: false },
   { name: '390x844', pixels: { width: 390, height: 486 }, isPresenting: false },
+  { name: '390x664', pixels: { width: 390, height: 346 }, isPresenting: false },
 ] as const;
 
 /** Lays out a run as the page does, perhaps with a client that the user added at a server. */
@@ -54,7 +56,10 @@ export const layOut = (
     positions: withGridPositions(scenario.positions ?? {}, servers, columns),
   };
   const frame = frameStage(pixels, nodes, { hasOverlay: false, isPresenting });
-  const layout = layoutStage(arrangeStage(nodes, frame), nodes.positions, frame.covered);
+  const layout: StageLayout = {
+    ...layoutStage(arrangeStage(nodes, frame), nodes.positions, frame.covered),
+    isOnPhone: pixels.width <= MAX_PHONE_PIXELS,
+  };
   return {
     frame,
     layout,
