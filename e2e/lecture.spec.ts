@@ -78,7 +78,8 @@ test('the text of an author’s own story stays text in its file', async ({ page
   await expect(page.getByRole('region', { name: 'Feedback' })).toContainText('Answer: No');
   await page.keyboard.press('Escape');
   await choose(page, 'Menu', 'Slides');
-  expect(await printPages(page)).toBe(3);
+  expect(await printPages(page)).toBe(4);
+  await expect(page.getByRole('region', { name: 'The whole run' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Answers' })).toContainText(
     'B. NoA commit needs <u>two</u>.',
   );
