@@ -26,6 +26,9 @@ const LOW_ASPECT = 1.5;
 /** In a low space, a figure that is only too tall scrolls in legible type, rather than shrink below the least. */
 const TALL_FIGURE_PIXELS = { least: 10, scrolling: 12 } as const;
 
+/** The scale at which the smallest type has 11 px. */
+const MIN_PHONE_SCALE = 11 / FONT.small;
+
 /** More logs than this keep their type size. Equal ones share a row, and the rest scroll. */
 const MAX_SHRUNK_LOGS = 5;
 
@@ -172,4 +175,15 @@ export const fitFigure = (whole: Figure, space: Size, isPresented = false): Fitt
     if (fits(larger) && textOf(larger.layout) === text) return larger;
   }
   return fitted;
+};
+
+/** Scales a figure to a phone, where one that is only too tall scrolls rather than shrink below 11 px. */
+export const fitFigureOnPhone = (figure: Figure, space: Size): FittedFigure => {
+  const fitted = fitFigure(figure, space);
+  if (fitted.scale >= MIN_PHONE_SCALE) return fitted;
+  const scrolling = layoutAt(withoutSqueezedSequence(figure, space), space, MIN_PHONE_SCALE);
+  const isWideEnough =
+    fitsIn(scrolling, { ...space, height: Number.POSITIVE_INFINITY }) &&
+    shortenedText(scrolling.layout).length <= shortenedText(fitted.layout).length;
+  return isWideEnough ? scrolling : fitted;
 };

@@ -4,7 +4,7 @@ import type { SharedTests } from '../protocols/testing/every-folder/shared-runs.
 import type { Figure } from '../sim/protocol/figure.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { Prediction } from '../sim/scenario/scenario.ts';
-import { type FittedFigure, fitFigure, shortenedText } from './fit.ts';
+import { type FittedFigure, fitFigure, fitFigureOnPhone, shortenedText } from './fit.ts';
 import { PAGER_PIXELS, paginateFigure } from './pages.ts';
 import type { Size } from './shapes.ts';
 import { FONT, wrapText } from './text.ts';
@@ -38,11 +38,6 @@ const phoneSpace = (
     (ask ? 46 * ask.options.length : 0),
 });
 
-/** The figures that are still too small. */
-const KNOWN_FAULTS: Readonly<Record<string, readonly string[]>> = {
-  'generalized-paxos': ['Phone at 145000 µs: 7.9 px'],
-};
-
 const firstVisitOf = ({ scenarios }: Protocol) =>
   scenarios.find(({ id }) => id === 'first-visit')?.scenario;
 
@@ -50,7 +45,7 @@ export const appliesTo = (protocol: Protocol): boolean =>
   protocol.loadFigure !== undefined && firstVisitOf(protocol) !== undefined;
 
 export const tests: SharedTests = (protocol, runs) => {
-  it('show the first visit’s figure unshortened, at 20 px in Present, 14 px beside the cluster at 1024 × 768 and 10 or 11 px on a phone', async () => {
+  it('show the first visit’s figure unshortened, at 20 px in Present, 14 px beside the cluster at 1024 × 768 and 11 px on a phone', async () => {
     const [scenario, own] = [firstVisitOf(protocol), await protocol.loadFigure?.()];
     if (scenario === undefined || own === undefined) throw new Error('No first visit or figure.');
     const run = runs.of(scenario);
@@ -84,17 +79,12 @@ export const tests: SharedTests = (protocol, runs) => {
         ),
         ...problemsOf(
           'Tall phone',
-          fitFigure(figure, phoneSpace(TALL_PHONE_HEIGHT, figure, ask)),
+          fitFigureOnPhone(figure, phoneSpace(TALL_PHONE_HEIGHT, figure, ask)),
           11,
         ),
-        // Above a question, a figure shrinks to 10 px before it scrolls.
-        ...problemsOf(
-          'Phone',
-          fitFigure(figure, phoneSpace(PHONE_HEIGHT, figure, ask)),
-          ask ? 10 : 11,
-        ),
+        ...problemsOf('Phone', fitFigureOnPhone(figure, phoneSpace(PHONE_HEIGHT, figure, ask)), 11),
       ];
     });
-    expect(problems).toEqual(KNOWN_FAULTS[protocol.id] ?? []);
+    expect(problems).toEqual([]);
   });
 };

@@ -3,20 +3,22 @@ import { type Box, distance, interpolate, type Point, type Size } from '../layou
 
 /** The approximate side of a cell, in stage units. */
 export const CELL = 8;
+/** On a phone, two sides' labels can be closer than a usual cell is wide. */
+export const PHONE_CELL = 4;
 
 /** The stage divided into cells, which are numbered row by row. */
 export class Grid {
   readonly columns: number;
   readonly rows: number;
   readonly count: number;
+  readonly side: number;
   readonly #size: Size;
-  readonly #side: number;
 
   constructor(size: Size, side: number = CELL) {
     this.#size = size;
-    this.#side = side;
-    this.columns = Math.ceil(size.width / this.#side);
-    this.rows = Math.ceil(size.height / this.#side);
+    this.side = side;
+    this.columns = Math.ceil(size.width / this.side);
+    this.rows = Math.ceil(size.height / this.side);
     this.count = this.columns * this.rows;
   }
 
@@ -52,7 +54,7 @@ export class Grid {
     const cells: number[] = [];
     line.forEach((to, index) => {
       const from = line[index - 1] ?? to;
-      const steps = Math.max(1, Math.ceil((2 * distance(from, to)) / this.#side));
+      const steps = Math.max(1, Math.ceil((2 * distance(from, to)) / this.side));
       for (let step = 1; step <= steps; step++) {
         const cell = this.cellAt(interpolate(from, to, step / steps));
         const before = cells.at(-1) ?? cell;
@@ -116,7 +118,7 @@ export class Grid {
     const { origins, costs } = this.#flood(sources, (cell, source) => {
       const across = (cell % columns) - (source % columns);
       const down = Math.floor(cell / columns) - Math.floor(source / columns);
-      return isFree(cell, source) ? 0 : this.#side * Math.sqrt(across * across + down * down);
+      return isFree(cell, source) ? 0 : this.side * Math.sqrt(across * across + down * down);
     });
     return { origins, distances: costs };
   }

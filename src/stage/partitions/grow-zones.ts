@@ -125,8 +125,8 @@ const lengthOf = (line: readonly Point[]): number =>
  * Divides the stage so that each side's zone is one piece that holds its nodes and as many of its
  * straight links as possible. Whichever side claims first has the simpler zone, so several orders are tried.
  */
-export const growZones = (sites: readonly Site[], size: Size): Zones => {
-  const grid = new Grid(size);
+export const growZones = (sites: readonly Site[], size: Size, cellSide = CELL): Zones => {
+  const grid = new Grid(size, cellSide);
   const groups = [...new Set(sites.map(({ group }) => group))];
   const attempt = (order: readonly number[], linksFirst: boolean) => {
     const claims = new Claims(grid, sites);

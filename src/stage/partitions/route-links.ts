@@ -11,7 +11,7 @@ import {
 import type { StageLayout } from '../layout/layout.ts';
 import { borderPoint } from '../links/lanes.ts';
 import { boundaryFraction, type Zones } from './boundaries.ts';
-import { CELL, Grid } from './grid.ts';
+import { CELL, Grid, PHONE_CELL } from './grid.ts';
 import { smooth } from './trace-zones.ts';
 
 /** The distance that a route prefers to keep from a boundary. */
@@ -57,7 +57,7 @@ export const withLinksInZones = (
     ),
   );
   // Finer than the zones' grid, so that a route fits through the narrowest part of a zone.
-  const grid = new Grid(layout.size, CELL / 2);
+  const grid = new Grid(layout.size, (layout.isOnPhone ? PHONE_CELL : CELL) / 2);
   const { radius } = layout.metrics;
   let weights: Float64Array | undefined;
   const weigh = (): Float64Array => {

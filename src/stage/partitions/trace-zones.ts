@@ -1,7 +1,7 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import { distance, distanceToSegment, interpolate, type Point } from '../layout/geometry.ts';
 import type { Boundary, Outline, Zones } from './boundaries.ts';
-import { CELL, type Grid } from './grid.ts';
+import type { Grid } from './grid.ts';
 
 interface Run {
   readonly points: readonly Point[];
@@ -143,25 +143,20 @@ const junctionsOf = (edges: ReadonlyMap<number, readonly GroupEdge[]>): Set<Poin
 };
 
 /** The least and the greatest distance by which straightening may shift a boundary. */
-const MIN_SLACK = 0.9 * CELL;
+const MIN_SLACK_CELLS = 0.9;
 const MAX_SLACK = 48;
 
-/** Straightens a line (Douglas-Peucker), shifting each point by at most a part of its clearance. */
-const simplify = (
-  line: readonly Point[],
-  clearanceAt: (point: Point) => number,
-): readonly Point[] => {
+/** Straightens a line (Douglas-Peucker), shifting each point by at most its slack. */
+const simplify = (line: readonly Point[], slackAt: (point: Point) => number): readonly Point[] => {
   const [first, last] = [line[0], line.at(-1)];
   if (first === undefined || last === undefined || line.length < 3) return line;
   const shifts = line.map((point) => distanceToSegment(point, first, last));
-  const fits = line.every(
-    (point, index) => (shifts[index] ?? 0) <= clamp(0.6 * clearanceAt(point), MIN_SLACK, MAX_SLACK),
-  );
+  const fits = line.every((point, index) => (shifts[index] ?? 0) <= slackAt(point));
   if (fits && first !== last) return [first, last];
   const furthest = shifts.indexOf(Math.max(...shifts));
   return [
-    ...simplify(line.slice(0, furthest + 1), clearanceAt).slice(0, -1),
-    ...simplify(line.slice(furthest), clearanceAt),
+    ...simplify(line.slice(0, furthest + 1), slackAt).slice(0, -1),
+    ...simplify(line.slice(furthest), slackAt),
   ];
 };
 
@@ -182,10 +177,12 @@ export const traceZones = (
   clearanceAt: (point: Point) => number,
 ): Zones => {
   const edges = outerEdges(grid, groups);
+  const slackAt = (point: Point): number =>
+    clamp(0.6 * clearanceAt(point), MIN_SLACK_CELLS * grid.side, MAX_SLACK);
   const rounded = (points: readonly Point[], closed: boolean): readonly Point[] =>
     closed
-      ? smooth(simplify(fromTopLeft(points), clearanceAt).slice(0, -1), true)
-      : smooth(simplify(points, clearanceAt), false);
+      ? smooth(simplify(fromTopLeft(points), slackAt).slice(0, -1), true)
+      : smooth(simplify(points, slackAt), false);
   const junctions = junctionsOf(edges);
   const outlines = new Map<number, Outline[]>();
   const boundaries: Boundary[] = [];

@@ -15,16 +15,6 @@ import { stageViewOf } from '../use-stage.ts';
 /** A text's box has this much empty margin. */
 const MARGIN = 4;
 
-/** The faults that remain where a phone draws zones instead of rectangles, by seed. The stage's README describes them. */
-const KNOWN_FAULTS: Readonly<Record<number, readonly string[]>> = {
-  5: ['390x664: the boundary crosses n2'],
-  14: [
-    '390x664: the boundary crosses c1',
-    '390x664: Votes for n9 has 0 labels',
-    '390x664: Votes for n8 has 0 labels',
-  ],
-};
-
 const faultsOf = ({
   boundaries,
   layout,
@@ -107,7 +97,7 @@ it.each([
           faults.add(`${screen.name}: ${fault}`);
     });
     expect(stageViewOf(session.store.getState()).outlooks).toHaveLength(2);
-    expect([...faults]).toEqual(KNOWN_FAULTS[seed] ?? []);
+    expect([...faults]).toEqual([]);
   },
   120_000,
 );
