@@ -47,7 +47,7 @@ await withBrowser(site, async (browser, baseURL) => {
       const session = await page.context().newCDPSession(page);
       const { data } = await session.send('Page.captureScreenshot', {
         format: 'webp',
-        quality: 45,
+        quality: 42,
       });
       writeFileSync(join(root, file), data, 'base64');
     } else await recordAnimation(page, join(root, file));

@@ -3,7 +3,7 @@ import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright';
-import { buttonOf, captionOf, choose, fieldOf, open, press, writeFrom } from './controls.ts';
+import { captionOf, choose, fieldOf, open, press, writeFrom } from './controls.ts';
 
 const FRAME_MILLIS = 100;
 const READING_MILLIS = 3_000;
@@ -100,13 +100,13 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
     await playUntil(/diverged|conflict/);
     await playUntil(page.getByText('Kept safe by Majority quorums').first(), { isRecorded: false });
     await press(page, 'Play without it');
-    await playUntil(buttonOf(page, 'Heal the network'), { isRecorded: false });
-    await press(page, 'Heal the network');
+    const heal = page.getByRole('dialog').getByRole('button', { name: 'Heal the network' });
+    await playUntil(heal, { isRecorded: false });
+    await heal.dispatchEvent('click');
     await playUntil(
       page
         .getByRole('group', { name: 'Without it' })
-        .getByText(/the cluster has lost it/)
-        .first(),
+        .filter({ hasText: 'the cluster has lost it' }),
     );
     await capture(READING_MILLIS);
     writePart();
