@@ -83,7 +83,8 @@ for (const [width, height, query] of [
       [...button.children].flatMap((item) => {
         const { left, right, top, bottom } = item.getBoundingClientRect();
         const isDrawn = item.contains(document.elementFromPoint(left + 6, (top + bottom) / 2));
-        return right > button.getBoundingClientRect().right ? [isDrawn] : [];
+        const room = button.getBoundingClientRect();
+        return right > room.right || bottom > room.bottom ? [isDrawn] : [];
       }),
     );
     expect(new Set(overflowing)).toEqual(new Set([false]));
