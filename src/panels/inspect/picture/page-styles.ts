@@ -5,7 +5,8 @@ const inlineRule = async (rule: CSSRule): Promise<string> => {
   if (rule instanceof CSSMediaRule)
     return matchMedia(rule.conditionText).matches ? inlineRules([...rule.cssRules]) : '';
   const path = rule instanceof CSSFontFaceRule && /url\("?([^")]+)/.exec(rule.cssText)?.[1];
-  if (!path) return rule.cssText;
+  // An exported file has its fonts inline, and may fetch nothing.
+  if (!path || path.startsWith('data:')) return rule.cssText;
   // Offline, a font that the page has never needed may be missing.
   const response = await fetch(
     new URL(path, rule.parentStyleSheet?.href ?? document.baseURI),
