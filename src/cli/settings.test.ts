@@ -79,6 +79,25 @@ it.each(['acks=1 // the leader only', 'acks=1 and 5 nodes', 'acks=1.', 'acks=1; 
 );
 
 it.each([
+  "acknowledge='one, synchronous_standby_names=''",
+  "acknowledge='one, acks=1'",
+  "acknowledge=one', acks='1'",
+  "ship 'log, w: '1', seed 2",
+])('reads a system’s setting after a stray apostrophe: %s', async (settings) => {
+  const { scenario } = await read('primary-backup', settings);
+  expect(scenario.parameters).toMatchObject({ acknowledge: 'none' });
+});
+
+it.each([
+  `'It is lost, acks=1'`,
+  `"The backups' copies lag, acks=1"`,
+  `“It is lost, {w: 1}, or not”`,
+])('keeps a system’s setting inside a quotation as text: %s', async (quotation) => {
+  const { scenario } = await read('primary-backup', `free-play claim ${quotation}`);
+  expect(scenario.freePlay.claim).toBe(quotation.slice(1, -1));
+});
+
+it.each([
   ['dynamo', '', /^Line 3: "rules-off-from" has no effect/],
   ['cassandra', 'without keep-hints', /^Line 3: Cassandra .* dynamo\/stamp-after-seen/],
   ['dynamo', 'without stamp-after-seen', /^$/],

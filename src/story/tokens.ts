@@ -85,8 +85,14 @@ const parseJson = (text: string): unknown => {
   }
 };
 
-/** Splits a line into tokens. Throws if a quote or bracket is not closed. */
-export const tokenize = (line: string): readonly Token[] => {
+/**
+ * Splits a line into tokens. Throws if a quote or bracket is not closed.
+ * `readItem` is offered each item of a list, up to the next comma, and can return its tokens instead.
+ */
+export const tokenize = (
+  line: string,
+  readItem?: (item: string) => readonly Token[] | undefined,
+): readonly Token[] => {
   const tokens: Token[] = [];
   let offset = 0;
   const match = (pattern: RegExp): RegExpExecArray | null => {
@@ -110,6 +116,14 @@ export const tokenize = (line: string): readonly Token[] => {
     return text;
   };
   const readTokens = (character: string): readonly Token[] => {
+    if (readItem && (tokens.at(-1)?.text ?? ',') === ',') {
+      const [item = ''] = line.slice(offset).split(',', 1);
+      const own = readItem(item);
+      if (own) {
+        offset += item.length;
+        return own;
+      }
+    }
     if (match(LONE_ARROW) !== null) return [{ kind: 'sign', text: '->' }];
     if (match(EQUALS) !== null) return [{ kind: 'sign', text: '=' }];
     const [, verb, key, value] = (tokens.at(-1)?.text === '=' ? null : match(CALL)) ?? [];

@@ -1,6 +1,7 @@
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { StorySettings } from '../../sim/protocol/story-words.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findName } from '../../story/names.ts';
 import { isTimeNext } from '../../story/time-text.ts';
 import { Reader, type Token, tokenize } from '../../story/tokens.ts';
 import type { SettingItem, Vocabulary } from '../../story/vocabulary.ts';
@@ -68,24 +69,26 @@ const readSystemSetting = (
   return null;
 };
 
-const countMatches = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;
+/** A parameter whose value has an apostrophe only before it. */
+const STRAY_APOSTROPHE = /^\s*([\w-]+)[\s=:]+'[\w-]+\s*$/;
 
 /** A system's setting may have braces or quotes that are invalid elsewhere in a story, as in `{w: 1}`. */
-const tokenizeSettings = (words: readonly SystemWord[], text: string): readonly Token[] => {
-  const items: string[] = [];
-  let [quotes, depth] = [0, 0];
-  for (const item of text.split(',')) {
-    // A part of another setting's text or JSON must stay as it is.
-    const isNested = quotes % 2 === 1 || depth > 0;
-    const kept =
-      !isNested && /['"{]/.test(item) && findSystemSetting(words, item)
-        ? ` ${stripPunctuation(item)}`
-        : item;
-    quotes += countMatches(kept, /(?<!\\)"|\B'|'\B/g);
-    depth += countMatches(kept, /[{[“]/g) - countMatches(kept, /[}\]”]/g);
-    items.push(kept);
-  }
-  return tokenize(items.join(','));
+const tokenizeSettings = (
+  { parameters }: Protocol,
+  words: readonly SystemWord[],
+  text: string,
+): readonly Token[] => {
+  const isPunctuated = (item: string): boolean =>
+    /['"{]/.test(item) && findSystemSetting(words, item) !== undefined;
+  if (!text.split(',').some(isPunctuated)) return tokenize(text);
+  const choices = parameters.flatMap(({ kind, name }) =>
+    kind === 'choice' || kind === 'switch' ? name : [],
+  );
+  return tokenize(text, (item) => {
+    if (isPunctuated(item)) return tokenize(stripPunctuation(item));
+    // A choice is one word, so its apostrophe must not pair with that of a system's setting.
+    return findName(STRAY_APOSTROPHE.exec(item)?.[1] ?? '', choices) ? tokenize(item) : undefined;
+  });
 };
 
 /** Returns the part of a vocabulary that reads the settings of the systems that a protocol models. */
@@ -94,7 +97,7 @@ export const systemVocabulary = (protocol: Protocol): Pick<Vocabulary, 'systemWo
   if (words.length === 0) return {};
   return {
     systemWords: {
-      tokenize: (text) => tokenizeSettings(words, text),
+      tokenize: (text) => tokenizeSettings(protocol, words, text),
       read: (reader, before) => readSystemSetting(protocol, words, reader, before),
     },
   };
