@@ -102,6 +102,16 @@ describe('a story with computed captions', () => {
     expect(captions[2].atMicros).toBe(story.computed()[2].atMicros);
   });
 
+  it('keeps an end that the author has set', async () => {
+    const play = await playAfterRequest('paxos', []);
+    const story = await authorStory(play);
+    play.session.rewrite({ ...play.run().scenario, untilMicros: 9_000_000 });
+    await story.captions();
+    applySetup(play.session, { network: { latencyMicros: [2_000, 3_000] } });
+    expect(await story.captions()).toEqual(story.computed());
+    expect(play.run().scenario.untilMicros).toBe(9_000_000);
+  });
+
   it('updates an older story, whose captions say “your value”', async () => {
     const play = await playAfterRequest('paxos', []);
     const text = play.look();

@@ -6,11 +6,15 @@ import {
   type Narration,
   narrate,
 } from '../../narration/retelling.ts';
+import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** An edit needs the runs before and after it, and a dragged action keeps returning to the first. */
 const CACHED_NARRATIONS = 3;
+
+const lastStepMicrosOf = ({ captions = [], script }: Scenario): Micros =>
+  Math.max(0, ...[...captions, ...script].map(({ atMicros }) => atMicros));
 
 /**
  * Creates the memory of which stories have outdated captions, and which words to check. It is kept for each version of a
@@ -58,13 +62,15 @@ export const createReteller = () => {
       return isNarrated(yield* narrationOf(protocol, described.get(story) ?? story), story);
     },
 
-    /** Returns an edited run with a story's captions, brought up to date. It ends just after its last step. */
+    /** Returns an edited run with a story's captions, brought up to date. It ends just after its last step, unless the story went on beyond its own. */
     *retell(protocol: Protocol, story: Scenario, edited: Scenario): Task<Scenario> {
-      const before = yield* narrationOf(protocol, described.get(story) ?? story);
+      const basis = described.get(story) ?? story;
+      const before = yield* narrationOf(protocol, basis);
       const after = yield* narrationOf(protocol, edited);
       const { captions, toCheck } = mergeCaptions(story.captions ?? [], before, after);
-      const timesMicros = [...captions, ...edited.script].map(({ atMicros }) => atMicros);
-      const retold = { ...edited, captions, untilMicros: Math.max(0, ...timesMicros) + 1 };
+      const ownEndMicros = basis.untilMicros > lastStepMicrosOf(basis) + 1 ? basis.untilMicros : 0;
+      const untilMicros = Math.max(ownEndMicros, lastStepMicrosOf({ ...edited, captions }) + 1);
+      const retold = { ...edited, captions, untilMicros };
       markCurrent(retold, [...new Set([...toCheckIn(story), ...toCheck])]);
       return retold;
     },
