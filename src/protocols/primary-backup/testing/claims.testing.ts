@@ -187,6 +187,8 @@ export const checks: SentenceChecks<Server, Message> = {
       const { length } = connectedTo(claim, primary).filter((id) => backups.includes(id));
       return {
         states: { primary, needed: controller ? minInSync - 1 : needed, count: length || 'none' },
+        // The smallest ISR, one replica that may crash, and the controller.
+        mayState: { size: claim.state(primary).self.parameters.minInSync + 2 },
       };
     },
     serving: (claim) => ({
