@@ -16,6 +16,8 @@ const MOST_LINES = 130;
 const MOST_CORE_LINES = 75;
 /** Notes about Byzantine behaviour, which is not part of the algorithm, have IDs with this prefix. */
 const BYZANTINE = 'byzantine-';
+/** Nor is this state, in which the simulator plays an attacker. */
+const ATTACKER = 'twoFaced';
 const badWording = /undefined|NaN|\[object/;
 
 export const appliesTo = isFinished;
@@ -91,7 +93,8 @@ export const tests: SharedTests = async (protocol, runs) => {
 
   it('names in every block the states in which the chart handles its event', () => {
     const lasting = handlers.filter(({ event }) => event !== 'start' && event !== 'behaviourSet');
-    const roles = [...new Set(lasting.map(({ role }) => role))];
+    const roles = [...new Set(lasting.map(({ role }) => role))].filter((role) => role !== ATTACKER);
+    expect(listing.filter(({ heading }) => /two faced/.test(heading.comment))).toEqual([]);
     const wrong = listing.filter(({ heading: { comment, text }, kind, triggers }) => {
       const handling = roles.filter((role) =>
         triggers.some(
