@@ -70,12 +70,15 @@ export const SharedDiagram = () => {
       <button
         type="button"
         className={styles['preview']}
-        aria-label="Message diagram"
         aria-haspopup="dialog"
         disabled={drawing === null}
         onClick={() => setIsOpen(true)}
       >
-        {drawing && <RunDiagramView drawing={drawing} />}
+        {drawing && (
+          <span aria-hidden="true" className={styles['thumbnail']}>
+            <RunDiagramView drawing={drawing} />
+          </span>
+        )}
         <span>
           <strong>Message diagram</strong>
           {drawing ? 'Enlarge or save' : 'No messages yet'}
