@@ -106,9 +106,14 @@ export const takeSteps = (
   const results = action.steps.map((step, index) => {
     const missing = findMissingRole(step, action, roles);
     const { kind } = step.intervention;
+    // Cuts with another kind of step between them are separate gestures.
+    const previous = action.steps.findLastIndex(
+      (each, at) => at < index && each.intervention.kind !== kind,
+    );
+    const gesture = kind === 'cut' || kind === 'mend' ? previous + 1 : index;
     return {
       step,
-      group: step.message || kind === 'cut' || kind === 'mend' ? kind : `${index}`,
+      group: step.message ? kind : `${gesture}`,
       reason: missing ? `there is no ${missing} at that point.` : takeStep(run, step, counterparts),
     };
   });
