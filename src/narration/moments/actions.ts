@@ -54,15 +54,35 @@ const nameAction = (
   return describeRegionCut(scenario, main)?.label ?? shortText(main);
 };
 
+/** Whether an entry cuts a link of a new client, just before its first request. */
+const cutsNewClient = (
+  { clients, script }: Scenario,
+  { atMicros, intervention }: ScriptEntry,
+): boolean =>
+  intervention.kind === 'cut' &&
+  clients.some(({ byHand }, index) => {
+    const id = `c${index + 1}`;
+    if (!byHand || (intervention.from !== id && intervention.to !== id)) return false;
+    const first = script.findIndex(
+      ({ intervention: each }) => each.kind === 'operation' && each.client === id,
+    );
+    return (
+      script[first]?.atMicros === atMicros &&
+      script.slice(0, first).some((each) => each.intervention === intervention)
+    );
+  });
+
 /**
  * Divides a script into actions, in order of time. The drops that interrupt a broadcast belong to their crash, and the
- * partition that only gives a new client its side belongs to that client's request.
+ * partition or cuts that only give a new client its side belong to that client's request.
  */
 export const listActions = (protocol: Protocol, scenario: Scenario): readonly ScriptAction[] => {
   const script = scenario.script.toSorted((one, other) => one.atMicros - other.atMicros);
   const servers = serverIds(scenario);
-  const clientMoves = script.filter(({ intervention }, index) =>
-    movesOnlyClients(intervention, script.slice(0, index), servers),
+  const clientMoves = script.filter(
+    (entry, index) =>
+      cutsNewClient(scenario, entry) ||
+      movesOnlyClients(entry.intervention, script.slice(0, index), servers),
   );
   const gestureOf = (entry: ScriptEntry): Intervention['kind'] => {
     if (clientMoves.includes(entry)) return 'operation';
