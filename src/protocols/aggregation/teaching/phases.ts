@@ -51,8 +51,16 @@ export const phases: TypedPhases<Aggregator> = {
       ...once,
       notes: ['add-share'],
       when: ({ server }) => server.epoch === EXPLAINED_EPOCH && server.round <= 1,
-      text: ({ before, data, node }: PhaseStep<Aggregator, Addition>) =>
-        `${node} adds ${data.from}’s share to its own, which gives s = ${formatAmount(data.mass.sum)} and w = ${formatAmount(data.mass.weight, 2)}. Its estimate moves from ${formatAmount(estimateOf(before))} to ${formatAmount(data.estimate)}.`,
+      text: ({ before, cluster, data, node }: PhaseStep<Aggregator, Addition>) => {
+        // The stop waits for the disk, and another share can arrive meanwhile.
+        const { sum, weight } =
+          cluster.servers.find(({ id }) => id === node)?.state.mass ?? data.mass;
+        const since =
+          sum === data.mass.sum && weight === data.mass.weight
+            ? ''
+            : ` After further mixing, it has s = ${formatAmount(sum)} and w = ${formatAmount(weight, 2)}.`;
+        return `${node} adds ${data.from}’s share to its own, which gives s = ${formatAmount(data.mass.sum)} and w = ${formatAmount(data.mass.weight, 2)}. Its estimate moves from ${formatAmount(estimateOf(before))} to ${formatAmount(data.estimate)}.${since}`;
+      },
     },
     halfway: {
       notes: ['send-share', 'keep-both-halves'],
