@@ -25,6 +25,8 @@ export type SeededSearch =
   | 'quorums'
   | 'physics'
   | 'moments'
+  | 'movedRuns'
+  | 'placements'
   | 'systemWalks'
   | 'setups';
 

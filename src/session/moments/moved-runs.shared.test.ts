@@ -4,6 +4,7 @@ import { episodeAt } from '../../narration/index.ts';
 import { type BandCell, bandOf, type JudgedNotch, listMovable } from '../../narration/moments.ts';
 import { fatesAt, toRow } from '../../narration/results.ts';
 import { fillRuler } from '../../narration/run-moments.ts';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
@@ -57,7 +58,7 @@ const checkCell = (shown: Run, cell: BandCell, notch: JudgedNotch): void => {
 export const tests: SharedTests = (protocol) => {
   randomSearch(
     'labels each moment with the ending of its link, and puts the run back',
-    { count: 2, cost: 40 },
+    { count: 2, cost: 40, regressions: regressionSeedsOf(protocol, 'movedRuns') },
     async (seeds) => {
       for (const seed of seeds) {
         const pick = createPick(streamKey(seed, protocol.id));

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { currentLeader, operationFor } from '../../narration/cluster.ts';
 import { openingMicrosOf } from '../../narration/setup.ts';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { shortTimeoutsOf, slownessOf } from '../../scenario/timeout-notices.ts';
@@ -28,17 +29,29 @@ const troubleIn = (protocol, setup) => {
   return [...trouble];
 };
 
+/** Some free play loses messages, and a probabilistic property then fails now and again, wherever the servers are. */
+const isNeverGuaranteed = ({ guarantees }, id) => {
+  const stated = guarantees.filter(({ verdict }) => verdict === id);
+  return stated.length > 0 && stated.every(({ holds }) => !holds);
+};
+
 export const appliesTo = (protocol) => protocol.regionsParameter === undefined;
 
 export const tests: SharedTests = (protocol) => {
   randomSearch(
     'keeps its leader, and has no violation or suspicion, in a healthy placement',
-    { count: 4, cost: 3 },
+    { count: 4, cost: 3, regressions: regressionSeedsOf(protocol, 'placements') },
     (seeds) => {
       for (const seed of seeds) {
         const setup = drawPlacement(protocol, seed);
         expect(shortTimeoutsOf(protocol, setup), `seed ${seed}`).toEqual([]);
-        expect(troubleIn(protocol, setup), `seed ${seed}`).toEqual([]);
+        const lossless = { ...setup, network: { ...setup.network, loss: 0 } };
+        expect(troubleIn(protocol, lossless), `seed ${seed}`).toEqual([]);
+        if (setup.network?.loss)
+          expect(
+            troubleIn(protocol, setup).filter((id) => !isNeverGuaranteed(protocol, id)),
+            `seed ${seed}, with loss`,
+          ).toEqual([]);
       }
     },
   );

@@ -2,5 +2,9 @@ import type { Conformance } from '../../testing/conformance.ts';
 
 /** Adjustments to the shared tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { hastyWalks: [771_001], setups: [277_769_367, 914_374_278] },
+  regressionSeeds: {
+    placements: [47_785_046],
+    hastyWalks: [771_001],
+    setups: [277_769_367, 914_374_278],
+  },
 };

@@ -4,7 +4,11 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { copies: [914_374_288], drawnWalks: [7_421_032, 8_290_040] },
+  regressionSeeds: {
+    physics: [47_784_927],
+    copies: [914_374_288],
+    drawnWalks: [7_421_032, 8_290_040],
+  },
   witnesses: {
     // No block is ever proposed, so nothing is even a candidate for finality.
     'casper/finalises': (protocol) =>

@@ -8,6 +8,8 @@ import type { Pbft } from '../algorithm/replica.ts';
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
+    physics: [47_784_927],
+    setups: [47_784_896],
     moments: [324_263_245],
     copies: [277_769_370, 277_769_376],
     drawnWalks: [851_619_303],

@@ -3,7 +3,10 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { drawnWalks: [851_619_302, 8_290_005, 8_290_039, 8_290_049] },
+  regressionSeeds: {
+    movedRuns: [47_784_897],
+    drawnWalks: [851_619_302, 8_290_005, 8_290_039, 8_290_049],
+  },
   witnesses: {
     'total-order-multicast/integrity': (protocol) =>
       storyRun(

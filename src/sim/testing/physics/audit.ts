@@ -17,7 +17,7 @@ const MAX_EVENTS = 2_500;
 type Choose = <Item>(items: readonly Item[]) => Item;
 
 /** Draws an action that the page would allow now. Pauses are frequent, and aimed at the receivers of messages. */
-const drawAction = ({ world }: Run, choose: Choose): Intervention => {
+const drawAction = ({ scenario, world }: Run, choose: Choose): Intervention => {
   const ids = world.nodeIds.filter((id) => world.node(id).status !== 'removed');
   const servers = ids.filter((id) => id.startsWith('n'));
   const flying = world.messages().toSorted((a, b) => a.cause - b.cause);
@@ -27,8 +27,14 @@ const drawAction = ({ world }: Run, choose: Choose): Intervention => {
   const micros = choose([1_000, 30_000, 300_000]);
   const link = ids.includes(from) && ids.includes(to) ? { from, to } : undefined;
   const message = sent && messageIdOf(sent);
+  // The script could not make a paused server Byzantine.
+  const isTurning = scenario.script.some(
+    ({ atMicros, intervention }) =>
+      atMicros >= world.nowMicros && intervention.kind === 'betray' && intervention.node === node,
+  );
+  const stop = isTurning ? 'kill' : 'pause';
   const actions: readonly (Intervention | undefined | false | '')[] = [
-    ...(['pause', 'pause', 'kill'] as const).map((kind) => ({ kind, node })),
+    ...([stop, stop, 'kill'] as const).map((kind) => ({ kind, node })),
     ...servers.flatMap((id): readonly Intervention[] => {
       const { status } = world.node(id);
       const action = { kind: status === 'down' ? 'restart' : 'resume', node: id } as const;
