@@ -62,6 +62,8 @@ test('dragging a crash blocks two-phase commit, as one undo step with a link', {
   await buttonOf(page, 'Done').click();
   await buttonOf(page, 'Undo').click();
   await expect(captionOf(page)).toHaveText(before);
+  // The address follows after a delay, and could still be that of the aborted run.
+  await expect(page).toHaveURL(/\?t=1/);
   await page.keyboard.press('Control+Shift+Z');
   await expect(captionOf(page)).toContainText(BLOCKED);
   await expect(page).toHaveURL(/\?t=3/);
