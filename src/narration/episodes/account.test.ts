@@ -30,7 +30,7 @@ describe('the account of a changed script', () => {
   it('folds deliveries under Next and Back, ends with what broke and offers the original', async () => {
     const session = createSession();
     const { isDriven, theRun } = session.playback;
-    session.open((await startScript(HALF_QUORUMS)).protocol, HALF_QUORUMS, 0);
+    session.open((await startScript(HALF_QUORUMS)).protocol, HALF_QUORUMS, 0, { pausedBy: 'user' });
     const stops = episodeAt(theRun())?.stops ?? [];
     for (const [index, stop] of stops.slice(1).entries()) {
       session.nextMoment();
@@ -74,7 +74,10 @@ describe('the account of a changed script', () => {
 
   it('shows under Play what it shows under Next, and pauses at what broke', async () => {
     const session = createSession();
-    session.open((await startScript(HALF_QUORUMS)).protocol, HALF_QUORUMS, 0, { play: true });
+    session.open((await startScript(HALF_QUORUMS)).protocol, HALF_QUORUMS, 0, {
+      play: true,
+      pausedBy: 'user',
+    });
     const run = session.playback.theRun();
     const held = new Set([currentOutcome(run)]);
     while (session.store.getState().mode === 'playing') {

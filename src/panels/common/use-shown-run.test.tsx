@@ -18,9 +18,9 @@ const scenario: Scenario = {
 const Title = () => useShownRun()?.scenario.title;
 
 it('returns the page’s run, or that of the enclosing session', () => {
-  session.open(raft, scenario);
+  session.open(raft, scenario, 0, { pausedBy: 'user' });
   const other = createSession();
-  other.open(raft, { ...scenario, title: 'Another' });
+  other.open(raft, { ...scenario, title: 'Another' }, 0, { pausedBy: 'user' });
   expect(renderToStaticMarkup(<Title />)).toBe('The page’s');
   const within = renderToStaticMarkup(
     <SessionProvider value={other}>

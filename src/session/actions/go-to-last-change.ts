@@ -7,7 +7,7 @@ import { momentText } from '../text/format.ts';
 /** Rewinds to just after the step that last changed a field of a server, and says which step that is. */
 export const goToLastChange = (node: NodeId, field: string): void => {
   const { playback } = session;
-  session.pause();
+  session.pause('user');
   playback.cancelSeek();
   let sentence = `No step of this run changed ${field} on ${node}.`;
   playback.search(

@@ -28,6 +28,7 @@ const open = (protocol: Protocol) => {
       untilMicros: 60_000_000,
     },
     0,
+    { pausedBy: 'user' },
   );
   const run = session.playback.theRun();
   run.advanceTo(1_000_000);
@@ -177,7 +178,7 @@ it('warns when a stored script gets past a cut', async () => {
     { kind: 'partition', groups: [['n1', 'n2']] },
     { kind: 'addNode', node: 'n6' },
   ].map((intervention) => ({ atMicros: 1_000, intervention }));
-  session.open(gossip, { ...run.scenario, script });
+  session.open(gossip, { ...run.scenario, script }, 0, { pausedBy: 'user' });
   await expect
     .poll(() => session.store.getState().notices.join(), { timeout: 10_000 })
     .toContain('adds n6');

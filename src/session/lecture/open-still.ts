@@ -22,6 +22,12 @@ export const openStill = async (
   } while (!seekWithinBudget(run, moment, () => performance.now(), SLICE_MILLIS));
   const still = createSession();
   const { atMicros, eventCount } = moment;
-  still.open(protocol, scenario, atMicros, { run, eventCount, view, remember: false });
+  still.open(protocol, scenario, atMicros, {
+    run,
+    eventCount,
+    view,
+    remember: false,
+    pausedBy: 'opening',
+  });
   return still;
 };

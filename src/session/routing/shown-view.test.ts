@@ -98,7 +98,7 @@ it('either shares each field of the session or declares it private', () => {
 
 const openWith = (hash: string) => {
   const own = createSession();
-  own.open(protocol, scenario, 0, { view: readView(hash) });
+  own.open(protocol, scenario, 0, { view: readView(hash), pausedBy: 'user' });
   return own;
 };
 
@@ -122,7 +122,7 @@ it('keeps the protocol’s own question for a link to a placed store’s table t
   const placed = placeScenario(raft, freePlayOf(raft).scenario, placement);
   const askedIn = (view: object) => {
     const session = createSession();
-    session.open(raft, placed, 0, { view, remember: false });
+    session.open(raft, placed, 0, { view, remember: false, pausedBy: 'user' });
     return session.store.getState().whatIf;
   };
   expect(askedIn({ tab: 'what-if' })).toBe(raft.freePlay?.question ?? 'crash.nothing');

@@ -99,7 +99,11 @@ export const ModelCheckingButtons = ({
         {state.kind === 'over' ? 'Search again' : 'Start model checking'}
       </Button>
       {found !== null && (
-        <Button large look="accent" onClick={() => session.open(protocol, found)}>
+        <Button
+          large
+          look="accent"
+          onClick={() => session.open(protocol, found, 0, { pausedBy: 'opening' })}
+        >
           Open this run
         </Button>
       )}

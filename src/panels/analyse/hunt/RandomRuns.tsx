@@ -152,7 +152,9 @@ export const RandomRunsButtons = ({
         <Button
           large
           look="accent"
-          onClick={() => session.open(protocol, asScenario(found, protocol))}
+          onClick={() =>
+            session.open(protocol, asScenario(found, protocol), 0, { pausedBy: 'opening' })
+          }
         >
           Open this run
         </Button>

@@ -11,7 +11,7 @@ const text = () => bandContentOf(session.store.getState())?.text;
 beforeEach(() => {
   const playground = raft.scenarios.find(({ id }) => id === 'playground');
   if (playground === undefined) throw new Error('Raft has a playground.');
-  session.open(raft, playground.scenario);
+  session.open(raft, playground.scenario, 0, { pausedBy: 'user' });
 });
 
 describe('the band above the stage', () => {
@@ -27,7 +27,7 @@ describe('the band above the stage', () => {
     const [playground] = gossip.scenarios;
     if (playground === undefined) throw new Error('Gossip has a playground.');
     expect(playground.scenario.script).not.toEqual([]);
-    session.open(gossip, playground.scenario, playground.opensAtMicros);
+    session.open(gossip, playground.scenario, playground.opensAtMicros, { pausedBy: 'user' });
     expect(text()).toBe(gossip.summary);
     session.intervene({ kind: 'kill', node: 'n2' });
     expect(text()).toBe('n2 crashes.');
@@ -36,7 +36,7 @@ describe('the band above the stage', () => {
   it('describes the current state when the user has skipped an awaited action', () => {
     const visit = raft.scenarios.find(({ id }) => id === 'first-visit');
     if (visit === undefined) throw new Error('Raft has a story for a first visit.');
-    session.open(raft, visit.scenario, 600_000);
+    session.open(raft, visit.scenario, 600_000, { pausedBy: 'user' });
     expect(text()).toContain('Crash the leader');
     // A frozen clock, so that no frame budget runs out.
     const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
@@ -51,7 +51,10 @@ describe('the band above the stage', () => {
     const rule = 'raft/one-vote-a-term';
     const shown = raft.ruleScenarios?.().find((each) => each.rule === rule);
     if (shown === undefined) throw new Error('Raft shows what comes of two votes a term.');
-    session.open(raft, { ...shown.scenario, rulesOff: [rule] }, 0, { play: true });
+    session.open(raft, { ...shown.scenario, rulesOff: [rule] }, 0, {
+      play: true,
+      pausedBy: 'user',
+    });
     const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
     for (let frames = 0; frames < 2_000 && run()?.broken.length === 0; frames++) {
       if (session.store.getState().mode !== 'playing') story.next();
@@ -75,7 +78,7 @@ describe('the band above the stage', () => {
       afterwards: `Open “${title}”.`,
       untilMicros: 1_000,
     };
-    session.open(raft, scenario, 1_000);
+    session.open(raft, scenario, 1_000, { pausedBy: 'user' });
     expect(bandContentOf(session.store.getState())).toMatchObject({
       kind: 'end',
       text: `The end. Start. Open “${title}”.`,
@@ -96,9 +99,9 @@ describe('the band above the stage', () => {
       captions,
       untilMicros: 2_000_000,
     };
-    session.open(raft, { ...scenario, title: 'What does a quorum buy?' });
+    session.open(raft, { ...scenario, title: 'What does a quorum buy?' }, 0, { pausedBy: 'user' });
     expect(text()).toBe('What does a quorum buy?');
-    session.open(raft, { ...scenario, title: 'Quorums' });
+    session.open(raft, { ...scenario, title: 'Quorums' }, 0, { pausedBy: 'user' });
     expect(text()).toBe('Quorums.');
   });
 

@@ -133,7 +133,9 @@ it('names the condition of a question and its reply if a rule is off', async () 
   const page = await openPage('#/raft/figure-8');
   const { protocol, scenario } = session.store.getState().run;
   const { ask, atMicros } = scenario.captions.findLast((each) => each.ask);
-  session.open(protocol, { ...scenario, rulesOff: ['raft/commit-only-own-term'] }, atMicros);
+  session.open(protocol, { ...scenario, rulesOff: ['raft/commit-only-own-term'] }, atMicros, {
+    pausedBy: 'user',
+  });
   await find('heading', `With the rule on: ${ask.question}`);
   await page.keys('1');
   session.seekTo(scenario.captions.find((each) => each.atMicros > atMicros).atMicros);

@@ -69,7 +69,7 @@ it('loses no caption or action of a story to edits, Back, reloads and two tabs',
     }));
     const edits = [];
     let current = 0;
-    session.open(protocol, tabs[0]);
+    session.open(protocol, tabs[0], 0, { pausedBy: 'user' });
     let stop = keepStoryDrafts();
     try {
       expect(listStoryDrafts()).toEqual([]);
@@ -88,11 +88,11 @@ it('loses no caption or action of a story to edits, Back, reloads and two tabs',
             script: [...script, { atMicros, intervention: { kind: 'heal' } }],
           });
         if (action === 'back') session.undo();
-        if (action === 'link') session.open(protocol, { ...tabs[tab] });
+        if (action === 'link') session.open(protocol, { ...tabs[tab] }, 0, { pausedBy: 'user' });
         if (action === 'load') {
           stop();
           current = tab;
-          session.open(protocol, { ...tabs[tab] });
+          session.open(protocol, { ...tabs[tab] }, 0, { pausedBy: 'user' });
           stop = keepStoryDrafts();
         }
         tabs[current] = shown();
