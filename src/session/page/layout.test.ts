@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DOCK_HEIGHT, rememberedLayout, SIDE_WIDTH, wholePageAddress } from './layout.ts';
+import { DOCK_HEIGHT, rememberedLayout, wholePageAddress } from './layout.ts';
 
 it('the link to the full page keeps the embed’s time', () => {
   expect(wholePageAddress('https://host/a/?embed&x=1#/raft/wrong-side?t=1.284')).toBe(
@@ -13,8 +13,6 @@ describe('the stored layout', () => {
       dockPanel: 'clients',
       isDockOpen: false,
       dockHeight: 300,
-      isSideOpen: true,
-      sideWidth: SIDE_WIDTH.usual,
     } as const;
     expect(rememberedLayout(JSON.stringify({ version: 2, ...left }))).toEqual(left);
   });
@@ -31,19 +29,27 @@ describe('the stored layout', () => {
       rememberedLayout(JSON.stringify({ ...untouched, ...changes }));
     expect(migrated({})).toEqual(rememberedLayout(null));
     expect(migrated({ dockPanel: 'logs' })).toEqual({
-      ...untouched,
       dockPanel: 'states',
-      isSideOpen: false,
+      isDockOpen: true,
+      dockHeight: 196,
     });
     const resized = { dockHeight: 300, sideWidth: 400 };
-    expect(migrated(resized)).toEqual({ ...untouched, ...resized });
+    const kept = { dockPanel: 'space-time', dockHeight: 300 };
+    expect(migrated(resized)).toEqual({ ...kept, isDockOpen: true });
     const closed = { ...resized, isDockOpen: false, isSideOpen: false };
-    expect(migrated(closed)).toEqual({ ...untouched, ...closed });
+    expect(migrated(closed)).toEqual({ ...kept, isDockOpen: false });
   });
+
+  it.each(['{"version":2,"isSideOpen":true}', '{"isSideOpen":true,"sideWidth":400}'])(
+    'opens Events in place of the Details column of %s',
+    (text) => {
+      expect(rememberedLayout(text)).toMatchObject({ dockPanel: 'events', isDockOpen: true });
+    },
+  );
 
   it('is the default on a first visit or if the stored data is invalid', () => {
     const usual = rememberedLayout(null);
-    expect(usual).toMatchObject({ dockPanel: 'space-time', isDockOpen: false, isSideOpen: false });
+    expect(usual).toMatchObject({ dockPanel: 'space-time', isDockOpen: false });
     expect(rememberedLayout('not JSON')).toEqual(usual);
     expect(rememberedLayout('7')).toEqual(usual);
     expect(rememberedLayout('{"dockPanel":"attic","dockHeight":"high"}')).toEqual(usual);
@@ -56,9 +62,8 @@ describe('the stored layout', () => {
   });
 
   it('clamps sizes to the resize limits', () => {
-    expect(rememberedLayout('{"dockHeight":5,"sideWidth":99999}')).toMatchObject({
+    expect(rememberedLayout('{"dockHeight":5}')).toMatchObject({
       dockHeight: DOCK_HEIGHT.minimum,
-      sideWidth: SIDE_WIDTH.maximum,
     });
   });
 });

@@ -17,6 +17,7 @@ const VIEWS: readonly Partial<SessionState>[] = [
   { sideView: 'algorithm', topLine: 'merge', folds: { all: true } },
   { whatIf: 'crash.nothing', hiddenCases: { revealed: [0, 3], setup: scenario } },
   { selection: { kind: 'node', id: 'n2' } },
+  { selection: { kind: 'node', id: 'n2' }, isInspecting: true },
   { chosenObject: { opening: 1, object: 'cart' } },
 ];
 
@@ -35,7 +36,7 @@ const LINKED: readonly Field[] = [
 /** Fields that no link carries, by reason. */
 const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
   preferences: ['theme', 'speed', 'hasConstantSpeed'],
-  dependOnScreen: ['camera', 'slices'],
+  dependOnScreen: ['camera', 'slices', 'inspectorPlace'],
   ownWork: [
     'answers',
     'ownCluster',

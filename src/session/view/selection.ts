@@ -7,3 +7,12 @@ export type Selection =
   | { readonly kind: 'message'; readonly id: MessageId }
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'event'; readonly index: number };
+
+/** Where a page shows the inside of a selection: beside the stage, or over it. */
+export type InspectorPlace = 'column' | 'sheet';
+
+/** Returns the selection if its panel has been opened. */
+export const inspectedOf = (state: {
+  readonly selection: Selection | null;
+  readonly isInspecting: boolean;
+}): Selection | null => (state.isInspecting ? state.selection : null);

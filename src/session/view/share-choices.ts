@@ -22,11 +22,11 @@ export const shareChoices = (
       store.setState({ chosenObject: { ...now.chosenObject, opening } });
     const { run, selection: other } = store.getState();
     const { selection: own } = now;
-    if (own === before.selection || (own?.kind !== 'node' && other?.kind !== 'node')) return;
+    const isSame = own === before.selection && now.isInspecting === before.isInspecting;
+    if (isSame || (own?.kind !== 'node' && other?.kind !== 'node')) return;
     const selection = own?.kind === 'node' ? { ...own, id: counterpartOf(own.id) } : null;
-    if (
-      !isSameValue(selection, other) &&
-      (selection === null || run?.world.nodeIds.includes(selection.id))
-    )
-      store.setState({ selection });
+    if (selection !== null && !run?.world.nodeIds.includes(selection.id)) return;
+    const isInspecting = selection !== null && now.isInspecting;
+    if (!isSameValue(selection, other) || isInspecting !== store.getState().isInspecting)
+      store.setState({ selection, isInspecting });
   });

@@ -1,0 +1,16 @@
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
+import { PanelBoundary } from '../errors/PanelBoundary.tsx';
+import styles from './InspectorSlot.module.css';
+
+const Inspector = lazyComponent(
+  async () => (await import('../../inspect/inspector/Inspector.tsx')).Inspector,
+);
+
+/** The selection's panel, which loads when it opens. It fills its container, or floats at the container's right edge. */
+export const InspectorSlot = ({ isFloating = false }: { readonly isFloating?: boolean }) => (
+  <div className={styles['slot']} data-floating={isFloating}>
+    <PanelBoundary name="The selection’s panel">
+      <Inspector />
+    </PanelBoundary>
+  </div>
+);

@@ -1,0 +1,31 @@
+import { useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import { usePageLayout } from '../page/layout.ts';
+import { type Session, type SessionState, session } from '../store.ts';
+import { useIsAsking } from '../story/use-is-asking.ts';
+import { type InspectorPlace, inspectedOf } from './selection.ts';
+
+/** Returns whether the selection's panel is on screen. */
+export const showsInspector = (state: SessionState): boolean =>
+  state.inspectorPlace !== null && inspectedOf(state) !== null;
+
+/**
+ * Offers a layout's place for the selection's panel, and returns whether to show the panel there.
+ * It could give an answer away, so an open question puts it aside, and the stage uses its menus.
+ */
+export const useInspector = (place: InspectorPlace, own: Session = session): boolean => {
+  const isAsking = useIsAsking();
+  useLayoutEffect(() => {
+    if (isAsking) return undefined;
+    own.store.setState({ inspectorPlace: place });
+    const stop = usePageLayout.subscribe(({ phoneView }, before) => {
+      const opensDock = phoneView === 'dock' && before.phoneView !== 'dock';
+      if (opensDock && place === 'sheet') own.closeInspector();
+    });
+    return () => {
+      stop();
+      own.store.setState({ inspectorPlace: null });
+    };
+  }, [isAsking, own, place]);
+  return useStore(own.store, (state) => inspectedOf(state) !== null) && !isAsking;
+};
