@@ -1,0 +1,47 @@
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { CopyState } from '../../sim/protocol/copies.ts';
+
+/** A user's value or a log entry. It is drawn like the server's copy at the same index, or else with the same ID. */
+export interface Chip {
+  readonly id: string;
+  readonly label: string;
+  /** Overrides the state of that copy: a queued x=1 is not applied just because an earlier x=1 is. */
+  readonly state?: CopyState | undefined;
+  readonly index?: number | undefined;
+  readonly epoch?: number | undefined;
+}
+
+/** Words and chips, in reading order. Null reads `none`. */
+export type Phrase = string | number | boolean | null | Chip | readonly Phrase[];
+
+/** A collection whose items are formatted only when they are compared or drawn. */
+export interface List {
+  readonly kind: 'list';
+  /** Two lists of one variable with the same source have the same items. */
+  readonly source: object;
+  readonly length: number;
+  readonly itemAt: (position: number) => Phrase;
+}
+
+/** One short value for each server. */
+export interface Table {
+  readonly kind: 'table';
+  readonly cells: ReadonlyMap<NodeId, Phrase>;
+}
+
+/** Stands for a declared variable that this server does not show. */
+export interface Hidden {
+  readonly kind: 'hidden';
+  readonly reason: string;
+}
+
+/** Values by the names that the pseudocode declares. */
+export type Readings = Readonly<Record<string, Phrase | List | Table | Hidden>>;
+
+/** How to read the variables of a protocol's pseudocode. `teaching/variables.ts` exports it as `variables`. */
+export interface ServerVariables<Server> {
+  /** Names that the current mode does not declare are ignored. */
+  readonly read: (server: Server) => Readings;
+  /** The variables that change in an idle cluster. A change to them alone does not make a step notable. */
+  readonly ticking?: readonly string[];
+}

@@ -1,0 +1,61 @@
+import { entryColour } from '../../kit/figures/colours.ts';
+import type { Chip, Phrase } from '../../kit/variables/value.ts';
+import type { Copy, CopyState, Holdings } from '../../sim/protocol/copies.ts';
+import type { FigureColour } from '../../sim/protocol/figure.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { copiesAt } from '../cluster/places.ts';
+import { flatten } from './values.ts';
+
+/** A chip with the form and colour that it has on the stage. */
+export interface DrawnChip {
+  readonly label: string;
+  readonly index: number | undefined;
+  /** A log entry's epoch, in words: `term 2`. */
+  readonly epoch: string | undefined;
+  readonly state: CopyState;
+  readonly colour: FigureColour;
+  /** The copy that pointing at the chip lights up. */
+  readonly copy: Copy | undefined;
+}
+
+/** A part of a drawn value. */
+export type Piece = string | DrawnChip;
+
+type Style = Pick<Protocol, 'colours' | 'epochWord'>;
+
+const epochText = ({ epochWord }: Style, epoch: number | undefined): string | undefined =>
+  epoch === undefined ? undefined : `${epochWord} ${epoch}`;
+
+/** Draws a copy, such as one that a message carries. */
+export const drawCopy = (style: Style, copy: Copy): DrawnChip => {
+  const { colour, epoch, label, place, state } = copy;
+  const index = place.kind === 'index' ? place.index : undefined;
+  return { label, index, epoch: epochText(style, index && epoch), state, colour, copy };
+};
+
+const findCopy = (holdings: Holdings, { epoch, id, index }: Chip): Copy | undefined => {
+  const inLog = index === undefined ? undefined : copiesAt(holdings, { kind: 'index', index });
+  const candidates =
+    inLog ?? holdings.copies.filter((copy) => copy.id === id || copy.contains?.includes(id));
+  return candidates.findLast((copy) => epoch === undefined || (copy.epoch ?? epoch) === epoch);
+};
+
+const defaultColour = ({ colours }: Style, { epoch, id }: Chip): FigureColour => {
+  if (colours !== 'epoch') return { value: id };
+  return epoch === undefined ? 'neutral' : entryColour(epoch);
+};
+
+/** Draws a phrase. Its chips follow this server's own copies, so they say only what it knows. */
+export const drawPhrase = (style: Style, holdings: Holdings, phrase: Phrase): readonly Piece[] =>
+  flatten(phrase).map((piece) => {
+    if (typeof piece === 'string') return piece;
+    const copy = findCopy(holdings, piece);
+    return {
+      label: piece.label,
+      index: piece.index,
+      epoch: epochText(style, piece.epoch),
+      state: piece.state ?? copy?.state ?? 'held',
+      colour: copy?.colour ?? defaultColour(style, piece),
+      copy,
+    };
+  });

@@ -1,0 +1,131 @@
+import { type Listing, variantOf } from '../../kit/algorithm/listing.ts';
+import { recoverState } from '../../kit/node/durability.ts';
+import type { AnyState } from '../../kit/node/types.ts';
+import type { ServerVariables } from '../../kit/variables/value.ts';
+import { formatValue } from '../../sim/data/format-value.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { NodeView } from '../../sim/protocol/world-view.ts';
+import type { NodeState } from '../../sim/run/record.ts';
+import { descriptionOf } from '../cluster/descriptions.ts';
+import { type Declaration, declarationsOf } from './declarations.ts';
+import { isInUse, isSameValue, toValue, type Value } from './values.ts';
+
+/** A declaration with one server's value. */
+export interface Variable extends Declaration {
+  readonly value: Value;
+}
+
+/** Reads the variables of one protocol's servers. */
+export interface VariableReader {
+  readonly protocol: Protocol;
+  readonly ticking: readonly string[];
+  /** Returns a state's variables by name, in the listing's order. */
+  readonly read: (state: NodeState) => ReadonlyMap<string, Variable>;
+  /** Returns the state that recovery builds from a server's disk, before any handler runs. Null if the disk is not shown. */
+  readonly recover: (node: NodeView) => NodeState | null;
+}
+
+type Settings = Parameters<typeof variantOf>[1];
+
+const MAX_FIELD_ITEMS = 20;
+
+const memoize = <Key extends object, Result>(compute: (key: Key) => Result) => {
+  const cache = new WeakMap<Key, Result>();
+  return (key: Key): Result => {
+    const result = cache.get(key) ?? compute(key);
+    cache.set(key, result);
+    return result;
+  };
+};
+
+const readFields = (protocol: Protocol, state: NodeState): readonly Variable[] => {
+  const { fields } = descriptionOf(protocol, state);
+  const { self: _self, role: _role, ...context } = Object(state.context);
+  const shown =
+    fields.length > 0
+      ? fields
+      : Object.entries(context).map(([name, value]) => ({
+          name,
+          value: formatValue(value, MAX_FIELD_ITEMS),
+        }));
+  return shown.map(({ name, value }) => ({
+    name,
+    storage: 'unknown',
+    meaning: null,
+    isFolded: false,
+    value: { kind: 'single', phrase: value },
+  }));
+};
+
+/** A protocol's pseudocode, and how to read its variables. */
+interface Declared {
+  readonly listing: Listing;
+  readonly variables: ServerVariables<never>;
+}
+
+const declaredReader = ({ listing, variables }: Declared) => {
+  const declaredWith = memoize((parameters: Settings) =>
+    declarationsOf(variantOf(listing, parameters)),
+  );
+  return ({ context }: NodeState): readonly Variable[] => {
+    const readings = variables.read(context as never);
+    const { self } = context as { readonly self: { readonly parameters: Settings } };
+    return declaredWith(self.parameters).flatMap((declaration) => {
+      const reading = readings[declaration.name];
+      if (reading === undefined) return [];
+      const value = toValue(reading);
+      return value.kind === 'hidden' ? [] : { ...declaration, value };
+    });
+  };
+};
+
+/** Recovery can replay a whole log, so its result is kept until the disk or the server's status changes. */
+const diskReader = ({ machine }: Protocol): VariableReader['recover'] => {
+  let last: { readonly inputs: readonly unknown[]; readonly state: NodeState } | undefined;
+  return ({ durable, incarnation, state, status }) => {
+    if (state.context === null) return null;
+    const { role, self } = state.context as AnyState;
+    const inputs = [durable, self, role, status];
+    if (last?.inputs.every((input, index) => input === inputs[index])) return last.state;
+    // A running server has not restarted: Raft's would otherwise take its unwritten disk for a wiped one.
+    const next = { ...self, incarnation: incarnation + (status === 'down' ? 1 : 0) };
+    const recovered = recoverState(machine.config.meta?.definition, {
+      ...next,
+      durable: durable as never,
+    });
+    last = { inputs, state: { ...state, context: { ...recovered, self: next, role } } };
+    return last.state;
+  };
+};
+
+/** Creates a reader of the declared variables. Without any, it reads the protocol's `fields`, or else the context. */
+export const createVariableReader = (protocol: Protocol, declared?: Declared): VariableReader => {
+  const list = declared
+    ? declaredReader(declared)
+    : (state: NodeState) => readFields(protocol, state);
+  return {
+    protocol,
+    ticking: declared?.variables.ticking ?? [],
+    read: memoize(
+      (state: NodeState) =>
+        new Map((state.context === null ? [] : list(state)).map((each) => [each.name, each])),
+    ),
+    recover: declared ? diskReader(protocol) : () => null,
+  };
+};
+
+/** Lists the variables of `after` that differ in `before`. One that a new role brings counts unless it is still empty. */
+export const changedVariables = (
+  { read, ticking }: VariableReader,
+  before: NodeState | null,
+  after: NodeState | null,
+): readonly { readonly name: string; readonly isTicking: boolean }[] => {
+  if (before === null || after === null || before === after) return [];
+  const earlier = read(before);
+  return [...read(after).values()]
+    .filter(({ name, value }) => {
+      const old = earlier.get(name);
+      return old ? !isSameValue(old.value, value) : isInUse(value);
+    })
+    .map(({ name }) => ({ name, isTicking: ticking.includes(name) }));
+};

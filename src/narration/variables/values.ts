@@ -1,0 +1,60 @@
+import type { Chip, Hidden, List, Phrase, Readings, Table } from '../../kit/variables/value.ts';
+
+/** The value of a variable that is shown. */
+export type Value = List | Table | { readonly kind: 'single'; readonly phrase: Phrase };
+
+/** Gives a reading that is a bare phrase its kind. */
+export const toValue = (reading: Readings[string]): Value | Hidden =>
+  typeof reading === 'object' && reading !== null && 'kind' in reading
+    ? reading
+    : { kind: 'single', phrase: reading };
+
+/** Returns a phrase's words and chips. */
+export const flatten = (phrase: Phrase): readonly (string | Chip)[] => {
+  if (phrase === null) return ['none'];
+  if (typeof phrase !== 'object') return [String(phrase)];
+  return 'label' in phrase ? [phrase] : phrase.flatMap(flatten);
+};
+
+const chipText = ({ epoch, index, label }: Chip): string => {
+  const content = epoch === undefined ? label : `(${epoch}, ${label})`;
+  return index === undefined ? content : `${index}: ${content}`;
+};
+
+/** Returns a phrase as text. It omits a chip's state, since committing an entry does not change the log. */
+export const phraseText = (phrase: Phrase): string =>
+  flatten(phrase)
+    .map((piece) => (typeof piece === 'string' ? piece : chipText(piece)))
+    .join('');
+
+/** Returns the items of a list from a position on. */
+export const itemsFrom = ({ itemAt, length }: List, start: number): readonly Phrase[] => {
+  const first = Math.max(0, start);
+  return Array.from({ length: length - first }, (_, offset) => itemAt(first + offset));
+};
+
+/** Returns a value as text, with at most the last `maxItems` of a list. */
+export const valueText = (value: Value, maxItems = Number.POSITIVE_INFINITY): string => {
+  if (value.kind === 'single') return phraseText(value.phrase);
+  const items =
+    value.kind === 'table'
+      ? [...value.cells].map(([id, cell]) => `${id}: ${phraseText(cell)}`).sort()
+      : [...(value.length > maxItems ? ['…'] : []), ...itemsFrom(value, value.length - maxItems)];
+  return items.map(phraseText).join(', ') || 'empty';
+};
+
+/** Returns whether two values of one variable read the same. */
+export const isSameValue = (a: Value, b: Value): boolean => {
+  if (a.kind !== 'list' || b.kind !== 'list') return valueText(a) === valueText(b);
+  if (a.length !== b.length) return false;
+  if (a.source === b.source) return true;
+  for (let position = a.length - 1; position >= 0; position--)
+    if (phraseText(a.itemAt(position)) !== phraseText(b.itemAt(position))) return false;
+  return true;
+};
+
+/** Returns whether a value holds anything but none, 0 and false. */
+export const isInUse = (value: Value): boolean => {
+  if (value.kind === 'single') return Boolean(value.phrase);
+  return value.kind === 'list' ? value.length > 0 : [...value.cells.values()].some(Boolean);
+};

@@ -1,0 +1,51 @@
+import { drawCopy, type VariableRow } from '../../narration/variables.ts';
+import type { Copy } from '../../sim/protocol/copies.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { formatField } from '../messages/format-field.ts';
+
+interface Field {
+  readonly name: string;
+  /** The code's name for it, if the pseudocode has another. */
+  readonly source?: string;
+  readonly value: unknown;
+}
+
+/** The fields in which messages carry a part of a log, and those in which they carry a bare value. */
+const LOG_FIELDS = ['entries', 'log', 'history', 'transactions', 'updates'];
+const VALUE_FIELD = 'value';
+
+const isSequence = (value: unknown): value is Iterable<unknown> & { readonly length: number } =>
+  value instanceof Object && 'length' in value && Symbol.iterator in value;
+
+/** Returns the rows of a message's fields. The copies that it carries are chips, and its entries look like a log. */
+export const fieldRows = (
+  protocol: Pick<Protocol, 'colours' | 'epochWord'>,
+  fields: readonly Field[],
+  copies: readonly Copy[] = [],
+): readonly VariableRow[] => {
+  const entries = copies.filter(({ place }) => place.kind === 'index');
+  const itemOf = (copy: Copy) => ({ pieces: [drawCopy(protocol, copy)] });
+  const copyOf = (source: string, value: unknown): Copy | undefined => {
+    if (source === VALUE_FIELD && typeof value === 'string')
+      return copies.find((copy) => copy.value === value);
+    // A bare 1 may be a term, although the message also carries the value 1.
+    return value instanceof Object
+      ? copies.find(({ id }) => id === formatField(source, value))
+      : undefined;
+  };
+  return fields.map(({ name, source = name, value }): VariableRow => {
+    if (isSequence(value) && value.length > 0) {
+      const omitted = value.length - entries.length;
+      if (LOG_FIELDS.includes(source) && entries.length > 0 && omitted >= 0)
+        return { name, kind: 'list', items: entries.map(itemOf), omitted };
+      const carried = [...value].flatMap((item) => copyOf('', item) ?? []);
+      if (carried.length === value.length)
+        return { name, kind: 'list', items: carried.map(itemOf) };
+    }
+    const copy = copyOf(source, value);
+    const item = copy
+      ? itemOf(copy)
+      : { pieces: [formatField(source, value)], isBlank: value === null };
+    return { name, kind: 'single', items: [item] };
+  });
+};
