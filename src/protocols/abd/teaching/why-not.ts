@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   describeMissing,
   explainClientWait,
   type NodeState,
@@ -13,8 +14,8 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
   const server = abdNode.read(state);
   if (server === null) return [];
   const of = [around.id, ...around.others];
-  return [...server.operations.values()].map(({ answered, key, phase, request, write }) =>
-    explainClientWait(
+  return [...server.operations.values()].map(({ answered, key, phase, request, write }) => ({
+    ...explainClientWait(
       request.client,
       `Why has ${around.id} not replied to ${request.client}?`,
       describeMissing(
@@ -25,5 +26,10 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
         around,
       ),
     ),
-  );
+    ...awaitQuorum(
+      `replies to the ${phase === 'query' ? 'query' : 'write'} of ${key}`,
+      { have: answered, needed: quorumSize(server) },
+      around,
+    ),
+  }));
 };

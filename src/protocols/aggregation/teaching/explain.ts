@@ -47,10 +47,13 @@ const describeNode = (state: NodeState) => {
 const whyNot = defineWhyNot(aggregationNode.read, (node, around) => {
   if (estimateOf(node) === null)
     return [
-      explainWait(
-        `Why does ${around.id} have no estimate?`,
-        'its weight is zero until it receives a share with some weight',
-      ),
+      {
+        ...explainWait(
+          `Why does ${around.id} have no estimate?`,
+          'its weight is zero until it receives a share with some weight',
+        ),
+        statement: 'for a share with some weight',
+      },
     ];
   const unreachable = around.others.filter((id) => around.reach(id) !== 'open');
   if (unreachable.length > 0)
@@ -63,11 +66,14 @@ const whyNot = defineWhyNot(aggregationNode.read, (node, around) => {
     ];
   if (node.result !== null || around.rulesOff.includes('aggregation/epochs')) return [];
   return [
-    explainWait(
-      `Why has ${around.id} not recorded a result?`,
-      'a node cannot tell locally that the estimates have converged',
-      `it runs up to ${formatCount(node.self.parameters.epochRounds - node.round, 'more round')} in this epoch`,
-    ),
+    {
+      ...explainWait(
+        `Why has ${around.id} not recorded a result?`,
+        'a node cannot tell locally that the estimates have converged',
+        `it runs up to ${formatCount(node.self.parameters.epochRounds - node.round, 'more round')} in this epoch`,
+      ),
+      statement: 'for the end of the epoch',
+    },
   ];
 });
 

@@ -62,15 +62,16 @@ const whyNot = defineWhyNot(bimodalNode.read, (member, around) => {
         .map(({ value }) => ({ holder, value })),
     );
   return [
-    ...heldBack(member).map(({ id, lastRound, value }) =>
-      explainWait(
+    ...heldBack(member).map(({ id, lastRound, value }) => ({
+      ...explainWait(
         `Why has ${around.id} not delivered ${value}?`,
         `FIFO order requires the missing ${formatId(nextId(member, id.sender))} first`,
         around.rulesOff.includes('bimodal/give-up')
           ? ''
           : `it will report a gap within ${formatCount(lastRound + 1 - member.round, 'round')}`,
       ),
-    ),
+      statement: `for ${formatId(nextId(member, id.sender))}, to deliver ${value}`,
+    })),
     ...[...new Set(offered.map(({ value }) => value))].map((value) =>
       explainWait(
         `Why has ${around.id} not received ${value}?`,

@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   carrierDescriber,
   defineWhyNot,
   describeLog,
@@ -112,14 +113,17 @@ export const whyNot = defineWhyNot(brachaNode.read, (server, around) => {
   const votes = around.id in readies ? readies : echoes;
   return metersOf(server).map(({ label, have, needed }) => {
     const dissenters = Object.keys(votes).filter((id) => !have.includes(id));
-    return explainWait(
-      `Why has ${around.id} not delivered ${formatBroadcast(latest)}?`,
-      `it needs ${label} from ${needed} servers and has it from ${formatList(have)}`,
-      dissenters.length > 0 ? `${formatList(dissenters)} sent a different value` : '',
-      describeObstacles(
-        around.others.filter((id) => !(id in votes)),
-        around,
+    return {
+      ...explainWait(
+        `Why has ${around.id} not delivered ${formatBroadcast(latest)}?`,
+        `it needs ${label} from ${needed} servers and has it from ${formatList(have)}`,
+        dissenters.length > 0 ? `${formatList(dissenters)} sent a different value` : '',
+        describeObstacles(
+          around.others.filter((id) => !(id in votes)),
+          around,
+        ),
       ),
-    );
+      ...awaitQuorum(label, { have, needed }, around),
+    };
   });
 });

@@ -19,12 +19,16 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
     (other) => ![...received.keys()].some((path) => path.split(' ').at(-1) === other),
   );
   return [
-    explainWait(
-      `Why has ${around.id} not decided?`,
-      `generals decide only at the end of round ${m + 1}, and each round lasts ${formatDuration(round)}`,
-      isCommander || silent.length === 0
-        ? ''
-        : `some reports are missing: ${describeObstacles(silent, around)}`,
-    ),
+    {
+      ...explainWait(
+        `Why has ${around.id} not decided?`,
+        `generals decide only at the end of round ${m + 1}, and each round lasts ${formatDuration(round)}`,
+        isCommander || silent.length === 0
+          ? ''
+          : `some reports are missing: ${describeObstacles(silent, around)}`,
+      ),
+      statement: `for the end of round ${m + 1}`,
+      peers: isCommander ? [] : silent,
+    },
   ];
 };

@@ -80,19 +80,27 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
   const { id } = around;
   if (host?.queue[0])
     return [
-      explainWait(
-        `Why has ${id} not stored ${formatItem(host.queue[0])}?`,
-        `${id} ${beliefOf(host)}`,
-        describeObstacles(awaitedBy(host), around),
-      ),
+      {
+        ...explainWait(
+          `Why has ${id} not stored ${formatItem(host.queue[0])}?`,
+          `${id} ${beliefOf(host)}`,
+          describeObstacles(awaitedBy(host), around),
+        ),
+        statement: `to store ${formatItem(host.queue[0])}`,
+        peers: awaitedBy(host),
+      },
     ];
   return host && id !== ORIGIN && (host.misses.size > 0 || around.request)
     ? [
-        explainWait(
-          `Why has ${id} not answered?`,
-          `${id} needs a reply from the server ${ORIGIN}`,
-          describeObstacles([ORIGIN], around),
-        ),
+        {
+          ...explainWait(
+            `Why has ${id} not answered?`,
+            `${id} needs a reply from the server ${ORIGIN}`,
+            describeObstacles([ORIGIN], around),
+          ),
+          statement: `for a reply from ${ORIGIN}`,
+          peers: [ORIGIN],
+        },
       ]
     : [];
 };

@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   defineWhyNot,
   describeMissing,
   explainClientWait,
@@ -57,12 +58,13 @@ export const describePart: Protocol['describePart'] = (size, total) => {
 
 /** Explains whose inputs each query is waiting for. */
 export const whyNot = defineWhyNot(calmNode.read, (server, around) =>
-  [...server.queries].map(([client, query]) =>
-    explainClientWait(
+  [...server.queries].map(([client, query]) => ({
+    ...explainClientWait(
       client,
       `Why has ${around.id} not answered ${client}?`,
       'a missing input could change the answer',
       describeMissing(`the ${query.waitsFor}`, progressOf(server, query), around),
     ),
-  ),
+    ...awaitQuorum(`inputs to ${client}’s query`, progressOf(server, query), around),
+  })),
 );

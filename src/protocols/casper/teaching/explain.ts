@@ -98,21 +98,28 @@ export const whyNot = defineWhyNot(validatorNode.read, ({ finalised, head, tree 
   const name = blockName(head.id);
   if (checkpoint.isJustified)
     return [
-      explainWait(
-        `Why has ${around.id} not finalised ${name}?`,
-        `${name} is justified, but finality also needs a supermajority link to its direct child`,
-      ),
+      {
+        ...explainWait(
+          `Why has ${around.id} not finalised ${name}?`,
+          `${name} is justified, but finality also needs a supermajority link to its direct child`,
+        ),
+        statement: `for a supermajority link from ${name} to its child`,
+      },
     ];
   const voters = votersOf(checkpoint, justifiedAncestor(tree, head)?.id ?? '');
   const required = requiredStake(head.deposits, !around.rulesOff.includes('casper/two-thirds'));
   return [
-    explainWait(
-      `Why is ${name} not justified at ${around.id}?`,
-      `its link has votes worth ${stakeOf(head.deposits, voters)} coins and needs ${required}`,
-      describeObstacles(
-        around.others.filter((id) => !voters.includes(id) && head.deposits[id] !== 0),
-        around,
+    {
+      ...explainWait(
+        `Why is ${name} not justified at ${around.id}?`,
+        `its link has votes worth ${stakeOf(head.deposits, voters)} coins and needs ${required}`,
+        describeObstacles(
+          around.others.filter((id) => !voters.includes(id) && head.deposits[id] !== 0),
+          around,
+        ),
       ),
-    ),
+      statement: `for votes to justify ${name}`,
+      peers: around.others.filter((id) => !voters.includes(id)),
+    },
   ];
 });

@@ -71,15 +71,14 @@ export const narrate = narrator(rules, cite, {
 
 /** Explains the messages that are held back or unconfirmed. */
 export const whyNot = defineWhyNot(broadcastNode.read, (server, around) => [
-  ...server.holdBack
-    .slice(0, MAX_LISTED)
-    .map((message) =>
-      explainWait(
-        `Why has ${around.id} not delivered ${message.value}?`,
-        `the message is marked ${formatHeader(message)} and the local clock is ${formatVector(server.clock)}`,
-        `${formatList(awaitedBy(server, message))} must be delivered first`,
-      ),
+  ...server.holdBack.slice(0, MAX_LISTED).map((message) => ({
+    ...explainWait(
+      `Why has ${around.id} not delivered ${message.value}?`,
+      `the message is marked ${formatHeader(message)} and the local clock is ${formatVector(server.clock)}`,
+      `${formatList(awaitedBy(server, message))} must be delivered first`,
     ),
+    statement: `for ${formatList(awaitedBy(server, message))}, to deliver ${message.value}`,
+  })),
   ...unconfirmedPeers(server)
     .filter((peer) => around.reach(peer) !== 'open')
     .map((peer) =>

@@ -120,17 +120,22 @@ export const whyNot = defineWhyNot(serverNode.read, (server, around) => [
         (version) =>
           `it depends on ${formatVersion(version)}, which is not known to have reached its tail ${tailOf(server, version.key)}`,
       );
-    return explainWait(
-      `Why is ${around.id} holding ${formatWrite(write)}?`,
-      ...(reasons.length > 0 ? reasons : [`an earlier write of ${write.key} is still held`]),
-    );
+    return {
+      ...explainWait(
+        `Why is ${around.id} holding ${formatWrite(write)}?`,
+        ...(reasons.length > 0 ? reasons : [`an earlier write of ${write.key} is still held`]),
+      ),
+      statement: `for the writes that precede ${formatWrite(write)}`,
+    };
   }),
-  ...[...server.reads].map(([client, { key, replicas }]) =>
-    explainClientWait(
+  ...[...server.reads].map(([client, { key, replicas }]) => ({
+    ...explainClientWait(
       client,
       `Why has ${around.id} not replied to ${client}?`,
       `${client} may read ${key} only at ${formatList(replicas)}, and ${describeObstacles(replicas, around)}`,
     ),
-  ),
+    statement: `for a replica’s value of ${key}`,
+    peers: replicas,
+  })),
   ...explainBacklog(server, around),
 ]);

@@ -37,10 +37,14 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
   if (role === 'joining') {
     const whom = predecessor.node ?? initialChain(id, others).master;
     return [
-      explainWait(
-        `Why is ${id} not in the chain?`,
-        `it needs ${whom}, and ${describeObstacles([whom], around)}`,
-      ),
+      {
+        ...explainWait(
+          `Why is ${id} not in the chain?`,
+          `it needs ${whom}, and ${describeObstacles([whom], around)}`,
+        ),
+        statement: 'to join the chain',
+        peers: [whom],
+      },
     ];
   }
   const behind = word.chain.slice(word.chain.indexOf(id) + 1);
@@ -56,16 +60,20 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
               describeMissing('it', { have: [], needed: behind.length, of: behind }, around),
               describeRecovery(server, behind, around),
             ),
+            statement: `for the ACK of ${commandText(oldest.operation)}`,
+            peers: behind.slice(0, 1),
             index: oldest.sn,
           },
         ]),
-    ...openReads.map(({ key, request }) =>
-      explainClientWait(
+    ...openReads.map(({ key, request }) => ({
+      ...explainClientWait(
         request.client,
         `Why has ${id} not replied to ${request.client}?`,
         `it has asked ${tail} which version of ${key} is committed, and ${describeObstacles([tail], around)}`,
         describeRecovery(server, [tail], around),
       ),
-    ),
+      statement: `for the tail’s version of ${key}`,
+      peers: [tail],
+    })),
   ];
 };

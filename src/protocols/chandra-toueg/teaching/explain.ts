@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   colouredByValue,
   defineWhyNot,
   describeLog,
@@ -144,6 +145,9 @@ export const whyNot = defineWhyNot(chandraTouegNode.read, (server, around) => {
   return [
     {
       ...explainWait(`Why is ${around.id} still in round ${server.round}?`, ...reasons),
+      ...(isCoordinating(server)
+        ? awaitQuorum(server.awaiting, meterOf(server), around)
+        : { statement: `for ${coordinator}’s proposal`, peers: [coordinator] }),
       towards: 'chandra-toueg/decided',
     },
   ];

@@ -112,12 +112,16 @@ export const whyNot = defineWhyNot(chordNode.read, (server, around) => {
   const { addresses, role, self, successors } = server;
   if (!isMember(server))
     return [
-      explainWait(
-        `Why is ${self.id} not in the ring?`,
-        role === 'joining'
-          ? 'it is waiting for a member to find the successor of its identifier'
-          : 'no client has told it to join',
-      ),
+      {
+        ...explainWait(
+          `Why is ${self.id} not in the ring?`,
+          role === 'joining'
+            ? 'it is waiting for a member to find the successor of its identifier'
+            : 'no client has told it to join',
+        ),
+        statement:
+          role === 'joining' ? 'for a member to find its successor' : 'for a request to join',
+      },
     ];
   if (successors[0] === undefined)
     return [

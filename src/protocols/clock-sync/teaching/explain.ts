@@ -74,26 +74,39 @@ export const whyNot = defineWhyNot(clockNode.read, (server, around) => {
   if (isTimeServer(self.id, self.parameters)) return [];
   if (poll !== null)
     return [
-      explainWait(
-        `Why has ${self.id} not finished its poll?`,
-        `it needs a reading, and ${describeObstacles(poll.awaited, around)}`,
-      ),
+      {
+        ...explainWait(
+          `Why has ${self.id} not finished its poll?`,
+          `it needs a reading, and ${describeObstacles(poll.awaited, around)}`,
+        ),
+        statement: 'for clock readings',
+        peers: poll.awaited,
+      },
     ];
   if (role === 'synchronised')
     return [
-      explainWait(
-        `Why does ${self.id} not correct its clock now?`,
-        silentIntervals > 1
-          ? 'the latest polls have given it no usable measurement'
-          : 'it cannot observe its own drift, so it waits for the next poll',
-      ),
+      {
+        ...explainWait(
+          `Why does ${self.id} not correct its clock now?`,
+          silentIntervals > 1
+            ? 'the latest polls have given it no usable measurement'
+            : 'it cannot observe its own drift, so it waits for the next poll',
+        ),
+        statement: 'for the next poll',
+      },
     ];
   return [
-    explainWait(
-      `Why is ${self.id} not synchronised?`,
-      lastCorrectionMicros === null
-        ? 'its clock has not been compared with another yet'
-        : 'it is still slewing its clock',
-    ),
+    {
+      ...explainWait(
+        `Why is ${self.id} not synchronised?`,
+        lastCorrectionMicros === null
+          ? 'its clock has not been compared with another yet'
+          : 'it is still slewing its clock',
+      ),
+      statement:
+        lastCorrectionMicros === null
+          ? 'for its first correction'
+          : 'for its clock to finish slewing',
+    },
   ];
 });

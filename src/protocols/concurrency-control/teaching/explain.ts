@@ -116,20 +116,25 @@ export const narrate = narrator(rules, cite, {
 
 /** Explains what the steps at a server are waiting for. */
 export const whyNot = defineWhyNot(databaseNode.read, (server, around) => [
-  ...server.queue.map((access) =>
-    explainWait(
+  ...server.queue.map((access) => ({
+    ...explainWait(
       `Why does ${around.id} delay ${formatAccess(access)}?`,
       formatHolders(blockersOf(server.self.parameters, server, access)),
     ),
-  ),
+    statement: `for another transaction, to run ${formatAccess(access)}`,
+  })),
   ...server.active.flatMap(({ name, step }) => {
     if (step === null) return [];
     const wait = globalWaits(server).find(({ waiter }) => waiter === name);
-    return explainWait(
-      `Why has ${around.id} not answered ${formatAccess(step.access)}?`,
-      wait === undefined
-        ? `it needs ${formatList(step.awaited)}, and ${describeObstacles(step.awaited, around)}`
-        : `${name} waits for ${wait.holder}’s lock on ${wait.key}`,
-    );
+    return {
+      ...explainWait(
+        `Why has ${around.id} not answered ${formatAccess(step.access)}?`,
+        wait === undefined
+          ? `it needs ${formatList(step.awaited)}, and ${describeObstacles(step.awaited, around)}`
+          : `${name} waits for ${wait.holder}’s lock on ${wait.key}`,
+      ),
+      statement: `for the result of ${formatAccess(step.access)}`,
+      peers: step.awaited,
+    };
   }),
 ]);

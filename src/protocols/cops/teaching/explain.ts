@@ -70,19 +70,24 @@ export const whyNot = defineWhyNot(copsNode.read, (server, around) => [
         (version) =>
           `it depends on ${formatVersion(version)} from ${version.origin}, which is not known to be committed on ${primaryOf(server, version.key)}`,
       );
-    return explainWait(
-      `Why has ${around.id} not committed ${formatWrite(write)}?`,
-      ...(reasons.length > 0
-        ? reasons
-        : [`an earlier write of ${write.key} from ${write.origin} is still waiting`]),
-    );
+    return {
+      ...explainWait(
+        `Why has ${around.id} not committed ${formatWrite(write)}?`,
+        ...(reasons.length > 0
+          ? reasons
+          : [`an earlier write of ${write.key} from ${write.origin} is still waiting`]),
+      ),
+      statement: `for the writes that precede ${formatWrite(write)}`,
+    };
   }),
-  ...[...server.calls].map(([client, { context, outstanding }]) =>
-    explainClientWait(
+  ...[...server.calls].map(([client, { context, outstanding }]) => ({
+    ...explainClientWait(
       client,
       `Why has ${around.id} not replied to ${client}?`,
       `the request needs each key’s primary in ${formatCentre(context.centre)}, and ${describeObstacles([...new Set(outstanding.map(({ key }) => primaryOf(server, key, context.centre)))], around)}`,
     ),
-  ),
+    statement: `for the primaries of ${client}’s keys`,
+    peers: outstanding.map(({ key }) => primaryOf(server, key, context.centre)),
+  })),
   ...explainBacklog(server, around),
 ]);

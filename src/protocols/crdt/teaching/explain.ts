@@ -114,20 +114,27 @@ export const whyNot = defineWhyNot(replicaNode.read, (server, around) => {
     const missing = Object.entries(update.past)
       .map(([replica, sequence]) => ({ replica, sequence }))
       .filter((tag) => !contains(server.vector, tag));
-    return explainWait(
-      `Why has ${around.id} not applied “${formatEdit(update)}”?`,
-      `causal delivery requires it to apply ${formatList(missing.map(formatTag))} first`,
-    );
+    return {
+      ...explainWait(
+        `Why has ${around.id} not applied “${formatEdit(update)}”?`,
+        `causal delivery requires it to apply ${formatList(missing.map(formatTag))} first`,
+      ),
+      statement: `for the updates that precede “${formatEdit(update)}”`,
+    };
   });
   const behind = peersBehind(server);
   return behind.length === 0
     ? waits
     : [
         ...waits,
-        explainWait(
-          `Why are ${around.id}’s updates not confirmed everywhere?`,
-          `replicas synchronise every ${formatDuration(server.self.parameters.syncInterval)}, and ${describeObstacles(behind, around)}`,
-        ),
+        {
+          ...explainWait(
+            `Why are ${around.id}’s updates not confirmed everywhere?`,
+            `replicas synchronise every ${formatDuration(server.self.parameters.syncInterval)}, and ${describeObstacles(behind, around)}`,
+          ),
+          statement: 'for its updates to be confirmed',
+          peers: behind,
+        },
       ];
 });
 

@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   describeMissing,
   explainClientWait,
   explainWait,
@@ -17,30 +18,28 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
   const { hints, requests, self } = server;
   const open = [...requests.values()].filter(({ isAnswered }) => !isAnswered);
   const away = [...new Set([...hints.values()].map(({ home }) => home))];
+  const progressOf = (request: (typeof open)[number]) => ({
+    have: [...request.answered.keys()],
+    needed:
+      request.phase === 'forward' ? 1 : quorumSize(request, self.parameters, self.peers.length + 1),
+    of: request.asked.map((place) => place.server),
+  });
   return [
-    ...open.map((request) =>
-      explainClientWait(
+    ...open.map((request) => ({
+      ...explainClientWait(
         request.request.client,
         `Why has ${around.id} not replied to ${request.request.client}?`,
-        describeMissing(
-          `the ${formatPhase(request)}`,
-          {
-            have: [...request.answered.keys()],
-            needed:
-              request.phase === 'forward'
-                ? 1
-                : quorumSize(request, self.parameters, self.peers.length + 1),
-            of: request.asked.map((place) => place.server),
-          },
-          around,
-        ),
+        describeMissing(`the ${formatPhase(request)}`, progressOf(request), around),
       ),
-    ),
-    ...away.map((home) =>
-      explainWait(
+      ...awaitQuorum(`replies to the ${formatPhase(request)}`, progressOf(request), around),
+    })),
+    ...away.map((home) => ({
+      ...explainWait(
         `Why does ${around.id} still hold hints for ${home}?`,
         describeMissing(`the handoff to ${home}`, { have: [], needed: 1, of: [home] }, around),
       ),
-    ),
+      statement: `to hand its hints to ${home}`,
+      peers: [home],
+    })),
   ];
 };

@@ -67,11 +67,15 @@ const whyNot = defineWhyNot(detectorNode.read, ({ table }, around) =>
     return suspectedBy.length === 0
       ? []
       : [
-          explainWait(
-            `Why does ${around.id} not trust ${id}?`,
-            'no new heartbeat has arrived in time',
-            describeObstacles([id], around),
-          ),
+          {
+            ...explainWait(
+              `Why does ${around.id} not trust ${id}?`,
+              'no new heartbeat has arrived in time',
+              describeObstacles([id], around),
+            ),
+            statement: `for a new heartbeat from ${id}`,
+            peers: [id],
+          },
         ];
   }),
 );

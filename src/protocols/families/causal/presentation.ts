@@ -85,12 +85,14 @@ export const explainBacklog = (
   state: Readonly<QueueState<unknown>>,
   around: Surroundings,
 ): readonly Wait[] =>
-  queueBacklog(state).map(([peer, count]) =>
-    explainWait(
+  queueBacklog(state).map(([peer, count]) => ({
+    ...explainWait(
       `Why does ${around.id} still have ${formatCount(count, 'message')} queued for ${peer}?`,
       `a message is resent until it is acknowledged, and ${describeObstacles([peer], around)}`,
     ),
-  );
+    statement: `for ${peer} to acknowledge ${formatCount(count, 'message')}`,
+    peers: [peer],
+  }));
 
 /**
  * Builds `describePart` for a store that needs all servers of one data centre to serve every key.

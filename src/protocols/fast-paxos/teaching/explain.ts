@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   colouredByValue,
   defineWhyNot,
   describeObstacles,
@@ -120,14 +121,17 @@ export const whyNot = defineWhyNot(fastPaxosNode.read, (server, around) => {
   const { highestSeen: round, tally } = server;
   return metersOf(server).map(({ label, have, needed }) => {
     const dissenters = Object.keys(tally.get(round) ?? {}).filter((id) => !have.includes(id));
-    return explainWait(
-      `Why has ${around.id} not learned a value?`,
-      `${kindOf(server, round)} round ${round} needs ${needed} ${label}, and ${around.id} has ${have.length}`,
-      dissenters.length > 0 ? `${formatList(dissenters)} voted differently` : '',
-      describeObstacles(
-        around.others.filter((id) => !have.includes(id) && !dissenters.includes(id)),
-        around,
+    return {
+      ...explainWait(
+        `Why has ${around.id} not learned a value?`,
+        `${kindOf(server, round)} round ${round} needs ${needed} ${label}, and ${around.id} has ${have.length}`,
+        dissenters.length > 0 ? `${formatList(dissenters)} voted differently` : '',
+        describeObstacles(
+          around.others.filter((id) => !have.includes(id) && !dissenters.includes(id)),
+          around,
+        ),
       ),
-    );
+      ...awaitQuorum(label, { have, needed }, around),
+    };
   });
 });

@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   colouredByValue,
   defineWhyNot,
   describeMissing,
@@ -152,27 +153,40 @@ export const whyNot = defineWhyNot(generalizedPaxosNode.read, (server, around) =
   const [meter] = metersOf(server);
   if (meter === undefined)
     return [
-      explainWait(
-        question,
-        `it is waiting for a history from ${leaderOf(server, server.promised)}, the leader of ballot ${server.promised}`,
-      ),
+      {
+        ...explainWait(
+          question,
+          `it is waiting for a history from ${leaderOf(server, server.promised)}, the leader of ballot ${server.promised}`,
+        ),
+        statement: 'for the leader’s history',
+        peers: [leaderOf(server, server.promised)],
+      },
     ];
   if (server.promises !== null)
     return [
-      explainWait(question, describeMissing('phase 1', { ...meter, of: around.others }, around)),
+      {
+        ...explainWait(
+          question,
+          describeMissing('phase 1', { ...meter, of: around.others }, around),
+        ),
+        ...awaitQuorum('promises', meter, around),
+      },
     ];
   const dissenters = currentVotes(server)
     .filter(([id, { history }]) => !meter.have.includes(id) && contains(history, command))
     .map(([id]) => id);
   return [
-    explainWait(
-      question,
-      `${meter.label} needs ${meter.needed} votes that agree on its predecessors, and has ${meter.have.length}`,
-      dissenters.length > 0 ? `${formatList(dissenters)} voted for a different order` : '',
-      describeObstacles(
-        around.others.filter((id) => !meter.have.includes(id) && !dissenters.includes(id)),
-        around,
+    {
+      ...explainWait(
+        question,
+        `${meter.label} needs ${meter.needed} votes that agree on its predecessors, and has ${meter.have.length}`,
+        dissenters.length > 0 ? `${formatList(dissenters)} voted for a different order` : '',
+        describeObstacles(
+          around.others.filter((id) => !meter.have.includes(id) && !dissenters.includes(id)),
+          around,
+        ),
       ),
-    ),
+      ...awaitQuorum(`matching votes on ${formatCommand(command)}`, meter, around),
+    },
   ];
 });

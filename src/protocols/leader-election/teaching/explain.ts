@@ -30,6 +30,7 @@ export const describeNode: Protocol['describeNode'] = (state) => {
   return nodeDescription({
     role: ROLE_NAMES[role],
     leads: role === 'leader',
+    leader,
     belief: leader === null ? 'takes part in an election' : `believes that ${leader} is the leader`,
     value: leaderCopy(leader).label,
     valueColour: leader === null ? undefined : { value: leader },
@@ -78,26 +79,38 @@ export const whyNot = defineWhyNot(
     const question = `Why does ${self.id} have no leader?`;
     if (role === 'candidate')
       return [
-        explainWait(
-          question,
-          'it wins only if no higher server answers before the timeout',
-          describeObstacles(higherPeers(self), around),
-        ),
+        {
+          ...explainWait(
+            question,
+            'it wins only if no higher server answers before the timeout',
+            describeObstacles(higherPeers(self), around),
+          ),
+          statement: 'for an answer from a higher server',
+          peers: higherPeers(self),
+        },
       ];
     if (role === 'waiting')
       return [
-        explainWait(
-          question,
-          'a higher server has answered, but no COORDINATOR message has arrived',
-        ),
+        {
+          ...explainWait(
+            question,
+            'a higher server has answered, but no COORDINATOR message has arrived',
+          ),
+          statement: 'for a COORDINATOR message',
+          peers: higherPeers(self),
+        },
       ];
     if (role === 'participant')
       return [
-        explainWait(
-          question,
-          'the highest ID must complete the ring before ELECTED is sent',
-          describeObstacles(hop ? [hop.to] : [], around),
-        ),
+        {
+          ...explainWait(
+            question,
+            'the highest ID must complete the ring before ELECTED is sent',
+            describeObstacles(hop ? [hop.to] : [], around),
+          ),
+          statement: 'for the election to complete the ring',
+          peers: hop ? [hop.to] : [],
+        },
       ];
     return leader === null || leader === self.id || around.reach(leader) === 'open'
       ? []

@@ -83,10 +83,14 @@ export const narrate = narrator(rules, cite, {
 export const whyNot = defineWhyNot(leaseNode.read, ({ role }, around) => {
   if (role === 'reading' || role === 'writing')
     return [
-      explainWait(
-        `Why is ${around.id} still ${role}?`,
-        `it needs a reply from storage, and ${describeObstacles([STORAGE], around)}`,
-      ),
+      {
+        ...explainWait(
+          `Why is ${around.id} still ${role}?`,
+          `it needs a reply from storage, and ${describeObstacles([STORAGE], around)}`,
+        ),
+        statement: 'for a reply from storage',
+        peers: [STORAGE],
+      },
     ];
   if (role !== 'acquiring') return [];
   const question = `Why does ${around.id} not hold the lease?`;
@@ -107,6 +111,13 @@ export const whyNot = defineWhyNot(leaseNode.read, ({ role }, around) => {
       ),
     ];
   return [
-    explainWait(question, `it needs a grant, and ${describeObstacles([LOCK_SERVICE], around)}`),
+    {
+      ...explainWait(
+        question,
+        `it needs a grant, and ${describeObstacles([LOCK_SERVICE], around)}`,
+      ),
+      statement: 'for the lease',
+      peers: [LOCK_SERVICE],
+    },
   ];
 });

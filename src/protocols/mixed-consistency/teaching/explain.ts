@@ -115,16 +115,22 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
       `${around.id} lacks an update that ${client} has already seen`,
       describeObstacles(around.others, around),
     ),
+    statement: `for an update that ${client} has seen`,
+    peers: around.others,
     client,
   }));
   return server.role === 'idle'
     ? delayed
     : [
         ...delayed,
-        explainWait(
-          `Why has ${around.id} not ${server.queue.length > 0 ? 'answered' : 'applied'} the withdrawal?`,
-          `${around.id} ${ROLES[server.role][1]}`,
-          describeObstacles(around.others, around),
-        ),
+        {
+          ...explainWait(
+            `Why has ${around.id} not ${server.queue.length > 0 ? 'answered' : 'applied'} the withdrawal?`,
+            `${around.id} ${ROLES[server.role][1]}`,
+            describeObstacles(around.others, around),
+          ),
+          statement: 'to complete a withdrawal',
+          peers: around.others,
+        },
       ];
 };

@@ -144,6 +144,7 @@ export const describeNode = (state: NodeState): NodeDescription => {
     ),
     leads: role === 'leading',
     belief: beliefOf(server),
+    leader: server.leader,
     log: cells,
     logLength: Math.max(droppedSlots(server.log), lastSlotOf(server) - SHOWN_SLOTS) + cells.length,
     committedLength: slotOut - 1 + decisions.size,

@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   describeMissing,
   describeObstacles,
   explainWait,
@@ -23,6 +24,7 @@ const quorumWait = (server: Server, around: Surroundings): readonly Wait[] => {
   return [
     {
       ...explainWait(question, missing, meter.note ?? ''),
+      ...awaitQuorum(isPreparing ? 'promises' : `acceptances of ${meter.label}`, meter, around),
       ...(isPreparing ? {} : { index: Math.min(...server.proposals.keys()) }),
       towards: 'multi-paxos/command-decided',
     },
@@ -41,31 +43,40 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
     decisions.size === 0
       ? []
       : [
-          explainWait(
-            `Why does ${id} not execute slot ${behind}?`,
-            `slots execute in order, and ${id} has not learned the decision for slot ${slotOut}`,
-          ),
+          {
+            ...explainWait(
+              `Why does ${id} not execute slot ${behind}?`,
+              `slots execute in order, and ${id} has not learned the decision for slot ${slotOut}`,
+            ),
+            statement: `for the decision of slot ${slotOut}`,
+          },
         ];
   const queue =
     waiting.length === 0 || role !== 'leading'
       ? []
       : [
-          explainWait(
-            `Why has ${id} not proposed a command for slot ${server.nextSlot}?`,
-            isPrepared(server, server.nextSlot)
-              ? `its window of α = ${server.self.parameters.alpha} is full until slot ${slotOut} is decided`
-              : 'it needs promises from a quorum of the new configuration',
-          ),
+          {
+            ...explainWait(
+              `Why has ${id} not proposed a command for slot ${server.nextSlot}?`,
+              isPrepared(server, server.nextSlot)
+                ? `its window of α = ${server.self.parameters.alpha} is full until slot ${slotOut} is decided`
+                : 'it needs promises from a quorum of the new configuration',
+            ),
+            statement: `to propose a command for slot ${server.nextSlot}`,
+          },
         ];
   if (role !== 'following') return [...quorumWait(server, around), ...hole, ...queue];
   if (leader === null) {
     return [
       ...hole,
-      explainWait(
-        `Why does ${id} have no leader?`,
-        'no leader has contacted it in the current ballot',
-        AFTER_TIMEOUT,
-      ),
+      {
+        ...explainWait(
+          `Why does ${id} have no leader?`,
+          'no leader has contacted it in the current ballot',
+          AFTER_TIMEOUT,
+        ),
+        statement: 'for a leader',
+      },
     ];
   }
   return around.reach(leader) === 'open'

@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   colouredByValue,
   defineWhyNot,
   describeMissing,
@@ -180,21 +181,22 @@ export const narrate = narrator(rules, cite, {
 
 /** Explains the quorums and leaders that a server is waiting for. */
 export const whyNot = defineWhyNot(multiRaftNode.read, (server, around) => [
-  ...pendingQuorums(server).map((quorum) =>
-    explainWait(
+  ...pendingQuorums(server).map((quorum) => ({
+    ...explainWait(
       `Why has ${quorum.label} not completed?`,
       describeMissing('a majority of the group', quorum, around) ||
         'the leader must first commit an entry from its own term',
     ),
-  ),
+    ...awaitQuorum(`a majority for ${quorum.label}`, quorum, around),
+  })),
   ...[...server.forwarded].map(
     ([
       client,
       {
         route: { leader, range },
       },
-    ]) =>
-      explainClientWait(
+    ]) => ({
+      ...explainClientWait(
         client,
         `Why has ${around.id} not replied to ${client}?`,
         `the request needs a leader of ${range.group} and a majority of ${formatList(range.members)}`,
@@ -202,5 +204,8 @@ export const whyNot = defineWhyNot(multiRaftNode.read, (server, around) => [
           ? ''
           : `it was sent to ${leader}, and ${describeObstacles([leader], around)}`,
       ),
+      statement: `for the leader of ${range.group} to answer ${client}`,
+      peers: [leader],
+    }),
   ),
 ]);

@@ -128,21 +128,38 @@ export const whyNot = defineWhyNot(mutexNode.read, (server, around) => {
   if (self.parameters.algorithm === 'ring') {
     const obstacles = self.peers.filter((id) => ['down', 'paused'].includes(around.reach(id)));
     return [
-      explainWait(question, 'the token has not reached it', describeObstacles(obstacles, around)),
+      {
+        ...explainWait(
+          question,
+          'the token has not reached it',
+          describeObstacles(obstacles, around),
+        ),
+        statement: 'for the token',
+      },
     ];
   }
   const missing = algorithmOf(self)
     .needs(server)
     .filter((id) => !permissions.includes(id));
   if (missing.length === 0)
-    return [explainWait(question, `the request of ${queue[0]?.id} is ahead in its queue`)];
+    return [
+      {
+        ...explainWait(question, `the request of ${queue[0]?.id} is ahead in its queue`),
+        statement: 'for an earlier request to be released',
+        peers: queue.slice(0, 1).map(({ id }) => id),
+      },
+    ];
   const silent = missing.filter((id) => refusalOf(id, around) === null);
   return [
-    explainWait(
-      question,
-      `it needs the permission of ${formatList(missing)}`,
-      ...missing.flatMap((id) => refusalOf(id, around) ?? []),
-      describeObstacles(silent, around),
-    ),
+    {
+      ...explainWait(
+        question,
+        `it needs the permission of ${formatList(missing)}`,
+        ...missing.flatMap((id) => refusalOf(id, around) ?? []),
+        describeObstacles(silent, around),
+      ),
+      statement: `for permission from ${formatList(missing)}`,
+      peers: missing,
+    },
   ];
 });

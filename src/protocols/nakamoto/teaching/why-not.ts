@@ -24,13 +24,19 @@ export const whyNot = (state: NodeState, { id }: Surroundings): readonly Wait[] 
     const block = ancestry(tree, tip).find(({ results }) =>
       results.some((each) => operationIdOf(each.request) === name),
     );
-    return explainClientWait(
-      request.client,
-      `Why has ${id} not replied to ${request.client}?`,
-      block === undefined
-        ? 'the transaction has not been included in a block yet'
-        : `the transaction is in ${formatBlock(block)}, which ${onTop(block)}`,
-    );
+    return {
+      ...explainClientWait(
+        request.client,
+        `Why has ${id} not replied to ${request.client}?`,
+        block === undefined
+          ? 'the transaction has not been included in a block yet'
+          : `the transaction is in ${formatBlock(block)}, which ${onTop(block)}`,
+      ),
+      statement:
+        block === undefined
+          ? `for a block with ${request.client}’s transaction`
+          : `for confirmations of ${formatBlock(block)}`,
+    };
   });
   const unsure = ancestry(tree, tip, Math.max(0, top - confirmations)).toReversed();
   return [
@@ -40,6 +46,7 @@ export const whyNot = (state: NodeState, { id }: Surroundings): readonly Wait[] 
         `Why is ${formatBlock(block)} not confirmed at ${id}?`,
         `${formatBlock(block)} ${onTop(block)}`,
       ),
+      statement: `for confirmations of ${formatBlock(block)}`,
       index: block.height,
       towards: 'nakamoto/confirmed',
     })),

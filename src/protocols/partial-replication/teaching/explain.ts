@@ -67,29 +67,32 @@ export const narrate = narrator(rules, cite, {
 
 /** Explains held updates, delayed reads and unacknowledged updates. */
 export const whyNot = defineWhyNot(siteNode.read, (server, around) => [
-  ...server.waiting
-    .slice(0, MAX_LISTED)
-    .map((write) =>
-      explainWait(
-        `Why has ${around.id} not applied ${formatWrite(write)}?`,
-        `its matrix counts earlier updates from ${formatList(awaitedSenders(server, write))} that ${around.id} has not applied`,
-      ),
+  ...server.waiting.slice(0, MAX_LISTED).map((write) => ({
+    ...explainWait(
+      `Why has ${around.id} not applied ${formatWrite(write)}?`,
+      `its matrix counts earlier updates from ${formatList(awaitedSenders(server, write))} that ${around.id} has not applied`,
     ),
-  ...[...server.fetches].map(([client, { key, needs }]) =>
-    explainClientWait(
+    statement: `for the updates that precede ${formatWrite(write)}`,
+    peers: awaitedSenders(server, write),
+  })),
+  ...[...server.fetches].map(([client, { key, needs }]) => ({
+    ...explainClientWait(
       client,
       `Why has ${around.id} not read ${key} for ${client}?`,
       `the client’s matrix requires ${formatVector(needs)} here, and ${around.id} has applied ${formatVector(server.applied)}`,
     ),
-  ),
+    statement: `for updates that ${client} depends on`,
+  })),
   ...[...server.reads]
     .filter(([, { replicas }]) => !replicas.includes(around.id))
-    .map(([client, { key, replicas }]) =>
-      explainClientWait(
+    .map(([client, { key, replicas }]) => ({
+      ...explainClientWait(
         client,
         `Why has ${around.id} not replied to ${client}?`,
         `key ${key} is stored only on ${formatList(replicas)}, and ${describeObstacles(replicas, around)}`,
       ),
-    ),
+      statement: `for a replica’s value of ${key}`,
+      peers: replicas,
+    })),
   ...explainBacklog(server, around),
 ]);

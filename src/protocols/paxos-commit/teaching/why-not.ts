@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   describeMissing,
   describeObstacles,
   explainClientWait,
@@ -34,13 +35,18 @@ const leaderWait = (server: Server, ballot: Ballot, around: Surroundings): Wait 
   const { client } = requestOf(transaction);
   const register = server.registers.get(client);
   const silent = number === 0 ? rms.filter((rm) => !(rm in (register?.accepted ?? {}))) : [];
-  return explainClientWait(
-    client,
-    `Why has ${around.id} not decided ${operationOf(transaction)}?`,
-    silent.length > 0
-      ? `the acceptors wait for every vote before replying, and ${describeObstacles(silent, around)}`
-      : describeMissing('it', meterOf(server, ballot), around),
-  );
+  return {
+    ...explainClientWait(
+      client,
+      `Why has ${around.id} not decided ${operationOf(transaction)}?`,
+      silent.length > 0
+        ? `the acceptors wait for every vote before replying, and ${describeObstacles(silent, around)}`
+        : describeMissing('it', meterOf(server, ballot), around),
+    ),
+    ...(silent.length > 0
+      ? { statement: `for votes on ${operationOf(transaction)}`, peers: silent }
+      : awaitQuorum('the acceptors', meterOf(server, ballot), around)),
+  };
 };
 
 const managerWait = (
@@ -54,30 +60,42 @@ const managerWait = (
   const others = configuration.acceptors.filter((each) => each !== around.id);
   const lock = isPrepared ? 'it keeps its locks while it waits' : '';
   if (isBlocked)
-    return explainClientWait(
-      client,
-      question,
-      `a decision needs ${configuration.quorum} of ${configuration.acceptors.length} acceptors to be connected, and ${describeObstacles(others, around)}`,
-      lock,
-    );
+    return {
+      ...explainClientWait(
+        client,
+        question,
+        `a decision needs ${configuration.quorum} of ${configuration.acceptors.length} acceptors to be connected, and ${describeObstacles(others, around)}`,
+        lock,
+      ),
+      statement: `for the outcome of ${operationOf(transaction)}`,
+      peers: others,
+    };
   const leader = leaderAfter(configuration, transaction, inquiries);
   if (leader === around.id)
-    return explainClientWait(
+    return {
+      ...explainClientWait(
+        client,
+        question,
+        'it has asked the acceptors, and waits for their answers',
+        lock,
+      ),
+      statement: 'for the acceptors',
+      peers: others,
+    };
+  const next = leaderAfter(configuration, transaction, inquiries + 1);
+  return {
+    ...explainClientWait(
       client,
       question,
-      'it has asked the acceptors, and waits for their answers',
+      `it expects the decision from ${leader}, and ${describeObstacles([leader], around)}`,
       lock,
-    );
-  const next = leaderAfter(configuration, transaction, inquiries + 1);
-  return explainClientWait(
-    client,
-    question,
-    `it expects the decision from ${leader}, and ${describeObstacles([leader], around)}`,
-    lock,
-    around.reach(leader) === 'open'
-      ? ''
-      : `after the timeout it ${next === around.id ? 'starts its own ballot' : `asks ${next} to lead`}`,
-  );
+      around.reach(leader) === 'open'
+        ? ''
+        : `after the timeout it ${next === around.id ? 'starts its own ballot' : `asks ${next} to lead`}`,
+    ),
+    statement: `for the outcome of ${operationOf(transaction)}`,
+    peers: [leader],
+  };
 };
 
 /** Explains a leader's wait for acceptors or a resource manager's wait for the decision. */

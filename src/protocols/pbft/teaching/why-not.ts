@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   describeMissing,
   describeObstacles,
   explainWait,
@@ -24,11 +25,15 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
       each.of.view === view ? [each.signer] : [],
     );
     return [
-      explainWait(
-        `Why is ${around.id} still changing view?`,
-        `it needs a NEW-VIEW for view ${view}, whose primary is ${primary}`,
-        describeMissing(`view ${view}`, { have, needed, of }, around),
-      ),
+      {
+        ...explainWait(
+          `Why is ${around.id} still changing view?`,
+          `it needs a NEW-VIEW for view ${view}, whose primary is ${primary}`,
+          describeMissing(`view ${view}`, { have, needed, of }, around),
+        ),
+        statement: `for the NEW-VIEW of view ${view}`,
+        peers: primary === around.id ? of.filter((id) => !have.includes(id)) : [primary],
+      },
     ];
   }
   const open = log.get(executed + 1);
@@ -45,15 +50,30 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
           around,
         );
     return [
-      { ...explainWait(question, missing), index: executed + 1, towards: 'pbft/request-executed' },
+      {
+        ...explainWait(question, missing),
+        ...(isPrepared
+          ? awaitQuorum('COMMITs', { have: commits, needed, of }, around)
+          : awaitQuorum(
+              'a prepared certificate',
+              { have: agreed, needed: group.prepares + 1, of },
+              around,
+            )),
+        index: executed + 1,
+        towards: 'pbft/request-executed',
+      },
     ];
   }
   const [first] = waiting;
   if (first === undefined || primary === around.id) return [];
   return [
-    explainWait(
-      `Why does ${around.id} not execute ${requestText(first)}?`,
-      `it needs a PRE-PREPARE from the primary ${primary} for ${formatCount(waiting.length, 'request')}, and ${describeObstacles([primary], around)}`,
-    ),
+    {
+      ...explainWait(
+        `Why does ${around.id} not execute ${requestText(first)}?`,
+        `it needs a PRE-PREPARE from the primary ${primary} for ${formatCount(waiting.length, 'request')}, and ${describeObstacles([primary], around)}`,
+      ),
+      statement: `for a PRE-PREPARE of ${requestText(first)}`,
+      peers: [primary],
+    },
   ];
 };

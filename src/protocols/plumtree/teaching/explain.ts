@@ -76,15 +76,17 @@ const whyNot = defineWhyNot(plumtreeNode.read, (peer, around) => {
   const question = (number: number): string =>
     `Why has ${around.id} not delivered message ${number}?`;
   if (peer.missing.length > 0)
-    return peer.missing.map(({ announcers: [next], id }) =>
-      explainWait(
+    return peer.missing.map(({ announcers: [next], id }) => ({
+      ...explainWait(
         question(id.number),
         'it has received an announcement but no payload',
         next === undefined
           ? 'it has sent GRAFT to every announcer'
           : `it will send GRAFT to ${next.from} when its timer expires`,
       ),
-    );
+      statement: `for the payload of message ${id.number}`,
+      peers: next ? [next.from] : [],
+    }));
   return peer.neighbours
     .flatMap((other) => {
       const id = plumtreeNode.read(around.stateOf(other))?.delivered.last?.id;

@@ -58,18 +58,31 @@ export const explainIsrWaits = (server: Server, around: Surroundings): readonly 
   if (controller === null || metadata === null) return [];
   const members = `the ISR contains only ${formatList(metadata.isr)}`;
   if (role === 'controller' && metadata.primary === null)
-    return [explainWait('Why is there no primary?', members, 'no member has a live session')];
+    return [
+      {
+        ...explainWait('Why is there no primary?', members, 'no member has a live session'),
+        statement: 'for a member of the ISR to return',
+        peers: metadata.isr,
+      },
+    ];
   if (role !== 'primary') return [];
   const waits: Wait[] = [];
   if (isBelowMinimum(server)) {
     const question = `Why does ${self.id} reject writes?`;
-    waits.push(explainWait(question, members, `its minimum size is ${minInSync}`));
+    waits.push({
+      ...explainWait(question, members, `its minimum size is ${minInSync}`),
+      statement: `for the ISR to have ${minInSync} members`,
+    });
   }
   if (proposedIsr !== null) {
     const obstacle =
       around.reach(controller) === 'open' ? '' : describeObstacles([controller], around);
     const question = `Why has ${self.id} not changed the ISR?`;
-    waits.push(explainWait(question, 'the controller must confirm the change', obstacle));
+    waits.push({
+      ...explainWait(question, 'the controller must confirm the change', obstacle),
+      statement: 'for the controller to confirm the ISR',
+      peers: [controller],
+    });
   }
   return waits;
 };

@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   defineWhyNot,
   describeMissing,
   describeObstacles,
@@ -114,6 +115,7 @@ export const describeNode = (state: NodeState) => {
     leads,
     ...(self.parameters.failover === 'manual' && { canPromote: !leads }),
     belief: beliefOf(server),
+    leader: server.primary,
     log: lastCells(
       log.entries,
       (entry, index) => ({
@@ -245,14 +247,28 @@ const explainReplicationWaits = (server: Server, around: Surroundings): readonly
     const next = server.log.at(server.stable + 1);
     const missing = describeMissing('it', meter, around);
     if (role === 'candidate')
-      return [explainWait(`Why is ${id} not the primary of epoch ${epoch}?`, missing)];
-    if (role === 'backup') return [explainWait(`Why has ${id} not started an election?`, missing)];
+      return [
+        {
+          ...explainWait(`Why is ${id} not the primary of epoch ${epoch}?`, missing),
+          ...awaitQuorum('votes', meter, around),
+        },
+      ];
+    if (role === 'backup')
+      return [
+        {
+          ...explainWait(`Why has ${id} not started an election?`, missing),
+          ...awaitQuorum('pre-votes', meter, around),
+        },
+      ];
     const question = `Why has ${id} not committed ${next === undefined ? 'its log' : entriesText([next])}?`;
     const isKnown = meter.have.length > 0;
     const has = isKnown
       ? `${formatWithVerb(meter.have, 'has', 'have')} acknowledged it`
       : 'no backup has acknowledged it';
-    const answer = explainWait(question, has, missing);
+    const answer = {
+      ...explainWait(question, has, missing),
+      ...awaitQuorum(next === undefined ? 'ACKs' : `ACKs of ${entriesText([next])}`, meter, around),
+    };
     return [{ ...answer, index: server.stable + 1, towards: 'primary-backup/write-acknowledged' }];
   }
   const recovery =
@@ -261,11 +277,14 @@ const explainReplicationWaits = (server: Server, around: Surroundings): readonly
       : recoveries[parameters.failover];
   if (role === 'backup' && primary === null) {
     return [
-      explainWait(
-        `Why does ${id} have no primary?`,
-        `no primary of epoch ${epoch} or later has reached it`,
-        recovery,
-      ),
+      {
+        ...explainWait(
+          `Why does ${id} have no primary?`,
+          `no primary of epoch ${epoch} or later has reached it`,
+          recovery,
+        ),
+        statement: 'for a primary',
+      },
     ];
   }
   if (role !== 'backup' || primary === null || around.reach(primary) === 'open') return [];

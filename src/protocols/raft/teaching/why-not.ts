@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   defineWhyNot,
   describeMissing,
   describeObstacles,
@@ -53,8 +54,8 @@ const pendingWaits = (server: Server, around: Surroundings): readonly Wait[] => 
   const waits: Wait[] = [];
   for (const { index, request, round } of reads.slice(0, 1)) {
     const answered = others.filter((other) => (ackedRounds.get(other) ?? 0) >= round);
-    waits.push(
-      explainClientWait(
+    waits.push({
+      ...explainClientWait(
         request.client,
         `Why has ${id} not served ${request.client}’s read?`,
         index === null
@@ -62,25 +63,33 @@ const pendingWaits = (server: Server, around: Surroundings): readonly Wait[] => 
           : 'it must confirm that it is still the leader',
         describeMissingQuorum('that', server, [id, ...answered], around),
       ),
-    );
+      statement: `to confirm its leadership for ${request.client}’s read`,
+      peers: others.filter((other) => !answered.includes(other)),
+    });
   }
   if (change !== null && !change.isLogged && change.joining.length > 0) {
     const { joining } = change;
     const question = `Why can ${formatList(joining)} not vote yet?`;
-    waits.push(
-      explainWait(
+    waits.push({
+      ...explainWait(
         question,
         `a learner must catch up first: ${progressOf(joining)}`,
         wayTo(joining),
       ),
-    );
+      statement: `for ${formatList(joining)} to catch up`,
+      peers: joining,
+    });
   }
   if (transfer !== null) {
     const { isTimeoutNowSent, to } = transfer;
     const why = isTimeoutNowSent
       ? 'TimeoutNow has been sent, but the election is not complete'
       : `it needs the whole log first: ${progressOf([to])}`;
-    waits.push(explainWait(`Why is ${to} not the leader yet?`, why, wayTo([to])));
+    waits.push({
+      ...explainWait(`Why is ${to} not the leader yet?`, why, wayTo([to])),
+      statement: `for ${to} to take over`,
+      peers: [to],
+    });
   }
   return waits;
 };
@@ -93,6 +102,7 @@ export const whyNot = defineWhyNot(raftNode.read, (server, around) => {
   const isOpen = (other: NodeId): boolean => reach(other) === 'open';
   const next = log.at(commitIndex);
   const meters = quorumsOf(server, commitIndex);
+  const unmet = meters.find((meter) => meter.have.length < meter.needed);
   const agreed = inNodeOrder([...new Set(meters.flatMap(({ have }) => have))]);
   if (role === 'leader') {
     const begun = pendingWaits(server, around);
@@ -106,14 +116,23 @@ export const whyNot = defineWhyNot(raftNode.read, (server, around) => {
       holders.length > agreed.length
         ? `, but ${id} knows only of the ${agreed.length > 1 ? 'copies' : 'copy'} on ${formatList(agreed)}`
         : '';
-    const commit = explainWait(
-      `Why has ${id} not committed ${formatEntry(next)}?`,
-      `the entry is on ${formatList(holders)}${known}`,
-      describeMissingQuorum(`index ${commitIndex + 1}`, server, agreed, around),
-      meters[0]?.note === undefined
-        ? ''
-        : `the entry is from term ${next.term}, so it commits only with an entry from term ${currentTerm}`,
-    );
+    const commit = {
+      ...explainWait(
+        `Why has ${id} not committed ${formatEntry(next)}?`,
+        `the entry is on ${formatList(holders)}${known}`,
+        describeMissingQuorum(`index ${commitIndex + 1}`, server, agreed, around),
+        meters[0]?.note === undefined
+          ? ''
+          : `the entry is from term ${next.term}, so it commits only with an entry from term ${currentTerm}`,
+      ),
+      ...awaitQuorum(
+        meters[0]?.note === undefined
+          ? `copies of ${formatEntry(next)}`
+          : `an entry of term ${currentTerm} to commit`,
+        meters[0]?.note === undefined ? unmet : undefined,
+        around,
+      ),
+    };
     return [
       { ...commit, index: commitIndex + 1, listsHolders: true, towards: 'raft/entry-committed' },
       ...begun,
@@ -128,7 +147,10 @@ export const whyNot = defineWhyNot(raftNode.read, (server, around) => {
       return refusal === null ? [] : `${other} refuses: ${refusal.because}`;
     });
     const missing = describeMissingQuorum('it', server, agreed, around);
-    const candidacy = explainWait(`Why has ${id} not won term ${term}?`, missing, ...refusals);
+    const candidacy = {
+      ...explainWait(`Why has ${id} not won term ${term}?`, missing, ...refusals),
+      ...awaitQuorum(role === 'candidate' ? 'votes' : 'pre-votes', unmet, around),
+    };
     return [{ ...candidacy, towards: 'raft/leader-elected' }];
   }
   const { parameters, rules } = server.self;
@@ -138,16 +160,19 @@ export const whyNot = defineWhyNot(raftNode.read, (server, around) => {
     const unreached = of.filter((other) => other !== id && !isOpen(other));
     const votes = `${spellNumber(needed - 1)} ${needed === 2 ? 'vote' : 'votes'}`;
     const isHopeless = of.length - unreached.length < needed;
-    const leader = explainWait(
-      `Why does ${id} have no leader?`,
-      `no leader of term ${currentTerm} has reached it`,
-      ...(isVoter(configuration, id)
-        ? [
-            `when its election timeout expires, it will ${campaign} for term ${currentTerm + 1} and need ${votes} besides its own`,
-            isHopeless ? `it cannot win: ${describeObstacles(unreached, around)}` : '',
-          ]
-        : ['it cannot vote until it is added to the configuration']),
-    );
+    const leader = {
+      ...explainWait(
+        `Why does ${id} have no leader?`,
+        `no leader of term ${currentTerm} has reached it`,
+        ...(isVoter(configuration, id)
+          ? [
+              `when its election timeout expires, it will ${campaign} for term ${currentTerm + 1} and need ${votes} besides its own`,
+              isHopeless ? `it cannot win: ${describeObstacles(unreached, around)}` : '',
+            ]
+          : ['it cannot vote until it is added to the configuration']),
+      ),
+      statement: 'for a leader',
+    };
     return [{ ...leader, towards: 'raft/leader-elected' }];
   }
   if (!isOpen(leaderId)) {
@@ -171,11 +196,15 @@ export const whyNot = defineWhyNot(raftNode.read, (server, around) => {
   const theirs = leader.log.at(commitIndex);
   const isSame = theirs?.term === next.term;
   return [
-    explainWait(
-      `Why is ${formatEntry(next)} not committed at ${id}?`,
-      isSame
-        ? `${id} stores it at index ${index}, but the leader ${leaderId} has not ${leader.commitIndex < index ? 'committed it' : 'announced the commit'} yet`
-        : `the leader ${leaderId} has ${theirs === undefined ? 'no entry' : formatEntry(theirs)} at index ${index}, and the leader’s log takes precedence`,
-    ),
+    {
+      ...explainWait(
+        `Why is ${formatEntry(next)} not committed at ${id}?`,
+        isSame
+          ? `${id} stores it at index ${index}, but the leader ${leaderId} has not ${leader.commitIndex < index ? 'committed it' : 'announced the commit'} yet`
+          : `the leader ${leaderId} has ${theirs === undefined ? 'no entry' : formatEntry(theirs)} at index ${index}, and the leader’s log takes precedence`,
+      ),
+      statement: `to hear that ${formatEntry(next)} is committed`,
+      peers: [leaderId],
+    },
   ];
 });

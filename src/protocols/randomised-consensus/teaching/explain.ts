@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   carrierDescriber,
   defineWhyNot,
   describeObstacles,
@@ -102,6 +103,7 @@ export const whyNot = defineWhyNot(randomisedNode.read, (server, around) => {
         around,
       ),
     ),
+    ...awaitQuorum(meter.label, meter, around),
     towards: 'randomised-consensus/decided',
   }));
 });

@@ -68,11 +68,15 @@ export const whyNot = defineWhyNot(replicaNode.read, (server, around) =>
     const check = failedCheck(server, request);
     if (check === null) return [];
     const origins = laggingEntries(server.vector, check.needed);
-    return explainClientWait(
-      client,
-      `Why has ${around.id} not replied to ${client}?`,
-      `to enforce ${check.name} it needs ${formatVector(check.needed)}, but it has ${formatVector(server.vector)}`,
-      `the missing writes were accepted by ${formatList(origins)}, and ${describeObstacles(origins, around)}`,
-    );
+    return {
+      ...explainClientWait(
+        client,
+        `Why has ${around.id} not replied to ${client}?`,
+        `to enforce ${check.name} it needs ${formatVector(check.needed)}, but it has ${formatVector(server.vector)}`,
+        `the missing writes were accepted by ${formatList(origins)}, and ${describeObstacles(origins, around)}`,
+      ),
+      statement: `for writes that ${client}’s session needs`,
+      peers: origins,
+    };
   }),
 );

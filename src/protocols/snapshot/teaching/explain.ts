@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   channelAckStyle,
   defineWhyNot,
   describeMissing,
@@ -79,10 +80,11 @@ export const describePart: Protocol['describePart'] = (size, total) =>
 
 /** Explains which markers and reports are missing. */
 export const whyNot = defineWhyNot(snapshotNode.read, (server, around) =>
-  pendingQuorums(server).map((meter) =>
-    explainWait(
+  pendingQuorums(server).map((meter) => ({
+    ...explainWait(
       `Why is ${around.id} still waiting for ${meter.label}?`,
       describeMissing('the snapshot', meter, around),
     ),
-  ),
+    ...awaitQuorum(meter.label, meter, around),
+  })),
 );

@@ -102,28 +102,36 @@ const clientOf = ({ name }: Attempt): string => name.slice(0, name.indexOf('#'))
 
 /** Explains what a server's transactions and queued requests are waiting for. */
 export const whyNot = defineWhyNot(spannerNode.read, (server, around) => [
-  ...server.queue.map((request) =>
-    explainClientWait(
+  ...server.queue.map((request) => ({
+    ...explainClientWait(
       clientOf(request.attempt),
       `Why does ${around.id} not serve ${request.attempt.name}?`,
       `it must first learn the outcome of ${blockersOf(server, request)[0]?.name ?? 'another transaction'}`,
     ),
-  ),
+    statement: `for another transaction, to serve ${request.attempt.name}`,
+  })),
   ...[...server.transactions.values()].flatMap(({ attempt, awaited, phase, timestamp }) => {
     const question = `Why has ${around.id} not answered ${attempt.name}?`;
     const others = [...awaited.keys()].filter((id) => id !== around.id);
     if (phase === 'commit wait')
-      return explainClientWait(
-        clientOf(attempt),
-        question,
-        `it is not yet certain that timestamp ${timestamp} has passed`,
-      );
-    return others.length === 0
-      ? []
-      : explainClientWait(
+      return {
+        ...explainClientWait(
           clientOf(attempt),
           question,
-          `it needs every shard, and ${describeObstacles(others, around)}`,
-        );
+          `it is not yet certain that timestamp ${timestamp} has passed`,
+        ),
+        statement: `for timestamp ${timestamp} to pass`,
+      };
+    return others.length === 0
+      ? []
+      : {
+          ...explainClientWait(
+            clientOf(attempt),
+            question,
+            `it needs every shard, and ${describeObstacles(others, around)}`,
+          ),
+          statement: `for every shard of ${attempt.name}`,
+          peers: others,
+        };
   }),
 ]);

@@ -124,11 +124,15 @@ const whyNot = defineWhyNot(swimNode.read, (member, around) => {
     const periodsLeft = (member.expiries.get(id) ?? 0) - member.period;
     if (status === 'suspect')
       return [
-        explainWait(
-          `Why has ${around.id} not declared ${id} failed?`,
-          `${id} has up to ${formatCount(periodsLeft, 'more period')} to refute the suspicion`,
-          describeObstacles([id], around),
-        ),
+        {
+          ...explainWait(
+            `Why has ${around.id} not declared ${id} failed?`,
+            `${id} has up to ${formatCount(periodsLeft, 'more period')} to refute the suspicion`,
+            describeObstacles([id], around),
+          ),
+          statement: `for ${id} to refute the suspicion`,
+          peers: [id],
+        },
       ];
     if (status === 'alive' && around.reach(id) === 'down')
       return [

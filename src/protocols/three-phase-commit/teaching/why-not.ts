@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   describeMissing,
   describeObstacles,
   explainClientWait,
@@ -58,34 +59,53 @@ const waitFor = (site: Site, entry: PendingTransaction, around: Surroundings): W
       around,
     );
     const hasCrashed = round.phase === 'inquiring';
-    return explainClientWait(
-      client,
-      question,
-      missing,
-      hasCrashed ? 'it restarted, so it may have missed the decision' : '',
-    );
+    return {
+      ...explainClientWait(
+        client,
+        question,
+        missing,
+        hasCrashed ? 'it restarted, so it may have missed the decision' : '',
+      ),
+      ...awaitQuorum(
+        `replies about ${operationOf(transaction)}`,
+        { have, needed: repliesNeeded(site, entry), of: sitesInRound(site, entry) },
+        around,
+      ),
+    };
   }
   const others = sites.filter((each) => each !== around.id);
   if (isBlocked)
-    return explainClientWait(
-      client,
-      question,
-      `it cannot form a commit or abort quorum among ${formatList(sites)}: ${describeObstacles(others, around)}`,
-    );
+    return {
+      ...explainClientWait(
+        client,
+        question,
+        `it cannot form a commit or abort quorum among ${formatList(sites)}: ${describeObstacles(others, around)}`,
+      ),
+      statement: `for a quorum to decide ${operationOf(transaction)}`,
+      peers: others,
+    };
   const coordinator = sites[view % sites.length] ?? '';
   if (coordinator === around.id)
-    return explainClientWait(client, question, `it is ${state}, and will ask the others again`);
+    return {
+      ...explainClientWait(client, question, `it is ${state}, and will ask the others again`),
+      statement: `to ask again about ${operationOf(transaction)}`,
+      peers: others,
+    };
   const next = sites[(view + 1) % sites.length];
   const afterwards = next === around.id ? 'it becomes the coordinator' : `it elects ${next}`;
   const decides = site.self.parameters.onSilence === 'alone' && !hasRestarted;
-  return explainClientWait(
-    client,
-    question,
-    `it is ${state} and waits for ${coordinator}, and ${describeObstacles([coordinator], around)}`,
-    around.reach(coordinator) === 'open'
-      ? ''
-      : `after the timeout ${decides ? 'it decides unilaterally' : afterwards}`,
-  );
+  return {
+    ...explainClientWait(
+      client,
+      question,
+      `it is ${state} and waits for ${coordinator}, and ${describeObstacles([coordinator], around)}`,
+      around.reach(coordinator) === 'open'
+        ? ''
+        : `after the timeout ${decides ? 'it decides unilaterally' : afterwards}`,
+    ),
+    statement: `for the coordinator of ${operationOf(transaction)}`,
+    peers: [coordinator],
+  };
 };
 
 /** Explains a wait for replies or for the coordinator. */

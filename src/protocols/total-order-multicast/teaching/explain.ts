@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   channelAckStyle,
   colouredByValue,
   defineWhyNot,
@@ -141,21 +142,30 @@ export const whyNot = defineWhyNot(memberNode.read, (server, around) => {
   if (head.isFinal) {
     const silent = silentPeers(server, head);
     return [
-      explainWait(
-        question,
-        `it has received no timestamp of at least ${head.priority.number} from ${formatList(silent)}, so an earlier message could still arrive`,
-        describeObstacles(silent, around),
-      ),
+      {
+        ...explainWait(
+          question,
+          `it has received no timestamp of at least ${head.priority.number} from ${formatList(silent)}, so an earlier message could still arrive`,
+          describeObstacles(silent, around),
+        ),
+        statement: `for later timestamps, to deliver ${label}`,
+        peers: silent,
+      },
     ];
   }
   const meter = proposalMeter(server, head);
   return [
-    explainWait(
-      question,
-      `its priority ${formatPriority(head.priority)} is only a proposal`,
-      meter === null
-        ? `the agreed priority must come from its sender, and ${describeObstacles([sender], around)}`
-        : describeMissing('the agreed priority', meter, around),
-    ),
+    {
+      ...explainWait(
+        question,
+        `its priority ${formatPriority(head.priority)} is only a proposal`,
+        meter === null
+          ? `the agreed priority must come from its sender, and ${describeObstacles([sender], around)}`
+          : describeMissing('the agreed priority', meter, around),
+      ),
+      ...(meter === null
+        ? { statement: `for the agreed priority of ${label}`, peers: [sender] }
+        : awaitQuorum(`proposals for ${label}`, meter, around)),
+    },
   ];
 });

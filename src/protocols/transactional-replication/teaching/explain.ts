@@ -96,18 +96,22 @@ const obstaclesOf = ({ awaited, owner }: Transaction, around: Surroundings): rea
 export const whyNot = defineWhyNot(databaseNode.read, ({ active, prepared }, around) => [
   ...[...active.values()]
     .filter(({ awaited }) => awaited.length > 0)
-    .map((transaction) =>
-      explainClientWait(
+    .map((transaction) => ({
+      ...explainClientWait(
         transaction.owner.request.client,
         `Why has ${nameOf(transaction.owner)} not committed?`,
         ...obstaclesOf(transaction, around),
       ),
-    ),
-  ...[...prepared.values()].map(({ owner }) =>
-    explainClientWait(
+      statement: `for replies about ${nameOf(transaction.owner)}`,
+      peers: transaction.awaited,
+    })),
+  ...[...prepared.values()].map(({ owner }) => ({
+    ...explainClientWait(
       owner.request.client,
       `Why does ${around.id} keep the locks of ${nameOf(owner)}?`,
       `it has voted yes, so only the coordinator can decide, and ${describeObstacles([owner.coordinator], around)}`,
     ),
-  ),
+    statement: `for the decision on ${nameOf(owner)}`,
+    peers: [owner.coordinator],
+  })),
 ]);

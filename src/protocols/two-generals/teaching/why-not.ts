@@ -14,12 +14,16 @@ export const whyNot = (state: NodeState, around: Surroundings): readonly Wait[] 
   if (general === null || general.role !== 'preparing') return [];
   const missing = messagesNeeded(general.self) - messagesReceived(general);
   return [
-    explainWait(
-      `Why can ${around.id} not be certain?`,
-      missing > 0
-        ? `${around.id} needs ${formatCount(missing, 'more message')} in order to attack`
-        : `${around.id} has enough messages to attack, but the last message of an exchange is never acknowledged`,
-      missing > 0 ? describeObstacles(around.others, around) : '',
-    ),
+    {
+      ...explainWait(
+        `Why can ${around.id} not be certain?`,
+        missing > 0
+          ? `${around.id} needs ${formatCount(missing, 'more message')} in order to attack`
+          : `${around.id} has enough messages to attack, but the last message of an exchange is never acknowledged`,
+        missing > 0 ? describeObstacles(around.others, around) : '',
+      ),
+      statement: missing > 0 ? `for ${formatCount(missing, 'more message')}` : 'for dawn',
+      peers: around.others,
+    },
   ];
 };

@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   defineWhyNot,
   describeMissing,
   describeObstacles,
@@ -183,18 +184,24 @@ const coordinatorWait = (entry: Coordinated, around: Surroundings): Wait => {
   const { client } = requestOf(entry.transaction);
   const missing = (what: string): string => describeMissing(what, quorumOf(entry), around);
   return entry.phase === 'voting'
-    ? explainClientWait(
-        client,
-        `Why is ${name} not committed?`,
-        missing('it'),
-        'a single no vote aborts it',
-      )
-    : explainClientWait(
-        client,
-        `Why can ${around.id} not forget ${name}?`,
-        'the coordinator must remember a commit until every participant has acknowledged it',
-        missing('it still'),
-      );
+    ? {
+        ...explainClientWait(
+          client,
+          `Why is ${name} not committed?`,
+          missing('it'),
+          'a single no vote aborts it',
+        ),
+        ...awaitQuorum(`votes on ${name}`, quorumOf(entry), around),
+      }
+    : {
+        ...explainClientWait(
+          client,
+          `Why can ${around.id} not forget ${name}?`,
+          'the coordinator must remember a commit until every participant has acknowledged it',
+          missing('it still'),
+        ),
+        ...awaitQuorum(`ACKs of ${name}`, quorumOf(entry), around),
+      };
 };
 
 const participantWait = (entry: Prepared, around: Surroundings): Wait => {
@@ -204,15 +211,19 @@ const participantWait = (entry: Prepared, around: Surroundings): Wait => {
   const { client } = requestOf(entry.transaction);
   const coordinator = coordinatorOf(entry.transaction);
   const isBlocked = blockedSinceMicros !== null;
-  return explainClientWait(
-    client,
-    isBlocked
-      ? `Why is ${id} blocked on ${name}?`
-      : `Why does ${id} not know the decision on ${name}?`,
-    `it voted yes, so it must wait for the coordinator’s decision, and ${describeObstacles([coordinator], around)}`,
-    uncertain.length === 0 ? '' : `${formatWithVerb(uncertain, 'is', 'are')} also in doubt`,
-    isBlocked ? 'it keeps its locks while it waits' : '',
-  );
+  return {
+    ...explainClientWait(
+      client,
+      isBlocked
+        ? `Why is ${id} blocked on ${name}?`
+        : `Why does ${id} not know the decision on ${name}?`,
+      `it voted yes, so it must wait for the coordinator’s decision, and ${describeObstacles([coordinator], around)}`,
+      uncertain.length === 0 ? '' : `${formatWithVerb(uncertain, 'is', 'are')} also in doubt`,
+      isBlocked ? 'it keeps its locks while it waits' : '',
+    ),
+    statement: `for the decision on ${name}`,
+    peers: [coordinator, ...uncertain],
+  };
 };
 
 /** Explains a wait for a lock, votes, acknowledgements or a decision. */

@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   defineWhyNot,
   describeLog,
   describeMissing,
@@ -102,6 +103,7 @@ export const describeNode: Protocol['describeNode'] = (state) => {
   return lazyNodeDescription(
     {
       ...describeStatus(replica),
+      leader: replica.role === 'normal' ? primaryOf(replica) : null,
       epoch: view,
       leads: isPrimary(replica),
       members,
@@ -190,14 +192,18 @@ const explainRecovery = (replica: Replica, around: Surroundings, missing: string
   const recovering = around.others.filter(
     (id) => vrNode.read(around.stateOf(id))?.role === 'recovering',
   );
-  return explainWait(
-    `Why has ${replica.self.id} not recovered?`,
-    missing ||
-      'it needs the log from the primary of the latest view, which may require a view change',
-    recovering.length === 0
-      ? ''
-      : `${formatWithVerb(recovering, 'is', 'are')} also recovering and may not respond`,
-  );
+  return {
+    ...explainWait(
+      `Why has ${replica.self.id} not recovered?`,
+      missing ||
+        'it needs the log from the primary of the latest view, which may require a view change',
+      recovering.length === 0
+        ? ''
+        : `${formatWithVerb(recovering, 'is', 'are')} also recovering and may not respond`,
+    ),
+    statement: 'for a quorum and the primary’s log, to recover',
+    peers: around.others,
+  };
 };
 
 /** Explains the quorum or primary that a replica is waiting for. */
@@ -206,16 +212,32 @@ export const whyNot = defineWhyNot(vrNode.read, (replica, around) => {
   const quorum = pendingQuorum(replica);
   const missing = quorum === null ? '' : describeMissing('its quorum', quorum, around);
   if (role === 'recovering') return [explainRecovery(replica, around, missing)];
-  if (role === 'transitioning') return [explainWait(`Why is ${around.id} still needed?`, missing)];
+  if (role === 'transitioning')
+    return [
+      {
+        ...explainWait(`Why is ${around.id} still needed?`, missing),
+        ...awaitQuorum('the new group to start', quorum, around),
+      },
+    ];
   if (role === 'viewChange' || role === 'stateTransfer')
     return [
-      explainWait(
-        `Why has ${around.id} not started view ${view}?`,
-        missing ||
-          `it needs the primary’s log, and ${describeObstacles([primaryOf(replica)], around)}`,
-      ),
+      {
+        ...explainWait(
+          `Why has ${around.id} not started view ${view}?`,
+          missing ||
+            `it needs the primary’s log, and ${describeObstacles([primaryOf(replica)], around)}`,
+        ),
+        ...(missing
+          ? awaitQuorum(`a quorum for view ${view}`, quorum, around)
+          : { statement: `for the log of view ${view}`, peers: [primaryOf(replica)] }),
+      },
     ];
   return quorum === null
     ? []
-    : [explainWait(`Why has ${around.id} not committed ${quorum.label}?`, missing)];
+    : [
+        {
+          ...explainWait(`Why has ${around.id} not committed ${quorum.label}?`, missing),
+          ...awaitQuorum(`a quorum for ${quorum.label}`, quorum, around),
+        },
+      ];
 });

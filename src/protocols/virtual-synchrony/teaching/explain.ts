@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   colouredByValue,
   defineWhyNot,
   describeItems,
@@ -159,38 +160,60 @@ export const whyNot = defineWhyNot(groupNode.read, (server, around) => {
   const question = `Why has ${self.id} not installed a new view?`;
   if (role === 'joining')
     return [
-      explainWait(question, 'the group must receive its JOIN and flush the current view first'),
+      {
+        ...explainWait(
+          question,
+          'the group must receive its JOIN and flush the current view first',
+        ),
+        statement: 'to join the group',
+      },
     ];
   if (!hasQuorum(server))
     return [
-      explainWait(
-        question,
-        describeMissing(
+      {
+        ...explainWait(
+          question,
+          describeMissing(
+            `a majority of view ${view.id}`,
+            { have: trusted, needed: quorumSize(server), of: view.members },
+            around,
+          ),
+        ),
+        ...awaitQuorum(
           `a majority of view ${view.id}`,
           { have: trusted, needed: quorumSize(server), of: view.members },
           around,
         ),
-      ),
+      },
     ];
   if (change !== null)
     return [
-      explainWait(question, describeMissing('the view change', meterOf(server, change), around)),
+      {
+        ...explainWait(
+          question,
+          describeMissing('the view change', meterOf(server, change), around),
+        ),
+        ...awaitQuorum('replies to its view change', meterOf(server, change), around),
+      },
     ];
   if (role === 'flushing')
     return [
-      explainWait(
-        question,
-        `the oldest unsuspected member, ${trusted[0]}, has not completed the view change`,
-      ),
+      {
+        ...explainWait(
+          question,
+          `the oldest unsuspected member, ${trusted[0]}, has not completed the view change`,
+        ),
+        statement: 'for the new view',
+        peers: trusted.slice(0, 1),
+      },
     ];
-  return inbox.held
-    .slice(0, 3)
-    .map((multicast) =>
-      explainWait(
-        `Why has ${self.id} not delivered ${formatUpdate(multicast.update)}?`,
-        isInOrder(self, inbox.delivered, multicast)
-          ? `uniform delivery needs every member’s acknowledgement, and ${describeObstacles(missingAcks(server, multicast), around)}`
-          : `its timestamp is [${multicast.timestamp}], but ${self.id} has delivered only [${inbox.delivered}]`,
-      ),
-    );
+  return inbox.held.slice(0, 3).map((multicast) => ({
+    ...explainWait(
+      `Why has ${self.id} not delivered ${formatUpdate(multicast.update)}?`,
+      isInOrder(self, inbox.delivered, multicast)
+        ? `uniform delivery needs every member’s acknowledgement, and ${describeObstacles(missingAcks(server, multicast), around)}`
+        : `its timestamp is [${multicast.timestamp}], but ${self.id} has delivered only [${inbox.delivered}]`,
+    ),
+    statement: `to deliver ${formatUpdate(multicast.update)}`,
+  }));
 });

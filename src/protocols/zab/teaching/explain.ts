@@ -1,4 +1,5 @@
 import {
+  awaitQuorum,
   commandText,
   defineWhyNot,
   describeLog,
@@ -78,6 +79,7 @@ export const describeNode: Protocol['describeNode'] = (state) => {
       }[role],
       epoch: acceptedEpoch,
       leads,
+      leader: server.role === 'following' ? vote.leader : null,
       belief: {
         looking: `votes for ${vote.leader}`,
         following: `follows ${vote.leader} in the ${phaseName(server)} phase`,
@@ -178,22 +180,39 @@ export const whyNot = defineWhyNot(zabNode.read, (server, around) => {
     const question =
       phase === 'broadcast' ? `Why has ${around.id} not committed ${quorum.label}?` : unfinished;
     return [
-      explainWait(
-        question,
-        describeMissing('its quorum', quorum, around) ||
-          'a quorum agrees, but it waits briefly for a better vote',
-      ),
+      {
+        ...explainWait(
+          question,
+          describeMissing('its quorum', quorum, around) ||
+            'a quorum agrees, but it waits briefly for a better vote',
+        ),
+        ...awaitQuorum(
+          phase === 'broadcast'
+            ? `ACKs of ${quorum.label}`
+            : `the end of the ${phaseName(server)} phase`,
+          quorum,
+          around,
+        ),
+      },
     ];
   }
   if (role === 'leading') return [];
   const reason = `${around.id} needs its leader, but ${describeObstacles([vote.leader], around)}`;
   return phase === 'broadcast'
-    ? pending.map(({ request }) =>
-        explainClientWait(
+    ? pending.map(({ request }) => ({
+        ...explainClientWait(
           request.client,
           `Why has ${around.id} not replied to ${request.client}?`,
           reason,
         ),
-      )
-    : [explainWait(unfinished, reason)];
+        statement: `for its leader to answer ${request.client}`,
+        peers: [vote.leader],
+      }))
+    : [
+        {
+          ...explainWait(unfinished, reason),
+          statement: `for its leader to end the ${phaseName(server)} phase`,
+          peers: [vote.leader],
+        },
+      ];
 });
