@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -6,6 +7,16 @@ import { parseScenario } from '../schema/schema.ts';
 import { CURRENT_VERSION, upgrade } from '../schema/versions.ts';
 import { hasControl, uncapitalised } from '../wording.ts';
 import { MAXIMUM_BRANCH_NAME, MAXIMUM_BRANCHES } from './branch-limits.ts';
+
+/** Marks a temporary branch that one node could not tell from its parent. */
+export interface TwinOrigin {
+  readonly observer: NodeId;
+  /** The moment at which the user left the parent. */
+  readonly atMicros: Micros;
+  readonly eventCount: number | null;
+  /** The branch's own fingerprint at that time, which any action in it changes. */
+  readonly fingerprint: string;
+}
 
 /** A branch of a run as stored in a link. */
 export interface SharedBranch {
@@ -17,6 +28,7 @@ export interface SharedBranch {
   readonly scenario: Scenario;
   /** Entries of the script that are switched off. */
   readonly off: readonly ScriptEntry[];
+  readonly twin?: TwinOrigin;
 }
 
 /** Branches, parents first, and the index of the current one. */
@@ -26,6 +38,15 @@ export interface SharedTree {
 }
 
 const place = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAXIMUM_BRANCHES - 1));
+
+const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+
+const twinSchema = v.strictObject({
+  observer: v.pipe(v.string(), v.regex(/^[nc]\d{1,4}$/)),
+  atMicros: count,
+  eventCount: v.nullable(count),
+  fingerprint: v.string(),
+});
 
 const treeSchema = v.strictObject({
   current: place,
@@ -40,9 +61,10 @@ const treeSchema = v.strictObject({
         ),
         /** Absent for a root branch. */
         parent: v.exactOptional(place),
-        forkMicros: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0))),
+        forkMicros: v.exactOptional(count),
         scenario: v.unknown(),
         off: v.exactOptional(v.array(v.unknown())),
+        twin: v.exactOptional(twinSchema),
       }),
     ),
     v.minLength(1),
@@ -62,7 +84,7 @@ export const parseTree = (value: unknown, version: number = CURRENT_VERSION): Pa
   const read = v.safeParse(treeSchema, value, { abortEarly: true });
   if (!read.success) return problem('It does not contain a valid branch tree.');
   const branches: SharedBranch[] = [];
-  for (const { name, parent = null, forkMicros = 0, scenario: json, off = [] } of read.output
+  for (const { name, parent = null, forkMicros = 0, scenario: json, off = [], twin } of read.output
     .branches) {
     const parsed = parseScenario(upgrade(json, version));
     if (parsed.kind === 'problem') {
@@ -83,7 +105,14 @@ export const parseTree = (value: unknown, version: number = CURRENT_VERSION): Pa
     if (forkMicros > scenario.untilMicros) {
       return problem(`The branch “${name}” begins after its own end.`);
     }
-    branches.push({ name, parent, forkMicros, scenario, off: switchedOff.scenario.script });
+    branches.push({
+      name,
+      parent,
+      forkMicros,
+      scenario,
+      off: switchedOff.scenario.script,
+      ...(twin && { twin }),
+    });
   }
   return read.output.current < branches.length
     ? { kind: 'tree', tree: { branches, current: read.output.current } }
@@ -93,11 +122,12 @@ export const parseTree = (value: unknown, version: number = CURRENT_VERSION): Pa
 /** Converts a tree to the plain data that `parseTree` reads. */
 export const plainTree = ({ branches, current }: SharedTree): object => ({
   current,
-  branches: branches.map(({ name, parent, forkMicros, scenario, off }) => ({
+  branches: branches.map(({ name, parent, forkMicros, scenario, off, twin }) => ({
     name,
     ...(parent === null ? {} : { parent }),
     ...(forkMicros === 0 ? {} : { forkMicros }),
     scenario,
     ...(off.length === 0 ? {} : { off }),
+    ...(twin && { twin }),
   })),
 });

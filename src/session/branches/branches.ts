@@ -1,6 +1,6 @@
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { MAXIMUM_BRANCH_NAME, MAXIMUM_BRANCHES } from '../../scenario/links/branch-limits.ts';
-import type { SharedTree } from '../../scenario/links/branch-tree.ts';
+import type { SharedTree, TwinOrigin } from '../../scenario/links/branch-tree.ts';
 import type { Partner } from '../../scenario/links/partner-link.ts';
 import { sameData } from '../../scenario/schema/same-data.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -33,6 +33,7 @@ export interface Branch {
   readonly correction?: { readonly entry: ScriptEntry; readonly original: Scenario } | undefined;
   /** The second cluster, which takes the same actions. */
   readonly partner?: Partner | undefined;
+  readonly twin?: TwinOrigin;
 }
 
 /** All branches in creation order, and the ID of the current one. */
@@ -255,13 +256,14 @@ export const toSharedTree = (tree: BranchTree): SharedTree => {
   const ordered = inTreeOrder(tree).map(({ branch }) => branch);
   const placeOf = new Map(ordered.map(({ id }, place) => [id, place]));
   return {
-    branches: ordered.map(({ name, parent, forkMicros, scenario, off }) => ({
+    branches: ordered.map(({ name, parent, forkMicros, scenario, off, twin }) => ({
       name,
       parent: parent === null ? null : (placeOf.get(parent) ?? null),
       // A shortened run may end before its fork time.
       forkMicros: Math.min(forkMicros, scenario.untilMicros),
       scenario,
       off,
+      ...(twin && { twin }),
     })),
     current: placeOf.get(tree.current) ?? 0,
   };

@@ -1,6 +1,7 @@
 import { CornerDownRight, GitBranch } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { branchOf, inTreeOrder } from '../../../session/branches/branches.ts';
+import { twinBranchOf } from '../../../session/branches/twin-branch.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { Button, tipAttributes } from '../../../ui/Button.tsx';
 import styles from './BranchBar.module.css';
@@ -22,6 +23,8 @@ const BranchBar = () => {
     const { offsetLeft, offsetWidth } = shown;
     row.scrollLeft = offsetLeft - row.offsetLeft - (row.clientWidth - offsetWidth) / 2;
   }, [tree]);
+  // The strip above the stage leads back from a temporary branch.
+  if (twinBranchOf(tree)) return null;
   return (
     <nav
       id="branches"

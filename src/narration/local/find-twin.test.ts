@@ -1,0 +1,165 @@
+import { expect, it } from 'vitest';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { messageIdOf } from '../../sim/run/record.ts';
+import { Run } from '../../sim/run/run.ts';
+import { namedOperationsOf, operationFor } from '../cluster.ts';
+import { findTwin } from './find-twin.ts';
+import { describeLastHeard, HeardLog } from './last-heard.ts';
+import { explainOwnWait, ownWaitOf, watchedPeersOf } from './own-wait.ts';
+
+const start = async (id: string, settings = {}): Promise<Run> => {
+  const protocol = await loadProtocol(id);
+  const run = Run.start(protocol, { ...freePlayOf(protocol).scenario, ...settings });
+  run.advanceTo(1_000_000);
+  return run;
+};
+const wait = (run: Run, millis: number) => run.advanceTo(run.nowMicros + millis * 1_000);
+const request = (run: Run, to: string) => {
+  const operation = operationFor(run, namedOperationsOf(run.protocol)[0], to);
+  run.intervene({ kind: 'operation', client: 'c1', operation, to });
+};
+const twinOf = ({ nowMicros, protocol, scenario }: Run, observer: string) =>
+  findTwin(protocol, { atMicros: nowMicros, eventCount: null, observer, scenario });
+const stepUntilSent = (run: Run, from: string, to: string) => {
+  for (;;) {
+    const sent = run.stepForward().sent.find((each) => each.from === from && each.to === to);
+    if (sent) return messageIdOf(sent);
+  }
+};
+const heardBy = (run: Run, id: string, peers = watchedPeersOf(run, id)) => {
+  const log = new HeardLog();
+  for (const record of run.records.between(0, run.eventCount)) log.observe(record);
+  return describeLastHeard(run, log, id, peers)?.summary;
+};
+
+/** Crashes the coordinator once every participant has sent its Yes vote. */
+const block = async (settings = {}): Promise<Run> => {
+  const run = await start('two-phase-commit', settings);
+  request(run, 'n1');
+  const [asked, voted] = [new Set(), new Set()];
+  while (asked.size === 0 || voted.size < asked.size)
+    for (const { from, to } of run.stepForward().sent) {
+      if (from === 'n1') asked.add(to);
+      if (asked.has(from)) voted.add(from);
+    }
+  run.intervene({ kind: 'kill', node: 'n1' });
+  wait(run, 900);
+  return run;
+};
+
+it.each([3, 4, 5])(
+  'offers a run that commits when all have voted Yes and the coordinator of %i servers crashes undecided',
+  async (nodes) => {
+    for (let seed = 1; seed <= 10; seed++) {
+      const run = await block({ nodes, seed });
+      const blocked = run.world.nodeIds.filter((id) => id[0] === 'n' && ownWaitOf(run, id));
+      expect(blocked.length).toBeGreaterThan(1);
+      for (const id of blocked) {
+        const twin = twinOf(run, id);
+        expect(twin?.claim, `seed ${seed}`).toBe(
+          'n1 is only cut off, and c1 has been told “committed”',
+        );
+        const other = Run.start(run.protocol, twin.scenario);
+        other.advanceTo(twin.atMicros);
+        expect([run, other].map(({ operations }) => operations[0].outcome === 'ok')).toEqual([
+          false,
+          true,
+        ]);
+        expect(twin.scenario.script.map(({ intervention }) => intervention.kind)).toEqual([
+          'operation',
+          'partition',
+        ]);
+      }
+    }
+  },
+);
+
+it('offers nothing for a fault that has not changed the node’s inputs', async () => {
+  const run = await start('two-phase-commit');
+  run.intervene({ kind: 'kill', node: 'n1' });
+  wait(run, 900);
+  expect(twinOf(run, 'n3')).toBeNull();
+});
+
+it('explains a stale leader’s partition by crashes', async () => {
+  const run = await start('raft');
+  run.intervene({ kind: 'partition', groups: [['n3', 'n4']] });
+  wait(run, 600);
+  expect(twinOf(run, 'n3')?.claim).toBe('n1, n2 and n5 have crashed');
+});
+
+it.each([
+  { kind: 'pause', node: 'n2' },
+  { kind: 'cut', from: 'n2', to: 'n3' },
+])('explains a $kind by a crash', async (fault) => {
+  const run = await start('raft');
+  run.intervene(fault);
+  wait(run, 300);
+  expect(twinOf(run, 'n3')?.claim).toBe('n2 has crashed');
+});
+
+it.each([
+  [{ kind: 'drop' }, /never reached n2$/],
+  [{ kind: 'delay', byMicros: 500_000 }, /from n2 was lost$/],
+])('finds another fate for a vote after %o', async (fault, claim) => {
+  const run = await start('two-phase-commit');
+  request(run, 'n1');
+  run.intervene({ ...fault, message: stepUntilSent(run, 'n2', 'n1') });
+  wait(run, 30);
+  expect(twinOf(run, 'n1')?.claim).toMatch(claim);
+});
+
+it('tells a stale replica that nobody may have written', async () => {
+  const run = await start('multi-master');
+  run.intervene({ kind: 'partition', groups: [['n3']] });
+  request(run, 'n1');
+  wait(run, 300);
+  expect(twinOf(run, 'n3')?.claim).toBe('nobody has written since the network failed');
+});
+
+it.each([
+  ['c1', 'n3', /x=1” arrived, and any reply was lost$/],
+  ['n3', 'c1', /x=1” never arrived$/],
+])(
+  'swaps a client’s lost request and lost reply when %s cannot reach %s',
+  async (from, to, claim) => {
+    const run = await start('raft');
+    run.intervene({ kind: 'cut', from, to });
+    request(run, 'n3');
+    wait(run, 90);
+    expect(twinOf(run, 'c1')?.claim).toMatch(claim);
+  },
+);
+
+it('states a blocked participant’s wait without its cause, which only Why? tells', async () => {
+  const run = await block();
+  const own = ownWaitOf(run, 'n3');
+  expect(own).toEqual({ statement: 'for the decision on c1#1', peers: ['n1', 'n2', 'n4'] });
+  expect(explainOwnWait(run, 'n3', own)).toContain('n1 is down');
+  expect(heardBy(run, 'n3')).toMatch(/^0\.9 s ago from n1; /);
+});
+
+it('notices that a follower’s leader has fallen silent, and forgets that in a restart', async () => {
+  const run = await start('raft');
+  expect(heardBy(run, 'n1')).toBeUndefined();
+  stepUntilSent(run, 'n1', 'n3');
+  run.intervene({ kind: 'kill', node: 'n3' });
+  wait(run, 110);
+  expect(heardBy(run, 'n1')).toBe('0.1 s ago from n3');
+  for (const kind of ['kill', 'restart']) run.intervene({ kind, node: 'n1' });
+  wait(run, 1);
+  expect(heardBy(run, 'n1', ['n3'])).toBeUndefined();
+});
+
+it('measures silence in message delays, on the node’s own clock', async () => {
+  const run = await start('two-phase-commit', { network: { latencyMicros: [80_000, 100_000] } });
+  request(run, 'n1');
+  stepUntilSent(run, 'n3', 'n1');
+  run.intervene({ kind: 'partition', groups: [['n3']] });
+  wait(run, 400);
+  expect(heardBy(run, 'n3', ['n1'])).toBeUndefined();
+  run.intervene({ kind: 'setClock', node: 'n3', rate: 2 });
+  wait(run, 400);
+  expect(heardBy(run, 'n3', ['n1'])).toBe('1.2 s ago from n1');
+});

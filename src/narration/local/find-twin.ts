@@ -1,0 +1,111 @@
+import { operationsAfter } from '../../sim/clients/operations-log.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { InterventionRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
+import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { clientCardOf } from '../clients/card.ts';
+import { type Candidate, replaceFault, substitutionOf, swapLosses } from './substitutions.ts';
+import { findDivergence, type Trace, traceRun } from './trace.ts';
+import type { Twin, Viewpoint } from './twin.ts';
+
+/** The budget of a search is a count, so that its result is the same on every machine. */
+const MAX_SIMULATED_EVENTS = 500_000;
+
+type Simulate = (script: readonly ScriptEntry[]) => Trace | null;
+
+/** A story's captions, an experiment's answer and a case's claim are all about the real run. */
+const withoutConclusions = (scenario: Scenario): Scenario => {
+  const system = scenario.freePlay?.system;
+  return {
+    ...omitFields(scenario, ...STORY_GROUPS, 'origin'),
+    freePlay: system === undefined ? {} : { system },
+  };
+};
+
+const isSameFault = (one: InterventionRecord, other: InterventionRecord): boolean =>
+  one.atMicros === other.atMicros &&
+  [one, other].every(({ entry }) => ['cut', 'partition'].includes(entry.intervention.kind));
+
+/** Yields candidates for each fault that has changed the observer's inputs, the latest first. */
+function* listCandidates(
+  real: Trace,
+  past: readonly InterventionRecord[],
+  simulate: Simulate,
+): Generator<Candidate> {
+  if (!isServerId(real.observer)) {
+    const requests = past
+      .map(({ entry }) => entry)
+      .filter(({ intervention }) => intervention.kind === 'operation');
+    const healthy = simulate(requests);
+    if (healthy && findDivergence(real, healthy) !== null) yield* swapLosses(real, past);
+    return;
+  }
+  for (const record of past.toReversed()) {
+    const rest = past.filter((each) => each !== record && isSameFault(each, record));
+    if (rest.some(({ index }) => index < record.index)) continue;
+    const fault = { real, past, records: [record, ...rest] } as const;
+    const substitute = substitutionOf(fault);
+    const healthy = substitute && simulate(replaceFault(fault, []));
+    if (healthy && findDivergence(real, healthy) !== null) yield* substitute(healthy);
+  }
+}
+
+/** Describes a success that a client has been told of only in the twin, if there is one. */
+const describeSuccess = (real: Run, twin: Run): string | undefined => {
+  const listSuccesses = ({ eventCount, operations }: Run) =>
+    operationsAfter(operations, eventCount).filter(({ outcome }) => outcome === 'ok');
+  const known = new Set(listSuccesses(real).map(({ id }) => id));
+  const success = listSuccesses(twin).find(
+    ({ id, operation }) => !known.has(id) && operation.kind !== 'get',
+  );
+  const card = success && clientCardOf([success], real.protocol);
+  return success && card?.state === 'done'
+    ? `${success.client} has been told “${card.status}”`
+    : undefined;
+};
+
+/**
+ * Searches for another run in which a node has had the same inputs at the same times. The first candidate
+ * that passes wins, unless a later one tells a client of a further success.
+ */
+export const findTwin = (protocol: Protocol, viewpoint: Viewpoint): Twin | null => {
+  const real = traceRun(protocol, viewpoint);
+  if (real === null) return null;
+  const { run } = real;
+  const past = run.interventions.filter(({ index, skipped }) => index < run.eventCount && !skipped);
+  const setup = withoutConclusions(run.scenario);
+  let eventsLeft = MAX_SIMULATED_EVENTS;
+  const simulate: Simulate = (entries) => {
+    eventsLeft -= run.eventCount;
+    if (eventsLeft < 0) return null;
+    const script = entries.toSorted((one, other) => one.atMicros - other.atMicros);
+    return traceRun(protocol, { ...viewpoint, scenario: { ...setup, script }, eventCount: null });
+  };
+  let first: Twin | null = null;
+  for (const { claim, holds, script } of listCandidates(real, past, simulate)) {
+    const other = holds(real) ? null : simulate(script);
+    if (other === null || findDivergence(real, other) !== null) continue;
+    const moment = {
+      atMicros: run.nowMicros,
+      eventCount: other.inputs[real.inputs.length]?.index ?? null,
+    };
+    other.run.seekToMoment(moment);
+    if (!holds(other)) continue;
+    const fork = past.findIndex(({ entry }, index) => entry !== script[index]);
+    const success = describeSuccess(run, other.run);
+    const twin: Twin = {
+      ...moment,
+      observer: real.observer,
+      scenario: other.run.scenario,
+      claim: success ? `${claim}, and ${success}` : claim,
+      forkMicros: Math.min(...[past, script].map((each) => each[fork]?.atMicros ?? run.nowMicros)),
+      fingerprint: other.run.fingerprint(),
+    };
+    if (success) return twin;
+    first ??= twin;
+  }
+  return first;
+};

@@ -1,0 +1,83 @@
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { hashOf } from '../../sim/run/fingerprint.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import type { Viewpoint } from './twin.ts';
+
+type Timed = Pick<EventRecord, 'index' | 'atMicros'>;
+
+interface Input extends Timed {
+  readonly hash: string;
+}
+
+interface Delivery extends Timed {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The event that sent the message. */
+  readonly cause: number;
+}
+
+/** A run up to a moment, with one node's inputs and everyone's deliveries. */
+export interface Trace {
+  readonly run: Run;
+  readonly observer: NodeId;
+  readonly inputs: readonly Input[];
+  readonly deliveries: readonly Delivery[];
+}
+
+/** Returns what a node can notice of one of its events, or null for nothing. */
+const contentOf = (record: EventRecord): unknown => {
+  switch (record.kind) {
+    case 'deliver':
+      return [record.message.from, record.message.message];
+    case 'timer':
+      return [record.timer];
+    case 'lost':
+      return null;
+    case 'intervention':
+      return 'message' in record.entry.intervention ? null : record.entry.intervention;
+    default:
+      return record.kind;
+  }
+};
+
+/** Simulates up to a moment. Returns null if the script is impossible, as when it drops a message that is never sent. */
+export const traceRun = (protocol: Protocol, viewpoint: Viewpoint): Trace | null => {
+  const { observer, scenario } = viewpoint;
+  const inputs: Input[] = [];
+  const deliveries: Delivery[] = [];
+  const onNewRecord = (record: EventRecord): void => {
+    const { atMicros, index } = record;
+    if (viewpoint.eventCount !== null && index >= viewpoint.eventCount) return;
+    const content = record.node === observer ? contentOf(record) : null;
+    if (content !== null) inputs.push({ atMicros, index, hash: hashOf([atMicros, content]) });
+    if (record.kind !== 'deliver') return;
+    const { cause, from, to } = record.message;
+    deliveries.push({ atMicros, index, cause, from, to });
+  };
+  try {
+    const run = Run.start(protocol, scenario, { monitors: false, onNewRecord });
+    run.advanceTo(viewpoint.atMicros);
+    run.seekToMoment(viewpoint);
+    return { run, observer, inputs, deliveries };
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
+};
+
+/**
+ * Returns the time at which the observer could first tell another trace from the real one, or null if it cannot yet.
+ * Further inputs at the very last instant do not count, since the other run can stop just before them.
+ */
+export const findDivergence = (real: Trace, other: Trace): Micros | null => {
+  const { nowMicros } = real.run;
+  const index = real.inputs.findIndex(({ hash }, each) => hash !== other.inputs[each]?.hash);
+  if (index >= 0)
+    return Math.min(...[real, other].map(({ inputs }) => inputs[index]?.atMicros ?? nowMicros));
+  const extraMicros = other.inputs[real.inputs.length]?.atMicros ?? nowMicros;
+  return extraMicros < nowMicros ? extraMicros : null;
+};

@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import { findTwin } from '../../narration/run-twins.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { decodeLink, encodeTreeLink } from '../../scenario/links/link.ts';
+import { createSession } from '../store.ts';
+import { openFreePlay } from '../testing/open-free-play.ts';
+import { toSharedTree } from './branches.ts';
+import { backToMyRun, canOfferOtherRun, isAsOffered, showOtherRun } from './other-run.ts';
+import { fromSharedTree } from './rebuild-tree.ts';
+import { twinBranchOf } from './twin-branch.ts';
+
+const momentOf = ({ playback }) => [playback.theRun().nowMicros, playback.theRun().fingerprint()];
+
+const openOtherRun = async () => {
+  const { run, session, settle } = await openFreePlay(await loadProtocol('raft'));
+  session.intervene({ kind: 'partition', groups: [['n3', 'n4']] });
+  session.seekTo(run().nowMicros + 600_000);
+  settle();
+  session.select({ kind: 'node', id: 'n3' });
+  const home = momentOf(session);
+  expect(canOfferOtherRun(session.store.getState(), 'n3')).toBe(true);
+  showOtherRun(session, findTwin(run().protocol, { ...session.currentPlace(), observer: 'n3' }));
+  settle();
+  return { home, run, session, settle, state: session.store.getState };
+};
+
+it('shows the other run at the same moment, as one undo step', async () => {
+  const { home, run, session, state } = await openOtherRun();
+  expect([run().nowMicros, run().world.node('n1').status]).toEqual([home[0], 'down']);
+  expect(state().selection).toEqual({ kind: 'node', id: 'n3' });
+  expect(state().aside).toContain('n3 cannot tell this run from yours');
+  expect([isAsOffered(state(), 'n3'), isAsOffered(state(), 'n4')]).toEqual([true, false]);
+  expect(canOfferOtherRun(state(), 'n3')).toBe(false);
+  session.undo();
+  expect([momentOf(session), twinBranchOf(state().tree), state().aside]).toEqual([
+    home,
+    null,
+    null,
+  ]);
+});
+
+it('returns to the moment left after actions and branches in the other run, and discards them', async () => {
+  const { home, session, settle, state } = await openOtherRun();
+  session.forkHere();
+  session.intervene({ kind: 'restart', node: 'n1' });
+  settle();
+  expect([isAsOffered(state(), 'n3'), state().aside]).toEqual([false, null]);
+  backToMyRun(session);
+  expect(momentOf(session)).toEqual(home);
+  expect(state().tree.branches).toHaveLength(1);
+});
+
+it('keeps the way back in a link', async () => {
+  const { home, run, session } = await openOtherRun();
+  const { tree } = decodeLink(
+    encodeTreeLink({
+      ...session.currentPlace(),
+      revision: run().protocol.revision,
+      tree: toSharedTree(session.treeNow()),
+    }).hash,
+  );
+  const reloaded = createSession();
+  const settle = () => {
+    while (reloaded.store.getState().pendingSeek) reloaded.frame(100);
+  };
+  reloaded.open(run().protocol, tree.branches[tree.current].scenario, home[0], {
+    pausedBy: 'user',
+    tree: fromSharedTree(tree),
+  });
+  settle();
+  expect(isAsOffered(reloaded.store.getState(), 'n3')).toBe(true);
+  backToMyRun(reloaded);
+  settle();
+  expect(momentOf(reloaded)).toEqual(home);
+});

@@ -1,0 +1,15 @@
+import { describeLastHeard, HeardLog, type LastHeard } from '../../narration/local.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { isSeekingFar, readerOf } from './run-reader.ts';
+
+const EVENTS_PER_CALL = 20_000;
+
+const createLog = (): HeardLog => new HeardLog();
+
+/** Returns when a node last heard from some peers. Null if none is silent, or a long run has yet to be read. */
+export const lastHeardOf = (run: Run, id: NodeId, peers: readonly NodeId[]): LastHeard | null => {
+  if (peers.length === 0 || isSeekingFar(run)) return null;
+  const log = readerOf(run).observe(createLog, 0, EVENTS_PER_CALL);
+  return log && describeLastHeard(run, log, id, peers);
+};
