@@ -3,7 +3,9 @@ import { isServerId, type NodeId } from '../sim/data/identifiers.ts';
 import type { Micros } from '../sim/data/time.ts';
 import { hashOf } from '../sim/run/fingerprint.ts';
 import type { Run } from '../sim/run/run.ts';
+import { degradationIn, isLinkReset, linkChangesInForce } from '../sim/scenario/degradation.ts';
 import type { LinkSettings } from '../sim/scenario/intervention.ts';
+import { longestExtraDelayMicros } from '../sim/scenario/round-trip.ts';
 import { defaultLinkSettings } from '../sim/scenario/scenario.ts';
 import { parametersOf } from '../sim/world/nodes.ts';
 import {
@@ -35,9 +37,10 @@ const currentLinkSettings = <Name extends keyof LinkSettings>(
 ): readonly NonNullable<LinkSettings[Name]>[] => {
   const initial: LinkSettings = { ...defaultLinkSettings, ...scenario.network };
   const values = new Map<string, LinkSettings[Name] | undefined>([['>', initial[name]]]);
-  for (const { atMicros, intervention } of scenario.script) {
-    if (atMicros > nowMicros || intervention.kind !== 'setLink') continue;
-    const { from = '', settings, to = '' } = intervention;
+  const done = scenario.script.flatMap(({ atMicros, intervention }) =>
+    atMicros > nowMicros ? [] : intervention,
+  );
+  for (const { from = '', settings, to = '' } of linkChangesInForce(done)) {
     if (settings[name] === undefined) continue;
     if (from + to === '') values.clear();
     values.set(`${from}>${to}`, settings[name]);
@@ -51,11 +54,21 @@ const withinMicrosOf = (run: JudgedRun): Micros => {
   const network = currentLinkSettings(run, 'latencyMicros').slice(0, 1);
   const between = scenario.regions?.latencyMicros.flat() ?? [];
   const slowest = Math.max(...[...network, ...between].map(([, most]) => most));
+  const extraMicros = run.world.degradation?.extraDelayMicros ?? 0;
   return Math.max(
     protocol.convergesWithin?.(scenario.nodes, parametersOf(protocol, scenario)) ??
       USUALLY_WITHIN_MICROS,
-    MESSAGES_IN_A_ROW * slowest,
+    MESSAGES_IN_A_ROW * (slowest + extraMicros),
   );
+};
+
+/** Returns when the last change to a lossy or slow network took full effect, or 0. Messages that were sent before it are still slow. */
+const restoredAtMicros = ({ nowMicros, scenario }: JudgedRun): Micros => {
+  const done = scenario.script.filter(({ atMicros }) => atMicros <= nowMicros);
+  const times = done.flatMap(({ atMicros, intervention }) =>
+    isLinkReset(intervention) || degradationIn(intervention) ? atMicros : [],
+  );
+  return Math.max(0, ...times) + longestExtraDelayMicros(done);
 };
 
 type JudgedRun = Pick<
@@ -81,7 +94,8 @@ const comparedIn = ({ protocol, world }: JudgedRun): ReadonlySet<NodeId> => {
 const excuseIn = (run: JudgedRun): string | null => {
   const need = 'the deadline assumes that messages arrive';
   if (run.world.isHolding) return `with messages held back: ${need}`;
-  const percent = Number((100 * Math.max(...currentLinkSettings(run, 'loss'))).toPrecision(3));
+  const loss = Math.max(run.world.degradation?.loss ?? 0, ...currentLinkSettings(run, 'loss'));
+  const percent = Number((100 * loss).toPrecision(3));
   return percent > 0 ? `with ${percent}% message loss: ${need}` : null;
 };
 
@@ -191,10 +205,11 @@ export const convergenceOf = (
 ): CriterionVerdict => {
   const { eventCount, nowMicros } = run;
   const withinMicros = withinMicrosOf(run);
-  const healedAtMicros = replicas.healedAtMicros(eventCount);
+  const repairedAtMicros = replicas.healedAtMicros(eventCount);
   const { replicas: replicaCount, states } = replicas.variety(eventCount);
   if (replicaCount < 2 && run.protocol.replicasOfKey === undefined) return NOT_REPLICATED;
-  if (healedAtMicros === null) return { kind: 'doesNotApply', reason: describeFault(run) };
+  if (repairedAtMicros === null) return { kind: 'doesNotApply', reason: describeFault(run) };
+  const healedAtMicros = Math.max(repairedAtMicros, restoredAtMicros(run));
   let lastWriteAtMicros: Micros | null = null;
   for (const record of run.operations) {
     if (record.invokedByEvent >= eventCount) continue;

@@ -1,6 +1,6 @@
-import type { LinkSettings } from '../sim/scenario/intervention.ts';
+import type { Degradation, LinkSettings } from '../sim/scenario/intervention.ts';
 import { numberText } from './number-text.ts';
-import { printRange, readRange } from './time-text.ts';
+import { printRange, printTime, readRange, readTime } from './time-text.ts';
 import type { Reader } from './tokens.ts';
 
 const spreads = ['even', 'exponential', 'logNormal', 'pareto'] as const;
@@ -65,4 +65,22 @@ export const readLinkSettings = (reader: Reader): Partial<LinkSettings> => {
     if (setting === null) return settings;
     settings = { ...settings, ...setting };
   }
+};
+
+/** Formats a lossy or slow network: `loss 0.3 extra-delay 200 ms`. */
+export const printDegradation = ({ extraDelayMicros, loss }: Degradation): string =>
+  [
+    ...(loss === undefined ? [] : [`loss ${numberText(loss)}`]),
+    ...(extraDelayMicros === undefined ? [] : [`extra-delay ${printTime(extraDelayMicros)}`]),
+  ].join(' ');
+
+/** Reads a loss, an extra delay or both, in either order. */
+export const readDegradation = (reader: Reader): Degradation => {
+  const readLoss = (): Degradation => (reader.take('loss') ? { loss: reader.probability() } : {});
+  const first = readLoss();
+  const delay = reader.take('extra-delay') ? { extraDelayMicros: readTime(reader) } : {};
+  // The loss comes first, because fingerprints depend on the order of keys.
+  const degradation = { ...first, ...readLoss(), ...delay };
+  if (Object.keys(degradation).length === 0) reader.fail('"loss 30%" or "extra-delay 200 ms"');
+  return degradation;
 };

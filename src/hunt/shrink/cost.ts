@@ -12,7 +12,7 @@ const complexityOf = (intervention: Intervention): number => {
     case 'delay':
       return weight + roughness(intervention.byMicros);
     case 'setLink':
-      return weight + 3 * Object.keys(intervention.settings).length;
+      return weight + 3 * Object.keys(intervention.betweenServers ?? intervention.settings).length;
     case 'operation': {
       const { client, operation } = intervention;
       const isPlain = operation.kind === 'put' || operation.kind === 'get';

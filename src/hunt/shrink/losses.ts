@@ -17,6 +17,12 @@ const otherThanLoss = ({ script }: Scenario): readonly ScriptEntry[] =>
   script.flatMap((entry): ScriptEntry[] => {
     const { intervention } = entry;
     if (intervention.kind !== 'setLink') return [entry];
+    if (intervention.betweenServers) {
+      const { loss: _loss, ...betweenServers } = intervention.betweenServers;
+      return isEmpty(betweenServers)
+        ? []
+        : [{ ...entry, intervention: { ...intervention, betweenServers } }];
+    }
     const settings = withoutLoss(intervention.settings);
     return isEmpty(settings) ? [] : [{ ...entry, intervention: { ...intervention, settings } }];
   });

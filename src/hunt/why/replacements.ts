@@ -54,6 +54,13 @@ export const replacementsOf = (
   if (!onNode.some(({ kind }) => kind === fault.kind)) return [];
   switch (fault.kind) {
     case 'setLink':
+      if (fault.betweenServers)
+        return [
+          {
+            ...fault,
+            betweenServers: usualValues(fault.betweenServers, { loss: 0, extraDelayMicros: 0 }),
+          },
+        ];
       return [
         {
           ...fault,

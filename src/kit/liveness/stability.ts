@@ -3,6 +3,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { MonitorSetup } from '../../sim/protocol/monitor.ts';
 import type { Cluster } from '../../sim/run/cluster.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
+import { degradationIn, isLinkReset } from '../../sim/scenario/degradation.ts';
 import type { DiskSettings, Intervention } from '../../sim/scenario/intervention.ts';
 import { type Breach, breaches, clockErrorOf, formatBreach, MAX_CLOCK_ERROR } from './breaches.ts';
 import { DiskWrites } from './disk-writes.ts';
@@ -32,6 +33,7 @@ export class Stability {
   readonly #ignoresNetwork: boolean;
   /** Lasting conditions under which progress is not guaranteed, such as a slow disk. */
   readonly #obstacles = new Map<string, Breach>();
+  readonly #initialLoss: number;
   #timelySinceMicros = 0;
   #sent = 0;
   #lost = 0;
@@ -46,7 +48,8 @@ export class Stability {
     this.reach = new Reachability(nodes);
     this.#patienceMicros = patienceMicros;
     const { diskMicros = [0, 0], diskSettings, jitterMicros, network } = conditions;
-    this.#setLoss(network?.loss);
+    this.#initialLoss = network?.loss ?? 0;
+    this.#setLoss('loss', this.#initialLoss);
     this.#setDelay('jitter', 'scheduling delays', jitterMicros?.[1] ?? 0, patienceMicros / 10);
     for (const node of nodes)
       this.#setDisk(node, { latencyMicros: diskMicros, ...diskSettings?.[node] });
@@ -127,14 +130,16 @@ export class Stability {
       else this.slowdown = Math.max(this.slowdown, error);
     }
     if (action.kind === 'setLink' && (action.from ?? action.to) === undefined)
-      this.#setLoss(action.settings.loss);
+      this.#setLoss('loss', action.settings.loss);
+    if (isLinkReset(action)) this.#setLoss('loss', this.#initialLoss);
+    this.#setLoss('degradation', isLinkReset(action) ? 0 : degradationIn(action)?.loss);
     if (action.kind === 'setDisk') this.#setDisk(action.node, action.settings);
   }
 
   /** A network that loses everything is not timely, even if the servers have stopped sending. */
-  #setLoss(loss: number | undefined): void {
+  #setLoss(name: string, loss: number | undefined): void {
     if (loss !== undefined && !this.#ignoresNetwork)
-      this.#setObstacle('loss', loss === 1 ? breaches.totalLoss : null);
+      this.#setObstacle(name, loss === 1 ? breaches.totalLoss : null);
   }
 
   #setDisk(node: NodeId, { latencyMicros }: Partial<DiskSettings>): void {

@@ -2,7 +2,8 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { MonitorSetup } from '../../sim/protocol/monitor.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import type { DiskSettings, LinkSettings } from '../../sim/scenario/intervention.ts';
+import { degradationAfter, degradeLink } from '../../sim/scenario/degradation.ts';
+import type { Degradation, DiskSettings, LinkSettings } from '../../sim/scenario/intervention.ts';
 import {
   defaultDiskMicros,
   defaultLinkSettings,
@@ -31,7 +32,9 @@ interface Pace {
 export class Timeliness {
   readonly #reach: Reachability;
   readonly #jitterMicros: Micros;
-  readonly #links = new Map<string, LinkSettings>();
+  readonly #initialLinks = new Map<string, LinkSettings>();
+  readonly #changedLinks = new Map<string, LinkSettings>();
+  #degradation: Degradation | undefined;
   readonly #disks = new Map<NodeId, DiskSettings>();
   readonly #clockRates = new Map<NodeId, number>();
   /** The largest tolerated clock error so far, as a factor. */
@@ -54,14 +57,26 @@ export class Timeliness {
       });
       for (const other of nodes) {
         const latencyMicros = regions && latencyByRegion(regions, node, other);
-        this.#links.set(linkName(node, other), latencyMicros ? { ...all, latencyMicros } : all);
+        this.#initialLinks.set(
+          linkName(node, other),
+          latencyMicros ? { ...all, latencyMicros } : all,
+        );
       }
     }
   }
 
+  #ownSettings(name: string): LinkSettings | undefined {
+    return this.#changedLinks.get(name) ?? this.#initialLinks.get(name);
+  }
+
+  #settings(name: string): LinkSettings | undefined {
+    const own = this.#ownSettings(name);
+    return own && degradeLink(own, this.#degradation);
+  }
+
   /** Whether a link loses every message in one direction or both. */
   losesEverything(a: NodeId, b: NodeId): boolean {
-    return [linkName(a, b), linkName(b, a)].some((name) => this.#links.get(name)?.loss === 1);
+    return [linkName(a, b), linkName(b, a)].some((name) => this.#settings(name)?.loss === 1);
   }
 
   /** Measures the local steps of these servers, for progress that needs no other server. */
@@ -80,7 +95,7 @@ export class Timeliness {
       const rate = this.#clockRates.get(from) ?? 1;
       if (clockErrorOf(rate) > MAX_CLOCK_ERROR) breach ??= breaches.clock(from, rate);
       for (const to of nodes) {
-        const link = this.#links.get(linkName(from, to));
+        const link = this.#settings(linkName(from, to));
         if (link === undefined || from === to || this.#reach.cluster.isCut(from, to)) continue;
         if (link.loss + link.reordering > MAX_LOST) breach ??= breaches.lossyLinks(link);
         const takes = 2 * slowest(link) + this.#stepMicros(from) + this.#stepMicros(to);
@@ -98,7 +113,11 @@ export class Timeliness {
   observe(record: EventRecord): boolean {
     if (record.kind !== 'intervention') return false;
     const action = record.entry.intervention;
+    this.#degradation = degradationAfter(this.#degradation, action);
     switch (action.kind) {
+      case 'heal':
+        if (action.resetsLinks) this.#changedLinks.clear();
+        return action.resetsLinks === true;
       case 'hold':
       case 'release':
         this.#isHeld = action.kind === 'hold';
@@ -119,8 +138,8 @@ export class Timeliness {
         const { servers } = this.#reach.cluster;
         for (const from of action.from === undefined ? servers : [action.from]) {
           for (const to of action.to === undefined ? servers : [action.to]) {
-            const link = this.#links.get(linkName(from, to));
-            if (link) this.#links.set(linkName(from, to), { ...link, ...action.settings });
+            const link = this.#ownSettings(linkName(from, to));
+            if (link) this.#changedLinks.set(linkName(from, to), { ...link, ...action.settings });
           }
         }
         return true;

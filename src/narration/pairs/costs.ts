@@ -5,6 +5,7 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros, MicrosRange } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { longestExtraDelayMicros } from '../../sim/scenario/round-trip.ts';
 import {
   defaultDiskMicros,
   defaultLinkSettings,
@@ -77,10 +78,13 @@ const jitterOf = ({ network, regions, script }: Scenario): Micros => {
   const usual = regions?.latencyMicros.flat() ?? [
     { ...defaultLinkSettings, ...network }.latencyMicros,
   ];
-  return Math.max(
-    ...[...usual, ...changes.map(({ latencyMicros = [0, 0] as const }) => latencyMicros)].map(
-      widthOf,
-    ),
+  return (
+    longestExtraDelayMicros(script) +
+    Math.max(
+      ...[...usual, ...changes.map(({ latencyMicros = [0, 0] as const }) => latencyMicros)].map(
+        widthOf,
+      ),
+    )
   );
 };
 

@@ -158,7 +158,7 @@ describe('an error names its location and the expected value', () => {
     ],
     [
       { kind: 'heal', node: 'n1' },
-      /^Script entry 3, intervention has the unknown key "node"; it may have kind\.$/,
+      /^Script entry 3, intervention has the unknown key "node"; it may have kind and resetsLinks\.$/,
     ],
     [
       { kind: 'setClock', node: 'n1', rate: 11 },

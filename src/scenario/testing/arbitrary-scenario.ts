@@ -187,10 +187,21 @@ const interventions: {
     kind: fc.constant('partition'),
     groups: fc.array(fc.array(groupMember, { maxLength: 5 }), { maxLength: 4 }),
   }),
-  heal: fc.record({ kind: fc.constant('heal') }),
-  setLink: fc.record(
-    { kind: fc.constant('setLink'), from: someNode, to: someNode, settings: linkSettings },
-    { requiredKeys: ['kind', 'settings'] },
+  heal: fc.constantFrom({ kind: 'heal' }, { kind: 'heal', resetsLinks: true }),
+  setLink: fc.oneof(
+    fc.record(
+      { kind: fc.constant('setLink'), from: someNode, to: someNode, settings: linkSettings },
+      { requiredKeys: ['kind', 'settings'] },
+    ),
+    fc.record({
+      kind: fc.constant('setLink'),
+      settings: fc.constant({}),
+      betweenServers: fc.constantFrom(
+        { loss: 0.3 },
+        { extraDelayMicros: 200_000 },
+        { loss: 0, extraDelayMicros: 1 },
+      ),
+    }),
   ),
   setClock: fc.record({
     kind: fc.constant('setClock'),

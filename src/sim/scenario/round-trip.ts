@@ -1,4 +1,5 @@
 import type { Micros, MicrosRange } from '../data/time.ts';
+import { degradationIn } from './degradation.ts';
 import type { LinkSettings, ScriptEntry } from './intervention.ts';
 import { latencyByRegion } from './regions.ts';
 import { defaultDiskMicros, defaultLinkSettings, type Scenario } from './scenario.ts';
@@ -23,6 +24,13 @@ const linksBetweenServers = (
     servers.map((to) => latencyByRegion(regions, from, to) ?? [0, 0]),
   );
 };
+
+/** Returns the most that a slow network adds to a message's delay at any time of a script. */
+export const longestExtraDelayMicros = (script: readonly ScriptEntry[]): Micros =>
+  script.reduce(
+    (most, { intervention }) => Math.max(most, degradationIn(intervention)?.extraDelayMicros ?? 0),
+    0,
+  );
 
 /**
  * Returns the longest time that two messages between servers and two disk writes take with the slowest settings of a
@@ -54,5 +62,5 @@ export const slowestRoundTripMicros = (
     if (intervention.kind === 'setDisk')
       writeMicros = Math.max(writeMicros, intervention.settings.latencyMicros?.[1] ?? 0);
   }
-  return 2 * (linkMicros + writeMicros);
+  return 2 * (linkMicros + longestExtraDelayMicros(script) + writeMicros);
 };

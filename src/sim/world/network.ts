@@ -4,11 +4,12 @@ import type { Micros } from '../data/time.ts';
 import type { WireMessage } from '../machine/effect.ts';
 import type { ReplyMessage, RequestMessage } from '../machine/wire.ts';
 import type { LossReason } from '../run/record.ts';
+import { degradeLink } from '../scenario/degradation.ts';
 import { sampleDistribution } from '../scenario/distributions.ts';
 import { isSwitchedOn } from '../scenario/engine-switches.ts';
 import { InvariantError } from '../scenario/errors.ts';
 import type { LinkSettings } from '../scenario/intervention.ts';
-import { latencyByRegion } from '../scenario/scenario.ts';
+import { defaultLinkSettings, latencyByRegion } from '../scenario/scenario.ts';
 import { chargeSend } from './costs.ts';
 import { hasImpossibleState } from './impossible-state.ts';
 import {
@@ -98,7 +99,11 @@ export const transmit = (
     );
   }
   const link = linkBetween(world, from, to);
-  const { settings, key } = link;
+  const { key } = link;
+  const settings =
+    from.kind === 'server' && to.kind === 'server'
+      ? degradeLink(link.settings, world.degradation)
+      : link.settings;
   const { nowMicros } = world;
   link.sequence += 1;
   const { sequence } = link;
@@ -262,4 +267,16 @@ export const changeLinks = (
       link.settings = { ...link.settings, ...settings };
     }
   }
+};
+
+/** Gives every link the scenario's settings again. Messages in flight keep the delay or loss that they have drawn. */
+export const resetLinks = (world: WorldState): void => {
+  world.linkDefaults = { ...defaultLinkSettings, ...world.scenario.network };
+  world.areRegionsOverruled = false;
+  world.degradation = undefined;
+  for (const from of world.nodes)
+    for (const to of world.nodes) {
+      const link = from.links[to.place];
+      if (link !== undefined) link.settings = settingsBetween(world, from.id, to.id);
+    }
 };

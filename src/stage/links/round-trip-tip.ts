@@ -1,5 +1,5 @@
 import { formatDuration } from '../../kit/presentation/words.ts';
-import { linkSettingsOf } from '../../session/network/link-settings.ts';
+import { roundTripMicrosOf } from '../../session/network/link-settings.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
@@ -12,10 +12,7 @@ export const roundTripTip = (run: Run | null, from: NodeId, to: NodeId): string 
     (id) => world.nodeIds.includes(id) && regionNameOf(scenario.regions, id),
   );
   if (!one || !other) return undefined;
-  const [there, back] = [linkSettingsOf(run, from, to), linkSettingsOf(run, to, from)];
-  const times = ([0, 1] as const).map((end) =>
-    formatDuration(there.latencyMicros[end] + back.latencyMicros[end]),
-  );
+  const times = roundTripMicrosOf(run, from, to).map((micros) => formatDuration(micros));
   const route = one === other ? `within ${one}` : `between ${one} and ${other}`;
   return `A round trip ${route} takes ${[...new Set(times)].join(' to ')}.`;
 };

@@ -4,7 +4,13 @@ import { isServerId, type NodeId } from '../../../sim/data/identifiers.ts';
 import { type Micros, milliseconds } from '../../../sim/data/time.ts';
 import type { MonitorSetup } from '../../../sim/protocol/monitor.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
-import type { Intervention, LinkSettings } from '../../../sim/scenario/intervention.ts';
+import { degradationAfter, isLinkReset } from '../../../sim/scenario/degradation.ts';
+import type {
+  Degradation,
+  Intervention,
+  LinkSettings,
+} from '../../../sim/scenario/intervention.ts';
+import { defaultLinkSettings } from '../../../sim/scenario/scenario.ts';
 
 /** The tasks' deadlines assume that a message takes at most this long, and a disk write at most a fifth of it. */
 const TIMELY_MICROS = milliseconds(25);
@@ -26,11 +32,14 @@ export class Calm {
   readonly #servers: readonly NodeId[];
   readonly #disturbances = new Map<string, Disturbance>();
   readonly #stoppedClients = new Set<NodeId>();
+  readonly #network: Partial<LinkSettings>;
+  #degradation: Degradation | undefined;
   #lastFaultMicros: Micros = 0;
 
   constructor({ conditions = {}, nodes }: MonitorSetup) {
     this.#reach = new Reachability(nodes);
     this.#servers = nodes;
+    this.#network = { ...defaultLinkSettings, spread: 'even', ...conditions.network };
     this.#setLink(0, undefined, undefined, conditions.network ?? {});
     for (const node of nodes) this.#setDisk(0, node, conditions.diskMicros?.[1] ?? 0);
     if (conditions.regions ?? conditions.diskSettings ?? conditions.jitterMicros)
@@ -97,6 +106,14 @@ export class Calm {
   #apply(nowMicros: Micros, action: Intervention): void {
     const { kind } = action;
     if (kind === 'setLink') this.#setLink(nowMicros, action.from, action.to, action.settings);
+    if (isLinkReset(action)) this.#setLink(nowMicros, undefined, undefined, this.#network);
+    this.#degradation = degradationAfter(this.#degradation, action);
+    const lingersMicros = this.#degradation?.extraDelayMicros ?? 0;
+    this.#set(
+      nowMicros,
+      'degradation',
+      this.#degradation !== undefined && { nodes: [], lingersMicros },
+    );
     if (kind === 'setDisk' && action.settings.latencyMicros)
       this.#setDisk(nowMicros, action.node, action.settings.latencyMicros[1]);
     if (kind === 'setClock') {

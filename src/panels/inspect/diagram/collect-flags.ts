@@ -9,7 +9,7 @@ import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { scriptEntryOf } from '../../../sim/run/record.ts';
 import type { Records } from '../../../sim/run/records.ts';
 import type { Finding } from '../../../sim/run/run.ts';
-import { interventionFacts } from '../../../sim/scenario/intervention.ts';
+import { effectOf } from '../../../sim/scenario/degradation.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { interventionLabel } from '../../run/interventions/labels.ts';
 import { type Flag, momentLabel } from './flags.ts';
@@ -86,7 +86,7 @@ const momentFlag = (
       event,
       atMicros,
       epoch: null,
-      tone: interventionFacts[intervention.kind].effect,
+      tone: effectOf(intervention),
       label: groupLabel(records, moment) ?? interventionLabel(intervention),
       sentence: text,
       entries: [...records.between(event, moment.lastEvent + 1)].flatMap((each) =>

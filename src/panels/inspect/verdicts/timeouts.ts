@@ -1,7 +1,7 @@
 import { keysOf, type OperationRecord } from '../../../sim/clients/operation.ts';
 import { seconds } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { interventionFacts } from '../../../sim/scenario/intervention.ts';
+import { effectOf } from '../../../sim/scenario/degradation.ts';
 
 /** A timeout that nothing has followed up is reported for this long. */
 const REPORTED_MICROS = seconds(10);
@@ -26,9 +26,7 @@ export const unresolvedTimeouts = ({
   const repairEvent =
     interventions.findLast(
       ({ entry, index, skipped }) =>
-        index < eventCount &&
-        skipped === undefined &&
-        interventionFacts[entry.intervention.kind].effect === 'repair',
+        index < eventCount && skipped === undefined && effectOf(entry.intervention) === 'repair',
     )?.index ?? -1;
   const recent = operations.filter(
     ({ completedAtMicros, completedByEvent, invokedByEvent }) =>

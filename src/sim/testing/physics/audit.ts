@@ -47,6 +47,8 @@ const drawAction = ({ scenario, world }: Run, choose: Choose): Intervention => {
     link && { kind: 'cut', ...link },
     link && { kind: 'setLink', ...link, settings: { latencyMicros: [micros, 2 * micros] } },
     { kind: 'setLink', settings: { latencyMicros: [micros / 10, micros / 5] } },
+    { kind: 'setLink', settings: {}, betweenServers: { loss: 0.3, extraDelayMicros: micros } },
+    { kind: 'heal', resetsLinks: true },
     { kind: 'setClock', node, rate: choose([0.5, 1, 3]) },
     {
       kind: 'setDisk',

@@ -71,10 +71,17 @@ export class LinkLaws {
         (each.to ?? to) === to &&
         (!(each.from ?? each.to) || [from, to].every((id) => each.known.includes(id))),
     );
-    return Object.assign(
+    const own: Partial<LinkSettings> = Object.assign(
       { ...network, ...(latencyMicros && { latencyMicros }) },
       ...changes.map(({ settings }) => settings),
     );
+    if (!from.startsWith('n') || !to.startsWith('n')) return own;
+    const { extraDelayMicros = 0, loss = 0 } = Object.assign(
+      {},
+      ...changes.map(({ betweenServers }) => betweenServers),
+    );
+    const [least, most] = own.latencyMicros ?? [8_000, 14_000];
+    return { ...own, latencyMicros: [least, most + extraDelayMicros], loss: own.loss || loss };
   }
 
   #send(message: MessageInFlight, { atMicros, effects }: EventRecord): void {
@@ -169,6 +176,7 @@ export class LinkLaws {
     if (action.kind === 'cut' || action.kind === 'mend')
       this.#setCut(action.from, action.to, action.kind === 'cut', atMicros);
     if (action.kind === 'heal') this.#cuts.clear();
+    if (action.kind === 'heal' && action.resetsLinks) this.#changes.length = 0;
     if (action.kind === 'partition') {
       const sideOf = (id: string): number => action.groups.findIndex((group) => group.includes(id));
       const parted = this.#nodes.ids.filter((id) => id.startsWith('n') || sideOf(id) >= 0);
