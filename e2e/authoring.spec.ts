@@ -21,7 +21,7 @@ const addCaption = async (page: Page, text: string): Promise<void> => {
 test.beforeEach(async ({ page }) => {
   await openLink(page, '#/raft/playground?t=1');
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: /^Author a story/ }).click();
+  await choose(page, 'Other options', /^Author a story/);
 });
 
 test('a question survives a reload and a fault, and is shared from the start', async ({ page }) => {

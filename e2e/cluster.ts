@@ -64,10 +64,7 @@ export const choose = async (page: Page, menu: string, item: string | RegExp): P
 /** Saves a picture through Share, and closes Share again. */
 export const savePicture = async (page: Page, name: string): Promise<Buffer> => {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const [file] = await Promise.all([
-    page.waitForEvent('download'),
-    choose(page, 'Save picture', name),
-  ]);
+  const [file] = await Promise.all([page.waitForEvent('download'), choose(page, 'Picture', name)]);
   await expect(page.getByRole('menu')).toBeHidden();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
@@ -158,9 +155,11 @@ export const shared = async (
   page: Page,
 ): Promise<{ readonly hash: string; readonly fingerprint: string }> => {
   await page.getByRole('button', { name: 'Share' }).click();
-  const popover = page.getByRole('dialog', { name: /Share this moment/ });
+  const popover = page.getByRole('dialog', { name: 'Share this run' });
   await page.getByRole('radio', { name: 'At this moment' }).check();
   const url = await popover.getByLabel('Link to this moment').inputValue();
+  await choose(page, 'Other options', 'Actions and fingerprint');
+  await expect(page.getByRole('menu')).toBeHidden();
   const fingerprint = (await popover.locator('code').first().textContent()) ?? '';
   await page.keyboard.press('Escape');
   return { hash: url.slice(url.indexOf('#')), fingerprint };

@@ -32,7 +32,7 @@ test('a new question is assigned, solved on a phone by keyboard, handed in and m
   const field = (name) => page.getByRole('textbox', { name, exact: true });
   await openLink(page, '#/raft/playground?t=1');
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: /^Author a story/ }).click();
+  await choose(page, 'Other options', /^Author a story/);
   await button(page, 'Add question').click();
   await field('Question').fill('Does n3 stay leader?');
   await field('Option 1').fill('Yes');
@@ -326,7 +326,7 @@ test('a lecturer’s own challenge is updated, gives no answers away and is mark
   for (const name of ['Preview as a student', /Challenge ·/, /questions first/])
     await link(page, name).click();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: /^Author a story/ }).click();
+  await choose(page, 'Other options', /^Author a story/);
   await expect(page.getByText('Leave the assignment to edit')).toBeVisible();
   await page.keyboard.press('y');
   await expect(page.getByText('The script is hidden')).toBeVisible();
@@ -349,7 +349,7 @@ test('a laptop shows the whole title, and the options while authoring', async ({
   const title = 'Figure 8: a majority is not enough';
   await page.goto(`./${await storyLink(OWN_CHALLENGE.replace('One crash', `mine: ${title}`))}`);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: /^Author a story/ }).click();
+  await choose(page, 'Other options', /^Author a story/);
   await openDockTab(page, 'Space-time diagram');
   await page.getByRole('slider', { name: 'Moment shown' }).waitFor();
   await button(page, 'Edit goal').waitFor();

@@ -99,21 +99,25 @@ test('a figure can be read as text and downloaded as SVG and PNG', async ({ page
 
 test('Share shows the whole run as a message diagram, and saves it', async ({ page }) => {
   await openLink(page, '#/pbft/first-visit?t=0.127');
-  const svg = (await savePicture(page, 'Message diagram as SVG')).toString();
-  expect(svg).toMatch(/^<svg xmlns=.*x=1<.*>COMMIT<.*x=3</s);
-  expect(svg).not.toMatch(/var\(|oklch/);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const preview = page.getByRole('button', { name: 'Message diagram' });
+  const preview = page.getByRole('button', { name: 'Diagram', exact: true });
+  await page.getByRole('radio', { name: 'At this moment' }).check();
   await preview.press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Message diagram' });
   await expect(dialog.getByRole('img', { name: 'Message diagram' })).toBeInViewport({
     ratio: 0.99,
   });
-  const [file] = await Promise.all([
-    page.waitForEvent('download'),
-    dialog.getByRole('button', { name: 'Save as PNG' }).click(),
-  ]);
-  expect((await readFile(await file.path())).subarray(1, 4).toString()).toBe('PNG');
+  const save = async (name: string): Promise<Buffer> => {
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      dialog.getByRole('button', { name }).click(),
+    ]);
+    return readFile(await file.path());
+  };
+  const svg = (await save('Save as SVG')).toString();
+  expect(svg).toMatch(/^<svg xmlns=.*x=1<.*>COMMIT<.*x=3</s);
+  expect(svg).not.toMatch(/var\(|oklch/);
+  expect((await save('Save as PNG')).subarray(1, 4).toString()).toBe('PNG');
   await page.keyboard.press('Escape');
   await expect(preview).toBeFocused();
 });

@@ -20,7 +20,7 @@ test('a stale read is marked, described, and saved with the picture', { tag: '@g
   await button(page, 'Share').click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    choose(page, 'Save picture', 'Cluster as SVG'),
+    choose(page, 'Picture', 'Cluster as SVG'),
   ]);
   expect(readFileSync(await download.path(), 'utf8')).toMatch(/<text[^>]*>Stale read/);
 });

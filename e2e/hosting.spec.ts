@@ -127,7 +127,7 @@ const openDeck = async (page, host, link, slidesWith, options = '') => {
   await page.goto(host.url + link);
   await waitForRun(page);
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByText('Embed code and QR code').click();
+  await page.getByRole('button', { name: 'Embed' }).click();
   const code = await page.getByLabel('Embed code').inputValue();
   for (const name of ['reveal.js', 'reveal.css', 'plugin/notes.js'])
     host.files.set(

@@ -36,7 +36,7 @@ test('a lecture made with the mouse plays offline with a remote alone', async ({
     await page.getByRole('tab', { name: 'States' }).click();
     await add(1);
     const svg = readFileSync(
-      await save('cluster.svg', () => choose(page, 'Save picture', 'Cluster as SVG')),
+      await save('cluster.svg', () => choose(page, 'Picture', 'Cluster as SVG')),
       'utf8',
     );
     expect(svg).toContain('>n5<');
@@ -75,7 +75,7 @@ test('a lecture made with the mouse plays offline with a remote alone', async ({
     await add(4);
   });
 
-  await button(page, 'Open lecture').click();
+  await choose(page, 'Add to', /^Open lecture/);
   await expect(button(page, 'Present')).toBeVisible();
   await expect(page.getByRole('main')).not.toContainText(/\d points?|0 questions/);
   const html = await save('lecture.html', () => button(page, 'Download as HTML').click());

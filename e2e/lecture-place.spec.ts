@@ -14,7 +14,7 @@ const add = async (page: Page, number: number): Promise<void> => {
 };
 
 const present = async (page: Page): Promise<void> => {
-  await button(page, 'Open lecture').click();
+  await choose(page, 'Add to', /^Open lecture/);
   await expect(button(page, 'Add text')).toBeVisible();
   await button(page, 'Present').click();
 };

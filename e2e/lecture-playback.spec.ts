@@ -144,7 +144,7 @@ test(
       await add();
     });
 
-    await button(page, 'Open lecture').click();
+    await choose(page, 'Add to', /^Open lecture/);
     await page.getByLabel('Unit 1 heading').fill('Copies <b>');
     await button(page, 'Add text').click();
     await page.getByLabel('Text', { exact: true }).fill('Which would you run a bank on?');

@@ -39,7 +39,7 @@ const openFile = async (page: Page, path: string): Promise<void> => {
 const downloadFromShare = async (page: Page, path: string): Promise<void> => {
   await button(page, 'Share').click();
   const download = page.waitForEvent('download');
-  await button(page, 'Download as HTML').click();
+  await button(page, /^HTML$/).click();
   await (await download).saveAs(path);
 };
 

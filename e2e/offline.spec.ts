@@ -57,7 +57,7 @@ test('the offline copy reports a failure, resumes, and is checked on later visit
   await page.goto(`${host.url}?offline#/zab/playground?t=1`);
   await expect(stageOf(page)).toBeVisible();
   await button(page, 'Share').click();
-  const file = await download(page, () => button(page, 'Download as HTML').click());
+  const file = await download(page, () => button(page, /^HTML$/).click());
   expect(file.name).toMatch(/\.html$/);
   await page.keyboard.press('Escape');
   await openMenu(page);

@@ -61,7 +61,7 @@ for (const [name, viewport, isMobile, press] of [
       await expect(repeat).toBeHidden();
 
       await press(button(page, 'Share'));
-      const preview = page.getByRole('button', { name: /^Message diagram/ });
+      const preview = page.getByRole('button', { name: 'Diagram', exact: true });
       await expectAccessible(preview);
       await press(preview);
       await expectAccessible(page.getByRole('dialog', { name: 'Message diagram' }));

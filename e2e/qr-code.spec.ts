@@ -21,7 +21,7 @@ const share = async (page, captionCount) => {
   };
   await openLink(page, encodeLink({ scenario, atMicros: 0, eventCount: null }, []).hash);
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByText('Embed code and QR code').click();
+  await page.getByRole('button', { name: 'QR code', exact: true }).click();
   await page.getByRole('radio', { name: 'At this moment' }).check();
   return page.getByLabel('Link to this moment').inputValue();
 };

@@ -10,11 +10,9 @@ const download = async (course: Course): Promise<string> =>
 /** Saves a list of items as one HTML file that presents them. */
 export const LectureFileButton = ({
   course,
-  isFirst = false,
   label = 'Download as HTML',
 }: {
   readonly course: Course;
-  readonly isFirst?: boolean;
   readonly label?: string;
 }) => {
   const { status, error, run } = useAction();
@@ -22,7 +20,6 @@ export const LectureFileButton = ({
     <>
       <Button
         large
-        look={isFirst ? 'accent' : 'plain'}
         tip="One file that plays offline on any computer"
         onClick={() =>
           run(

@@ -1,21 +1,28 @@
 import type { FigureLayout } from '../../../figures/layout.ts';
+import { complete } from '../../../narration/index.ts';
+import { isStory } from '../../../session/story/story-state.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { buildRunDiagram } from './build.ts';
+import { buildInSteps, buildRunDiagram } from './build.ts';
 import { describeRunDiagram } from './describe.ts';
+import type { Limits } from './extent.ts';
+import { buildLatestActions } from './latest.ts';
 import { isLegible, layoutRunDiagram } from './layout.ts';
+import type { RunDiagram } from './model.ts';
+import { readMoment } from './moment.ts';
 
 /** A run's message diagram, ready to show or save. It is plain data. */
 export interface RunDrawing {
   readonly layout: FigureLayout;
   /** The diagram as text, one line for each column. */
   readonly description: readonly string[];
-  /** Whether it shows the whole run, with text of at least 9 points when it fills a 16:9 slide. */
+  /** Whether it reaches the moment shown, with text of at least 9 points when it fills a 16:9 slide. */
   readonly fitsSlide: boolean;
 }
 
-/** Draws a run from its first action to its current moment. Returns null if there is nothing to draw. */
-export const drawRun = (run: Run): RunDrawing | null => {
-  const diagram = buildRunDiagram(run);
+/** A story is drawn to its end even if that takes more than a slide. */
+const STORY_LIMITS: Limits = { columns: 400, arrows: 3_000, events: 30_000 };
+
+const draw = (run: Run, diagram: RunDiagram): RunDrawing | null => {
   if (diagram.columns.length === 0) return null;
   const layout = layoutRunDiagram(diagram);
   return {
@@ -23,4 +30,16 @@ export const drawRun = (run: Run): RunDrawing | null => {
     description: describeRunDiagram(diagram),
     fitsSlide: diagram.endEvent >= run.eventCount && isLegible(layout),
   };
+};
+
+/** Draws a run from its beginning to its current moment. Returns null if there is nothing to draw. */
+export const drawRun = (run: Run): RunDrawing | null => draw(run, buildRunDiagram(run));
+
+/** Like `drawRun`, for a picture of its own: a story may be larger, and any other long run keeps its latest actions. */
+export const drawSharedRun = (run: Run): RunDrawing | null => {
+  const moment = readMoment(run);
+  const build = isStory(run.scenario)
+    ? buildInSteps(moment, moment.startEvent, STORY_LIMITS)
+    : buildLatestActions(moment);
+  return draw(run, complete(build));
 };

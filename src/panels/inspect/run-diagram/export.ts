@@ -1,17 +1,14 @@
 import { listModifications } from '../../../session/text/disabled-rules.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { InputError } from '../../../text/input-error.ts';
 import { exportPicture } from '../picture/export-figure.tsx';
-import { drawRun } from './drawing.ts';
+import type { RunDrawing } from './drawing.ts';
 
 /** Downloads a run's message diagram, and returns the file's name. */
 export const exportRunDiagram = async (
   run: Run,
   format: 'svg' | 'png',
-  drawing = drawRun(run),
+  drawing: RunDrawing,
 ): Promise<string> => {
-  if (drawing === null)
-    throw new InputError('There is no message to draw yet. Play the run first.');
   const { protocol, scenario } = run;
   return exportPicture(
     {

@@ -1,5 +1,6 @@
 import { formatDuration } from '../../../kit/presentation/words.ts';
 import { descriptionOf } from '../../../narration/cluster.ts';
+import type { Task } from '../../../narration/index.ts';
 import type { MarkedHarm } from '../../../narration/violations.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { NoteEffect, NoteOutcome } from '../../../sim/machine/effect.ts';
@@ -8,7 +9,7 @@ import type { EventRecord } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { isPlaced } from '../../../sim/scenario/regions.ts';
 import type { Note } from './model.ts';
-import type { Trace } from './trace.ts';
+import { BATCH_EVENTS, type Trace } from './trace.ts';
 
 /** The boxes of a diagram, by event. */
 export type Notes = ReadonlyMap<number, readonly Note[]>;
@@ -80,13 +81,16 @@ const describeServerStep = ({ protocol }: Run, event: EventRecord): Content[] =>
 };
 
 /** Returns the box of a violation, unless it lies outside the trace. Divergence is a state, so it comes last. */
-const locateHarm = ({ firstEvent, run, steps }: Trace, harm: MarkedHarm): Note | undefined => {
+const locateHarm = (
+  { eventCount, firstEvent, nowMicros, run, steps }: Trace,
+  harm: MarkedHarm,
+): Note | undefined => {
   const finding = run.broken.find(({ monitor }) => monitor.id === harm.id);
-  const atMicros = harm.id === 'convergence' && harm.evidence ? run.nowMicros : harm.atMicros;
+  const atMicros = harm.id === 'convergence' && harm.evidence ? nowMicros : harm.atMicros;
   const past = steps.map(({ event }) => event).filter((event) => event.atMicros <= atMicros);
   const witness = (finding?.violation.at ?? harm.evidence)?.at(-1)?.node;
   const instant = past.filter((event) => event.atMicros === atMicros);
-  const isCut = past.length === steps.length && past.at(-1)?.index !== run.eventCount - 1;
+  const isCut = past.length === steps.length && past.at(-1)?.index !== eventCount - 1;
   const event = finding
     ? past.find(({ index }) => index === finding.atEvent)
     : (instant.findLast(({ node }) => node && (witness ? node === witness : !isServerId(node))) ??
@@ -100,8 +104,8 @@ const locateHarm = ({ firstEvent, run, steps }: Trace, harm: MarkedHarm): Note |
 };
 
 /** Lists the boxes from the first action on. A server does not repeat a box until the next action. */
-export const listNotes = (trace: Trace, harm: MarkedHarm | null): Notes => {
-  const { firstEvent, messages, run, steps } = trace;
+export function* listNotes(trace: Trace): Task<Notes> {
+  const { firstEvent, harm, messages, run, steps } = trace;
   // Where hues stand for values, an epoch's hue would name the wrong value.
   const isByValue = messages.some(({ value }) => value !== undefined);
   const hasOneRequest = steps.filter(({ event }) => event.kind === 'operation').length === 1;
@@ -112,6 +116,7 @@ export const listNotes = (trace: Trace, harm: MarkedHarm | null): Notes => {
   const lastTexts = new Map<string, string>();
   for (const { event } of steps) {
     const { index, kind, node } = event;
+    if (index % BATCH_EVENTS === 0) yield;
     if (kind === 'intervention' || kind === 'operation') lastTexts.clear();
     if (node === null || index < firstEvent) continue;
     for (const each of (isServerId(node) ? describeServerStep : describeClientStep)(run, event)) {
@@ -125,4 +130,4 @@ export const listNotes = (trace: Trace, harm: MarkedHarm | null): Notes => {
   const marked = harm && locateHarm(trace, harm);
   if (marked) add(marked);
   return notes;
-};
+}

@@ -3,14 +3,11 @@ import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { FigureColour } from '../../../sim/protocol/figure.ts';
 import type { EventRecord, InterventionRecord } from '../../../sim/run/record.ts';
 import type { InterventionKind } from '../../../sim/scenario/intervention.ts';
+import type { Limits } from './extent.ts';
 import type { ArrowMark, Mark, Note, RunColumn, StatusMark } from './model.ts';
 import type { Notes } from './notes.ts';
 import type { Selection } from './select.ts';
 import { endedBy, type Step, type Trace, type TracedMessage } from './trace.ts';
-
-const MAX_COLUMNS = 48;
-/** One round of a large cluster can have thousands of messages. */
-const MAX_ARROWS = 600;
 
 const STATUS_MARKS: Partial<Record<InterventionKind, StatusMark['kind']>> = {
   kill: 'crash',
@@ -54,11 +51,16 @@ export class Placement {
   #lastFault = 0;
   #lastReply = -1;
 
-  constructor({ find, firstEvent, steps }: Trace, notes: Notes, { drawn, folded }: Selection) {
+  constructor(
+    { find, firstEvent, steps }: Trace,
+    notes: Notes,
+    { drawn, folded }: Selection,
+    limits: Limits,
+  ) {
     this.#retried = new Set(folded.values());
     this.endEvent = firstEvent;
     for (const step of steps) {
-      if (this.columns.length >= MAX_COLUMNS || this.#sentIn.size >= MAX_ARROWS) break;
+      if (this.columns.length >= limits.columns || this.#sentIn.size >= limits.arrows) break;
       const { event, sends } = step;
       this.endEvent = event.index + 1;
       if (event.kind === 'intervention' && step.isFault) this.#addFault(event);

@@ -1,9 +1,9 @@
 import { originOf } from '../../../kit/figures/columns.ts';
-import { Deliveries, proofOf } from '../../../narration/index.ts';
+import { Deliveries, proofOf, type Task } from '../../../narration/index.ts';
 import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
 import { type Classes, classifyMessages, isReceipt, isRedundant } from './classify.ts';
 import type { Notes } from './notes.ts';
-import type { Step, Trace, TracedMessage } from './trace.ts';
+import { BATCH_EVENTS, type Step, type Trace, type TracedMessage } from './trace.ts';
 
 /** The messages to draw and to fold. The footer counts the rest. */
 export interface Selection {
@@ -21,10 +21,11 @@ interface Context extends Trace, Classes, Pick<Selection, 'drawn'> {
 /** Yields messages that the drawn ones make necessary. Each is drawn before the pass continues. */
 type Pass = (context: Context) => Iterable<TracedMessage>;
 
-const findQuorums = ({ find, run, steps }: Trace): Context['quorums'] => {
+function* findQuorums({ find, run, steps }: Trace): Task<Context['quorums']> {
   const deliveries = new Deliveries();
   const quorums = new Map<number, readonly TracedMessage[]>();
   for (const { event } of steps) {
+    if (event.index % BATCH_EVENTS === 0) yield;
     if (event.kind !== 'deliver') continue;
     deliveries.take(event.message);
     const proof = proofOf(run.protocol, event, effectsByKind(event.effects).notes, deliveries);
@@ -35,7 +36,7 @@ const findQuorums = ({ find, run, steps }: Trace): Context['quorums'] => {
       );
   }
   return quorums;
-};
+}
 
 /** A message that the user dropped, delayed or duplicated is part of the example. */
 const listTouched = ({ find, steps }: Trace): readonly TracedMessage[] =>
@@ -128,7 +129,7 @@ const foldRepeats = ({ drawn, repeats }: Context): Selection['folded'] => {
 };
 
 /** Chooses the messages of a diagram. A run with nothing but heartbeats shows those. */
-export const selectMessages = (trace: Trace, notes: Notes): Selection => {
+export function* selectMessages(trace: Trace, notes: Notes): Task<Selection> {
   const usual = classifyMessages(trace);
   const first = trace.messages.find(
     ({ step }) => step.event.index >= trace.firstEvent && !step.trigger,
@@ -136,11 +137,14 @@ export const selectMessages = (trace: Trace, notes: Notes): Selection => {
   const classes =
     usual.originals.size > 0 ? usual : classifyMessages(trace, first?.sent.message.type);
   const drawn = new Set([...classes.originals, ...listTouched(trace)]);
-  const context = { ...trace, ...classes, drawn, notes, quorums: findQuorums(trace) };
+  const context = { ...trace, ...classes, drawn, notes, quorums: yield* findQuorums(trace) };
   let count: number;
   do {
     count = drawn.size;
-    for (const pass of PASSES) for (const message of pass(context)) drawn.add(message);
+    for (const pass of PASSES) {
+      for (const message of pass(context)) drawn.add(message);
+      yield;
+    }
   } while (drawn.size > count);
   return { drawn, folded: foldRepeats(context) };
-};
+}

@@ -1,0 +1,47 @@
+import { useState } from 'react';
+import { shareUrl, usePublicSite } from '../../../session/routing/public-site.ts';
+import { CopyField } from './CopyField.tsx';
+import { embedCode } from './embed-code.ts';
+import type { EmbedLinks } from './embed-links.ts';
+import { StartChoice } from './StartChoice.tsx';
+
+/** The link that Share offers. */
+export interface SharedLink {
+  readonly hash: string;
+  readonly embeds?: EmbedLinks | undefined;
+  readonly label: string;
+  /** Ends the sentence "The link opens". */
+  readonly opens: string;
+  /** Names an embedded frame. */
+  readonly title: string;
+  /** Whether a newer link is on its way. */
+  readonly isStale?: boolean;
+  readonly onCopied?: () => void;
+}
+
+const REMOTE_EFFECTS = {
+  link: 'plays its stops',
+  play: 'plays your run from its first action',
+  paused: 'plays on from this moment',
+} as const;
+
+/** The code that embeds a link in a slide or a web page. */
+export const EmbedField = ({ embeds, hash, isStale = false, title }: SharedLink) => {
+  const [start, setStart] = useState<keyof EmbedLinks>('play');
+  const url = shareUrl(embeds?.[start] ?? hash, usePublicSite().site);
+  return (
+    <>
+      <CopyField label="Embed code" text={embedCode(url, title)} isStale={isStale}>
+        {`Paste this into a web page or a slide. In reveal.js your remote ${REMOTE_EFFECTS[embeds ? start : 'link']} and then turns the slide.`}
+      </CopyField>
+      {embeds && (
+        <StartChoice
+          label="What to embed"
+          choices={['play', 'paused']}
+          start={start}
+          onChange={setStart}
+        />
+      )}
+    </>
+  );
+};

@@ -1,0 +1,97 @@
+import { Code, FileDown, GalleryThumbnails, Image, QrCode as QrIcon } from 'lucide-react';
+import { useState } from 'react';
+import { isLocal } from '../../../session/routing/public-site.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Icon } from '../../../ui/icons.tsx';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
+import { MenuButton } from '../../../ui/MenuButton.tsx';
+import { pictureMenu } from '../../common/SavePicture.tsx';
+import { shownPictures } from '../../common/shown-pictures.ts';
+import type { Action } from '../../common/use-async.ts';
+import { EmbedField, type SharedLink } from './EmbedField.tsx';
+import styles from './SharePopover.module.css';
+import type { SharedPicture } from './shared-picture.ts';
+
+const DiagramDialog = lazyComponent(
+  async () => (await import('./DiagramDialog.tsx')).DiagramDialog,
+);
+const QrCode = lazyComponent(async () => (await import('./QrCode.tsx')).default);
+
+const DiagramIcon = () => (
+  <Icon>
+    <path strokeWidth="1.33" d="M1 3h14M1 13h14M3 3l4 10M9 13l4-10" />
+  </Icon>
+);
+
+/** The things that a page can be shared as. A format that it lacks is disabled. */
+export interface Shareable {
+  /** Undefined while it is being made, and null if that failed. */
+  readonly link: SharedLink | null | undefined;
+  readonly picture?: SharedPicture | undefined;
+  readonly isFromStart?: boolean;
+  readonly onSlides?: (() => void) | undefined;
+}
+
+interface FormatsProps extends Shareable, Pick<Action, 'run'> {
+  readonly url: string;
+  readonly onSaveFile: (() => void) | undefined;
+}
+
+/** Share's six formats, above the one that is open. */
+export const Formats = (props: FormatsProps) => {
+  const { isFromStart = false, link, onSaveFile, onSlides, picture, run, url } = props;
+  const [shown, setShown] = useState<'diagram' | 'embed' | 'qr' | null>(null);
+  const toggle = (format: typeof shown) => ({
+    disabled: !link,
+    'aria-expanded': shown === format,
+    onClick: () => setShown(shown === format ? null : format),
+  });
+  return (
+    <>
+      <div className={styles['formats']} role="group" aria-label="Formats">
+        <MenuButton
+          disabled={!picture}
+          groups={() => pictureMenu(picture ? [picture, ...shownPictures.getState()] : [], run)}
+        >
+          <Image /> Picture
+        </MenuButton>
+        <Button
+          tip="The run’s messages, as a textbook draws them"
+          aria-haspopup="dialog"
+          disabled={!picture?.runNow}
+          onClick={() => setShown('diagram')}
+        >
+          <DiagramIcon /> Diagram
+        </Button>
+        <Button
+          tip="A page for each step, as a PDF, PNG files or a handout"
+          disabled={!onSlides}
+          onClick={onSlides}
+        >
+          <GalleryThumbnails /> Slides
+        </Button>
+        <Button {...toggle('embed')}>
+          <Code /> Embed
+        </Button>
+        <Button {...toggle('qr')}>
+          <QrIcon /> QR code
+        </Button>
+        <Button tip="One file that plays offline" disabled={!onSaveFile} onClick={onSaveFile}>
+          <FileDown /> HTML
+        </Button>
+      </div>
+      {shown === 'diagram' && picture?.runNow && (
+        <DiagramDialog
+          run={picture.runNow()}
+          isFromStart={isFromStart}
+          onClose={() => setShown(null)}
+        />
+      )}
+      {link && shown === 'embed' && <EmbedField {...link} />}
+      {link && shown === 'qr' && <QrCode url={url} />}
+      {shown === 'qr' && isLocal(url) && (
+        <p className={styles['modified']}>A phone cannot open this code without a public site.</p>
+      )}
+    </>
+  );
+};

@@ -1,0 +1,20 @@
+import { runOptions } from '../../../scenario/run-options.ts';
+import { withAwaitedActionsUntil } from '../../../scenario/stories/pending-stops.ts';
+import { stopsOf } from '../../../scenario/stories/story-stops.ts';
+import { openStill } from '../../../session/lecture/open-still.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import { drawSharedRun, type RunDrawing } from '../../inspect/run-diagram/drawing.ts';
+
+/** Draws the diagram that Share saves. A story that is shared from its start is drawn to its last stop, wherever its reader is. */
+export const loadDiagram = async (
+  run: Run,
+  isFromStart: boolean,
+  signal: AbortSignal,
+): Promise<RunDrawing | null> => {
+  const { protocol, scenario: story } = run;
+  const atMicros = stopsOf(story.captions).at(-1)?.atMicros ?? 0;
+  if (!isFromStart || atMicros <= run.nowMicros) return drawSharedRun(run);
+  const scenario = withAwaitedActionsUntil(protocol, story, atMicros, runOptions);
+  const still = await openStill(protocol, { atMicros, eventCount: null, scenario }, {}, signal);
+  return drawSharedRun(still.playback.theRun());
+};

@@ -1,0 +1,27 @@
+import { harmAt, type MarkedHarm } from '../../../narration/violations.ts';
+import type { NodeId } from '../../../sim/data/identifiers.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import { findFirstEvent, findLastKeyEvent, listActionEvents } from './extent.ts';
+
+/** The facts about a run's position that a diagram needs. They are read first, because the run plays on during a build. */
+export interface Moment extends Pick<Run, 'eventCount' | 'nowMicros'> {
+  readonly run: Run;
+  readonly harm: MarkedHarm | null;
+  readonly crashed: readonly NodeId[];
+  /** The event at which a diagram of the whole run begins. */
+  readonly startEvent: number;
+  readonly actionEvents: readonly number[];
+  readonly lastKeyEvent: number;
+}
+
+/** Reads the moment that a run shows. */
+export const readMoment = (run: Run): Moment => ({
+  run,
+  eventCount: run.eventCount,
+  nowMicros: run.nowMicros,
+  harm: harmAt(run),
+  crashed: run.world.nodeIds.filter((id) => run.world.node(id).status === 'down'),
+  startEvent: findFirstEvent(run),
+  actionEvents: listActionEvents(run),
+  lastKeyEvent: findLastKeyEvent(run),
+});

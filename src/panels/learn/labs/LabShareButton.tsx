@@ -1,0 +1,29 @@
+import { useState } from 'react';
+import type { LabSession } from '../../../session/labs/lab-session.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { ShareIcon } from '../../../ui/icons.tsx';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
+import { useHold } from '../../common/use-hold.ts';
+
+const LabShare = lazyComponent(async () => (await import('./LabShare.tsx')).LabShare);
+
+/** The Share button of a lab. */
+export const LabShareButton = ({ own }: { readonly own: LabSession }) => {
+  const [anchor, setAnchor] = useState<HTMLElement | null>(null);
+  useHold(anchor !== null);
+  return (
+    <>
+      <Button
+        id="share"
+        large
+        look="bare"
+        aria-haspopup="dialog"
+        onClick={({ currentTarget }) => setAnchor(currentTarget)}
+      >
+        <ShareIcon />
+        Share
+      </Button>
+      {anchor !== null && <LabShare own={own} anchor={anchor} onClose={() => setAnchor(null)} />}
+    </>
+  );
+};
