@@ -1,6 +1,7 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { FigureHeading } from '../../sim/protocol/figure.ts';
 import type { FigureInput } from '../../sim/protocol/parts/presentation.ts';
+import { isErased, withoutUnsavedSteps } from '../../sim/protocol/unsaved-steps.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isOrdinaryRole } from './roles.ts';
@@ -15,7 +16,7 @@ export const figureInput = (
 ): FigureInput => ({
   protocol,
   nodes: world.nodeIds
-    .map((id) => world.node(id))
+    .map((id) => withoutUnsavedSteps(world.node(id)))
     .filter(({ kind, status }) => kind === 'server' && status !== 'removed'),
   records,
   eventCount,
@@ -28,10 +29,17 @@ export const figureInput = (
   },
 });
 
-/** Returns the last 800 events up to the moment shown, oldest first. */
-export const recentEvents = ({ records, eventCount }: FigureInput): readonly EventRecord[] => [
-  ...records.between(Math.max(0, eventCount - RECENT_EVENTS), eventCount),
-];
+/** Returns the last 800 events up to the moment shown, oldest first. A step that a crash kept from the disk has no effects. */
+export const recentEvents = ({
+  eventCount,
+  nodes,
+  records,
+}: FigureInput): readonly EventRecord[] => {
+  const events = [...records.between(Math.max(0, eventCount - RECENT_EVENTS), eventCount)];
+  return nodes.some(({ unsaved }) => unsaved)
+    ? events.map((each) => (isErased(nodes, each) ? { ...each, effects: [] } : each))
+    : events;
+};
 
 /** Returns a node's heading: its name, and its fault or else any special role. */
 export const nodeHeading = ({ nodes, protocol }: FigureInput, id: NodeId): FigureHeading => {

@@ -9,7 +9,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { World } from '../../sim/world/world.ts';
 import { isUpdate } from '../cluster/updates.ts';
-import { withLostWrites } from '../forecast/durability.ts';
+import { createRunJudge } from '../forecast/durability.ts';
 import type { RecordedNote } from '../forecast/notes.ts';
 import { type RetainedEvent, requestedIn } from '../forecast/retained-events.ts';
 import type { FateClaim } from '../model/claim.ts';
@@ -245,16 +245,15 @@ export class ChangeLog {
         this.#notes.findLastIndex(({ record }) => record.index < fromEvent) + 1,
       ),
       eventsBefore: () => this.#records,
+      judgeDurability: createRunJudge(run),
     });
     const requests = operationsAfter(watched, eventCount);
     const phases = phasesFor(run, this.phases);
-    return fatesOf(run.protocol, phases, withLostWrites(run, cluster), requests).flatMap(
-      (fresh) => {
-        const last = this.#lastOf(fresh.request.id)?.fate;
-        const fate = withMemory(fresh, last, requests.length === cluster.requests.length);
-        return differs(fate, last) ? fate : [];
-      },
-    );
+    return fatesOf(run.protocol, phases, cluster, requests).flatMap((fresh) => {
+      const last = this.#lastOf(fresh.request.id)?.fate;
+      const fate = withMemory(fresh, last, requests.length === cluster.requests.length);
+      return differs(fate, last) ? fate : [];
+    });
   }
 
   /** Records the changes at a position, and returns their fates. */

@@ -1,7 +1,7 @@
 import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { viewOf } from '../forecast/forecast.ts';
+import { type ViewOptions, viewOf } from '../forecast/forecast.ts';
 import { notesOf, type RecordedNote } from '../forecast/notes.ts';
 import { MAX_PAST_EVENTS, retainedBefore } from '../forecast/retained-events.ts';
 import { complete } from '../forecast/task.ts';
@@ -38,7 +38,8 @@ const recentNotes = (run: Run): readonly RecordedNote[] => {
 /** Returns a run's cluster as its protocol sees it, at the position of a world. */
 export const viewAt = (
   run: Run,
-  known: Pick<Parameters<typeof viewOf>[0], 'eventsBefore' | 'notes' | 'requests' | 'world'>,
+  known: Pick<Parameters<typeof viewOf>[0], 'eventsBefore' | 'notes' | 'requests' | 'world'> &
+    ViewOptions,
 ): ClusterView<never> => {
   const actions = run.interventions.filter(
     ({ atMicros, index }) => atMicros > 0 && index < known.world.eventCount,
@@ -58,6 +59,7 @@ export const viewAt = (
 export const currentView = (
   run: Run,
   requested: ReadonlySet<OperationId>,
+  options: ViewOptions = {},
 ): ClusterView<never> | null => {
   const requests = run.operations.filter(({ id }) => requested.has(id));
   if (requests[0] === undefined) return null;
@@ -65,6 +67,7 @@ export const currentView = (
   const firstEvent = Math.max(recentEvent, requests[0].invokedByEvent);
   const older = complete(retainedBefore(run, recentEvent, run.eventCount));
   return viewAt(run, {
+    ...options,
     world: run.world,
     requests,
     notes: [...older.flatMap(({ notes }) => notes), ...recentNotes(run)],

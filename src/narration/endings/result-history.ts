@@ -2,7 +2,7 @@ import { isFreePlay } from '../../protocols/free-play.ts';
 import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { indexDurability, withLostWrites } from '../forecast/durability.ts';
+import { createRunJudge, indexDurability } from '../forecast/durability.ts';
 import { MAX_PAST_EVENTS, retainEvents, retainedSoFar } from '../forecast/retained-events.ts';
 import { complete, type Task } from '../forecast/task.ts';
 import type { FateClaim } from '../model/claim.ts';
@@ -71,20 +71,18 @@ const computeResults = (
       return changes.length > 0 || isRecent ? [[id, changes] as const] : [];
     }),
   );
-  const cluster = currentView(run, new Set(recorded.keys()));
+  const cluster = currentView(run, new Set(recorded.keys()), {
+    judgeDurability: createRunJudge(run),
+  });
   if (cluster === null) return new Map();
   const judged = cluster.requests.filter(({ id, outcome }, index, all) => {
     const last = recorded.get(id)?.at(-1);
     return index >= all.length - MAX_RECENT || (last ? isUnsettled(last.fate) : outcome !== 'ok');
   });
   const fates = new Map(
-    fatesOf(
-      protocol,
-      phasesFor(run, phases),
-      withLostWrites(run, cluster),
-      judged,
-      settledFatesOf(run, cluster),
-    ).map((fate) => [fate.request.id, fate]),
+    fatesOf(protocol, phasesFor(run, phases), cluster, judged, settledFatesOf(run, cluster)).map(
+      (fate) => [fate.request.id, fate],
+    ),
   );
   const results = new Map<OperationId, ResultHistory>();
   for (const [id, changes] of recorded) {

@@ -13,7 +13,7 @@ import { describeEffectOfChange } from '../endings/change-claims.ts';
 import { wordEnding } from '../endings/ending-caption.ts';
 import { phasesFor } from '../endings/factual-phases.ts';
 import { conditionOf, fatesOf, plainCondition } from '../endings/fates.ts';
-import { withLostWrites } from '../forecast/durability.ts';
+import { createRunJudge } from '../forecast/durability.ts';
 import { horizonOf, viewOf } from '../forecast/forecast.ts';
 import { advanceInSteps, complete, type Task } from '../forecast/task.ts';
 import { createShadow } from '../messages/shadow.ts';
@@ -143,13 +143,12 @@ const describeEnding = (
       notes: [],
       history: operations,
       requests: operations,
+      judgeDurability: createRunJudge(run),
     },
     [],
   );
   const results = [
-    ...fatesOf(protocol, phases, withLostWrites(run, cluster)).map((fate) =>
-      blameRead(fate, violation),
-    ),
+    ...fatesOf(protocol, phases, cluster).map((fate) => blameRead(fate, violation)),
     conditionOf(phases, cluster) ?? plainCondition(cluster),
   ];
   const isFinal = violation !== undefined || verdicts.some(harmOf);

@@ -2,6 +2,7 @@ import { draw, randomInRange, withProbability } from '../data/random.ts';
 import { noEffects } from '../machine/driver.ts';
 import type { AnyEffect } from '../machine/effect.ts';
 import type { ReplyMessage } from '../machine/wire.ts';
+import type { NodeState } from '../run/record.ts';
 import { InvariantError } from '../scenario/errors.ts';
 import { cpuReadyMicros } from './costs.ts';
 import { transmit } from './network.ts';
@@ -13,6 +14,7 @@ export const applyEffects = (
   world: WorldState,
   node: NodeRuntime,
   effects: readonly AnyEffect[],
+  before: NodeState = node.state,
 ): void => {
   let waiting: AnyEffect[] | null = null;
   for (const effect of effects) {
@@ -34,7 +36,7 @@ export const applyEffects = (
       case 'persist':
         if (waiting !== null) holdBack(world, node, waiting);
         waiting = null;
-        beginWrite(world, node, effect.durable);
+        beginWrite(world, node, effect.durable, before);
         continue;
       case 'note':
       case 'invoke':
@@ -76,7 +78,12 @@ const holdBack = (world: WorldState, node: NodeRuntime, effects: readonly AnyEff
 /** Separates the random stream of write failures from that of write latencies. */
 const FAILURE_STREAM = 0x7f4a7c15;
 
-const beginWrite = (world: WorldState, node: NodeRuntime, durable: unknown): void => {
+const beginWrite = (
+  world: WorldState,
+  node: NodeRuntime,
+  durable: unknown,
+  before: NodeState,
+): void => {
   const { latencyMicros, failure, queue } = node.disk;
   if (latencyMicros[1] === 0 && failure === 0 && node.writes.length === 0) {
     node.durable = durable;
@@ -94,6 +101,7 @@ const beginWrite = (world: WorldState, node: NodeRuntime, durable: unknown): voi
     willStore:
       failure === 0 || !withProbability(draw(node.diskKey ^ FAILURE_STREAM, count), failure),
     held: [],
+    before,
     cause: world.eventCount,
     operation: world.currentOperation,
   };

@@ -1,0 +1,108 @@
+/** Views that agree can all be wrong, so this test restarts a crashed server to see what it really has. */
+
+import { expect, it } from 'vitest';
+import { holdingsOf, requestCopies } from '../../narration/cluster.ts';
+import { finalStateOf } from '../../narration/endings/final-state.ts';
+import { loadedPhases } from '../../narration/index.ts';
+import { type JudgedNotch, listMovable } from '../../narration/moments.ts';
+import { type FateClaim, hasTakenEffect, isCopyOf, toRow } from '../../narration/results.ts';
+import { fillRuler } from '../../narration/run-moments.ts';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
+import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
+import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
+import { isRead } from '../../sim/clients/operation.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import { streamKey } from '../../sim/data/random.ts';
+import { milliseconds } from '../../sim/data/time.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import { toggleCrash } from '../actions/commands.ts';
+import { sendMainRequest } from '../testing/main-request.ts';
+import { type FreePlay, openFreePlay } from '../testing/open-free-play.ts';
+import { createPick, drawSetup } from '../testing/walks.ts';
+import { holderStateOf } from '../view/request-rows.ts';
+
+const DOWNTIME_MICROS = milliseconds(500);
+
+const hasCopy = ({ protocol, world }: Run, node: NodeId, { request }: FateClaim): boolean => {
+  const copies = requestCopies(protocol, request.operation);
+  return holdingsOf(protocol, world.node(node).state).copies.some((copy) =>
+    isCopyOf({ copies, request }, copy),
+  );
+};
+
+/** Whether a server began more disk writes than it finished. */
+const wasWriting = ({ records }: Run, node: NodeId): boolean => {
+  const own = [...records].filter((each) => each.node === node);
+  const finished = own.filter(({ kind }) => kind === 'diskDone');
+  return (
+    own.flatMap(({ effects }) => effects).filter(({ kind }) => kind === 'persist').length >
+    finished.length
+  );
+};
+
+/** Restarts the victim of one notch, and lists what was said about it that proves false. */
+const findFalseClaims = (protocol: Protocol, notch: JudgedNotch): readonly string[] => {
+  const phases = loadedPhases(protocol);
+  const run = Run.start(protocol, notch.scenario, { monitors: false });
+  const presentFate = () => finalStateOf(run, { ...phases, horizonMicros: 1 }).fates.at(-1);
+  run.advanceTo(notch.atMicros + DOWNTIME_MICROS);
+  const node = run.world.nodeIds.find((id) => run.world.node(id).status === 'down');
+  const said = presentFate();
+  if (!node || !said || isRead(said.request.operation.kind)) return [];
+  const hadCopy = hasCopy(run, node, said);
+  // The row may mark a copy as lost with the server's memory, but that does not excuse an unsaved step.
+  const isMarkedLost =
+    holderStateOf(run, toRow(protocol, said), node) === 'lost' && !wasWriting(run, node);
+  run.intervene({ kind: 'restart', node });
+  while (run.world.node(node).status === 'down') expect(run.stepForward()).not.toBeNull();
+  const faults: string[] = [];
+  if (said.result.holders?.crashed.includes(node) && !isMarkedLost) {
+    const has = hadCopy
+      ? hasCopy(run, node, said)
+      : presentFate().result.holders?.running.includes(node);
+    if (!has) faults.push(`${node} restarts without it.`);
+  }
+  const isCommitted =
+    hasTakenEffect(said.result) || /\bcommitted/i.test(`${notch.label} ${notch.detail}`);
+  if (said.request.operation.kind === 'transaction' && isCommitted) {
+    const { result, text } = finalStateOf(run, phases).fates.at(-1);
+    if (!hasTakenEffect(result)) faults.push(text);
+  }
+  return faults.map((fault) => `${notch.when}: "${said.text}" But: ${fault}`);
+};
+
+const checkBand = async (play: FreePlay, crash: () => void): Promise<void> => {
+  sendMainRequest(play);
+  play.follow();
+  crash();
+  play.settle();
+  const { protocol, scenario } = play.run();
+  const [action] = listMovable(protocol, scenario);
+  if (action === undefined) return;
+  const { notches } = await fillRuler(protocol, { scenario, actionIndex: action.index });
+  expect(notches.flatMap((notch) => findFalseClaims(protocol, notch))).toEqual([]);
+};
+
+export const tests: SharedTests = (protocol) => {
+  it('restarts with what was said to survive, at every notch of the default crash', async () => {
+    const play = await openFreePlay(protocol);
+    await checkBand(play, () => toggleCrash(play.session));
+  });
+
+  randomSearch(
+    'restarts with what was said to survive, for any server, mode and size',
+    { count: 1, cost: 40, regressions: regressionSeedsOf(protocol, 'restarts') },
+    async (seeds) => {
+      for (const seed of seeds) {
+        const pick = createPick(streamKey(seed, protocol.id));
+        const play = await openFreePlay(protocol, undefined, {
+          ...drawSetup(protocol, pick),
+          seed,
+        });
+        const node = pick(play.run().world.nodeIds.filter(isServerId));
+        await checkBand(play, () => play.session.interveneAll([{ kind: 'kill', node }]));
+      }
+    },
+  );
+};
