@@ -42,8 +42,8 @@ test('a lab is assigned, solved, handed in and graded again', async ({ page }) =
   await page.goto(`./${marking}`);
   await upload(page, 'Choose files', [forged, file]);
   const row = (name: string) => page.getByRole('row').filter({ hasText: name });
-  await expect(row('Student B')).toContainText('does not confirm', { timeout: 150_000 });
-  await expect(row('Student A')).not.toContainText('does not confirm');
+  await expect(row('Student B')).toContainText('Check it yourself', { timeout: 150_000 });
+  await expect(row('Student A')).not.toContainText('Check it yourself');
   await button(page, 'Student A').click();
   await expect(page.getByRole('dialog')).toContainText('Passes every check. (1 of 1)');
   await expect(link(page, 'Open the code in a new tab')).toHaveAttribute('href', /code=/);

@@ -20,13 +20,12 @@ export interface Progress {
 type MarkableItem = Pick<Item, 'kind' | 'key' | 'address' | 'mark'>;
 
 /** A lecturer may have edited their challenge since it was won, so such a win is replayed. */
-const confirmedScore = async (
-  { address, mark }: MarkableItem,
-  { moves, score = 0 }: ItemWork,
-): Promise<number> =>
-  score > 0 && moves !== undefined && isOwnLink(address)
-    ? ((await mark?.({ moves }))?.[0]?.score ?? 0)
+const confirmedScore = async ({ address, mark }: MarkableItem, work: ItemWork): Promise<number> => {
+  const { moves, score = 0 } = work;
+  return score > 0 && moves !== undefined && isOwnLink(address)
+    ? ((await mark?.(work))?.[0]?.score ?? 0)
     : score;
+};
 
 /** Whether a check's result completes its unit. The first edition had no pass mark, so any of its results does. */
 export const completesUnit = ({ edition, score }: ItemWork): boolean =>

@@ -176,25 +176,25 @@ describe('an assignment', () => {
     const { out } = await run(courseCommand, `mark week.txt a.json --csv -${options}`, files);
     const [, , points] = out.split('\n')[1].split(',');
     const shown = (await measureProgress(course.items, work)).points;
-    return { points, shown, isAccused: out.includes('does not confirm') };
+    return { points, shown, isFlagged: out.includes('Check it yourself') };
   };
 
   it('marks a lab as passed or failed unless it asks for partial credit', async () => {
     expect(await mark({ lab: { markdown } }, 0.4)).toEqual({
       points: '0',
       shown: 0,
-      isAccused: false,
+      isFlagged: false,
     });
     expect(await mark({ lab: { markdown }, credit: 'partial' }, 0.4)).toEqual({
       points: '0.4',
       shown: 0.4,
-      isAccused: false,
+      isFlagged: false,
     });
     const stated = markdown.replace('~~~check', '~~~check points 2');
     expect(await mark({ lab: { markdown: stated } }, 0.9)).toEqual({
       points: '0.5',
       shown: 0.9,
-      isAccused: true,
+      isFlagged: true,
     });
   });
 
@@ -203,7 +203,7 @@ describe('an assignment', () => {
     expect(await mark(link, 1, ' --private private.md')).toEqual({
       points: '0.5',
       shown: 1,
-      isAccused: false,
+      isFlagged: false,
     });
   });
 });

@@ -53,8 +53,8 @@ test('marking grades the code again, and broken code affects only its student', 
   );
   const rows = markRows(course, result).slice(1);
   expect(rows.map((row) => [row[4], row.at(-2)])).toEqual([
-    ['0', expect.stringContaining('does not confirm')],
-    ['0', expect.stringContaining('does not confirm')],
+    ['0', expect.stringContaining('Check it yourself')],
+    ['0', expect.stringContaining('Check it yourself')],
     ['', expect.stringContaining('could not be graded')],
     ['1', 'Has the same code for “Unique IDs” as 4.json.'],
     ['1', 'Has the same code for “Unique IDs” as 3.json.'],

@@ -42,7 +42,9 @@ test('late answers, forged scores and forbidden moves earn nothing', async () =>
     }),
   );
   expect(points).toBe(0);
-  expect(notes.join(' ')).toMatch(/shown: Q1, Q2, Q3.*not confirm: Q4.*not allowed: Q5/);
+  expect(notes.join(' ')).toMatch(
+    /shown: Q1, Q2, Q3.*gives 0. Check it yourself: Q4.*not allowed: Q5/,
+  );
 });
 
 test.each([

@@ -101,7 +101,7 @@ export interface Item {
   readonly protocols?: readonly string[];
   /** A lab with the assignment's scheme of points. */
   readonly lab?: { readonly source: LabSource; readonly lab: Lab; readonly isPartial: boolean };
-  /** Marks each question by simulation, ignoring any score in the work. A lab needs `gradeCode`. */
+  /** Marks each question by simulation. Only a `recorded` mark takes the work's own score. A lab needs `gradeCode`. */
   readonly mark?: (work: ItemWork, gradeCode?: GradeCode) => Promise<readonly Mark[]>;
   /** Throws a `CourseError` if no student could earn the point for a question, or every student would. */
   readonly checkQuestions?: () => void;

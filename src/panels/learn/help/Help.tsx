@@ -1,12 +1,10 @@
 import { type SyntheticEvent, useEffect, useMemo } from 'react';
+import { currentRelease } from '../../../session/release.ts';
 import { focusHeading } from '../../../ui/focus-heading.ts';
 import { TopBar } from '../../shell/top-bar/TopBar.tsx';
 import styles from './Help.module.css';
 import { withSectionLinks } from './markdown.ts';
 import { type HelpAddress, helpHtml, resolveHelpAddress } from './pages.ts';
-
-/** The version in package.json, which vite.config.ts supplies. */
-declare const QUORATE_VERSION: string;
 
 /** The offline copy and SCORM packages leave the pictures out. */
 const removeMissingPicture = ({ target }: SyntheticEvent): void => {
@@ -28,7 +26,7 @@ export const Help = (address: HelpAddress) => {
         {/* biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the build's own Markdown */}
         <article onErrorCapture={removeMissingPicture} dangerouslySetInnerHTML={html} />
         <footer>
-          {`Version ${QUORATE_VERSION}. `}
+          {`Version ${currentRelease()}. `}
           <a href="notices.txt" target="_blank" rel="noopener">
             Licences
           </a>{' '}

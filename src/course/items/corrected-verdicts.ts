@@ -1,0 +1,15 @@
+/** The properties whose verdict a release has corrected, each with the latest such release. Upgrading lists the cases. */
+const CORRECTIONS: ReadonlyMap<string, string> = new Map([['no-lost-writes', '1.6.0']]);
+
+/** Turns `1.10.0` into a text that sorts after that of `1.9.0`. */
+const toSortKey = (release: string): string =>
+  release.replace(/\d+/g, (digits) => digits.padStart(6, '0'));
+
+/**
+ * Returns the release that last corrected a property's verdict, if it is later than `savedBy`.
+ * Work that names no release is older than every correction.
+ */
+export const findCorrection = (property: string, savedBy = '0'): string | undefined => {
+  const release = CORRECTIONS.get(property);
+  return release !== undefined && toSortKey(savedBy) < toSortKey(release) ? release : undefined;
+};
