@@ -42,7 +42,7 @@ for (const [width, height] of [
     await page.goto('./', { waitUntil: 'commit' });
     const before = await placeOfWords();
     comes();
-    await expect(page.getByRole('button', { name: 'Show me' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Guided story' })).toBeVisible();
     expect(await placeOfWords()).toEqual(before);
   });
 }

@@ -68,7 +68,7 @@ test('the empty address offers a story that asks, waits for a deed, and sums up 
 }) => {
   await openLink(page, '');
   const band = bandOf(page);
-  await band.getByRole('button', { name: 'Show me' }).click();
+  await band.getByRole('button', { name: 'Guided story' }).click();
   await expect(band).toContainText('1 of 16');
   await jumpToNextStop(page);
   await jumpToNextStop(page);

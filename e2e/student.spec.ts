@@ -19,7 +19,7 @@ test.use({ hasPanelsOpen: true });
 
 test('the page opens on a running cluster', { tag: '@quick' }, async ({ page }) => {
   await openLink(page, '');
-  await expect(page.getByRole('button', { name: 'Show me' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Guided story' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Follow a write' })).toBeVisible();
   const before = await shownSeconds(page);
   await expect.poll(() => shownSeconds(page)).toBeGreaterThan(before);

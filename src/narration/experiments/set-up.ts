@@ -20,7 +20,7 @@ const LONGEST_WAIT_MICROS = seconds(10);
 
 /** Parses actions in the story language. Throws if they are invalid. */
 export const parseActions = (
-  { protocol, scenario }: Run,
+  { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
   text: string,
 ): readonly Intervention[] => {
   const story = `# Actions (ends 1 s)\nwith nodes ${scenario.nodes}\n0 ms ${text}`;

@@ -31,6 +31,8 @@ export interface Branch {
   readonly edited: ScriptEntry | null;
   /** The action in the past that made this branch, and the run whose later actions it left behind. No link holds it. */
   readonly correction?: { readonly entry: ScriptEntry; readonly original: Scenario } | undefined;
+  /** The ID of the experiment that this was until one of its actions was moved. No link holds it. */
+  readonly movedExperiment?: string;
   /** The second cluster, which takes the same actions. */
   readonly partner?: Partner | undefined;
   readonly twin?: TwinOrigin;

@@ -21,6 +21,8 @@ export interface PlanRequest extends Pick<PairedView, 'detail'> {
   readonly untilMicros: Micros;
   /** The actions that follow a harm, or `search` to look for some. */
   readonly sequel: Scenario['script'] | 'search';
+  /** The user's own requests, with which a search prefers to begin. */
+  readonly laterRequests?: Scenario['script'];
 }
 
 /** The steps of two runs. */
@@ -64,7 +66,7 @@ const stepsToEndings = async (one: RecordedRun, other: RecordedRun, partingMicro
 
 const createPlan = async (
   protocol: Protocol,
-  { detail, scenarios, sequel, untilMicros }: PlanRequest,
+  { detail, laterRequests = [], scenarios, sequel, untilMicros }: PlanRequest,
   signal?: AbortSignal,
 ): Promise<ComparisonPlan> => {
   const one = await recordRun(protocol, scenarios[0], untilMicros, signal);
@@ -89,7 +91,7 @@ const createPlan = async (
     endsOnHarm: true,
     sequel:
       sequel === 'search'
-        ? findConsequence(runs, lastMicros, last[1]?.subject?.nodes ?? []).sequel
+        ? findConsequence(runs, lastMicros, last[1]?.subject?.nodes ?? [], { laterRequests }).sequel
         : confirmSequel(
             runs,
             sequel.filter(({ atMicros }) => atMicros > lastMicros),

@@ -32,8 +32,9 @@ it('leads from the home page through a write, an election, diverged logs and the
 });
 
 it('drops an experiment’s question and answer at the first action after the answer', async () => {
-  const { follow, run, session } = await openFreePlay(raft);
+  const { follow, run, session, settle } = await openFreePlay(raft);
   startExperiment(session, loadedExperiments(raft)[0]);
+  settle();
   expect(follow().at(-1)).toContain('takes over');
   expect(episodeAt(run()).question).not.toBeNull();
   session.intervene({ kind: 'kill', node: 'n5' });

@@ -1,6 +1,6 @@
 import { pairAddress, preparedPairsOf } from '../../scenario/prepared-pairs.ts';
 import { chapterOf } from './chapters.ts';
-import type { NextStep } from './take-step.ts';
+import type { NextStep } from './step.ts';
 
 /** The first challenge of each protocol that has no prepared pair. Their own list is too large for the first load. */
 const CHALLENGES: ReadonlyMap<string, string> = new Map([

@@ -2,7 +2,8 @@ import type { NamedOperation } from '../../sim/clients/operation.ts';
 import { loadForRun } from '../playback/for-run.ts';
 import type { Session } from '../store.ts';
 
-const withModule = <Module>(
+/** Uses some code once it has loaded, unless the run has been replaced by then. */
+export const withModule = <Module>(
   own: Session,
   load: () => Promise<Module>,
   use: (module: Module) => void,

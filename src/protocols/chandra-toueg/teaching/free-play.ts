@@ -42,7 +42,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   },
   {
     id: 'pause-the-coordinator-during-its-round',
-    title: 'Pause the coordinator during its round',
+    title: 'Pause the coordinator mid-round',
     question: 'Can the others decide without it?',
     scene: 'n1 has proposed the write x=1, and is paused before any reply arrives.',
     setup: ['c1 put x=1 to n2', { note: 'proposal' }, { waitMillis: 2 }, 'pause n1'],

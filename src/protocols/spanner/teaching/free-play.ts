@@ -80,7 +80,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   },
   {
     id: 'crash-the-coordinator-during-its-commit-wait',
-    title: 'Crash the coordinator in its commit wait',
+    title: 'Crash during the commit wait',
     question: 'Can another client read what it has prepared?',
     isFolded: true,
     scene: 'n1 has chosen a commit timestamp and crashed, and c2 reads b from n2.',

@@ -1,0 +1,40 @@
+import { listActions } from '../../narration/moments.ts';
+import { parseActions } from '../../narration/setup.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import type { FreePlayExperiment } from '../../sim/protocol/free-play.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { InvariantError } from '../../sim/scenario/errors.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { hasMoved, type Tried } from './tried.ts';
+
+/** Returns an experiment's actions in the default cluster, or none if they do not parse. Starting it reports that. */
+const actionsOf = (
+  { protocol }: Run,
+  { setup, turns = [] }: FreePlayExperiment,
+): readonly Intervention[] => {
+  const cluster = { protocol, scenario: freePlayOf(protocol).scenario };
+  try {
+    return [...setup, ...turns.map(({ action }) => action)].flatMap((step) =>
+      typeof step === 'string' ? parseActions(cluster, step) : [],
+    );
+  } catch (error) {
+    if (error instanceof InvariantError) return [];
+    throw error;
+  }
+};
+
+/**
+ * Whether an experiment only crashes a server that the user has just crashed. If it interrupts a request, as in "Crash the
+ * coordinator after the votes", the moment matters, and the user has seen that moment only if they opened the crash's band.
+ */
+export const repeatsCrash = (run: Run, experiment: FreePlayExperiment, tried: Tried): boolean => {
+  if (experiment.parameters || experiment.placement) return false;
+  const actions = actionsOf(run, experiment).filter(({ kind }) => kind !== 'restart');
+  const [crash, ...otherFaults] = actions.filter(({ kind }) => kind !== 'operation');
+  if (crash?.kind !== 'kill' || otherFaults.length > 0 || actions.length > 2) return false;
+  return listActions(run.protocol, run.scenario).some(
+    ({ entries, name }) =>
+      entries.some(({ intervention: own }) => own.kind === 'kill' && own.node === crash.node) &&
+      (actions[0] === crash || hasMoved(tried, run.scenario, name)),
+  );
+};

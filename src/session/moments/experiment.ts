@@ -1,0 +1,31 @@
+import { type EditedRun, listActions, type Ruler } from '../../narration/moments.ts';
+import { withoutExperiment } from '../../scenario/free-play-label.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { interventionFacts } from '../../sim/scenario/intervention.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+
+/**
+ * Turns an experiment into plain free play without its last repairs. They would hide what the moment decides: once the
+ * coordinator has restarted, no moment of its crash ends as Blocked.
+ */
+export const withoutLastRepairs = (protocol: Protocol, scenario: Scenario): EditedRun => {
+  const { script } = scenario;
+  const keptCount =
+    script.findLastIndex(
+      ({ intervention }) => interventionFacts[intervention.kind].effect !== 'repair',
+    ) + 1;
+  const repairs = listActions(protocol, { ...scenario, script: script.slice(keptCount) });
+  return {
+    scenario: { ...withoutExperiment(scenario), script: script.slice(0, keptCount) },
+    omitted: repairs.map(({ name }) => name),
+  };
+};
+
+/** Adds to the actions that each run of a ruler leaves out. */
+export const withOmitted = (ruler: Ruler, names: readonly string[]): Ruler => {
+  const add = <Edited extends EditedRun>(edited: Edited): Edited => ({
+    ...edited,
+    omitted: [...edited.omitted, ...names],
+  });
+  return { ...ruler, notches: ruler.notches.map(add), without: add(ruler.without) };
+};

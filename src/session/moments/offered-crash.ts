@@ -1,0 +1,32 @@
+import {
+  bandOf,
+  type MovableAction,
+  type Ruler,
+  suggestDirection,
+} from '../../narration/moments.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { OfferedCrash } from './state.ts';
+
+/** Returns a scenario's last action if it is a crash that can be moved. Its band is not known yet. */
+export const findLastCrash = (
+  { script }: Scenario,
+  actions: readonly MovableAction[],
+): OfferedCrash | null => {
+  const action = actions.at(-1);
+  return action?.entries.some((entry) => entry.intervention.kind === 'kill') &&
+    action.entries.some((entry) => entry === script.at(-1))
+    ? { action, direction: null }
+    : null;
+};
+
+/** Returns a crash with its direction, or null if its band is not worth the main button. */
+export const judgeCrash = (
+  action: MovableAction,
+  ruler: Ruler,
+  isExperiment: boolean,
+): OfferedCrash | null => {
+  // An experiment has chosen its moment, so its band is worth a detour only if it shows a window of harm.
+  if (isExperiment && !bandOf(ruler).some(({ isGrave }) => isGrave)) return null;
+  const direction = suggestDirection(ruler);
+  return direction && { action, direction };
+};
