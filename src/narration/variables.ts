@@ -3,4 +3,5 @@
 export { type DrawnChip, drawCopy, type Piece } from './variables/pieces.ts';
 export { changedVariables, createVariableReader, type VariableReader } from './variables/reader.ts';
 export type { DrawnItem, VariableRow } from './variables/rows.ts';
+export { valueText } from './variables/values.ts';
 export { type VariableBox, type VariablesView, variablesView } from './variables/view.ts';

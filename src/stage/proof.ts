@@ -22,7 +22,9 @@ export const isAtNarratedStop = (state: SessionState): boolean => {
 /** Returns the proof whose messages the stage draws, which it does only at the instant of the outcome. */
 export const drawnProof = (state: SessionState): Proof | null => {
   const outcome = describedOutcome(state);
-  const isNow = outcome?.atMicros === state.run?.nowMicros && state.selection === null;
+  // A server stays selected while its panel is open, and draws no arrows of its own.
+  const hasOtherArrows = state.selection !== null && state.selection.kind !== 'node';
+  const isNow = outcome?.atMicros === state.run?.nowMicros && !hasOtherArrows;
   // A quorum that only opens the next phase keeps its meter, but the arrows are that phase's messages.
   const opensPhase = outcome?.kind === 'step' && outcome.ending === undefined;
   return (isNow && !opensPhase && outcome?.proof) || null;

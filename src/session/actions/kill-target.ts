@@ -45,3 +45,18 @@ export const killTarget = (run: Run, selection: Selection | null): KillTarget | 
   const down = servers[0];
   return down === undefined ? null : { node: down.id, name: down.id };
 };
+
+/** Returns the toolbar's target. Looking inside a follower, or having crashed one, does not turn it away from the leader. */
+export const toolbarTarget = (
+  run: Run,
+  selection: Selection | null,
+  isInspecting: boolean,
+): KillTarget | null => {
+  const selected = killTarget(run, selection);
+  if (selected === null || selection?.kind !== 'node') return selected;
+  const usual = killTarget(run, null);
+  const hasLeader = usual !== null && currentLeader(run, [usual.node]) !== null;
+  return (isInspecting && hasLeader) || run.world.node(selected.node).status === 'down'
+    ? usual
+    : selected;
+};

@@ -12,8 +12,7 @@ import { storyPositionOf } from '../story/story-state.ts';
 import { formatField } from './format-field.ts';
 
 /** A field on a message's card. */
-export interface CardField {
-  readonly name: string;
+export interface CardField extends NamedField {
   /** Spells out a name that is only a letter. */
   readonly gloss: string;
   readonly text: string;
@@ -72,12 +71,21 @@ const arrangeFields = (
       const text = formatField(source, value);
       return {
         name,
+        source,
+        value,
         gloss: /^.′?$/.test(name) && name !== source ? wordsOf(source) : '',
         text,
         isFolded: !parameters.includes(name) && (isSpelledOut || text.length > MAX_UNNAMED_LENGTH),
       };
     });
 };
+
+/** Lists a message's fields as its card does, without looking ahead. */
+export const cardFieldsOf = (
+  run: Run,
+  listing: Listing,
+  sent: MessageInFlight,
+): readonly CardField[] => arrangeFields(sent, handlerNow(run, listing, sent));
 
 /** Whether a story asks for a prediction before the message's fate is seen. */
 const spoilsQuestion = (run: Run, { record }: Foresight): boolean => {

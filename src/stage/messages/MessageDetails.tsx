@@ -3,49 +3,16 @@ import type { Listing } from '../../kit/algorithm/listing.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import { formatCount, formatTime } from '../../kit/presentation/words.ts';
 import { type CardField, explainMessage } from '../../session/messages/explain-message.ts';
+import { messageActions } from '../../session/messages/message-actions.ts';
 import { showLine } from '../../session/page/side-view.ts';
-import {
-  session as pageSession,
-  type Session,
-  useOwnSession,
-  useSession,
-} from '../../session/store.ts';
+import { session as pageSession, useOwnSession, useSession } from '../../session/store.ts';
 import { useIsAsking } from '../../session/story/use-is-asking.ts';
-import type { MessageId } from '../../sim/data/identifiers.ts';
-import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { crossesCut, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
-import type { Intervention } from '../../sim/scenario/intervention.ts';
+import type { MessageInFlight } from '../../sim/run/record.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Prose } from '../description/Prose.tsx';
 import { useRefusal } from '../votes/use-refusal.ts';
 import styles from './MessageCard.module.css';
-
-interface Action {
-  readonly label: string;
-  readonly shortcut?: string;
-  readonly intervention: (message: MessageId) => Intervention;
-}
-
-const ACTIONS: readonly Action[] = [
-  {
-    label: 'Deliver now',
-    shortcut: 'N',
-    intervention: (message) => ({ kind: 'deliverNow', message }),
-  },
-  { label: 'Drop', shortcut: 'X', intervention: (message) => ({ kind: 'drop', message }) },
-  {
-    label: 'Duplicate',
-    shortcut: 'D',
-    intervention: (message) => ({ kind: 'duplicate', message }),
-  },
-  ...[10, 100].map(
-    (millis): Action => ({
-      label: `Delay ${millis} ms`,
-      intervention: (message) => ({ kind: 'delay', message, byMicros: milliseconds(millis) }),
-    }),
-  ),
-];
 
 /** Returns undefined while the listing loads. The card works without one, and the Algorithm view reports a failure. */
 const useListing = (protocol: Protocol): Listing | undefined => {
@@ -56,17 +23,6 @@ const useListing = (protocol: Protocol): Listing | undefined => {
       .then((listing) => setLoaded([protocol, listing ?? []]));
   }, [protocol]);
   return loaded?.[0] === protocol ? loaded[1] : undefined;
-};
-
-/** A delayed message's card stays to show its new fate, but must not cover what happens next. */
-const closeWhenTimeMoves = (session: Session): void => {
-  const { run, selection } = session.store.getState();
-  const atMicros = run?.nowMicros;
-  const unsubscribe = session.store.subscribe((state) => {
-    if (state.selection === selection && state.run?.nowMicros === atMicros) return;
-    unsubscribe();
-    if (state.selection === selection) session.select(null);
-  });
 };
 
 const Fields = ({ fields }: { readonly fields: readonly CardField[] }) => (
@@ -100,13 +56,6 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
   );
   const { fields = [], handler, reaction } = explanation ?? {};
   const folded = fields.filter(({ isFolded }) => isFolded);
-  const id = messageIdOf(message);
-  const perform = (action: Intervention): void => {
-    // A selected message dims the other servers, even once it is gone.
-    if (!session.intervene(action)) return;
-    if (action.kind !== 'delay') session.select(null);
-    else closeWhenTimeMoves(session);
-  };
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a part that scrolls must be reachable by keyboard */}
@@ -140,16 +89,12 @@ export const MessageDetails = ({ message, protocol }: MessageDetailsProps) => {
       </div>
       {explanation && (
         <div className={styles['actions']}>
-          {ACTIONS.filter(
-            ({ intervention }) =>
-              !(run && crossesCut(run.world, intervention(id), message)) &&
-              (session.limits?.allows(intervention(id)) ?? true),
-          ).map(({ intervention, label, shortcut }) => (
+          {messageActions(session, message).map(({ label, perform, shortcut }) => (
             <Button
               key={label}
               shortcut={shortcut}
               tip={shortcut && label}
-              onClick={() => perform(intervention(id))}
+              onClick={() => perform(session)}
             >
               {label}
             </Button>

@@ -1,5 +1,8 @@
 import { type CSSProperties, memo } from 'react';
+import { explainUncommitted } from '../../../../narration/text.ts';
+import { tellInCaption } from '../../../../session/branches/tell-in-caption.ts';
 import { session, useSession } from '../../../../session/store.ts';
+import { useIsAsking } from '../../../../session/story/use-is-asking.ts';
 import { isSameValue } from '../../../../sim/data/same-value.ts';
 import type {
   FigureBox,
@@ -53,9 +56,15 @@ interface CellProps {
   readonly subject: { readonly id: string; readonly entry: number } | null;
 }
 
+const explainEntry = ({ id, entry }: NonNullable<CellProps['subject']>): void => {
+  const wait = explainUncommitted(session.playback.theRun(), id, entry);
+  session.select({ kind: 'node', id });
+  if (wait !== null) tellInCaption(session, `${wait.question} ${wait.answer}`);
+};
+
 const Cell = memo(({ box, legend, isNarrow, subject }: CellProps) => {
   const { text, shortText, details = [], style = 'outlined', isMarked = false } = box;
-  const asks = subject !== null && style === 'outlined';
+  const asks = !useIsAsking() && subject !== null && style === 'outlined';
   const Tag = asks ? 'button' : 'span';
   const tip = [
     style === 'tinted' ? legend.tinted : isNarrow && text,
@@ -74,7 +83,7 @@ const Cell = memo(({ box, legend, isNarrow, subject }: CellProps) => {
         data-tip={tip.filter(Boolean).join('. ') || undefined}
         {...(asks && {
           type: 'button',
-          onClick: () => session.select({ kind: 'node', ...subject }),
+          onClick: () => explainEntry(subject),
         })}
       >
         {shortText === undefined ? (
@@ -99,7 +108,7 @@ interface GridTableProps {
   readonly title: string;
   readonly showsTitle: boolean;
   readonly caption: string;
-  /** Whether the inspector can explain why an entry is uncommitted. */
+  /** Whether the caption can explain why an entry is uncommitted. */
   readonly explainsEntries: boolean;
 }
 

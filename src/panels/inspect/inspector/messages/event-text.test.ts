@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { createVariableReader } from '../../../../narration/variables.ts';
 import { plainProtocol } from '../../../../session/testing/records.ts';
 import { changedFields, describeEffect } from './event-text.ts';
 
@@ -30,7 +31,7 @@ describe('what an event changed', () => {
   it('is the state and the fields that differ', () => {
     const before = { value: 'follower', context: { term: '1', vote: 'n1' } };
     const after = { value: 'candidate', context: { term: '2', vote: 'n1', votes: 'n3' } };
-    expect(changedFields(protocol, { before, after })).toEqual([
+    expect(changedFields(createVariableReader(protocol), { before, after })).toEqual([
       { name: 'state', before: 'follower', after: 'candidate' },
       { name: 'term', before: '1', after: '2' },
       { name: 'votes', before: '–', after: 'n3' },
@@ -39,7 +40,11 @@ describe('what an event changed', () => {
 
   it('is nothing when the event was ignored or the node is down', () => {
     const state = { value: 'follower', context: {} };
-    expect(changedFields(protocol, { before: state, after: state })).toEqual([]);
-    expect(changedFields(protocol, { before: state, after: null })).toEqual([]);
+    expect(changedFields(createVariableReader(protocol), { before: state, after: state })).toEqual(
+      [],
+    );
+    expect(changedFields(createVariableReader(protocol), { before: state, after: null })).toEqual(
+      [],
+    );
   });
 });

@@ -9,7 +9,7 @@ import { parametersOf } from '../../../../sim/world/nodes.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Field } from '../../../../ui/Field.tsx';
 import { Select } from '../../../../ui/Select.tsx';
-import { Actions } from '../Panel.tsx';
+import { Actions } from '../Actions.tsx';
 import { Section } from '../Section.tsx';
 
 interface ByzantineControlsProps {

@@ -4,8 +4,6 @@ import styles from './Facts.module.css';
 interface FactsProps {
   readonly facts: readonly {
     readonly name: string;
-    /** Shown in place of the name. */
-    readonly label?: ReactNode;
     readonly value: ReactNode;
   }[];
 }
@@ -13,9 +11,9 @@ interface FactsProps {
 /** Names with their values, in two columns. */
 export const Facts = ({ facts }: FactsProps) => (
   <dl className={styles['facts']}>
-    {facts.map(({ name, label = name, value }) => (
+    {facts.map(({ name, value }) => (
       <div key={name} className={styles['fact']}>
-        <dt className={styles['name']}>{label}</dt>
+        <dt className={styles['name']}>{name}</dt>
         <dd className={styles['value']} translate="no">
           {value}
         </dd>

@@ -1,7 +1,7 @@
 import { runningTimerWarnings } from '../../../../kit/steps/timer-units.ts';
 import type { NodeView } from '../../../../sim/protocol/world-view.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import styles from './Timers.module.css';
+import styles from './TimerWarnings.module.css';
 
 interface TimerWarningsProps {
   readonly run: Run;

@@ -3,12 +3,10 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../../../protocols/index.ts';
 import { Run } from '../../../../sim/run/run.ts';
 import { serverIds } from '../../../../sim/world/nodes.ts';
-import { ServerInspector } from './ServerInspector.tsx';
+import { Waiting } from '../../knowledge/Waiting.tsx';
 
 const readSizes = (run: Run, id: string) =>
-  renderToString(<ServerInspector run={run} node={run.world.node(id)} />).match(
-    /(?<=\d, needs )\d+/g,
-  );
+  renderToString(<Waiting run={run} node={run.world.node(id)} />).match(/\d+(?= needed)/g);
 
 it.each([
   'raft/majority',

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { defineProtocol, ms } from '../../kit/index.ts';
+import { createVariableReader } from '../../narration/variables.ts';
 import { Run } from '../../sim/run/run.ts';
-import { findLastChange } from './last-change.ts';
+import { changesVariable, findPreviousStep } from './notable-steps.ts';
 
 const protocol = defineProtocol({
   id: 'ticks',
@@ -31,7 +32,11 @@ const lastChangeAt = (nowMillis, field, shown = protocol) => {
   const run = Run.start(shown, { ...protocol.scenarios[0].scenario, clients: [], script });
   run.advanceTo(ms(400));
   run.seekTo(ms(nowMillis));
-  const search = findLastChange(run, 'n1', field);
+  const search = findPreviousStep(
+    run,
+    changesVariable(run, createVariableReader(shown), 'n1', field),
+    run.eventCount,
+  );
   let step = search.next();
   while (!step.done) step = search.next();
   return [step.value.node, step.value.kind, step.value.atMicros / 1_000];

@@ -1,0 +1,37 @@
+import type { ReactNode } from 'react';
+import { type PanelButton, performInPanel } from '../../../session/inspector/panel-actions.ts';
+import { useOwnSession } from '../../../session/store.ts';
+import { Button } from '../../../ui/Button.tsx';
+import styles from './Frame.module.css';
+
+interface ActionsProps {
+  readonly label: string;
+  readonly buttons?: readonly PanelButton[];
+  readonly children?: ReactNode;
+}
+
+/** A row of buttons. */
+export const Actions = ({ label, buttons = [], children }: ActionsProps) => {
+  const own = useOwnSession();
+  if (buttons.length === 0 && !children) return null;
+  return (
+    <div className={styles['actions']} role="group" aria-label={label}>
+      {buttons.map((button, index) => (
+        <Button
+          // biome-ignore lint/suspicious/noArrayIndexKey: Crash keeps the focus when it turns into Restart
+          key={index}
+          shortcut={button.shortcut}
+          tip={button.tip ?? (button.shortcut && button.label)}
+          disabled={button.perform === undefined}
+          // A double click on Crash must not also press Restart.
+          onClick={({ detail }) =>
+            (detail < 2 || button.slot !== 'crash') && performInPanel(own, button)
+          }
+        >
+          {button.label}
+        </Button>
+      ))}
+      {children}
+    </div>
+  );
+};

@@ -1,0 +1,16 @@
+import type { Listing } from '../../../kit/algorithm/listing.ts';
+import type { VariableReader } from '../../../narration/variables.ts';
+import type { NodeView } from '../../../sim/protocol/world-view.ts';
+import type { Run } from '../../../sim/run/run.ts';
+
+/** The run, and the parts of its protocol that load with the panel. */
+export interface PanelProps {
+  readonly run: Run;
+  readonly reader: VariableReader;
+  readonly listing: Listing;
+}
+
+/** The props of the panel of a server or a client. */
+export interface NodePanelProps extends PanelProps {
+  readonly node: NodeView;
+}

@@ -1,0 +1,14 @@
+import { type RefObject, useLayoutEffect } from 'react';
+
+/** Gives a panel the focus if a key opened it from the stage, and hands the focus back when it closes. */
+export const usePanelFocus = (panel: RefObject<HTMLElement | null>): void =>
+  useLayoutEffect(() => {
+    const { current } = panel;
+    const opener = document.activeElement;
+    if (!(opener instanceof SVGElement) || !opener.matches(':focus-visible')) return undefined;
+    current?.focus({ preventScroll: true });
+    return () => {
+      // On a phone, the stage is hidden until this render has finished.
+      if (current?.contains(document.activeElement)) queueMicrotask(() => opener.focus());
+    };
+  }, [panel]);

@@ -1,0 +1,34 @@
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Session } from '../store.ts';
+
+const LINGER_MILLIS = 2_000;
+
+/**
+ * Closes a server's panel once the run has moved on from the user's crashing it, since the side view then has more to show.
+ * The server stays selected, so that it is easy to restart. Returns a function that stops watching.
+ */
+export const closeAfterCrash = (
+  { closeInspector, store }: Session,
+  id: NodeId,
+  isInUse: () => boolean,
+): (() => void) => {
+  const isDown = (): boolean => {
+    const world = store.getState().run?.world;
+    return world?.nodeIds.includes(id) === true && world.node(id).status === 'down';
+  };
+  let wasDown = isDown();
+  let script = store.getState().run?.scenario.script;
+  let crash: { readonly atMicros: Micros; readonly realMillis: number } | null = null;
+  return store.subscribe(({ mode, revision, run }, before) => {
+    if (run === null || revision === before.revision) return;
+    if (!isDown()) crash = null;
+    else if (!wasDown && run === before.run && run.scenario.script !== script)
+      crash = { atMicros: run.nowMicros, realMillis: performance.now() };
+    wasDown = isDown();
+    script = run.scenario.script;
+    if (crash === null || run.nowMicros <= crash.atMicros) return;
+    const hasLingered = mode !== 'playing' || performance.now() - crash.realMillis > LINGER_MILLIS;
+    if (hasLingered && !isInUse()) closeInspector();
+  });
+};

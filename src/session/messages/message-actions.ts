@@ -1,0 +1,61 @@
+import type { MessageId } from '../../sim/data/identifiers.ts';
+import { milliseconds } from '../../sim/data/time.ts';
+import { crossesCut, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import type { StageAction } from '../actions/stage-menus.ts';
+import type { Session } from '../store.ts';
+
+interface Action {
+  readonly label: string;
+  readonly shortcut?: string;
+  readonly intervention: (message: MessageId) => Intervention;
+}
+
+const ACTIONS: readonly Action[] = [
+  {
+    label: 'Deliver now',
+    shortcut: 'N',
+    intervention: (message) => ({ kind: 'deliverNow', message }),
+  },
+  { label: 'Drop', shortcut: 'X', intervention: (message) => ({ kind: 'drop', message }) },
+  {
+    label: 'Duplicate',
+    shortcut: 'D',
+    intervention: (message) => ({ kind: 'duplicate', message }),
+  },
+  ...[10, 100].map(
+    (millis): Action => ({
+      label: `Delay ${millis} ms`,
+      intervention: (message) => ({ kind: 'delay', message, byMicros: milliseconds(millis) }),
+    }),
+  ),
+];
+
+/** A delayed message's card stays to show its new fate, but must not cover what happens next. */
+const closeWhenTimeMoves = (session: Session): void => {
+  const { run, selection } = session.store.getState();
+  const atMicros = run?.nowMicros;
+  const unsubscribe = session.store.subscribe((state) => {
+    if (state.selection === selection && state.run?.nowMicros === atMicros) return;
+    unsubscribe();
+    if (state.selection === selection) session.select(null);
+  });
+};
+
+/** Lists what the user can do to a message in flight. */
+export const messageActions = (
+  { limits, playback }: Session,
+  message: MessageInFlight,
+): readonly StageAction[] =>
+  ACTIONS.flatMap(({ intervention, ...names }) => {
+    const action = intervention(messageIdOf(message));
+    if (crossesCut(playback.theRun().world, action, message) || limits?.allows(action) === false)
+      return [];
+    const perform = (session: Session): void => {
+      if (!session.intervene(action)) return;
+      // A selected message dims the other servers, even once it is gone.
+      if (action.kind !== 'delay') session.select(null);
+      else closeWhenTimeMoves(session);
+    };
+    return { ...names, perform };
+  });

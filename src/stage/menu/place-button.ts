@@ -1,0 +1,42 @@
+import {
+  type Box,
+  boxAround,
+  insideBox,
+  overlapArea,
+  type Point,
+  type Size,
+} from '../layout/geometry.ts';
+
+const DIRECTIONS = 16;
+
+/** Returns the centre of a button that touches a circle, where it stays on the stage and covers the least. Outwards wins a tie. */
+export const placeButton = (
+  centre: Point,
+  radius: number,
+  button: Size,
+  stage: Size,
+  obstacles: readonly Box[],
+): Point => {
+  const [halfWidth, halfHeight] = [button.width / 2, button.height / 2];
+  const bounds = { left: 0, top: 0, right: stage.width, bottom: stage.height };
+  const outwards = Math.atan2(centre.y - stage.height / 2, centre.x - stage.width / 2);
+  const candidates = Array.from({ length: DIRECTIONS }, (_, index) => {
+    const angle = (2 * Math.PI * index) / DIRECTIONS;
+    const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+    // The button is a pill, so the round end that faces the circle is what touches it.
+    const shift = Math.sign(Math.round(cos * DIRECTIONS)) * (halfWidth - halfHeight);
+    const point = {
+      x: centre.x + cos * (radius + halfHeight) + shift,
+      y: centre.y + sin * (radius + halfHeight),
+    };
+    const box = boxAround(point, halfWidth, halfHeight);
+    const covered = obstacles.reduce((sum, each) => sum + overlapArea(box, each), 0);
+    return {
+      point,
+      cost: insideBox(box, bounds)
+        ? covered - Math.cos(angle - outwards)
+        : Number.POSITIVE_INFINITY,
+    };
+  });
+  return candidates.reduce((best, each) => (each.cost < best.cost ? each : best)).point;
+};
