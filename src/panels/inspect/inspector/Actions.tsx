@@ -20,6 +20,8 @@ export const Actions = ({ label, buttons = [], children }: ActionsProps) => {
         <Button
           // biome-ignore lint/suspicious/noArrayIndexKey: Crash keeps the focus when it turns into Restart
           key={index}
+          // The time bar has a Pause too.
+          aria-label={button.slot === 'pause' ? `${button.label} this server` : undefined}
           shortcut={button.shortcut}
           tip={button.tip ?? (button.shortcut && button.label)}
           disabled={button.perform === undefined}

@@ -76,7 +76,7 @@ export const ChartFooter = ({
         {chart.kind === 'handlers'
           ? 'This machine wraps the handlers.'
           : 'Each server runs this machine.'}{' '}
-        <span>Select a server for its last step.</span>
+        <span>Select a token for its last step.</span>
       </p>
     );
   const record = lastStepOf(run, server);

@@ -9,7 +9,7 @@ import {
   openPage,
 } from '../../testing/open-page.tsx';
 
-const open = () => openPage('#/raft/wrong-side?t=1.284', { isSideOpen: true });
+const open = () => openPage('#/raft/wrong-side?t=1.284');
 const namesOf = (selector) =>
   [...document.querySelectorAll(`#branches ${selector}`)]
     .map((each) => each.textContent)
@@ -36,7 +36,8 @@ it('forks at an action in the past, and returns to the old future with one press
   await expectBranches().toMatch(/^main, crash n3[^,]*$/);
   await page.user.click(document.querySelector('#branches [aria-current]'));
   await expectCurrent().toBe('main');
-  await find('button', /^Crash/, await find('region', /^Details:/));
+  await page.keys('\\');
+  await find('button', /^Crash/, await find('region', 'Inside n3'));
 });
 
 it('undoes and redoes an action', async () => {

@@ -47,7 +47,7 @@ it.each([
 
   await page.keys('m');
   await eventually(() => session.store.getState().mode).toBe('paused');
-  await page.press('Close message');
+  await page.press('Close the panel');
   await close();
   // The drawer of the whole run needs a canvas.
   const names = new Set(

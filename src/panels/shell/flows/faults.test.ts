@@ -1,10 +1,15 @@
 // @vitest-environment happy-dom
 import { fireEvent, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { session } from '../../../session/store.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
-const open = (hash = '#/raft/playground?t=1.5') => openPage(hash, { isSideOpen: true });
-const expectEvents = () => expectText('region', 'Events');
+const open = (hash = '#/raft/playground?t=1.5') =>
+  openPage(hash, { isDockOpen: true, dockPanel: 'events' });
+const expectEvents = () => {
+  session.closeInspector();
+  return expectText('region', 'Events');
+};
 const shownSeconds = () =>
   Number.parseFloat(all('region', 'Time')[0]?.querySelector('time')?.textContent);
 
@@ -18,7 +23,8 @@ it('crashes and restarts a server by key', async () => {
 
 it('makes a general Byzantine towards chosen targets', async () => {
   const page = await open('#/byzantine-generals/playground?t=0.9');
-  await page.keys('1');
+  await page.keys('1\\');
+  await page.choose('More for n1', 'Make Byzantine…');
   await page.click('combobox', 'Behaviour of n1');
   await page.click('option', /^liar/);
   await find('button', /^n1, .*Byzantine/);
@@ -29,7 +35,7 @@ it('makes a general Byzantine towards chosen targets', async () => {
 it('selects a message in flight and drops it', async () => {
   const page = await open('#/raft/playground?t=1.545');
   await page.keys('m');
-  await find('heading', /\S/, await find('region', /^Details:/));
+  await find('heading', /\S/, await find('region', /^Inside /));
   await page.keys('x');
   await expectEvents().toContain('is dropped');
 });
@@ -43,7 +49,7 @@ it('steps through events in both directions', async () => {
   await eventually(shownSeconds).toBeLessThanOrEqual(1);
 });
 
-it('cuts one direction of a link from its menu, and heals it', async () => {
+it('cuts one direction of a link from its panel, and heals it', async () => {
   const page = await open();
   fireEvent.click([...document.querySelectorAll('[data-link="n1>n3"] > path')].at(-1));
   await page.press('Cut n3 → n1');
@@ -52,15 +58,16 @@ it('cuts one direction of a link from its menu, and heals it', async () => {
   await expectEvents().toContain('the network heals');
 });
 
-it('makes a disk lose writes and sets a clock back in a server’s details', async () => {
+it('makes a disk lose writes and sets a clock back in a server’s panel', async () => {
   const page = await open('#/raft/playground?t=0.1');
-  await page.keys('1');
-  const details = await find('region', 'Details: n1');
-  await page.user.click(await within(details).findByText(/^Write settings: /));
-  page.fill(await within(details).findByLabelText('Lost writes, disk of n1 (%)'), '50');
-  await page.click('button', 'Apply', details);
-  await expectText('region', 'Details: n1').toMatch(/Write settings: .*50 % of writes lost/);
-  expect(details.textContent).not.toContain('shows 0.000 s');
-  await page.click('button', 'Jump back', details);
-  await expectText('region', 'Details: n1').toContain('shows 0.000 s');
+  await page.keys('1\\');
+  await page.choose('More for n1', 'Clock and disk…');
+  const panel = await find('region', 'Inside n1');
+  await page.user.click(await within(panel).findByText(/^Write settings: /));
+  page.fill(await within(panel).findByLabelText('Lost writes, disk of n1 (%)'), '50');
+  await page.click('button', 'Apply', panel);
+  await expectText('region', 'Inside n1').toMatch(/Write settings: .*50 % of writes lost/);
+  expect(panel.textContent).not.toContain('shows 0.000 s');
+  await page.click('button', 'Jump back', panel);
+  await expectText('region', 'Inside n1').toContain('shows 0.000 s');
 });
