@@ -117,17 +117,17 @@ test('a message’s card has its fields and its fate, and leads to its handler',
   await page.getByRole('button', { name: /^Next/ }).first().click();
   await expect(page.getByText(/appends x=1/).first()).toBeVisible();
   await page.locator('[data-message^="n3>n2"]').last().click();
-  const card = page.getByRole('group', { name: 'Selected message' });
+  const card = page.getByRole('region', { name: 'Inside AppendEntries' });
   await expect(card).toContainText('prevLogIndex');
   await expect(card.locator('[data-spoken]')).toContainText(/^n2 .*x=1.*It replies/);
   await card.getByRole('button', { name: 'Delay 100 ms' }).click();
   await expect(card.locator('[data-spoken]')).toContainText('it keeps x=1');
   await expect(card).toBeInViewport({ ratio: 1 });
   expect(await seriousAxeViolations(page)).toEqual([]);
-  await card.getByRole('button', { name: 'Show in Algorithm' }).press('Enter');
+  await card.getByRole('button', { name: 'on AppendEntries' }).press('Enter');
   await expect(
     page.getByRole('region', { name: 'Algorithm' }).locator('[data-chosen]'),
   ).toContainText('on AppendEntries');
   await page.getByRole('button', { name: /^Next/ }).first().click();
-  await expect(card).toBeHidden();
+  await expect(page.getByRole('group', { name: 'Selected message' })).toBeHidden();
 });

@@ -23,12 +23,15 @@ const nodesThatAre = (page: Page, state: string): Promise<string[]> =>
 const lit = (page: Page) => nodesThatAre(page, '[data-light="lit"]');
 const faded = (page: Page) => nodesThatAre(page, '[data-light="faded"]');
 
-const selectInFeed = (page: Page, sentence: RegExp): Promise<void> =>
-  page
+const selectInFeed = async (page: Page, sentence: RegExp): Promise<void> => {
+  await page.getByRole('tab', { name: 'Events' }).click();
+  await page
     .getByRole('region', { name: 'Events', exact: true })
     .getByRole('button', { name: sentence })
     .last()
     .click();
+  await page.getByRole('tab', { name: 'Space-time' }).click();
+};
 
 const effects = (page: Page): Locator => page.getByRole('button', { name: 'effects', exact: true });
 

@@ -67,14 +67,16 @@ test.describe('with the panels open', () => {
 
   test('the whole page works while a far link is simulated', async ({ page }) => {
     await openFarLink(page);
-    await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
-    await expect(page.getByRole('heading', { name: 'Events', exact: true })).toBeVisible();
     await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
     await expect(page.getByRole('region', { name: 'Verdicts' })).toBeVisible();
 
     const speed = page.getByRole('button', { name: 'Speed' });
     const meanwhile = await speed.boundingBox();
-    await page.keyboard.press('1');
+    await page.getByRole('tab', { name: 'Statistics' }).click();
+    await expect(page.getByRole('heading', { name: 'Messages sent' })).toBeVisible();
+    await page.keyboard.press('\\');
+    await expect(page.getByRole('region', { name: 'Events', exact: true })).toBeVisible();
+    await page.keyboard.type('1\\');
     await expect(page.getByRole('heading', { name: 'n1', exact: true })).toBeVisible();
     await stopButton(page).click();
     await stoppedTime(page);

@@ -16,15 +16,14 @@ test('panels are closed at first, and stay as the user left them in stories and 
   page,
 }) => {
   await openLink(page, hole);
-  const details = page.getByRole('complementary', { name: 'Details' });
+  const events = page.getByRole('region', { name: 'Events', exact: true });
   await expect(drawingOf(page)).toBeVisible();
-  await expect(details).toHaveCount(0);
+  await expect(events).toHaveCount(0);
   await expect(page.locator('#dock')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Details', exact: true }).click();
+  await page.keyboard.press('\\');
   for (const hash of ['#/raft/playground?t=1.5', hole]) {
     await openLink(page, hash);
-    await expect(details).toBeVisible();
-    await expect(page.locator('#dock')).toHaveCount(0);
+    await expect(events).toBeVisible();
   }
 });
 

@@ -13,7 +13,7 @@ const expectNewVersion = (page) =>
 const crashNode = async (page) => {
   await waitForRun(page);
   await nodeOf(page, 'n2').click();
-  await page.getByRole('toolbar', { name: /n2/ }).getByRole('button').first().click();
+  await page.getByLabel('Actions for n2').getByRole('button', { name: 'Crash' }).click();
   await expect(toldOf(page, 'n2')).toHaveAccessibleName(/down/);
 };
 

@@ -85,9 +85,9 @@ export default defineProtocol<any>({
 
   // The shrunk run replaces the first one, and with it the selection.
   await expect(async () => {
-    await page.getByRole('tab', { name: 'Cluster' }).click();
+    await page.keyboard.press('Escape');
     await nodeOf(page, 'n1').click();
-    await page.getByRole('tab', { name: 'Details' }).click();
+    await page.getByRole('button', { name: 'Look inside' }).click({ timeout: 5_000 });
     await button(page, 'votedFor').press('Enter', { timeout: 5_000 });
     await expect(stepOf(page)).toContainText('votedFor null → n1', { timeout: 5_000 });
   }).toPass();

@@ -51,9 +51,11 @@ test('a far moment of a long run is the same again after going to its start and 
   await page.keyboard.press('Home');
   await expect.poll(() => shownSeconds(page)).toBe(0);
   // What happened there is no longer at hand, and told all the same.
+  await page.getByRole('tab', { name: 'Events' }).click();
   await expect(page.getByRole('region', { name: 'Events', exact: true })).toContainText(
     'No key events yet',
   );
+  await page.getByRole('tab', { name: 'Space-time' }).click();
   await nowLine(page).press('End');
   await expect.poll(() => shownSeconds(page)).toBe(200);
   await expect.poll(() => visibleState(page)).toEqual(seen);

@@ -73,6 +73,7 @@ test('a dozen lines from edge to edge part the servers by the side of their cent
       await expect(stageOf(page), about).toContainText(sideLabel(side.length));
     }
     const [smaller = []] = sides.toSorted((one, other) => one.length - other.length);
+    await page.getByRole('tab', { name: 'Events' }).click();
     await expect(page.getByRole('region', { name: 'Events', exact: true }), about).toContainText(
       new RegExp(`a partition separates ${smaller.join('(, | and )')}`),
     );
@@ -122,6 +123,7 @@ test('by keyboard: C, the digits of one side, Enter', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(stageOf(page)).not.toContainText(sideLabel(2));
   for (const key of ['c', '4', '5', 'Enter']) await page.keyboard.press(key);
+  await page.getByRole('tab', { name: 'Events' }).click();
   await expect(page.getByRole('region', { name: 'Events', exact: true })).toContainText(
     'a partition separates n4 and n5',
   );

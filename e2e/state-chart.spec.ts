@@ -22,7 +22,7 @@ test('a chart follows a crash, is copied as XState and leads to the algorithm', 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openPaused(page, '#/raft/free-play?t=1');
   await page.getByRole('tab', { name: 'States', exact: true }).click();
-  await nodeOf(page, 'n3').click();
+  await nodeOf(page, 'n3').click({ button: 'right' });
   await page.getByLabel('Actions for n3').getByRole('button', { name: 'Crash' }).click();
   await expect(page.locator('[data-token=n3]')).toHaveAttribute('data-status', 'down');
   expect(await seriousAxeViolations(page)).toEqual([]);
@@ -59,7 +59,7 @@ test('a chart that is too tall scrolls to the selected server', async ({ page })
     ['n2', 'undecided.listening'],
     ['n6', 'decided'],
   ] as const) {
-    await nodeOf(page, id).dispatchEvent('click');
+    await page.keyboard.press(id.slice(1));
     await expect(page.getByRole('group', { name: `Last step of ${id}` })).toBeVisible();
     await expect(page.locator(`[data-token=${id}][data-in="${state}"]`)).toBeInViewport({
       ratio: 0.99,

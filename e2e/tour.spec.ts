@@ -74,8 +74,10 @@ test('the student tour of the manual works in sequence', async ({ page, context 
 
   await test.step('ask why', async () => {
     await nodeOf(page, leader).click();
-    await page.getByRole('button', { name: 'Show details', exact: true }).click();
-    await expect(page.getByRole('note', { name: /commit.*x=102/ })).toContainText(/cut|partition/);
+    await choose(page, `More for ${leader}`, /commit.*x=102/);
+    await expect(page.getByRole('region', { name: 'Story' })).toContainText(
+      /commit.*x=102.*(cut|partition)/,
+    );
     await press(page, 'Escape');
   });
 

@@ -6,6 +6,7 @@ import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { tryEveryIntervention } from '../../protocols/testing/every-intervention.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
 import { loadVariableReader } from '../variables/load-reader.ts';
 import { narrateStep } from './describe-step.ts';
 import { findNextStep, followNotableSteps, isNotableFor, statesAround } from './notable-steps.ts';
@@ -34,7 +35,7 @@ export const tests: SharedTests = (protocol) => {
         const lastSeen = new Map();
         const seenAround = new Map();
         const shown = [];
-        let finished;
+        let finished: Run;
         tryEveryIntervention(protocol, seed, (run) => {
           finished = run;
           const index = run.eventCount - 1;

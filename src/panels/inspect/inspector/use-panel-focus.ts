@@ -12,3 +12,13 @@ export const usePanelFocus = (panel: RefObject<HTMLElement | null>): void =>
       if (current?.contains(document.activeElement)) queueMicrotask(() => opener.focus());
     };
   }, [panel]);
+
+/** Passes the focus to the whole panel when another selection replaces a frame. It would otherwise land on Crash, where Space is not Play. */
+export const useFrameFocus = (frame: RefObject<HTMLElement | null>): void =>
+  useLayoutEffect(() => {
+    const { current } = frame;
+    return () => {
+      if (current?.contains(document.activeElement))
+        current.parentElement?.focus({ preventScroll: true });
+    };
+  }, [frame]);
