@@ -54,7 +54,7 @@ const list = <Item>(
   start = 0,
 ): List => ({
   kind: 'list',
-  source: items,
+  sources: [items],
   length: items.length - start,
   itemAt: (position) => {
     const item = items.at(start + position);
@@ -68,6 +68,10 @@ const items = (phrases: readonly Phrase[]): List => list(phrases, (phrase) => ph
 /** Shorter keys come first, so that c2 precedes c10. */
 const compareKeys = (a: string, b: string): number => a.length - b.length || (a < b ? -1 : 1);
 
+const sortedEntries = <Key, Item>(
+  source: ReadonlyMap<Key, Item>,
+): readonly (readonly [Key, Item])[] => [...source].sort(([a], [b]) => compareKeys(`${a}`, `${b}`));
+
 /** Shows a map's entries in the order of their keys. The words of `format` must depend only on its arguments. */
 const map = <Key extends string | number, Item>(
   source: ReadonlyMap<Key, Item>,
@@ -76,15 +80,50 @@ const map = <Key extends string | number, Item>(
   let sorted: readonly (readonly [Key, Item])[] | undefined;
   return {
     kind: 'list',
-    source,
+    sources: [source],
     length: source.size,
     itemAt: (position) => {
-      sorted ??= [...source].sort(([a], [b]) => compareKeys(`${a}`, `${b}`));
+      sorted ??= sortedEntries(source);
       const pair = sorted[position];
       return pair === undefined ? null : format(pair[1], pair[0]);
     },
   };
 };
+
+/** Like `map`, with any number of items for each entry. */
+const flatMap = <Key extends string | number, Item>(
+  source: ReadonlyMap<Key, Item>,
+  format: (item: Item, key: Key) => readonly Phrase[],
+): List => {
+  let formatted: readonly Phrase[] | undefined;
+  const phrases = (): readonly Phrase[] => {
+    formatted ??= sortedEntries(source).flatMap(([key, item]) => format(item, key));
+    return formatted;
+  };
+  return {
+    kind: 'list',
+    sources: [source],
+    get length() {
+      return phrases().length;
+    },
+    itemAt: (position) => phrases()[position] ?? null,
+  };
+};
+
+/** Shows several lists as one. */
+const concat = (...lists: readonly List[]): List => ({
+  kind: 'list',
+  sources: lists.flatMap(({ sources }) => sources),
+  length: lists.reduce((sum, { length }) => sum + length, 0),
+  itemAt: (position) => {
+    let offset = position;
+    for (const { itemAt, length } of lists) {
+      if (offset < length) return itemAt(offset);
+      offset -= length;
+    }
+    return null;
+  },
+});
 
 /** Shows a number for each key or client: `c1: 2`. */
 const counts = (source: ReadonlyMap<string, number>): List =>
@@ -117,6 +156,12 @@ const table = (
   cells: new Map([...ids].map((id, position) => [id, cellOf(id, position) ?? null])),
 });
 
+/** Like `table`, from one record for each server. */
+const tableOf = <Row extends { readonly id: NodeId }>(
+  rows: readonly Row[],
+  cellOf: (row: Row) => Phrase,
+): Table => ({ kind: 'table', cells: new Map(rows.map((row) => [row.id, cellOf(row)])) });
+
 /** Hides declared variables, and says why. */
 const hidden = (reason: string, ...names: readonly string[]): Readings =>
   Object.fromEntries(names.map((name) => [name, { kind: 'hidden', reason }]));
@@ -136,12 +181,15 @@ export const show = {
   list,
   items,
   map,
+  flatMap,
+  concat,
   counts,
   store,
   sessions,
   servers,
   set,
   table,
+  tableOf,
   hidden,
   onlyOn,
 };

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { CopyState } from '../../sim/protocol/copies.ts';
+import type { FigureColour } from '../../sim/protocol/figure.ts';
 
 /** A user's value or a log entry. It is drawn like the server's copy at the same index, or else with the same ID. */
 export interface Chip {
@@ -9,6 +10,8 @@ export interface Chip {
   readonly state?: CopyState | undefined;
   readonly index?: number | undefined;
   readonly epoch?: number | undefined;
+  /** Its colour if the server has no such copy. */
+  readonly colour?: FigureColour;
 }
 
 /** Words and chips, in reading order. Null reads `none`. */
@@ -17,8 +20,8 @@ export type Phrase = string | number | boolean | null | Chip | readonly Phrase[]
 /** A collection whose items are formatted only when they are compared or drawn. */
 export interface List {
   readonly kind: 'list';
-  /** Two lists of one variable with the same source have the same items. */
-  readonly source: object;
+  /** Two lists of one variable with the same sources have the same items. */
+  readonly sources: readonly object[];
   readonly length: number;
   readonly itemAt: (position: number) => Phrase;
 }

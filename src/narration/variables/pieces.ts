@@ -55,7 +55,7 @@ export const drawPhrase = (style: Style, holdings: Holdings, phrase: Phrase): re
       index: piece.index,
       epoch: epochText(style, piece.epoch),
       state: piece.state ?? copy?.state ?? 'held',
-      colour: copy?.colour ?? defaultColour(style, piece),
+      colour: copy?.colour ?? piece.colour ?? defaultColour(style, piece),
       copy,
     };
   });

@@ -46,8 +46,13 @@ export const valueText = (value: Value, maxItems = Number.POSITIVE_INFINITY): st
 /** Returns whether two values of one variable read the same. */
 export const isSameValue = (a: Value, b: Value): boolean => {
   if (a.kind !== 'list' || b.kind !== 'list') return valueText(a) === valueText(b);
+  const { sources } = b;
+  if (
+    a.sources.length === sources.length &&
+    a.sources.every((each, index) => each === sources[index])
+  )
+    return true;
   if (a.length !== b.length) return false;
-  if (a.source === b.source) return true;
   for (let position = a.length - 1; position >= 0; position--)
     if (phraseText(a.itemAt(position)) !== phraseText(b.itemAt(position))) return false;
   return true;

@@ -4,7 +4,7 @@ durable
   epoch := 1  // the highest epoch seen
   log := empty  // entries of (epoch, request)  @rule primary-backup/store-before-acknowledging  @if !inMemory
   metadata := (epoch 1, primary n1, ISR of all replicas, version 1)  // the controller's record of the primary and the in-sync replicas  @if failover=controller
-  whether it has led this epoch  @if inMemory
+  hasLed := whether it has led this epoch  @if inMemory
 
 volatile
   role := backup  // whether it follows a primary, seeks to become one, or is one

@@ -1,0 +1,161 @@
+import { expect, it } from 'vitest';
+import { loadListing } from '../../kit/algorithm/parse.ts';
+import { recoverState } from '../../kit/node/durability.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
+import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
+import { createPick, drawSetup } from '../../session/testing/walks.ts';
+import { loadVariableReader } from '../../session/variables/load-reader.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import { streamKey } from '../../sim/data/random.ts';
+import { Run } from '../../sim/run/run.ts';
+import { parametersOf, rulesOf } from '../../sim/world/nodes.ts';
+import { nextRead, nextWrite } from '../cluster/next-operation.ts';
+import { variantsOf } from '../setup/modes.ts';
+import { changeSetup } from '../setup/setup.ts';
+import { declarationsOf } from './declarations.ts';
+import { flatten, isInUse, itemsFrom, valueText } from './values.ts';
+import { variablesView } from './view.ts';
+
+const files = import.meta.glob('../../protocols/*/teaching/variables.ts', { import: 'variables' });
+
+const fileOf = ({ id }) => files[`../../protocols/${id}/teaching/variables.ts`];
+
+/** A protocol that has just been copied from the template has no reader, and shows its fields. */
+export const appliesTo = (protocol) => fileOf(protocol) !== undefined;
+
+const RAW = /undefined|NaN|Infinity|\[object|[{,] ?"\w+":/;
+
+const load = async (protocol) => ({
+  reader: await loadVariableReader(protocol),
+  variables: await fileOf(protocol)(),
+  names: declarationsOf(await loadListing(protocol))
+    .map(({ name }) => name)
+    .sort(),
+});
+
+const textOf = (pieces) => pieces.map((piece) => piece.label ?? piece).join('');
+
+/** Returns a value's items in a form that can be compared with a drawn row's. */
+const itemsOf = (value, row) => {
+  if (value.kind === 'single') return [textOf(flatten(value.phrase))];
+  const phrases =
+    value.kind === 'list'
+      ? itemsFrom(value, row.omitted ?? 0)
+      : [...value.cells].map(([id, cell]) => [`${id}: `, cell]);
+  return phrases.length === 0 ? ['empty'] : phrases.map((each) => textOf(flatten(each))).sort();
+};
+
+const checkDeclarations = ({ names, variables }, { context }) => {
+  const read = Object.entries(variables.read(context)).filter(
+    ([, value]) => value !== undefined && (value?.kind !== 'hidden' || value.reason),
+  );
+  expect(
+    read
+      .map(([name]) => name)
+      .sort()
+      .join(),
+  ).toBe(names.join());
+};
+
+/** Compares whole texts, so that it does not share the reader's shortcuts. */
+const checkMarks = ({ reader }, node, { after, before }) => {
+  const differing = [...reader.read(after).values()].filter(({ name, value }) => {
+    const old = reader.read(before).get(name);
+    const text = valueText(value);
+    if (RAW.test(text)) expect.unreachable(`${name} shows ${text}`);
+    return old ? valueText(old.value) !== text : isInUse(value);
+  });
+  const { boxes } = variablesView(reader, node, { after, before });
+  const marked = boxes
+    .flatMap(({ rows }) => rows)
+    .filter((row) => row.isChanged || row.items.some(({ isChanged }) => isChanged));
+  expect(marked.map(({ name }) => name).sort()).toEqual(differing.map(({ name }) => name).sort());
+};
+
+const checkDisk = ({ reader }, { protocol, scenario, world }, id) => {
+  const node = world.node(id);
+  const self = {
+    id,
+    peers: world.nodeIds.filter((peer) => peer !== id && isServerId(peer)),
+    parameters: parametersOf(protocol, scenario),
+    rules: rulesOf(protocol, scenario),
+    incarnation: node.incarnation + 1,
+    initialServers: scenario.nodes,
+  };
+  const { initial, meta } = protocol.machine.config;
+  const context = { ...recoverState(meta.definition, { ...self, durable: node.durable }), self };
+  const expected = [...reader.read({ value: initial, context }).values()].filter(
+    ({ storage }) => storage === 'disk',
+  );
+  const { boxes } = variablesView(reader, node, null);
+  const rows = boxes.find(({ storage }) => storage === 'disk')?.rows ?? [];
+  for (const { isFolded, name, value } of expected) {
+    const row = rows.find((each) => each.name === name);
+    if (!row && isFolded && !isInUse(value)) continue;
+    const drawn = row.items.map(({ peer, pieces }) => (peer ? `${peer}: ` : '') + textOf(pieces));
+    expect(drawn.sort(), name).toEqual(itemsOf(value, row));
+  }
+  expect(expected.map(({ name }) => name)).toEqual(
+    expect.arrayContaining(rows.map(({ name }) => name)),
+  );
+  for (const { isLost, storage } of boxes) expect(storage).toBe(isLost ? 'memory' : 'disk');
+};
+
+/** Sends requests, and crashes and restarts servers a few events apart, often while a disk is writing. */
+const checkHastyRun = (loaded, protocol, scenario, pick, rounds) => {
+  const run = Run.start(protocol, scenario);
+  const nodes = () => run.world.nodeIds.map((id) => run.world.node(id));
+  const servers = (status) =>
+    nodes().filter((node) => node.kind === 'server' && node.status === status);
+  const step = (count) => {
+    for (let left = count; left > 0; left--) {
+      const record = run.stepForward();
+      if (record === null) return;
+      const { after, before, node } = record;
+      if (!before?.context || !after?.context || before === after || !isServerId(node)) continue;
+      checkDeclarations(loaded, after);
+      checkMarks(loaded, run.world.node(node), record);
+    }
+  };
+  step(80);
+  for (let round = 0; round < rounds; round++) {
+    const operation = pick([nextWrite, nextWrite, nextRead])(run) ?? nextWrite(run);
+    const clients = nodes().filter(({ kind }) => kind === 'client');
+    if (operation && clients.length > 0)
+      run.intervene({ kind: 'operation', client: pick(clients).id, operation });
+    step(pick([3, 6, 12, 40]));
+    const { id } =
+      servers('up').find(({ pendingWrites }) => pendingWrites > 0) ?? pick(servers('up'));
+    run.intervene({ kind: 'kill', node: id });
+    expect(run.world.node(id).status).toBe('down');
+    checkDisk(loaded, run, id);
+    step(pick([0, 5, 40]));
+    run.intervene({ kind: 'restart', node: id });
+    step(pick([5, 40]));
+  }
+};
+
+export const tests: SharedTests = (protocol) => {
+  it('shows its declared variables, their changes and its disk in every mode', async () => {
+    const loaded = await load(protocol);
+    expect(loaded.names).toEqual(expect.arrayContaining(loaded.reader.ticking));
+    const { scenario } = freePlayOf(protocol);
+    for (const { changes } of [{ changes: {} }, ...variantsOf(protocol, scenario)])
+      checkHastyRun(loaded, protocol, changeSetup(protocol, scenario, changes), createPick(1), 2);
+  });
+
+  randomSearch(
+    'shows them in hasty runs of other sizes, also with a rule off',
+    { count: 3, cost: 3 },
+    async (seeds) => {
+      const loaded = await load(protocol);
+      for (const seed of seeds) {
+        const pick = createPick(streamKey(seed, protocol.id));
+        const rulesOff =
+          seed % 3 === 0 && protocol.rules.length > 0 ? [pick(protocol.rules).id] : [];
+        checkHastyRun(loaded, protocol, { ...drawSetup(protocol, pick), seed, rulesOff }, pick, 6);
+      }
+    },
+  );
+};

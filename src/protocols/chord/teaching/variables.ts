@@ -1,0 +1,19 @@
+import { type ServerVariables, show } from '../../../kit/internal.ts';
+import { type Identifier, serverOf } from '../algorithm/identifiers.ts';
+import { fingerTable, type Server } from '../algorithm/state.ts';
+
+/** Names the server too, since the stage and the messages' senders use its ID. */
+const formatNode = ({ addresses }: Server, identifier: Identifier | null): string | null =>
+  identifier === null ? null : `${identifier} (${serverOf(addresses, identifier)})`;
+
+/** Reads the variables that the pseudocode declares. */
+export const variables: ServerVariables<Server> = {
+  read: (server) => ({
+    n: server.identifier,
+    predecessor: formatNode(server, server.predecessor),
+    list: show.items(server.successors.map((each) => formatNode(server, each))),
+    finger: show.items(
+      fingerTable(server).map((each, index) => [`${index + 1}: `, formatNode(server, each)]),
+    ),
+  }),
+};

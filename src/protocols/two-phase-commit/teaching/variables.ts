@@ -1,0 +1,27 @@
+import { operationIdOf, type ServerVariables, show } from '../../../kit/internal.ts';
+import { formatTransactionOutcome, operationOf } from '../../families/commit/transactions.ts';
+import { showRecord, showWrites } from '../../families/commit/variables.ts';
+import type { TwoPhaseNode } from '../algorithm/state.ts';
+
+/** Reads the variables that the pseudocode declares. */
+export const variables: ServerVariables<TwoPhaseNode> = {
+  read: (server) => ({
+    log: show.list(server.log, (record) =>
+      showRecord(record, server.prepared.has(record.transaction)),
+    ),
+    store: show.map(server.values, ({ value }, key) => showWrites([{ key, value }], 'applied')),
+    locks: show.map(server.locks, (id, key) => `${key} for ${operationOf(id)}`),
+    ...show.onlyOn('a coordinator', server.coordinated.size > 0, {
+      yes: show.map(server.coordinated, ({ yes }, id) => `${operationOf(id)}: ${show.set(yes)}`),
+    }),
+    acked: show.flatMap(server.coordinated, ({ acknowledged, phase }, id) =>
+      phase === 'voting' ? [] : [`${operationOf(id)}: ${show.set(acknowledged)}`],
+    ),
+    taken: show.map(
+      server.lastRequests,
+      ({ outcome, sequence }, client) =>
+        `${operationIdOf({ client, sequence })}${outcome ? `: ${formatTransactionOutcome(outcome)}` : ''}`,
+    ),
+    voted: show.map(server.lastTransactions, ({ transaction }) => operationOf(transaction)),
+  }),
+};
