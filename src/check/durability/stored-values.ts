@@ -19,8 +19,14 @@ const NODE_FIELD =
 const namesNodes = (item: unknown): boolean =>
   Array.isArray(item) ? item.every(namesNodes) : typeof item === 'string' && NODE_NAME.test(item);
 
+/** Tells a record such as `{ value: 'a', time: 3 }`, whose field names are no data, from a table. */
+const isRecord = (item: object): boolean => 'value' in item && Object.keys(item).length > 1;
+
 interface SearchOptions {
+  /** Whether a number directly under the key is a value. In `versions: { x: 2 }` it is not. */
   readonly countsNumbers?: boolean;
+  /** Returns whether a part of the data is about some other write. */
+  readonly skips?: (part: object) => boolean;
   /** The values that clients wrote, which are never taken apart. */
   readonly written?: ReadonlySet<string>;
 }
@@ -46,7 +52,7 @@ const createWordReader = (written: ReadonlySet<string>): ((text: string) => read
 export const valuesStoredWith = (
   data: unknown,
   key: string | null,
-  { countsNumbers = true, written = new Set() }: SearchOptions = {},
+  { countsNumbers = true, skips, written = new Set() }: SearchOptions = {},
 ): ReadonlySet<string> => {
   const wordsOf = createWordReader(written);
   const values = new Set<string>();
@@ -57,26 +63,31 @@ export const valuesStoredWith = (
     const [item, isWithKey] = next;
     if (typeof item === 'string') {
       const words = wordsOf(item);
-      if (isWithKey || words.includes(key ?? ''))
-        for (const value of [item, ...words]) values.add(value);
+      const keyIndex = words.indexOf(key ?? '');
+      if (isWithKey) for (const value of [item, ...words]) values.add(value);
+      else if (keyIndex >= 0) for (const value of words.toSpliced(keyIndex, 1)) values.add(value);
     }
     const visited = isWithKey ? collected : searched;
     if (typeof item !== 'object' || item === null || visited.has(item)) continue;
     visited.add(item);
-    const members = membersOf(item);
-    const isInside = isWithKey || members.some(([, member]) => member === key);
-    for (const [name, member] of members) {
-      if (name !== key && typeof name === 'string' && NODE_FIELD.test(name) && namesNodes(member))
-        continue;
-      if (typeof member !== 'number') open.push([member, isInside || name === key]);
-      else if (
-        countsNumbers &&
-        name !== null &&
-        (name === key || (isInside && VALUE_NAMES.has(name)))
-      )
+    if (skips?.(item)) continue;
+    const isTable = !isRecord(item);
+    const members = membersOf(item).filter(
+      ([name, member]) =>
+        (isTable && name === key) ||
+        !(typeof name === 'string' && NODE_FIELD.test(name) && namesNodes(member)),
+    );
+    const keyIndex = members.findIndex(([name, member]) => member === key && name !== 'value');
+    const isInside = isWithKey || keyIndex >= 0;
+    for (const [index, [name, member]] of members.entries()) {
+      // The key itself must not pass for the value of x=x.
+      if (index === keyIndex && (!isWithKey || name === 'key')) continue;
+      const isUnderKey = isTable && name !== null && name === key;
+      if (typeof member !== 'number') open.push([member, isInside || isUnderKey]);
+      else if ((countsNumbers && isUnderKey) || (isInside && VALUE_NAMES.has(name)))
         values.add(String(member));
       // A table by node is bookkeeping, such as a version vector.
-      if (isInside && name !== null && !namesNodes(name)) open.push([name, true]);
+      if (isInside && isTable && name !== null && !namesNodes(name)) open.push([name, true]);
     }
   }
   return values;

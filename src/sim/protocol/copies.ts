@@ -14,7 +14,7 @@ export type Place =
 /** What a server knows of a copy. `applied` also stands for committed, decided and delivered. */
 export type CopyState = 'held' | 'locked' | 'applied';
 
-/** A value at one server or in one message. Only the display reads copies, never a checker. */
+/** A value at one server or in one message. Durability reads its key, value, request and state; the rest is for display. */
 export interface Copy {
   /** Equal in all copies of one write, at servers and in messages. Writing the same value again repeats it. */
   readonly id: string;

@@ -67,6 +67,8 @@ export interface ReplicaVersions<Version = unknown> {
   describe(version: Version, key: string): ReplicaVersion;
   /** Returns whether this server should store a key. Defaults to true. */
   isReplicaOf?(key: string): boolean;
+  /** Lists the versions that wait in its queues. Durability then need not search the server's variables. */
+  queued?(): readonly (readonly [key: string, version: Version])[];
 }
 
 /** Facts that a server learns once, such as a chosen value or a delivered message. Two servers conflict if they learn different values. */

@@ -7,6 +7,8 @@ import { updatesIn } from '../algorithm/site.ts';
 export const replicaData = defineReplica(gossipNode, ({ database: { entries } }) =>
   versionData({
     versions: new Map([...entries].map(([key, entry]) => [key, [entry]])),
+    // A rumour spreads only what the database holds.
+    queued: () => [],
     hasSeen: (entry, key) => {
       const own = entries.get(key);
       return own !== undefined && hadSeen(own, entry);

@@ -4,9 +4,14 @@ import { siteNode } from '../algorithm/site.ts';
 import { replicasOf } from '../algorithm/state.ts';
 
 /** The replicas of a key are compared by their newest writes. */
-export const replicaData = defineReplica(siteNode, (site) =>
-  storeData(site, (key) => replicasOf(site.self, key).includes(site.self.id)),
-);
+export const replicaData = defineReplica(siteNode, (site) => ({
+  ...storeData(site, (key) => replicasOf(site.self, key).includes(site.self.id)),
+  // A site that is no replica of a key keeps a write of it only in its outbox.
+  queued: () =>
+    [...site.outbox]
+      .flatMap(([to, queue]) => queue.slice(site.acknowledged.get(to) ?? 0))
+      .map(({ write }) => [write.key, write] as const),
+}));
 
 /** A replicated write stays outlined until its dependencies have arrived. */
 export const copyPresentation = defineCopies(siteNode, {

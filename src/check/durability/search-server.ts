@@ -1,0 +1,64 @@
+import { operationIdOf } from '../../sim/data/identifiers.ts';
+import { isObject } from '../../sim/data/type-guards.ts';
+import { SNAPSHOT_FIELDS } from '../../sim/machine/statechart.ts';
+import type { HistoryOperation } from '../history.ts';
+import { writtenValues } from '../written-values.ts';
+import type { Copy } from './copies.ts';
+import { valuesStoredWith } from './stored-values.ts';
+
+/** The writes of one key to look for. */
+export interface ServerSearch {
+  readonly key: string;
+  /** The writes that may have taken effect, in invocation order. */
+  readonly writes: readonly HistoryOperation[];
+  /** A server that stores a single register need not store its name. */
+  readonly isOnlyKey: boolean;
+  /** Whether the servers' stores are known to show this key, so that only logs and queues need searching. */
+  readonly isInStore: boolean;
+}
+
+/** The engine keeps a server's name, parameters and role beside its variables. */
+const ENGINE_FIELDS: readonly string[] = ['self', 'role', ...SNAPSHOT_FIELDS];
+
+/** Returns the request of an entry such as `{ request, operation }`, or null if this is no such entry. */
+const requestOf = (entry: object): string | null => {
+  const { operation, request } = Object(entry);
+  const isWrite = isObject(operation) ? 'value' in operation : 'key' in entry && 'value' in entry;
+  return isWrite && request?.client && 'sequence' in request ? operationIdOf(request) : null;
+};
+
+/**
+ * Returns a key's values in a running server's variables, or on a crashed one's disk. This is the fallback for a
+ * protocol that does not declare the writes that it holds.
+ */
+export const searchServer = (
+  { disk, state, status }: Copy,
+  { isInStore, isOnlyKey, key, writes }: ServerSearch,
+): ReadonlySet<string> => {
+  const whole = status === 'up' ? state.context : disk;
+  const fields =
+    isObject(whole) && !(Symbol.iterator in whole)
+      ? Object.entries(whole).filter(([name]) => !ENGINE_FIELDS.includes(name))
+      : null;
+  // A variable named `epoch` is not the key `epoch`, if that key lives in a store.
+  const hasOwnNames = isInStore && status === 'up';
+  const data =
+    fields === null
+      ? whole
+      : hasOwnNames
+        ? fields.map(([, field]) => [field])
+        : Object.fromEntries(fields);
+  const options = {
+    written: writtenValues(writes),
+    countsNumbers: !isInStore,
+    // An old entry does not stand for a new write of the same value.
+    skips: (entry: object): boolean => {
+      const request = requestOf(entry);
+      return request !== null && !writes.some(({ id }) => id === request);
+    },
+  };
+  const values = valuesStoredWith(data, key, options);
+  return isOnlyKey && !isInStore && values.size === 0
+    ? valuesStoredWith(data, null, options)
+    : values;
+};
