@@ -90,25 +90,29 @@ const map = <Key extends string | number, Item>(
   };
 };
 
-/** Like `map`, with any number of items for each entry. */
-const flatMap = <Key extends string | number, Item>(
-  source: ReadonlyMap<Key, Item>,
-  format: (item: Item, key: Key) => readonly Phrase[],
-): List => {
-  let formatted: readonly Phrase[] | undefined;
-  const phrases = (): readonly Phrase[] => {
-    formatted ??= sortedEntries(source).flatMap(([key, item]) => format(item, key));
-    return formatted;
+/** Builds a list from `source` only when it is needed, so that a step that leaves a long log alone does not copy it. */
+const derived = <Source extends object>(source: Source, build: (source: Source) => List): List => {
+  let built: List | undefined;
+  const get = (): List => {
+    built ??= build(source);
+    return built;
   };
   return {
     kind: 'list',
     sources: [source],
     get length() {
-      return phrases().length;
+      return get().length;
     },
-    itemAt: (position) => phrases()[position] ?? null,
+    itemAt: (position) => get().itemAt(position),
   };
 };
+
+/** Like `map`, with any number of items for each entry. */
+const flatMap = <Key extends string | number, Item>(
+  source: ReadonlyMap<Key, Item>,
+  format: (item: Item, key: Key) => readonly Phrase[],
+): List =>
+  derived(source, () => items(sortedEntries(source).flatMap(([key, item]) => format(item, key))));
 
 /** Shows several lists as one. */
 const concat = (...lists: readonly List[]): List => ({
@@ -183,6 +187,7 @@ export const show = {
   map,
   flatMap,
   concat,
+  derived,
   counts,
   store,
   sessions,

@@ -15,11 +15,15 @@ const showVotes = (votes: Votes): Phrase => {
 };
 
 const perBroadcast = ({ instances }: Server, format: (instance: BrachaInstance) => Phrase) =>
-  show.flatMap(instances, (numbered, page) =>
-    [...numbered].map(([sequence, instance]) => [
-      `(${senderOfPage(page)}, ${sequence}): `,
-      format(instance),
-    ]),
+  show.derived(instances, (pages) =>
+    show.concat(
+      ...[...pages].map(([page, numbered]) =>
+        show.map(numbered, (instance, sequence) => [
+          `(${senderOfPage(page)}, ${sequence}): `,
+          format(instance),
+        ]),
+      ),
+    ),
   );
 
 /** Reads the variables that the pseudocode declares. */

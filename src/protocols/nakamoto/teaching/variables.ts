@@ -1,9 +1,6 @@
 import { operationIdOf, type Phrase, type ServerVariables, show } from '../../../kit/internal.ts';
-import { type Block, blockOf } from '../algorithm/chain.ts';
+import { type Block, blockOf, genesis } from '../algorithm/chain.ts';
 import type { Miner } from '../algorithm/miner.ts';
-
-/** The code's tree leaves out the block that every miner starts with. */
-const GENESIS = ['genesis'];
 
 const showBlock = ({ commands, height, miner }: Block): Phrase =>
   height === 0
@@ -13,11 +10,12 @@ const showBlock = ({ commands, height, miner }: Block): Phrase =>
 /** Reads the variables that the pseudocode declares. */
 export const variables: ServerVariables<Miner> = {
   read: (server) => ({
-    tree: show.concat(
-      show.items(GENESIS),
-      ...server.tree
-        .toReversed()
-        .map((segment) => ({ ...show.list([...segment.values()], showBlock), sources: [segment] })),
+    // The code's tree leaves out the block that every miner starts with.
+    tree: show.derived(server.tree, (tree) =>
+      show.list(
+        [genesis, ...tree.toReversed().flatMap((segment) => [...segment.values()])],
+        showBlock,
+      ),
     ),
     tip: showBlock(blockOf(server.tree, server.tip)),
     mempool: show.list(server.pool, (command) => show.command(command, 'held')),

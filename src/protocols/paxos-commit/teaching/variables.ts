@@ -4,7 +4,7 @@ import { showRecord } from '../../families/commit/variables.ts';
 import type { Accepted } from '../algorithm/log.ts';
 import type { Server } from '../algorithm/server.ts';
 
-/** Groups the instances that have accepted the same: `{n1, n2} (0, Prepared)`. */
+/** Groups the instances that have accepted the same: `(0, Prepared) for {n1, n2}`. */
 const formatAccepted = (accepted: Accepted): readonly string[] => {
   const pairs = Object.entries(accepted).map(([rm, { ballot, value }]) => ({
     rm,
@@ -26,13 +26,12 @@ export const variables: ServerVariables<Server> = {
   read: (server) => ({
     ...show.onlyOn('a resource manager', server.configuration.managers.includes(server.self.id), {
       // The code's log also holds the acceptor's records, which `promised` and `accepted` show.
-      log: {
-        ...show.list(
-          [...server.log].filter(({ kind }) => kind !== 'promised' && kind !== 'accepted'),
+      log: show.derived(server.log, (log) =>
+        show.list(
+          [...log].filter(({ kind }) => kind !== 'promised' && kind !== 'accepted'),
           (record) => showRecord(record, server.open.has(record.transaction)),
         ),
-        sources: [server.log],
-      },
+      ),
       inquiries: show.map(server.open, ({ inquiries }, id) => `${operationOf(id)}: ${inquiries}`),
     }),
     ...show.onlyOn('an acceptor', isAcceptor(server), {
