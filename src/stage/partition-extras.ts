@@ -1,5 +1,5 @@
 // The code that only a partition or a hash ring needs, which loads after the first paint.
-export { bridgingClients, changeSide } from '../session/network/change-side.ts';
+export { changeSide } from '../session/network/change-side.ts';
 export { partitionZones } from './partitions/partition-zones.ts';
 export { withLinksInZones } from './partitions/route-links.ts';
 export { gatherClients } from './partitions/stray-clients.ts';
@@ -9,5 +9,5 @@ export { placeZoneLabels } from './partitions/zone-labels.ts';
 export { rectangleZones, zoomAreas } from './sides/areas.ts';
 export { destinationAt } from './sides/drop.ts';
 export { labelHeadings } from './sides/headings.ts';
-export { splitStage } from './sides/split-stage.ts';
+export { createSplitter, prepareSplits } from './sides/splitter.ts';
 export { ringGeometry } from './topology/ring-geometry.ts';

@@ -1,0 +1,71 @@
+import type { StoreApi } from 'zustand';
+
+/** A store as one part of the page sees it. Its state is always current, but it may report a change late. */
+export type Feed<State> = Pick<StoreApi<State>, 'getInitialState' | 'getState' | 'subscribe'>;
+
+/** Some components whose notifications can be held back together. */
+export interface Part {
+  /** Returns the same feed for the same store. A pair's table reads two. */
+  readonly feedOf: <State>(store: Feed<State>) => Feed<State>;
+  readonly isHeld: () => boolean;
+  readonly hold: () => void;
+  /** Reports all the changes that each listener has missed as one. */
+  readonly release: () => void;
+  /** Calls a listener at each release, until the returned function is called. */
+  readonly onRelease: (listener: () => void) => () => void;
+}
+
+/** Creates a part, which passes changes on at once until it is held. */
+export const createPart = (): Part => {
+  const feeds = new WeakMap<object, unknown>();
+  const releaseListeners = new Set<() => void>();
+  let isHeld = false;
+
+  const onRelease: Part['onRelease'] = (listener) => {
+    releaseListeners.add(listener);
+    return () => void releaseListeners.delete(listener);
+  };
+
+  const createFeed = <State>({
+    getInitialState,
+    getState,
+    subscribe,
+  }: Feed<State>): Feed<State> => ({
+    getInitialState,
+    getState,
+    subscribe(listener) {
+      let lastReported: State | undefined;
+      const catchUp = (): void => {
+        const before = lastReported;
+        lastReported = undefined;
+        if (before !== undefined) listener(getState(), before);
+      };
+      const stopCatchingUp = onRelease(catchUp);
+      const unsubscribe = subscribe((_, before) => {
+        lastReported ??= before;
+        if (!isHeld) catchUp();
+      });
+      return () => {
+        stopCatchingUp();
+        unsubscribe();
+      };
+    },
+  });
+
+  return {
+    feedOf<State>(store: Feed<State>) {
+      if (!feeds.has(store)) feeds.set(store, createFeed(store));
+      return feeds.get(store) as Feed<State>; // stored under this store just above
+    },
+    isHeld: () => isHeld,
+    hold() {
+      isHeld = true;
+    },
+    release() {
+      if (!isHeld) return;
+      isHeld = false;
+      for (const listener of releaseListeners) listener();
+    },
+    onRelease,
+  };
+};

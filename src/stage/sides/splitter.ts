@@ -1,0 +1,55 @@
+import {
+  type Cuts,
+  cachedLinks,
+  connectedComponents,
+  cutsOf,
+  type Members,
+  membersOf,
+  type NetworkComponent,
+} from '../../narration/cluster.ts';
+import { bridgingClients } from '../../session/network/change-side.ts';
+import { cutsAfterPartition, readySideOf } from '../../session/network/create-partition.ts';
+import type { Session } from '../../session/store.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { type Split, type SplitRequest, splitStage } from './split-stage.ts';
+
+/** The menu is painted first, and input gets a turn between two layouts. */
+const PAUSE_MILLIS = 50;
+
+type Splitter = (members: Members, cuts: Cuts, parts: readonly NetworkComponent[]) => Split | null;
+
+/** Returns a memoized `splitStage` for the partitions of one layout. */
+export const createSplitter = (request: Omit<SplitRequest, 'parts' | 'bridging'>): Splitter => {
+  const cache = new Map<string, Split | null>();
+  return (members, cuts, parts) => {
+    const bridging = bridgingClients(members, cuts, parts);
+    const key = JSON.stringify([parts, bridging]);
+    if (!cache.has(key)) cache.set(key, splitStage({ ...request, parts, bridging }));
+    return cache.get(key) ?? null;
+  };
+};
+
+/** Lays out the partitions of a menu while the user reads it, so that the click need not. Returns a function that stops this. */
+export const prepareSplits = (own: Session, split: Splitter): (() => void) => {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const prepare = ([servers, ...rest]: readonly (readonly NodeId[])[]): void => {
+    const { run } = own.store.getState();
+    if (run === null || servers === undefined) return;
+    const members = membersOf(run.world);
+    const cuts = cutsAfterPartition(members, cutsOf(run.world, members), readySideOf(servers, own));
+    split(members, cuts, connectedComponents(members, cuts, cachedLinks(run, members.servers)));
+    timer = setTimeout(prepare, PAUSE_MILLIS, rest);
+  };
+  const cancel = (): void => clearTimeout(timer);
+  const stops = [
+    cancel,
+    own.store.subscribe(({ tree }, before) => tree !== before.tree && cancel()),
+    own.offeredPartitions.subscribe((offered) => {
+      cancel();
+      timer = setTimeout(prepare, PAUSE_MILLIS, offered);
+    }),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+  };
+};
