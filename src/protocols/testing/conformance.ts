@@ -16,6 +16,7 @@ export type SeededSearch =
   | 'settledFates'
   | 'usualWalks'
   | 'drawnWalks'
+  | 'badNetworks'
   | 'placedWalks'
   | 'elections'
   | 'hastyWalks'

@@ -14,6 +14,12 @@ export const degradationIn = (action: Intervention): Degradation | undefined =>
 export const isLinkReset = (action: Intervention): boolean =>
   action.kind === 'heal' && action.resetsLinks === true;
 
+/** Leaves out the amounts that are 0, and returns undefined if both are. */
+export const withoutZeros = ({ extraDelayMicros, loss }: Degradation): Degradation | undefined => {
+  if (!loss && !extraDelayMicros) return undefined;
+  return { ...(loss ? { loss } : {}), ...(extraDelayMicros ? { extraDelayMicros } : {}) };
+};
+
 /** Returns the degradation in force after an action. It is undefined on a healthy network. */
 export const degradationAfter = (
   before: Degradation | undefined,
@@ -21,9 +27,7 @@ export const degradationAfter = (
 ): Degradation | undefined => {
   const change = degradationIn(action);
   if (change === undefined) return isLinkReset(action) ? undefined : before;
-  const { loss, extraDelayMicros } = { ...before, ...change };
-  if (!loss && !extraDelayMicros) return undefined;
-  return { ...(loss ? { loss } : {}), ...(extraDelayMicros ? { extraDelayMicros } : {}) };
+  return withoutZeros({ ...before, ...change });
 };
 
 /** Returns the settings that messages meet on a link between two servers. */

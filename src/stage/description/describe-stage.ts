@@ -1,7 +1,9 @@
 import { formatCount } from '../../kit/presentation/words.ts';
 import { compareForTags, linkKey } from '../../narration/cluster.ts';
 import { formatCard } from '../../narration/results.ts';
+import { describeDegradation } from '../../narration/text.ts';
 import { bridgingClients } from '../../session/network/change-side.ts';
+import { networkFaultOf } from '../../session/network/link-faults.ts';
 import { formatNames, summariseReplicas } from '../../session/text/replica-summary.ts';
 import { MAX_SLOTS } from '../../session/view/columns.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -9,6 +11,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { shownTags } from '../clients/shown-tags.ts';
 import { readInstruments } from '../instruments/readings.ts';
+import { describeFaultyLink, listFaultyLinks } from '../links/faulty-links.ts';
 import { describeQuorums, type QuorumPicture } from '../quorums/quorum-picture.ts';
 import type { StageView } from '../stage-view.ts';
 import { describeVotes } from '../votes/vote-words.ts';
@@ -110,6 +113,15 @@ const describeNetwork = (view: StageView, hidesConclusions: boolean): readonly s
   ];
 };
 
+const describeLinkFaults = (run: Run): readonly string[] => {
+  const fault = networkFaultOf(run);
+  const links = listFaultyLinks(run).map(describeFaultyLink);
+  return [
+    ...(fault ? [`At present, ${describeDegradation(fault)}.`] : []),
+    ...(links.length > 0 ? [`Slow or lossy links: ${formatNames(links)}.`] : []),
+  ];
+};
+
 const describeValues = ({ labels, summary }: StageView): readonly string[] => {
   const held = [...labels].map(([id, { data }]) => [id, data && `Holding ${data}`] as const);
   const dropped = summary.servers.map(({ id, discarded }) => {
@@ -182,7 +194,7 @@ export const describeStage = (
     describeRoles(view),
     describeRegions(run, view),
     describeFailures(view),
-    describeNetwork(view, hidesConclusions),
+    [...describeNetwork(view, hidesConclusions), ...describeLinkFaults(run)],
     describeValues(view),
     limited(
       readInstruments(run.world, view).flatMap(({ kind, text }) =>

@@ -23,6 +23,7 @@ export const listDeclaredMarks = (protocol: Protocol): readonly MarkKind[] => [
   'group',
   'loss',
   'link',
+  'faultyLink',
   'cut',
   'partition',
   'harm',

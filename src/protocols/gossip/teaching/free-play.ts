@@ -1,7 +1,22 @@
-import { type FreePlayExperiment, formatCount, say } from '../../../kit/internal.ts';
+import {
+  type ClusterView,
+  type FreePlayExperiment,
+  formatCount,
+  say,
+} from '../../../kit/internal.ts';
 import { formatEntry, isLater } from '../algorithm/database.ts';
 import type { Site } from '../algorithm/site.ts';
 import { cycleSince, holdersOf, notesIn } from './endings.ts';
+
+/** Returns how long the only write took to reach every site, or null if it has not. */
+const findFullSpread = (cluster: ClusterView<Site>) => {
+  const [write, ...others] = notesIn(cluster, 'write', 'write-certificate');
+  const last = notesIn(cluster, 'receive-rumour', 'receive-by-anti-entropy').at(-1);
+  if (!write || !last || others.length > 0) return null;
+  const total = holdersOf(cluster, write.data.entry).length;
+  const cycles = formatCount(cycleSince(write.atMicros, last), 'cycle');
+  return total < cluster.servers.length ? null : { cycles, total, value: write.data.entry.value };
+};
 
 /** The experiments that free play offers. */
 export const experiments: readonly FreePlayExperiment<Site>[] = [
@@ -19,15 +34,13 @@ export const experiments: readonly FreePlayExperiment<Site>[] = [
     scene: 'c1 has sent x=1 to n3, and no other site knows it.',
     setup: ['c1 put x=1 to n3'],
     answer(cluster) {
-      const [write, ...others] = notesIn(cluster, 'write', 'write-certificate');
-      const last = notesIn(cluster, 'receive-rumour', 'receive-by-anti-entropy').at(-1);
-      if (!write || !last || others.length > 0) return null;
-      const nodes = holdersOf(cluster, write.data.entry);
-      if (nodes.length < cluster.servers.length) return null;
+      const spread = findFullSpread(cluster);
+      if (spread === null) return null;
+      const { cycles, total, value } = spread;
       return {
         kind: 'everywhere',
-        value: write.data.entry.value,
-        ...say`It took ${{ cycles: formatCount(cycleSince(write.atMicros, last), 'cycle') }} to reach all ${{ total: nodes.length }} sites. Every infected site infects others, so in a fully connected network the expected time grows only as log n.`,
+        value,
+        ...say`It took ${{ cycles }} to reach all ${{ total }} sites. Every infected site infects others, so in a fully connected network the expected time grows only as log n.`,
       };
     },
     expects: {
@@ -67,6 +80,29 @@ export const experiments: readonly FreePlayExperiment<Site>[] = [
       answer: 'everywhere',
       replies: ['ok', 'ok'],
       copies: { 'x=1': 0, 'x=2': 25 },
+    },
+  },
+  {
+    id: 'gossip-over-a-lossy-network',
+    title: 'Gossip over a lossy network',
+    question: 'Does the update still reach every site?',
+    scene: 'c1 has sent x=1 to n3, and 30% of the messages between sites are now lost at random.',
+    setup: ['link servers loss 30%', 'c1 put x=1 to n3'],
+    answer(cluster) {
+      const spread = findFullSpread(cluster);
+      if (spread === null || !cluster.world.degradation?.loss) return null;
+      const { cycles, total, value } = spread;
+      return {
+        kind: 'everywhere',
+        value,
+        ...say`Yes. It reached all ${{ total }} sites in ${{ cycles }}. Gossip is redundant, so a site that misses a message can still get the update in a later exchange.`,
+      };
+    },
+    expects: {
+      stops: ['write', 'spread'],
+      answer: 'everywhere',
+      replies: ['ok'],
+      copies: { 'x=1': 25 },
     },
   },
 ];

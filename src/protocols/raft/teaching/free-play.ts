@@ -1,4 +1,11 @@
-import { commandText, type FreePlayExperiment, inNodeOrder, say } from '../../../kit/internal.ts';
+import {
+  commandText,
+  type FreePlayExperiment,
+  hasOnlyLostMessages,
+  inNodeOrder,
+  say,
+} from '../../../kit/internal.ts';
+import { unlessRuleOff } from '../../families/agreement/narration.ts';
 import type { Server } from '../algorithm/state.ts';
 import { electionExperiments } from './election-experiments.ts';
 import { condition, fate, notesIn } from './endings.ts';
@@ -99,4 +106,20 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
   },
   ...electionExperiments,
   ...worldExperiments,
+  {
+    id: 'lose-some-heartbeats',
+    title: 'Lose some heartbeats',
+    isFolded: true,
+    needs: ['preVote'],
+    question: 'Can a healthy leader be deposed?',
+    scene: 'Every server is running, but 30% of the messages between them are now lost at random.',
+    setup: ['link servers loss 30%'],
+    answer: unlessRuleOff<Server>((cluster) => {
+      const [won] = notesIn(cluster, 'elected');
+      if (!won || !hasOnlyLostMessages(cluster)) return null;
+      const sentence = say`Yes. No server failed, yet a follower missed its heartbeats, and ${{ leader: won.node }} won term ${{ term: won.data.term }}. A needless election interrupts service, but does not affect safety.`;
+      return { kind: 'needless-election', nodes: [won.node], ...sentence };
+    }),
+    expects: { stops: ['campaign', 'elected'], answer: 'needless-election', notes: ['step-down'] },
+  },
 ];

@@ -306,6 +306,13 @@ export const checks: SentenceChecks<Server, Message> = {
     }),
     'region-lost': regionFacts,
     'region-survived': regionFacts,
+    'needless-election': (claim) =>
+      eventsOf<Server, Message>(claim)
+        .filter(
+          ({ after, before }) =>
+            after.role === 'leader' && before.role !== 'leader' && after.currentTerm > 1,
+        )
+        .map(({ after, node }) => ({ states: { leader: node, term: after.currentTerm } })),
     'takes-over': (claim) =>
       eventsOf<Server, Message>(claim)
         .filter(({ after, before }) => after.role === 'leader' && before.role !== 'leader')
@@ -370,6 +377,8 @@ export const checks: SentenceChecks<Server, Message> = {
       isInNoLog(claim) && !wasCommitted(claim) && claim.request?.outcome !== 'ok',
     lost: (claim) => isInNoLog(claim) && wasCommitted(claim),
     leader: (claim) => allLead(claim) && staysLeader(claim),
+    'needless-election': ({ each, running, sent, servers }) =>
+      running.length === servers.length && each((_, id) => sent(id, 'requestVote')),
     'takes-over': staysLeader,
     'tie-broken': staysLeader,
     'old-log-refused': staysLeader,

@@ -1,4 +1,8 @@
-import { type FreePlayExperiment, formatDuration } from '../../../kit/internal.ts';
+import {
+  type FreePlayExperiment,
+  formatDuration,
+  hasOnlyLostMessages,
+} from '../../../kit/internal.ts';
 import { formatUpdate, type Member } from '../algorithm/member.ts';
 import { condition } from './endings.ts';
 import type { Ack, Override } from './notes.ts';
@@ -71,6 +75,30 @@ export const experiments: readonly FreePlayExperiment<Member>[] = [
       answer: 'refuted',
       notes: ['refuted'],
       withoutNotes: ['confirmed'],
+    },
+  },
+  {
+    id: 'lose-some-probes',
+    title: 'Lose some probes',
+    isFolded: true,
+    question: 'Is a healthy member ever suspected?',
+    scene: 'Every member is running, but 30% of the messages between them are now lost at random.',
+    setup: ['link servers loss 30%'],
+    answer(cluster) {
+      const [suspected] = cluster.notes('suspected');
+      if (!suspected || !hasOnlyLostMessages(cluster)) return null;
+      const member = String(suspected.data['member']);
+      return {
+        kind: 'false-suspicion',
+        nodes: [suspected.node],
+        value: member,
+        text: `Yes. ${suspected.node} got no ACK in time and suspected ${member}, which was running all along. This is a false suspicion, and it is why SWIM gives a suspect time to refute.`,
+      };
+    },
+    expects: {
+      stops: ['probe-indirectly', 'suspected', 'refuted'],
+      answer: 'false-suspicion',
+      notes: ['suspected', 'refuted'],
     },
   },
 ];

@@ -44,6 +44,13 @@ export const checks: ClaimChecks<Member> = {
       ),
     removed: ({ each, running, state }) =>
       each((_, id) => running.every((other) => state(other).entries.get(id)?.status === 'failed')),
+    'false-suspicion': ({ nodes, run, running, value }) =>
+      running.includes(String(value)) &&
+      [...run.records.between(0, run.eventCount)].some(
+        ({ after, node }) =>
+          node === nodes[0] &&
+          (after?.context as Member | undefined)?.entries.get(String(value))?.status === 'suspect',
+      ),
     intact: isIntact,
     refuted: (claim) =>
       isIntact(claim) && claim.servers.some((id) => claim.state(id).entries.has('n4')),

@@ -1,0 +1,158 @@
+/**
+ * Finds the messages whose loss or delay caused a timeout. A lossy network loses many that nobody misses, so each
+ * suspect is tested: if n4's vote is delivered after all and n1 then does not abort, that vote mattered.
+ */
+
+import { groupBy } from '../../check/replicas/difference.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import { type EventRecord, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import type { World } from '../../sim/world/world.ts';
+import type { Task } from '../forecast/task.ts';
+import { dueMicrosOf, isLost, isMishap, streamOf } from './mishaps.ts';
+
+/** Each suspect costs a short simulation. */
+const MAX_SUSPECTS = 10;
+const MAX_MESSAGES = 24;
+const EVENTS_PER_STEP = 32;
+
+/** The event in which a timer fires. */
+export type Timeout = Extract<EventRecord, { readonly kind: 'timer' }>;
+
+/** Messages of one type on one link, which are blamed together. */
+type Suspect = readonly MessageInFlight[];
+
+const noteIdsOf = ({ effects }: EventRecord) =>
+  effects.flatMap((each) => (each.kind === 'note' ? [each.id] : []));
+
+/** Delivers messages, and those that they set off, as a healthy network would. Returns the events up to a time. */
+function* simulateRescue(
+  world: World,
+  messages: Suspect,
+  untilMicros: Micros,
+): Task<readonly EventRecord[]> {
+  const records: EventRecord[] = [];
+  const rescued = new Set(messages.map(messageIdOf));
+  const consequences = new Set<number>();
+  const pending: { readonly id: string; readonly atMicros: Micros }[] = [];
+  const plan = (message: MessageInFlight): void => {
+    const id = messageIdOf(message);
+    if (!(rescued.has(id) || consequences.has(message.cause)) || !isMishap(world.scenario, message))
+      return;
+    const atMicros = Math.min(
+      dueMicrosOf(world.scenario, message),
+      (message.diesAtMicros ?? untilMicros) - 1,
+    );
+    pending.push({ id, atMicros });
+    pending.sort((one, other) => one.atMicros - other.atMicros);
+  };
+  world.messages().forEach(plan);
+  world.recordTo((record) => {
+    records.push(record);
+    const isRescued = record.kind === 'deliver' && rescued.has(messageIdOf(record.message));
+    if (isRescued || (record.kind !== 'timer' && consequences.has(record.cause)))
+      consequences.add(record.index);
+    record.sent.forEach(plan);
+  });
+  for (;;) {
+    if (world.eventCount % EVENTS_PER_STEP === 0) yield;
+    if (world.step(Math.min(pending[0]?.atMicros ?? untilMicros, untilMicros))) continue;
+    const next = pending.shift();
+    if (next === undefined || next.atMicros >= untilMicros) return records;
+    world.moveTo(next.atMicros);
+    if (world.message(next.id))
+      world.intervene(world.entryFor({ kind: 'deliverNow', message: next.id }), []);
+  }
+}
+
+/** Drops each suspect without which the timeout is still averted, oldest first. Returns none if all together do not avert it. */
+function* narrowDown(
+  world: World,
+  timeout: Timeout,
+  noteId: string | null,
+  suspects: readonly Suspect[],
+): Task<readonly Suspect[]> {
+  const firstEvent = Math.min(...suspects.flat().map(({ cause }) => cause));
+  while (world.eventCount < firstEvent && world.step(timeout.atMicros))
+    if (world.eventCount % EVENTS_PER_STEP === 0) yield;
+  const start = world.checkpoint();
+  function* isAvertedBy(rescued: readonly Suspect[]): Task<boolean> {
+    world.restore(start);
+    world.cancelScript();
+    const records = yield* simulateRescue(world, rescued.flat(), timeout.atMicros);
+    return !records.some(
+      (each) =>
+        each.kind === 'timer' &&
+        (each.index > timeout.cause || each.atMicros === timeout.atMicros) &&
+        each.node === timeout.node &&
+        each.timer === timeout.timer &&
+        (noteId === null || noteIdsOf(each).includes(noteId)),
+    );
+  }
+  if (!(yield* isAvertedBy(suspects))) return [];
+  let needed = suspects;
+  for (const suspect of suspects) {
+    const others = needed.filter((each) => each !== suspect);
+    if (others.length > 0 && (yield* isAvertedBy(others))) needed = others;
+  }
+  return needed;
+}
+
+/** What a search for a cause works on. */
+export interface MishapSearch {
+  /** Returns a new world that stands just after the action. */
+  readonly fork: () => World;
+  readonly mishaps: readonly MessageInFlight[];
+  readonly records: readonly EventRecord[];
+}
+
+/** Returns the lost or late messages without which a timer would not have fired, or not have made this note. */
+export function* findTimeoutCause(
+  { fork, mishaps, records }: MishapSearch,
+  timeout: Timeout,
+  noteId: string | null,
+): Task<readonly MessageInFlight[]> {
+  const { atMicros, cause, index, node, operation } = timeout;
+  const lastDelivered = new Map<string, number>();
+  for (const record of records)
+    if (record.index < index && record.kind === 'deliver')
+      lastDelivered.set(streamOf(record.message), record.message.sequence);
+  const related = mishaps.filter(
+    (each) =>
+      (each.diesAtMicros ?? each.sentAtMicros) < atMicros &&
+      (each.from === node ||
+        each.to === node ||
+        (operation !== null && each.operation === operation)),
+  );
+  // A loss seldom matters once a later message of its type has come through.
+  const isMissing = (each: MessageInFlight): boolean =>
+    each.sequence > (lastDelivered.get(streamOf(each)) ?? 0);
+  const setAtMicros = records.find((each) => each.index === cause)?.atMicros ?? 0;
+  const recent = related.filter(({ arrivesAtMicros }) => arrivesAtMicros > setAtMicros);
+  // A timer that only checks a deadline is set again and again, so the silence can be older than the timer.
+  const awaited = related.filter((each) => each.to === node && isMissing(each));
+  for (const messages of [recent.filter(isMissing), recent, awaited]) {
+    const suspects = groupBy(
+      messages.slice(-MAX_MESSAGES),
+      (each) => `${streamOf(each)} ${isLost(each)}`,
+    )
+      .toSorted((one, other) => (one.at(-1)?.cause ?? 0) - (other.at(-1)?.cause ?? 0))
+      .slice(-MAX_SUSPECTS);
+    try {
+      const found = suspects.length > 0 ? yield* narrowDown(fork(), timeout, noteId, suspects) : [];
+      if (found.length === 0) continue;
+      // The last of three lost heartbeats would have been enough, but the silence began with the first.
+      const blamed = found.flat();
+      const streams = blamed.filter(isLost).map(streamOf);
+      return related.filter(
+        (each) =>
+          blamed.includes(each) ||
+          (isLost(each) && awaited.includes(each) && streams.includes(streamOf(each))),
+      );
+    } catch (error) {
+      // A rescued message can overtake others, which a protocol that assumes FIFO links may reject.
+      if (!(error instanceof ScenarioError)) throw error;
+    }
+  }
+  return [];
+}

@@ -1,0 +1,46 @@
+import { linkKey } from '../../narration/cluster.ts';
+import { useSession } from '../../session/store.ts';
+import type { Box } from '../layout/geometry.ts';
+import type { StageLayout } from '../layout/layout.ts';
+import styles from './FaultyLinks.module.css';
+import { listFaultyLinks } from './faulty-links.ts';
+import { LinkLabel, placeLinkLabel } from './LinkLabel.tsx';
+import { laneBetween, lanePath, lineBetween } from './lanes.ts';
+
+/** More labels than this would hide the messages. */
+const MAX_LABELS = 6;
+
+interface FaultyLinksProps {
+  readonly layout: StageLayout;
+  readonly obstacles: readonly Box[];
+}
+
+/** Draws each slow or lossy link in amber, with its amounts where they cover nothing. */
+export const FaultyLinks = ({ layout, obstacles }: FaultyLinksProps) => {
+  useSession(({ revision }) => revision);
+  const run = useSession((state) => state.run);
+  const links = (run ? listFaultyLinks(run) : [])
+    .filter(({ from, to }) => layout.points.has(from) && layout.points.has(to))
+    .map(({ amounts, from, isBothWays, isLossy, to }) => ({
+      isLossy,
+      key: linkKey(from, to),
+      lane: (isBothWays ? lineBetween : laneBetween)(layout, from, to),
+      text: isBothWays ? amounts : `${amounts} to ${to}`,
+    }));
+  const taken = [...obstacles];
+  return (
+    // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it takes the focus
+    <g className={styles['links']} aria-hidden="true">
+      {links.map(({ isLossy, key, lane }) => (
+        <path key={key} d={lanePath(lane)} data-faulty-link={key} data-lossy={isLossy} />
+      ))}
+      {links.length <= MAX_LABELS &&
+        links.map(({ key, lane, text }) => {
+          const box = placeLinkLabel(lane, text, taken);
+          if (!box) return null;
+          taken.push(box);
+          return <LinkLabel key={key} box={box} text={text} />;
+        })}
+    </g>
+  );
+};

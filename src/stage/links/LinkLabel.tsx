@@ -1,0 +1,37 @@
+import { textWidth } from '../labels/text-fit.ts';
+import { type Box, boxAround, boxesOverlap, distanceToBox, type Lane } from '../layout/geometry.ts';
+import { laneX, laneY } from './lanes.ts';
+
+const LABEL_HEIGHT = 20;
+/** The fractions of a link at which its label may stand, best first. */
+const LABEL_SHARES = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2];
+
+/** Returns a place on a link where a label covers nothing, if there is one. */
+export const placeLinkLabel = (lane: Lane, text: string, taken: readonly Box[]): Box | undefined =>
+  LABEL_SHARES.map((share) =>
+    boxAround(
+      { x: laneX(lane, share), y: laneY(lane, share) },
+      textWidth(text) / 2 + 4,
+      LABEL_HEIGHT / 2,
+    ),
+  ).find(
+    (box) =>
+      [lane.start, lane.end].every((end) => distanceToBox(end, box) > 0) &&
+      !taken.some((other) => boxesOverlap(box, other)),
+  );
+
+/** A few words on a link. Its parent styles it. */
+export const LinkLabel = ({ box, text }: { readonly box: Box; readonly text: string }) => (
+  <g>
+    <rect
+      x={box.left}
+      y={box.top}
+      width={box.right - box.left}
+      height={LABEL_HEIGHT}
+      rx={LABEL_HEIGHT / 2}
+    />
+    <text x={(box.left + box.right) / 2} y={box.bottom - 5}>
+      {text}
+    </text>
+  </g>
+);
