@@ -11,7 +11,15 @@ import {
   stopsSince,
   withQuestion,
 } from '../../narration/index.ts';
-import { fatesAt, formatRow, harmOf, headlineOf, judge, toRow } from '../../narration/results.ts';
+import {
+  ALLOWS_NOTHING,
+  fatesAt,
+  formatRow,
+  harmOf,
+  headlineOf,
+  judge,
+  toRow,
+} from '../../narration/results.ts';
 import { formatFailure } from '../../narration/text.ts';
 import { findOriginalStory } from '../../scenario/stories/original-story.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
@@ -54,7 +62,7 @@ const toCaption = ({ protocol }: RunRequest, stop: Stop) => ({
   ...(stop.decidingEvent !== undefined && { isDivergence: true }),
   ...(stop.type === 'ending' && {
     headline: withQuestion({ question: stop.question, text: headlineOf(stop) }),
-    rows: fatesAt(stop).map((fate) => formatRow(toRow(protocol, fate))),
+    rows: fatesAt(stop).map((fate) => formatRow(toRow(protocol, fate, ALLOWS_NOTHING))),
   }),
 });
 

@@ -3,7 +3,7 @@ import { uncapitalised } from '../../scenario/wording.ts';
 import type { Claim, FateClaim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 import { isSameResult } from '../model/result.ts';
-import { formatInSentence, summariseFate } from './fate-summary.ts';
+import { formatInSentence, summariseFate, withReportedLabel } from './fate-summary.ts';
 
 /** What is true at the end of a run. */
 export interface EndingFacts {
@@ -16,7 +16,8 @@ const isFate = (claim: Claim): claim is FateClaim => claim.result !== undefined;
 const isAnswered = ({ result: { reply } }: FateClaim): boolean =>
   reply === 'ok' || reply === 'fail';
 
-const formatFate = (fate: FateClaim): string => formatInSentence(summariseFate(fate));
+const formatFate = (fate: FateClaim): string =>
+  formatInSentence(summariseFate(withReportedLabel(fate)));
 
 const compareFates = (before: FateClaim, after: FateClaim): string | null => {
   if (isSameResult(before.result, after.result) && isAnswered(before) === isAnswered(after))

@@ -121,7 +121,7 @@ it.each([
 ])('$name', async ({ headline, id, rows, story }) => {
   const protocol = await loadProtocol(id);
   const ending = await endingOf(storyRun(protocol, `# (ends 2 s)\n${story}`));
-  const shown = fatesAt(ending).map((fate) => toRow(protocol, fate));
+  const shown = fatesAt(ending).map((fate) => toRow(protocol, fate, () => false));
   expect(shown.map(({ label, tone }) => `${tone} ${label}`)).toEqual(rows);
   expect(headlineOf(ending)).toMatch(headline);
 });

@@ -54,10 +54,12 @@ export const tests: SharedTests = async (protocol) => {
     const tags = tagReplies(run, phases, run.operations);
     const shown = [...resultsOf(run, phases).values()].map(({ fate }) => fate);
     for (const fate of [...shown, ...foreseen].filter(({ request }) => ids.includes(request.id))) {
-      expect(toRow(protocol, fate).tone, `${fate.text} ${verdict.sentence}`).not.toBe('good');
+      expect(toRow(protocol, fate, () => false).tone, `${fate.text} ${verdict.sentence}`).not.toBe(
+        'good',
+      );
       if (judge(fate.result).status === 'inconsistent') continue;
       expect(isDropped(fate.result), `${fate.text} ${verdict.sentence}`).toBe(true);
-      expect(tags.get(fate.request.id)?.label).toMatch(/lost|discarded/);
+      expect(tags.get(fate.request.id)?.label).toMatch(/lost|discarded|reversed/);
       expect(describeAlike([fate])).not.toMatch(/is kept|overwritten/);
     }
     // The verdict goes by values, so it lets a lost write pass if a rival may have replaced it.

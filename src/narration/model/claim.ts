@@ -1,4 +1,5 @@
 import type { OperationRecord, Written } from '../../sim/clients/operation.ts';
+import type { Micros } from '../../sim/data/time.ts';
 import type { Conclusion, Condition, Fate } from '../../sim/protocol/phases.ts';
 import { sentencesOf } from '../../text/prose.ts';
 import type { Evidence } from './evidence.ts';
@@ -18,6 +19,8 @@ export interface Claim
   readonly position?: number;
   /** In an ending, set for a request that timed out before any server accepted it. */
   readonly isUnaccepted?: true;
+  /** For a write that the Durability verdict lists, when that was first violated. */
+  readonly lostAtMicros?: Micros;
   /** Its text without the remark on the client's reply, which the request's row shows. */
   readonly brief?: string;
   /** The writes whose values its text may quote. */
@@ -44,3 +47,7 @@ export const withClaim = (
 /** Returns the sentence that states a claim's fact. Any others elaborate. */
 export const firstSentenceOf = ({ text, writes = [] }: Claim): string =>
   sentencesOf(text, writes)[0] ?? '';
+
+/** Whether a claim only says that no server is down and no link is cut, which would reassure falsely beside harm. */
+export const isAllClear = ({ isImplied, kind, source }: Claim): boolean =>
+  source === 'plain' && kind === 'faults' && isImplied === true;

@@ -109,7 +109,7 @@ const findAnomaly = (result: RequestResult, status: ResultStatus): Anomaly | nul
   return isLoss(status) ? status : null;
 };
 
-/** Judges a result, or the lack of one. Everything that ranks, colours or explains a request starts here. */
+/** Judges a result, or the lack of one. Its `tone` only ranks it: a view takes the colour from `reportOf`. */
 export const judge = (result: RequestResult | undefined): Judgement => {
   if (result === undefined)
     return { status: 'not-followed', anomaly: 'not-followed', harm: null, tone: 'neutral' };

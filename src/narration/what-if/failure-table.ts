@@ -4,6 +4,7 @@ import { formatAlternatives } from '../../kit/presentation/words.ts';
 import { systemNotesOf } from '../../scenario/real-system-notes.ts';
 import { findSystem } from '../../scenario/real-systems.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
 import { regionNameOf } from '../../sim/scenario/regions.ts';
 import { clientIds } from '../../sim/world/nodes.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
@@ -11,11 +12,15 @@ import { summariseCell } from '../failures/cell-words.ts';
 import { prepareDrill } from '../failures/drill.ts';
 import {
   type Failure,
+  type FailureHarm,
   type FailureRow,
   type FailureScope,
   listFailures,
+  type Witness,
 } from '../failures/failure.ts';
 import { testFailure } from '../failures/test-failure.ts';
+import { type Look, lookOf } from '../model/report.ts';
+import { allowedIn } from '../outcomes/allowed.ts';
 import { explainThreeRegions } from '../setup/three-regions.ts';
 import { trialOfFailure } from './failure-trial.ts';
 import { FAILURES_SCENE, formatQuestion } from './question.ts';
@@ -36,6 +41,17 @@ const KINDS = {
   either: 'destroyed or cut off',
 } as const;
 
+/** Returns the colour that a harm has in the run that its cell opens. */
+const lookOfHarm = (
+  protocol: Protocol,
+  kind: FailureHarm,
+  { scenario, untilMicros }: Witness,
+): Look => {
+  const run = Run.start(protocol, scenario);
+  run.advanceTo(untilMicros);
+  return lookOf(kind, allowedIn(run));
+};
+
 const resultsOf = (
   protocol: Protocol,
   row: FailureRow,
@@ -46,8 +62,10 @@ const resultsOf = (
     const reason = cell.harms.length === 0 ? cell.service.reason : '';
     const claim = `${witness.claim} ${reason}`.trimEnd();
     const service = summary.tone === 'good' ? 'done' : 'blocked';
+    const [worst] = cell.harms;
     const result: CaseResult = {
       ...summary,
+      look: worst && lookOfHarm(protocol, worst.kind, witness),
       outcome: cell.harms.length > 0 ? 'damage' : service,
       trials: [trialOfFailure(protocol, row.failure, { ...witness, claim })],
     };

@@ -2,7 +2,7 @@ import { expect, vi } from 'vitest';
 import { summarise } from '../../narration/endings/summary.ts';
 import { episodeAt } from '../../narration/index.ts';
 import { type BandCell, bandOf, type JudgedNotch, listMovable } from '../../narration/moments.ts';
-import { fatesAt, toRow } from '../../narration/results.ts';
+import { allowedIn, fatesAt, toRow } from '../../narration/results.ts';
 import { fillRuler } from '../../narration/run-moments.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
@@ -43,14 +43,17 @@ const checkCell = (shown: Run, cell: BandCell, notch: JudgedNotch): void => {
   const stop = episodeAt(run).stops.at(-1);
   const fates = fatesAt(stop)
     .filter(({ request }) => notch.requests.includes(request.id))
-    .map((fate) => ({ ...fate, result: { ...fate.result, label: toRow(protocol, fate).label } }));
+    .map((fate) => ({
+      ...fate,
+      result: { ...fate.result, label: toRow(protocol, fate, allowedIn(run)).label },
+    }));
   expect(fates).not.toEqual([]);
   if (notch.violation)
     expect(run.broken.map(({ monitor }) => monitor.title)).toContain(notch.violation.title);
   if (cell.label === 'Violated') expect(cell.detail).toContain(notch.violation.title);
   else
     expect(cell.label, notch.when).toBe(
-      summarise({ fates, condition: stop.ending.allClaims.at(-1) }).label,
+      summarise({ allows: allowedIn(run), fates, condition: stop.ending.allClaims.at(-1) }).label,
     );
   expect(selectHeldRows(historyEntriesOf(run), notch).length).toBeGreaterThanOrEqual(2);
 };

@@ -53,7 +53,11 @@ const findFalseClaims = (protocol: Protocol, notch: JudgedNotch): readonly strin
   const hadCopy = hasCopy(run, node, said);
   // The row may mark a copy as lost with the server's memory, but that does not excuse an unsaved step.
   const isMarkedLost =
-    holderStateOf(run, toRow(protocol, said), node) === 'lost' && !wasWriting(run, node);
+    holderStateOf(
+      run,
+      toRow(protocol, said, () => false),
+      node,
+    ) === 'lost' && !wasWriting(run, node);
   run.intervene({ kind: 'restart', node });
   while (run.world.node(node).status === 'down') expect(run.stepForward()).not.toBeNull();
   const faults: string[] = [];

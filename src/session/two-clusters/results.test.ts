@@ -46,11 +46,14 @@ const check = ({ rows, runs }: TestPair): void => {
     const cells = table.flatMap((row) => row.cells[side] ?? []);
     for (const cell of cells) checkCell(run, cell);
     const totalOf = (title: string): number =>
-      Number.parseInt(totals.find((row) => row.title === title)?.cells[side]?.text ?? '0', 10);
+      Number.parseInt(
+        totals.find((row) => row.title.startsWith(title))?.cells[side]?.text ?? '0',
+        10,
+      );
     expect(totalOf('Requests served')).toBe(
       run.operations.filter(({ outcome }) => outcome === 'ok').length,
     );
-    expect(totalOf('Acknowledged writes lost')).toBe(cells.filter(isCalledLost).length);
+    expect(totalOf('Acknowledged writes')).toBe(cells.filter(isCalledLost).length);
     expect(totalOf('Stale reads')).toBe(cells.filter(({ detail }) => detail === 'stale').length);
   }
 };

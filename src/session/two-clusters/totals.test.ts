@@ -4,7 +4,7 @@ import { openForPair } from './testing/open-pair.ts';
 
 const lostWritesOf = ({ runs }) =>
   compareTotals(runs())
-    .find(({ title }) => title === 'Acknowledged writes lost')
+    .find(({ title }) => title.startsWith('Acknowledged writes'))
     .cells.map(({ text }) => text);
 
 it.each([

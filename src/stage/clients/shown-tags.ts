@@ -19,13 +19,15 @@ export const shownTags = (run: Run, view: StageView): ReturnType<typeof loadedTa
   return tags;
 };
 
-/** Gives a framed card's tag the colour of its frame, and leaves it out if the callout says the same. */
+/** Leaves out a framed card's tag if the callout says the same, or something graver. */
 export const tagBesideHarm = (
   tag: ReplyTag | undefined,
   client: NodeId,
   harm: ShownHarm | null,
 ): ReplyTag | undefined => {
   if (!tag || !harm?.evidence?.some(({ node }) => node === client)) return tag;
-  if (harm.id === 'no-lost-writes' && tag.kind === 'lost') return undefined;
-  return { ...tag, tone: harm.isExpected ? 'caution' : 'bad' };
+  if (harm.id === 'no-lost-writes' && (tag.kind === 'lost' || tag.kind === 'discarded'))
+    return undefined;
+  // A store may allow stale reads, but not one that misses the client's own write.
+  return tag.tone === 'caution' && !harm.isExpected ? undefined : tag;
 };

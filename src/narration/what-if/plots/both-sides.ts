@@ -1,8 +1,9 @@
 import { uncapitalised } from '../../../scenario/wording.ts';
 import { operationFor } from '../../cluster/named-operations.ts';
 import { nextOperation } from '../../cluster/next-operation.ts';
+import { summariseFate } from '../../endings/fate-summary.ts';
 import { type FinalState, finalStateOf } from '../../endings/final-state.ts';
-import { hasTakenEffect, judge } from '../../model/result.ts';
+import { hasTakenEffect } from '../../model/result.ts';
 import { advanceToEnding, openCluster } from '../baseline.ts';
 import {
   type Attempt,
@@ -17,10 +18,12 @@ import { APART_MICROS, applyTiming, type Timing } from './timing.ts';
 
 const judgeSides = (state: FinalState): Judgement => {
   const ending = judgeEnding(state);
-  const [first, second] = state.fates.map(({ result }) => result);
+  const [first, second] = state.fates;
   if (!first || !second || ending.outcome === 'damage') return ending;
-  const other = hasTakenEffect(second) ? uncapitalised(second.label) : 'no effect';
-  return { ...ending, label: first.label, detail: `other side: ${other}`, tone: judge(first).tone };
+  const other = hasTakenEffect(second.result)
+    ? uncapitalised(summariseFate(second).label)
+    : 'no effect';
+  return { ...ending, ...summariseFate(first), detail: `other side: ${other}`, look: undefined };
 };
 
 /** Replicas must converge once they are connected. A merge rule may do that by discarding a write. */

@@ -37,7 +37,21 @@ export const planCrashes = ({
         ({ result }) => result.reply === 'ok' || hasTakenEffect(result) || result.value !== null,
       );
       return isAvailable
-        ? { ...played, outcome: 'done', label: 'Available', detail: '', tone: 'good' }
-        : { ...played, outcome: 'blocked', label: 'Unavailable', detail: '', tone: 'caution' };
+        ? {
+            ...played,
+            outcome: 'done',
+            label: 'Available',
+            detail: '',
+            tone: 'good',
+            look: undefined,
+          }
+        : {
+            ...played,
+            outcome: 'blocked',
+            label: 'Unavailable',
+            detail: '',
+            tone: 'caution',
+            look: undefined,
+          };
     },
   }));

@@ -9,6 +9,7 @@ import type { Summary } from '../../endings/fate-summary.ts';
 import { type FinalState, finalStateOf } from '../../endings/final-state.ts';
 import { summarise } from '../../endings/summary.ts';
 import { harmOf } from '../../model/harm.ts';
+import { lookOf } from '../../model/report.ts';
 import { hasTakenEffect, type RequestResult } from '../../model/result.ts';
 
 /** The ending of a run: as a cell shows it, as a theory predicts it, and in full. */
@@ -51,7 +52,7 @@ const reflectsAll = (values: readonly string[], writes: readonly Operation[]): b
 
 /** Judges concurrent writes by the reads that have followed them. */
 export const judgeReads = (run: Run, phases: Phases<never>): Judgement => {
-  const { fates } = presentStateOf(run, phases);
+  const { allows, fates } = presentStateOf(run, phases);
   const ending = {
     text: fates.map((each) => each.text).join(' '),
     requests: fates.map(({ result }) => result),
@@ -91,5 +92,12 @@ export const judgeReads = (run: Run, phases: Phases<never>): Judgement => {
     };
   return hasAll
     ? { ...ending, label, outcome: 'both', detail: '', tone: 'good' }
-    : { ...ending, label, outcome: 'damage', detail: 'an update is lost', tone: 'bad' };
+    : {
+        ...ending,
+        label,
+        outcome: 'damage',
+        detail: 'an update is lost',
+        tone: 'bad',
+        look: lookOf('discarded', allows),
+      };
 };

@@ -53,9 +53,9 @@ export const planLiars = (
       if (isService) sendRequest(run, request, lastClient(scenario), []);
       adversary?.end(run);
       const state = finalStateOf(run, phases);
-      const played = { ...judgeEnding(state), faultAtMicros, scenario: run.scenario };
+      const { look, ...played } = { ...judgeEnding(state), faultAtMicros, scenario: run.scenario };
       if (played.outcome === 'damage')
-        return !isService && endsWell(state) ? { ...played, ...AT_RISK } : played;
+        return !isService && endsWell(state) ? { ...played, ...AT_RISK } : { ...played, look };
       if (needsTwoCorrect && count >= others.length) return { ...played, ...TRIVIAL };
       // A broadcast from a lying sender, or only to liars, need not be delivered.
       const isBlocked =

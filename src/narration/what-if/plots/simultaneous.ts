@@ -45,6 +45,7 @@ export const planSimultaneous = (
             label: 'Collision',
             detail: 'takes another round',
             tone: 'caution',
+            look: undefined,
           }),
         faultAtMicros,
         scenario: run.scenario,

@@ -4,6 +4,7 @@ import type { Run } from '../../../sim/run/run.ts';
 import { operationFor } from '../../cluster/named-operations.ts';
 import { nextOperation } from '../../cluster/next-operation.ts';
 import { harmOf } from '../../model/harm.ts';
+import { lookOf } from '../../model/report.ts';
 import { openCluster } from '../baseline.ts';
 import {
   type Attempt,
@@ -64,9 +65,11 @@ export const planStaleReads = (
       const faultAtMicros = run.interventions.at(-1)?.atMicros ?? run.nowMicros;
       call(run, 'c1', writer, operationFor(run, request, writer));
       call(run, isOwnWrite ? 'c1' : lastClient(scenario), reader, nextOperation(run, 'get'));
-      const { fates } = presentStateOf(run, phases);
+      const { allows, fates } = presentStateOf(run, phases);
       const failed = fates.find(({ result }) => result.reply !== 'ok');
-      const verdict = fates.some((each) => harmOf(each) === 'damage') ? STALE : FRESH;
+      const verdict = fates.some((each) => harmOf(each) === 'damage')
+        ? { ...STALE, look: lookOf('stale', allows) }
+        : FRESH;
       const text = (failed ?? fates.at(-1))?.text ?? '';
       return {
         ...(failed ? MOOT : verdict),

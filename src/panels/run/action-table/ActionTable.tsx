@@ -25,7 +25,7 @@ const ResultCell = ({ cell, children, scaleMicros }: ResultCellProps) => {
       </td>
     );
   const { answer, detail, isSlow, messages, request, text, waitMicros } = cell;
-  const tone = cell.shownTone ?? cell.tone;
+  const { tone } = cell;
   return (
     <td data-slow={isSlow}>
       {text && <b data-tone={tone}>{answer?.values ? <bdi translate="no">{text}</bdi> : text}</b>}{' '}

@@ -1,6 +1,7 @@
 import type { FigureLayout } from '../../../figures/layout.ts';
 import { box, boxWidth, INK, label, type Shape } from '../../../figures/shapes.ts';
 import { FONT, textWidth, wrapText } from '../../../figures/text.ts';
+import { lookOfSummary } from '../../../narration/results.ts';
 import { placementOf } from '../../../narration/setup.ts';
 import {
   type CaseTable,
@@ -103,11 +104,11 @@ export const tablePicture = (
   const boxesOf = (cell: Cell): readonly FigureBox[] =>
     isHidden(cell)
       ? [{ text: '?', colour: 'neutral' }]
-      : cell.results.map(({ detail, label: text, tone }) => ({
-          text,
-          details: [detail, formatMark(cell)].filter(Boolean),
-          colour: tone,
-          style: 'tinted',
+      : cell.results.map((result) => ({
+          text: result.label,
+          details: [result.detail, formatMark(cell)].filter(Boolean),
+          colour: lookOfSummary(result).tone,
+          style: lookOfSummary(result).isGrave ? 'filled' : 'tinted',
         }));
   const scene = table.notes
     ? [describeSetup(protocol, table), table.scene, ...(revealed ? [] : table.notes)].join(' ')

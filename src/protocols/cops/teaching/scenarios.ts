@@ -107,7 +107,7 @@ export const library = defineStories(
   - "10pm in both, as the server ID breaks the tie" is "party=10pm" -> "Correct. The timestamps tie, so the higher server ID wins everywhere."
   - "Different times, as the writes conflict" is different -> "Not quite. Causal consistency alone allows that, but COPS also guarantees convergence."
   300 ms heal
-  580 ms "Both keep 10pm, because n3’s ID breaks the tie. Causal consistency with convergent conflict handling is causal+ consistency. c1’s update is overwritten."
+  580 ms "Both keep 10pm, because n3’s ID breaks the tie. Causal consistency with convergent conflict handling is causal+ consistency. c1’s update is discarded."
   highlight n1, n3
   expect safe, cops/conflict, convergence
 

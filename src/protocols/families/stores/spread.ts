@@ -41,8 +41,11 @@ export const spreadFate = <Server>(
   const nodes = replicas.map(({ id }) => id).filter((id) => !missing.includes(id));
   const write = userWrite(request);
   const holders = serversWhere(cluster, stores);
-  const isReplaced =
-    cluster.where(stores).length === 0 && nodes.some((id) => !holders.includes(id));
+  // A replica that was down while the others replaced the write does not revive it by restarting.
+  const isCurrent = cluster.running.some(
+    ({ incarnation, state }) => incarnation === 0 && stores(state),
+  );
+  const isReplaced = !isCurrent && nodes.some((id) => !holders.includes(id));
   const reach = {
     ...reachOf(cluster, 'Replicated', holders, missing),
     ...(isReplaced && OVERWRITTEN),

@@ -216,7 +216,7 @@ export const library = defineStories(
   60 ms                                   "Both writes have been acknowledged. They are concurrent, because neither site has received the other’s update."
   220 ms                                  "The two updates meet. Under last writer wins, x=blue replaces x=red because its timestamp is higher."
   1.5 s   c1 get x to n1
-  1.52 s                                  "c1 reads blue from the site where it wrote red. Its acknowledged write was overwritten without any error."
+  1.52 s                                  "c1 reads blue from the site where it wrote red. Its acknowledged write was discarded without any error."
   expect safe, gossip/convergence, gossip/write-lost, gossip/converged
 
   # slow-clock: A slow clock loses writes (opens 1.49 s, ends 4 s)

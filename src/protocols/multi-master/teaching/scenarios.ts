@@ -51,7 +51,7 @@ export const library = defineStories(
   question "Will the reply tell c1 about the conflict?" outcome c1 3
   - "Yes: it lists x=1 as a losing write" is 1 -> "Not quite. Last writer wins keeps no record of the losing write, so n1 has no conflict to report."
   - "No: it contains only the winner" is 2 -> "Correct. Conflict resolution replaced x=1 at every replica, without notifying c1."
-  1.75 s                                  "c1 reads x=2. The replicas have converged, but x=1 was overwritten by a writer that never saw it: a lost update."
+  1.75 s                                  "c1 reads x=2. The replicas have converged, but x=1 was discarded for a write that never saw it: a lost update."
   highlight c1
   1.9 s                                   "Multi-master replication stays available during a partition, but offers only eventual consistency. The CAP theorem rules out linearizability here."
   expect not multi-master/acknowledged-writes-kept, multi-master/conflict-found, multi-master/converged-again

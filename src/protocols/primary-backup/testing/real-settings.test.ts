@@ -59,7 +59,7 @@ it('replaces an entry whose index and epoch an empty primary has reused, and rep
   expect(play('inMemory on, preVote on', script)).toMatchObject({
     epochs: [1],
     values: ['2', '2', '2'],
-    broken: ['Durability', 'Read values are durable'],
+    broken: ['No rollback', 'Read values are durable'],
   });
 });
 
