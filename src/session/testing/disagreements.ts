@@ -1,12 +1,14 @@
 /** Compares what the views say of each request. It reads only their words and colours, and not how they decide. */
+
 import { checkProperties } from '../../check/judge-run.ts';
 import { lookOfSummary, type Summary } from '../../narration/endings/fate-summary.ts';
 import { type FinalState, finalStateOf } from '../../narration/endings/final-state.ts';
 import { episodeAt, loadedTags } from '../../narration/index.ts';
+import type { Tone } from '../../narration/model/result.ts';
 import { judgeMoment } from '../../narration/moments/judge.ts';
 import type { MomentResult } from '../../narration/moments/ruler.ts';
 import { requestCell } from '../../narration/pairs/cells.ts';
-import { type RequestRow, resultsOf, type Tone } from '../../narration/results.ts';
+import { type RequestRow, resultsOf } from '../../narration/results.ts';
 import { harmAt } from '../../narration/violations.ts';
 import { judgeEnding } from '../../narration/what-if/plots/judge.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';

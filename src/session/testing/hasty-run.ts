@@ -70,7 +70,7 @@ const drawAction = (run: Run, pick: Pick): Intervention => {
 export const playHastily = (protocol: Protocol, seed: number): Run => {
   const pick = createPick(`${seed} ${protocol.id}`);
   const run = Run.start(protocol, drawScenario(protocol, seed, pick));
-  run.advanceTo(freePlayOf(protocol).opensAtMicros);
+  run.advanceTo(freePlayOf(protocol).opensAtMicros ?? 0);
   for (let left = pick([5, 6, 7]); left > 0; left--) {
     run.advanceTo(run.nowMicros + pick(GAPS_MICROS));
     run.intervene(drawAction(run, pick));
