@@ -16,6 +16,7 @@ const toneOf = (result, more = {}) =>
         },
       },
     ],
+    allows: () => false,
     condition: { isImplied: true },
     ...more,
   }).tone;

@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { loadGuide } from '../../narration/index.ts';
 import { harmAt } from '../../narration/violations.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -60,7 +61,8 @@ const allFaultsOf = (session): readonly string[] =>
 
 export const appliesTo = isRegistered;
 
-export const tests: SharedTests = (protocol, runs) => {
+export const tests: SharedTests = async (protocol, runs) => {
+  await loadGuide(protocol);
   const counterexamples = protocol.ruleScenarios?.() ?? [];
 
   it.each(counterexamples)(

@@ -224,7 +224,7 @@ const meetsSpecification = specificationMonitor(
 /** The property that separates the multi-value register from last writer wins. */
 export const noLostUpdates = specificationMonitor(
   { ...properties['no-lost-updates'], about: 'acknowledged-writes' },
-  'A write was silently lost',
+  'A write was silently discarded',
   (specification, object, parameters) => {
     const written =
       object.family === 'Register' ? specification.check(object, parameters, false) : null;

@@ -234,7 +234,7 @@ const noLostUpdates = always(
             record.index === takenEvent
               ? `${node} overwrote ${versionText(key, lost)} for a client that had not read it. Such a blind write loses an update.`
               : `${node} discarded ${versionText(key, lost)}, although no later writer had seen it.`,
-            'An unread write was lost',
+            'An unread write was discarded',
             keyPlace(key),
           );
     };

@@ -57,7 +57,7 @@ const write = {
 };
 const lostWrite = {
   outcome: 'aborted',
-  label: ({ loser }: Conflict) => `${formatShortEntry(loser)} lost`,
+  label: ({ loser }: Conflict) => `${formatShortEntry(loser)} discarded`,
   values: compareStamps,
 } as const;
 const overwrites = ({ loser, winner }: Conflict): string =>
