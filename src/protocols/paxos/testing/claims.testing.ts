@@ -6,7 +6,7 @@ import {
   type SentenceChecks,
   type ShownClaim,
 } from '../../testing/claim-checks.ts';
-import type { StepEvent } from '../../testing/step-event.ts';
+import { type StepEvent, stepEventOf } from '../../testing/step-event.ts';
 import { paxosNode } from '../algorithm/paxos.ts';
 import type { Message, PaxosNode, Proposal } from '../algorithm/state.ts';
 
@@ -39,6 +39,25 @@ const proposedIn = ({ request }: Claim): string | null =>
   request?.operation.kind === 'propose' ? request.operation.value : null;
 
 /** Returns the promises with which a proposer has started phase 2. */
+/** The first acceptor whose promise with a value has been sent but is not in the proposer's quorum, and that quorum. */
+const latePromiseFacts = (
+  event: StepEvent<PaxosNode, Message>,
+  run: ShownClaim<PaxosNode>['run'],
+) => {
+  const quorum = promisesOf(event).map(({ from }) => from);
+  const late = [...run.records]
+    .filter(({ atMicros, kind }) => kind === 'deliver' && atMicros <= event.atMicros)
+    .map((record) => stepEventOf<PaxosNode, Message>(run, record))
+    .find(
+      ({ node, outbox }) =>
+        !quorum.includes(node) &&
+        outbox('promise').some(
+          ({ accepted, number }) => accepted && number === event.outbox('accept')[0]?.number,
+        ),
+    );
+  return late ? { late: late.node, quorum } : {};
+};
+
 const promisesOf = ({
   before,
   from,
@@ -69,10 +88,10 @@ export const checks: SentenceChecks<PaxosNode, Message> = {
         },
       };
     },
-    propose: (event) =>
+    propose: (event, { run }) =>
       promisesOf(event).length >= event.after.quorum &&
       event.outbox('accept').every(({ value }) => value === event.after.ownValue) && {
-        states: { value: event.after.ownValue },
+        states: { value: event.after.ownValue, ...latePromiseFacts(event, run) },
         saysIf: { 'None reported': promisesOf(event).every(({ accepted }) => accepted === null) },
       },
     adopt(event) {

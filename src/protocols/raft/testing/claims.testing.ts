@@ -8,7 +8,7 @@ import {
   type ShownClaim,
 } from '../../testing/claim-checks.ts';
 import { type StepEvent, sendersOf, stepEventOf } from '../../testing/step-event.ts';
-import { lastTermOf, termAt } from '../algorithm/compacted-log.ts';
+import { lastTermOf, startOf, termAt } from '../algorithm/compacted-log.ts';
 import { hasQuorum, isVoter } from '../algorithm/configuration.ts';
 import { type Entry, formatEntry } from '../algorithm/log.ts';
 import type { Message } from '../algorithm/messages.ts';
@@ -16,6 +16,25 @@ import { raftNode } from '../algorithm/raft.ts';
 import type { Server } from '../algorithm/state.ts';
 
 type Claim = ShownClaim<Server>;
+
+/** Who had entries before an event that conflict with another log, and how many from the first conflict on. */
+const deletionFacts = (
+  events: readonly StepEvent<Server, Message>[],
+  otherOf: (event: StepEvent<Server, Message>) => Server,
+) => {
+  const tails = events.flatMap((event) => {
+    const [own, other] = [event.before.log, otherOf(event).log];
+    const conflict = Array.from({ length: Math.min(own.length, other.length) }, (_, at) => at + 1)
+      .slice(Math.max(startOf(own), startOf(other)))
+      .find((index) => termAt(own, index) !== termAt(other, index));
+    return conflict ? { node: event.node, count: own.length + 1 - conflict } : [];
+  });
+  const counts = [...new Set(tails.map(({ count }) => count))];
+  return {
+    deleters: tails.length > 0 ? [...new Set(tails.map(({ node }) => node))] : undefined,
+    count: counts.length === 1 ? counts[0] : undefined,
+  };
+};
 
 const regionFacts = (claim: Claim) => ({
   states: {
@@ -162,17 +181,17 @@ export const checks: SentenceChecks<Server, Message> = {
           index: before.log.length + 1,
         },
       },
-    mismatch({ before, from, received, sent }) {
+    mismatch({ before, from, received, sent }, { events, state }) {
       const { prevLogIndex, prevLogTerm } = received('appendEntries');
       return (
         !sent('appendEntriesResponse').success &&
         termAt(before.log, prevLogIndex) !== prevLogTerm && {
-          states: { leader: from },
+          states: { leader: from, ...deletionFacts(events, (each) => state(each.from)) },
           says: /reject/,
         }
       );
     },
-    store({ after, before, from, received, sent }, { run, state }) {
+    store({ after, before, from, received, sent }, { events, run, state }) {
       const isDown = run.world.node(from).status === 'down';
       const { entries, prevLogIndex } = received('appendEntries');
       const known = entries.findIndex(
@@ -184,7 +203,11 @@ export const checks: SentenceChecks<Server, Message> = {
         Math.min(before.log.length, prevLogIndex + known);
       return (
         sent('appendEntriesResponse').success && {
-          states: { leader: from, entry: nameOf(entry) },
+          states: {
+            leader: from,
+            entry: nameOf(entry),
+            ...deletionFacts(events, (each) => each.after),
+          },
           says: hasCommitted || !entry ? /catch/ : /store.* cannot commit/,
           saysIf: {
             'is down': isDown && !hasCommitted && entry !== undefined,
