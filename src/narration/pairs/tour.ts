@@ -7,7 +7,11 @@ import { WRITTEN_STOPS } from './written-stops.ts';
 
 /** The written stops of a prepared pair, as far as its runs have their actions. */
 export interface Tour {
-  readonly stops: readonly { readonly atMicros: Micros; readonly text: string }[];
+  readonly stops: readonly {
+    readonly atMicros: Micros;
+    readonly text: string;
+    readonly side?: 0 | 1;
+  }[];
   /** The repair that is still to be taken at the last stop, which adds the remaining stops. */
   readonly repair?: { readonly label: string; readonly entry: ScriptEntry };
   readonly conclusion: string;
@@ -35,7 +39,11 @@ export const tourOf = (partner: Partner | undefined): Tour | null => {
       originals.map((each) => eventInputsOf(withEntries(each, entries))),
     );
   const { conclusion, repair, stops: written } = WRITTEN_STOPS[prepared.id];
-  const stops = written.map(([atMillis, text]) => ({ atMicros: milliseconds(atMillis), text }));
+  const stops = written.map(([atMillis, text, side]) => ({
+    atMicros: milliseconds(atMillis),
+    text,
+    ...(side !== undefined && { side }),
+  }));
   if (!repair) return hasAdded() ? { stops, conclusion } : null;
   const entry = { atMicros: milliseconds(repair.atMillis), intervention: repair.intervention };
   if (hasAdded())
@@ -80,4 +88,13 @@ export const isAskingAt = (
   if (!asking || nowMicros < milliseconds(asking[0]) || nowMicros > milliseconds(asking[1]))
     return false;
   return tourOf(partner)?.stops.some(({ atMicros }) => isMoving || atMicros === nowMicros) === true;
+};
+
+/** Returns the latest written stop, if its caption is mainly about one cluster. */
+export const findOneSidedStop = (
+  tour: Tour | null,
+  nowMicros: Micros,
+): Tour['stops'][number] | undefined => {
+  const stop = tour?.stops.findLast(({ atMicros }) => atMicros <= nowMicros);
+  return stop?.side === undefined ? undefined : stop;
 };

@@ -2,8 +2,11 @@ import type { PreparedPair } from '../../scenario/prepared-pairs.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 
 interface WrittenStops {
-  /** A question about a partition comes before it, because the sides' headings would give the answer away. */
-  readonly stops: readonly (readonly [atMillis: number, text: string])[];
+  /**
+   * A question about a partition comes before it, because the sides' headings would give the answer away.
+   * `side` is the cluster that a caption is mainly about, which a narrow window turns to.
+   */
+  readonly stops: readonly (readonly [atMillis: number, text: string, side?: 0 | 1])[];
   /** Taken at one of the stops. It is not in the script, since a released address keeps its run. */
   readonly repair?: {
     readonly atMillis: number;
@@ -34,14 +37,17 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
       [
         3_040,
         'Raft’s n1 cannot reach a majority, so c1 gets no answer. The master n1 needs no other server, and tells c1 that milk is saved.',
+        1,
       ],
       [
         3_260,
         'On the other side, Raft has elected n2. In both clusters, c2 writes cocoa and reads it back. What will c1 get if it reads x now?',
+        0,
       ],
       [
         4_200,
         'Raft again gives c1 no answer. Multi-master returns milk, which is stale: a newer write had completed before the read began.',
+        1,
       ],
       [
         4_300,
@@ -69,6 +75,7 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
       [
         1_800,
         'n1 crashes with the only copy of milk. The asynchronous primary has already told c1 “saved”. The synchronous one has promised nothing.',
+        0,
       ],
       [
         2_390,
@@ -77,10 +84,12 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
       [
         2_740,
         'The asynchronous cluster returns tea, which is stale: it has lost an acknowledged write. The synchronous one waits for n1, and does not answer.',
+        0,
       ],
       [
         3_200,
         'c2 writes cocoa, and again only the asynchronous cluster answers. n1 still has milk on its disk. Will restarting n1 bring milk back?',
+        0,
       ],
       [
         3_450,
@@ -109,6 +118,7 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
       [
         2_100,
         'The network heals. Last writer wins keeps cocoa, which has the later timestamp. The other cluster keeps both values, which are called siblings.',
+        1,
       ],
       [
         2_390,
@@ -117,6 +127,7 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
       [
         2_500,
         'Only with siblings: c1 gets both milk and cocoa, and must merge them. Last writer wins returns cocoa, with no sign of a conflict.',
+        1,
       ],
     ],
     conclusion:
@@ -135,6 +146,7 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
       [
         2_510,
         'The strict quorum reaches no replica, so c1 gets no answer. The sloppy quorum saves milk on the fallbacks n4 and n5.',
+        1,
       ],
       [
         3_090,
@@ -143,14 +155,17 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
       [
         3_200,
         'Both return tea. With the sloppy quorum this is stale: milk was acknowledged, but the read and the write had no server in common.',
+        1,
       ],
       [
         3_300,
         'Each fallback keeps milk with a hint, which names the replica that it stands in for. What will become of milk when the network heals?',
+        1,
       ],
       [
         3_540,
         'The network heals. The fallbacks deliver milk to those replicas and delete their own copies: this is hinted handoff. The strict cluster keeps tea.',
+        1,
       ],
     ],
     repair: { ...HEAL, atMillis: 3_300 },
@@ -174,14 +189,17 @@ export const WRITTEN_STOPS: Readonly<Record<PreparedPair['id'], WrittenStops>> =
       [
         2_130,
         'In three-phase commit they can. They elect n2, which finds that none of them has a pre-commit. So n1 cannot have committed, and they abort.',
+        1,
       ],
       [
         2_900,
         'In two-phase commit they cannot tell whether n1 committed or aborted. They are blocked, and keep their locks. What will n1 decide if it restarts?',
+        0,
       ],
       [
         3_100,
         'n1 restarts and finds no commit record for this transaction, so it is aborted. Only now does two-phase commit release the locks.',
+        0,
       ],
     ],
     asking: [1_776, 1_778],
