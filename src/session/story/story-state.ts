@@ -1,3 +1,4 @@
+import { listedStories } from '../../protocols/superseded-stories.ts';
 import { isAwaitedDone } from '../../scenario/stories/awaited-action.ts';
 import { isInScript } from '../../scenario/stories/pending-stops.ts';
 import { type StoryStop, stopIndexAt, stopsOf } from '../../scenario/stories/story-stops.ts';
@@ -128,5 +129,9 @@ export const storyAfter = (
   // A rule's counterexample is no part of the library's sequence.
   if (current.rulesOff?.length && !own?.scenario.rulesOff?.length) return null;
   const index = own === undefined ? -1 : library.indexOf(own);
-  return library.slice(index + 1).find(({ scenario }) => isStory(scenario)) ?? null;
+  return (
+    listedStories(current.protocol, library.slice(index + 1)).find(({ scenario }) =>
+      isStory(scenario),
+    ) ?? null
+  );
 };

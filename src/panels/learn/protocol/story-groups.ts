@@ -1,4 +1,5 @@
 import type { CatalogueProtocol, CatalogueScenario } from '../../../protocols/catalogue-entry.ts';
+import { listedStories } from '../../../protocols/superseded-stories.ts';
 import { pairAddress, preparedPairsOf } from '../../../scenario/prepared-pairs.ts';
 import { systemNotesOf } from '../../../scenario/real-system-notes.ts';
 import { REAL_SYSTEMS } from '../../../scenario/real-systems.ts';
@@ -38,7 +39,7 @@ export const groupStories = ({ id, scenarios }: CatalogueProtocol): readonly Sto
   [
     ...Object.entries(TITLES).map(([group, title]) => ({
       title,
-      cards: orderStories(scenarios)
+      cards: orderStories(listedStories(id, scenarios))
         .filter((scenario) => scenario.id !== INTRODUCTION && groupOf(scenario) === group)
         .map((scenario) => ({
           href: storyAddress(id, scenario.id),

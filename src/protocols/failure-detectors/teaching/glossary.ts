@@ -46,7 +46,7 @@ export const glossary: Glossary = {
       term: 'Eventually perfect failure detector',
       definition:
         'A detector, written ◇P, that eventually suspects every crashed node permanently, and from some time on suspects no correct node.',
-      example: { story: 'eventually-perfect', atMillis: 2635 },
+      example: { story: 'increasing-timeout', atMillis: 2635 },
     },
     {
       term: 'Jitter',

@@ -66,6 +66,24 @@ export const stories = `
   2 s      "Only the gossip-style detector still trusts n2. It shows that n2 is alive, which does not mean that n1 can reach it."
   expect safe, failure-detectors/gossip-accuracy, not failure-detectors/fixed-accuracy
 
+  # increasing-timeout: A detector that is eventually perfect (ends 3 s)
+  Increasing the timeout after each mistake makes a detector accurate once the timeout exceeds the longest delay.
+  with nodes 3, latency 10 ms, detector increasing
+  300 ms   pause n2  "n2 will repeatedly pause for 500 ms, a bound that n1 does not know. n1’s increasing timeout starts at 250 ms and grows by 200 ms per mistake."
+           question "How often will the increasing timeout wrongly suspect n2?" option 2
+           - "In the first pause only" -> "Not quite. After one mistake it waits 450 ms, which is still shorter than a pause."
+           - "In the first two pauses" -> "Correct. After two mistakes it waits 650 ms, which covers a pause plus a heartbeat interval."
+           - "In each of the pauses" -> "Not quite. The pauses are bounded, but the timeout is not."
+  790 ms   "The first pause exceeds 250 ms, so n1 suspects n2. The next heartbeat will reveal the mistake."
+  800 ms   resume n2
+  1.22 s   pause n2
+  1.71 s   "The second pause also exceeds the new timeout of 450 ms."
+  1.72 s   resume n2
+  2.14 s   pause n2
+  2.635 s  "At 650 ms, the timeout outlasts every pause. Under partial synchrony, this gives an eventually perfect failure detector, written ◇P."
+  2.64 s   resume n2
+  expect safe
+
   # eventually-perfect: An eventually perfect detector (ends 3 s)
   Increasing the timeout after each mistake makes a detector accurate once the timeout exceeds the longest delay.
   with nodes 3, latency 10 ms
