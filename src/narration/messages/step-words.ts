@@ -18,7 +18,10 @@ export const CHANGE_SIDES: Sides = {
 export const describeTrigger = (protocol: Protocol, record: EventRecord): string => {
   if (record.kind === 'deliver')
     return `receives “${protocol.describeMessage(record.message.message).label}” from ${record.message.from}`;
-  if (record.kind === 'timer') return `handles its ${wordsOf(record.timer)} timer`;
+  if (record.kind === 'timer') {
+    const timer = wordsOf(record.timer);
+    return /timeout$/i.test(record.timer) ? `reaches its ${timer}` : `handles its ${timer} timer`;
+  }
   if (record.kind === 'start') return record.incarnation > 0 ? 'restarts' : 'starts';
   return 'takes this step';
 };

@@ -60,9 +60,16 @@ const contrastCopies = (
   { original, taken }: StepPair,
   list: typeof listHeld,
 ): Captions | undefined => {
-  const labels = [original, taken].map((record) => [
-    ...new Set(list(protocol, record).map(({ label }) => label)),
-  ]);
+  const copies = [original, taken].map((record) => list(protocol, record));
+  const labelsOf = (ofVariables: boolean): readonly (readonly string[])[] =>
+    copies.map((each) => [
+      ...new Set(
+        each.flatMap(({ isVariable = false, label }) => (isVariable === ofVariables ? label : [])),
+      ),
+    ]);
+  // One list of both would mix a queue with a balance: "+$100, A and $1100".
+  const data = labelsOf(false);
+  const labels = isSameValue(data[0], data[1]) ? labelsOf(true) : data;
   const [kept = '', broken = ''] = labels.map((each) => formatList(each) || 'no data');
   return kept === broken || labels.some(({ length }) => length > MAX_COPIES)
     ? undefined
@@ -115,7 +122,7 @@ export const tellChoice = (real: Run, pair: StepPair, claim: string): Captions =
   const common = listNotes(original).find((note) => listNotes(taken).includes(note));
   const occasion = `${node} ${common ?? describeTrigger(protocol, taken)}.`;
   const tellOmission = (send: string | undefined): string =>
-    `${occasion} It ${send ? `does not send ${send}` : 'does nothing more'}.`;
+    `${occasion} It ${send ? `carries on without sending ${send}` : 'does nothing more'}.`;
   if (kept.sentence) return [kept.sentence, tellOmission(kept.send)];
   if (broken.sentence) {
     const wait = node === null || ignoresRequest(original) ? undefined : tellWait(real, node);

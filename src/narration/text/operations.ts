@@ -35,7 +35,7 @@ const TASKS: Readonly<Record<string, (...values: string[]) => string>> = {
   'elect()': () => 'start an election',
   'snapshot()': () => 'take a snapshot',
   'time()': () => 'read the clock',
-  'sync()': () => 'synchronise its clock',
+  'sync()': () => 'start a clock poll',
   'lock()': () => 'acquire the lock',
   'notify()': () => 'send a message',
   'deposit()': () => 'make a deposit',

@@ -183,3 +183,8 @@ it('keeps the ending out of the caption while moves can still be made', async ()
   expect(captionSince(run, 0, false)).not.toBe(captionOf(ending, run));
   expect(captionSince(run, 0, true)).toBe(captionOf(ending, run));
 });
+
+it('ends a win on the violation that the player was after', async () => {
+  const { view } = await open('attack-alone', [...Array(4).fill('step'), 'drop n2>n1#2', 'finish']);
+  expect(captionSince(view.playback.theRun(), 0, true)).toMatch(/^n2 attacks alone/);
+});

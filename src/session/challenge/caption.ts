@@ -26,10 +26,11 @@ export const captionSince = (run: Run, fromEvent: number, isOver: boolean): stri
   const stops = stopsOf(run)
     .flatMap((stop) => (stop.ending && !isOver ? (stop.lastStep ?? []) : stop))
     .filter((stop) => hasHappened(stop, run) && stop.event >= fromEvent);
+  // The violation is what the player was after, and the ending may tell only of the request.
+  const result =
+    stops.findLast(({ kind }) => kind === 'violated') ?? stops.findLast(({ ending }) => ending);
   const stop =
-    (isOver ? stops.findLast(({ ending, kind }) => ending || kind === 'violated') : undefined) ??
-    stops.findLast(({ isRoutine }) => !isRoutine) ??
-    stops.at(-1);
+    (isOver ? result : undefined) ?? stops.findLast(({ isRoutine }) => !isRoutine) ?? stops.at(-1);
   if (stop?.ending || stop?.kind === 'violated') return captionOf(stop, run);
   const first = Math.max(stop ? stop.event + 1 : fromEvent, run.eventCount - EVENTS_LOOKED_BACK);
   const records = [...run.records.between(Math.min(first, run.eventCount), run.eventCount)];

@@ -38,6 +38,8 @@ export const fate = (request: OperationRecord, cluster: ClusterView<Server>): Fa
     };
   if (deliveries.length > 0) {
     const missing = serversOf(correct.filter((each) => each.delivered === null));
+    // A crashed server is faulty, even if it delivered first.
+    const running = claim.nodes.filter((id) => cluster.world.node(id).status !== 'down');
     return missing.length === 0
       ? {
           ...claim,
@@ -46,7 +48,10 @@ export const fate = (request: OperationRecord, cluster: ClusterView<Server>): Fa
           label: 'Delivered',
           holders: claim.nodes,
           decided: deliveries[0]?.data.value,
-          text: `Every correct server (${formatServers(claim.nodes)}) has delivered “${deliveries[0]?.data.value}”.`,
+          text:
+            running.length > 0
+              ? `Every correct server (${formatServers(running)}) has delivered “${deliveries[0]?.data.value}”.`
+              : `${delivered}, but no correct server is left.`,
         }
       : {
           ...claim,

@@ -80,13 +80,15 @@ export const condition = (cluster: Cluster): Condition | null => {
     };
   }
   const behind = cluster.where(({ delivered }) => delivered.length < order.length);
-  if (behind.length > 0)
+  // Each sequence is a prefix of the longest, so all of these lack its last message.
+  const missing = longest.state.delivered.at(order.length - 1)?.update;
+  if (missing && behind.length > 0)
     return {
       kind: 'behind',
       label: 'Replicas differ',
       harm: 'divergence',
       nodes: behind,
-      text: `${formatServers(behind, 'lacks', 'lack')} messages that ${longest.id} has delivered.`,
+      text: `${formatServers(behind, 'lacks', 'lack')} ${missing.sender}’s multicast ${missing.label}, which ${longest.id} has delivered.`,
     };
   const value = longest.state.balance;
   const isWhole = cluster.reachableFrom(longest.id).length === cluster.servers.length;

@@ -73,9 +73,7 @@ export const describeNode = (state: NodeState) => {
 export const describeMessage = messageDescriber<Messenger>({
   messenger: ({ place }) => [
     place === 1 ? 'data' : 'vote',
-    place === 1
-      ? 'ORDER attack at dawn'
-      : `ACK: ${place === 2 ? 'order' : messageName(place - 1)} received`,
+    place === 1 ? 'ORDER attack at dawn' : messageName(place),
   ],
 });
 

@@ -86,9 +86,9 @@ export const library = defineStories(
   with by-hand, chain 10, firstNeeds 5, secondNeeds 5, dawn 300 ms
   0 ms                                    "The generals exchange an order and nine acknowledgements. Each attacks only after receiving five messages."
   100 ms  c1 put order=attack to n1
-  290 ms                                  "Eight messages have arrived. The ninth is the last that n2 needs in order to attack."
+  290 ms                                  "Every message so far has arrived. ACK 8 is the last that n2 needs in order to attack."
   highlight n1>n2#5
-  310 ms  drop n2>n1#5                    "The tenth message is lost, leaving n1 one short."
+  310 ms  drop n2>n1#5                    "The last message, ACK 9, is lost, leaving n1 one short."
   430 ms                                  "n2 attacks alone. To n2, this run is indistinguishable from one in which all ten messages arrived."
   highlight n2
   expect not two-generals/both-or-none
