@@ -249,6 +249,8 @@ test('a tooltip stays under the pointer, and a click resizes a panel', async ({ 
   await nodeOf(page, 'n1').hover();
   await expect(tip).toHaveCount(0);
 
+  await page.goto('./#/pair/who-blocks');
+  await expect(page.locator('[data-cluster=second]')).toBeVisible();
   await button(page, 'Whole run').click();
   const splitter = page.getByRole('separator', { name: 'Height of the drawer' });
   const before = Number(await splitter.getAttribute('aria-valuenow'));

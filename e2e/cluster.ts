@@ -46,13 +46,19 @@ export const openPaused = async (page: Page, hash: string): Promise<void> => {
   await pause(page);
 };
 
-/** Opens the dock and the details of the wide layout. */
+/** Opens Whole run at Space-time, in the wide layout. */
 export const openPanels = async (page: Page): Promise<void> => {
-  for (const name of ['Whole run', 'Details']) {
-    const button = page.getByRole('button', { name, exact: true, pressed: false });
-    // A real click would move the focus and the pointer, on which many tests depend.
-    if (await button.isVisible()) await button.dispatchEvent('click');
-  }
+  const button = page.getByRole('button', { name: 'Whole run', exact: true, pressed: false });
+  if (!(await button.isVisible())) return;
+  // A real click would move the focus and the pointer, on which many tests depend.
+  await button.dispatchEvent('click');
+  await page.getByRole('tab', { name: 'Space-time' }).dispatchEvent('click');
+};
+
+/** Opens a section of Setup from the setup line. */
+export const openSetup = async (page: Page, name = 'Cluster'): Promise<void> => {
+  await page.getByRole('button', { name: /^Setup:/ }).click();
+  await page.getByRole('region', { name: 'Setup' }).getByRole('tab', { name }).click();
 };
 
 /** Opens a menu by the start of its button's name, and chooses an item. */
@@ -78,7 +84,9 @@ export const openDockTab = async (page: Page, name: string): Promise<void> => {
     .getByRole('button', { name: 'Whole run', exact: true })
     .or(page.getByRole('tab', { name: 'Whole run' }));
   await expect(opener).toBeVisible();
-  if ((await opener.getAttribute('aria-pressed')) !== 'true') await opener.click();
+  const isCovered =
+    (await page.locator('[data-floating]').isVisible()) && !(await dock.isVisible());
+  if (isCovered || (await opener.getAttribute('aria-pressed')) !== 'true') await opener.click();
   await dock.getByRole('tab', { name, exact: true }).click();
 };
 

@@ -350,7 +350,7 @@ test('a laptop shows the whole title, and the options while authoring', async ({
   await page.goto(`./${await storyLink(OWN_CHALLENGE.replace('One crash', `mine: ${title}`))}`);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await choose(page, 'Other options', /^Author a story/);
-  await openDockTab(page, 'Space-time diagram');
+  await openDockTab(page, 'Space-time');
   await page.getByRole('slider', { name: 'Moment shown' }).waitFor();
   await button(page, 'Edit goal').waitFor();
   await expect(button(page, /Yes/)).toBeInViewport({ ratio: 0.99 });

@@ -1,5 +1,5 @@
 import { seriousAxeViolations } from './axe.ts';
-import { choose, openPaused, toldOf, waitForRun } from './cluster.ts';
+import { choose, openPaused, openSetup, toldOf, waitForRun } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { buttonOf, captionOf, nextUntil } from './phases.ts';
 
@@ -9,7 +9,7 @@ test('a placed store opens on its failures, and a cell’s run ends on its claim
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPaused(page, '#/multi-master/free-play?t=1');
-  await buttonOf(page, /^Setup:/).click();
+  await openSetup(page, 'Regions');
   await buttonOf(page, 'Three regions').click();
   await page.keyboard.press('Escape');
   await page.getByRole('tab', { name: 'What if' }).click();

@@ -91,7 +91,7 @@ test('early keys and clicks take effect in their order', async ({ page }) => {
   await page.keyboard.press('s');
   await release();
   await expect(crashed(page)).toHaveAttribute('data-node', 'n2');
-  await expect(page.getByRole('dialog')).toContainText('Seed');
+  await expect(page.getByRole('region', { name: 'Setup' })).toContainText('Seed');
 });
 
 test('text that is typed before the scripts load is sent, and is no shortcut', async ({ page }) => {

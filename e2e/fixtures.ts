@@ -44,7 +44,7 @@ export const test = base.extend<Options>({
       await page.addInitScript(() => {
         if (location.protocol === 'about:' || localStorage.getItem('quorate.layout') !== null)
           return;
-        const layout = { version: 2, isDockOpen: true, isSideOpen: true };
+        const layout = { version: 3, dockPanel: 'space-time', isDockOpen: true };
         localStorage.setItem('quorate.layout', JSON.stringify(layout));
       });
     if (isTranslated)

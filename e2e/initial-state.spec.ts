@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { seriousAxeViolations } from './axe.ts';
-import { openLink, toldOf, waitForRun } from './cluster.ts';
+import { openLink, openSetup, toldOf, waitForRun } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1440, height: 900 } });
@@ -8,8 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1440,
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true });
 
 const openInitialState = async (page: Page): Promise<void> => {
-  await page.getByRole('button', { name: /^Setup/ }).click();
-  await page.getByRole('button', { name: 'More settings' }).click();
+  await openSetup(page);
   await page.getByRole('button', { name: 'Edit initial state' }).click();
 };
 

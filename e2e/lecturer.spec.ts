@@ -1,5 +1,5 @@
 import { seriousAxeViolations } from './axe.ts';
-import { nextMomentsUntil, nodeOf, openLink, stageOf, toldOf } from './cluster.ts';
+import { nextMomentsUntil, nodeOf, openLink, openSetup, stageOf, toldOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
 test.use({ hasPanelsOpen: true });
@@ -23,10 +23,10 @@ test('pick a scenario by typing, and follow its captions from moment to moment',
 
 test('type a number of servers, and the cluster has them', async ({ page }) => {
   await openLink(page, '#/raft/playground?t=1.5');
-  await page.getByRole('button', { name: /^Setup/ }).click();
-  await page.getByRole('button', { name: 'More settings' }).click();
-  await page.getByRole('textbox', { name: 'Servers', exact: true }).fill('9');
-  await page.getByRole('button', { name: 'Done' }).click();
+  await openSetup(page);
+  await page.getByRole('button', { name: 'Another number' }).click();
+  await page.getByRole('textbox', { name: 'Number of servers', exact: true }).fill('9');
+  await page.getByRole('button', { name: 'Close Setup' }).click();
   await expect(stageOf(page)).toHaveAccessibleName(/9 servers/);
   await expect(nodeOf(page, 'n9')).toBeVisible();
 });

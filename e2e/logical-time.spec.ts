@@ -60,6 +60,6 @@ test('a story stop shows timestamps, which do not carry over to the next run', a
   for (const timestamp of ['[2,0,1,1,0]', '[0,1,0,0,1]'])
     await expect(page.getByText(timestamp)).toBeVisible();
   await openLink(page, '#/snapshot/playground?t=1');
-  await openDockTab(page, 'Space-time diagram');
+  await openDockTab(page, 'Space-time');
   await expect(button).toHaveAttribute('aria-pressed', 'false');
 });

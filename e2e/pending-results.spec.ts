@@ -67,7 +67,7 @@ test('a comparison’s link includes an action that is still being simulated', a
 
 test('a drag moves a message’s arrival even if no move has been drawn', async ({ page }) => {
   await openLink(page, '#/raft/wrong-side?t=1.284');
-  await openDockTab(page, 'Space-time diagram');
+  await openDockTab(page, 'Space-time');
   await button(page, /^Next message;/).click();
   const handle = page.getByRole('slider', { name: /^Arrival of/ });
   await handle.hover();
@@ -93,6 +93,6 @@ test('the first message selected is a visible one, even before the diagram’s f
       next.click();
     }).observe(document.body, { childList: true, subtree: true }),
   );
-  await openDockTab(page, 'Space-time diagram');
+  await openDockTab(page, 'Space-time');
   await expect(page.getByRole('slider', { name: /^Arrival of/ })).toBeInViewport();
 });

@@ -1,5 +1,5 @@
 import { seriousAxeViolations } from './axe.ts';
-import { choose, nodeOf, openPaused, slice } from './cluster.ts';
+import { choose, nodeOf, openPaused, openSetup, slice } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { buttonOf, captionOf, nextUntil } from './phases.ts';
 
@@ -10,7 +10,7 @@ test('the map moves a client by keyboard and by dragging, and its write is timed
   await openPaused(page, '#/raft/free-play?t=1.5');
   await buttonOf(page, /^Write x=1/).click();
   await nextUntil(page, /^Your write x=1 is committed/);
-  await buttonOf(page, /^Setup:/).click();
+  await openSetup(page, 'Regions');
   const map = page.getByRole('group', { name: 'Regions' });
   const button = (name) => map.getByRole('button', { name });
   const expectWait = (text) => expect(page.getByText(text).first()).toBeVisible();
@@ -38,7 +38,7 @@ test('boxes show a cut and a loss in place, and nodes can be dragged between the
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPaused(page, '#/raft/free-play?t=1.5');
-  await buttonOf(page, /^Setup:/).click();
+  await openSetup(page, 'Regions');
   await buttonOf(page, 'Two regions').click();
   await page.keyboard.press('Escape');
   const names = page.locator('[data-region] > text');
@@ -66,7 +66,7 @@ test('boxes show a cut and a loss in place, and nodes can be dragged between the
   await expect(names.last()).toHaveAttribute('data-tip', /c1/);
 
   await buttonOf(page, 'Start again').click();
-  await buttonOf(page, /^Setup:/).click();
+  await openSetup(page, 'Regions');
   await buttonOf(page, 'Three regions').click();
   await page.keyboard.press('Escape');
   await choose(page, 'Partition', /^Cut off Virginia/);
@@ -87,7 +87,7 @@ test('the guide’s write around the world keeps its times, diagram and map in P
   await openPaused(page, '#/raft/free-play?t=1');
   await buttonOf(page, /^Write x=1/).click();
   await nextUntil(page, /^Your write x=1 is committed/);
-  await buttonOf(page, /^Setup:/).click();
+  await openSetup(page, 'Regions');
   await buttonOf(page, 'Around the world').click();
   await expect(page.getByText(/takes 76 ms/)).toBeVisible();
   await page.getByRole('group', { name: 'First leader in' }).getByText('Tokyo').click();
@@ -112,7 +112,7 @@ test('the guide’s write around the world keeps its times, diagram and map in P
       'n5 in Dublin',
     );
     await expect(page.getByRole('tab', { selected: true })).toBeInViewport({ ratio: 0.9 });
-    await buttonOf(page, /^Setup:/).click();
+    await openSetup(page, 'Regions');
     await expect(buttonOf(page, /^Sydney/)).toBeInViewport({ ratio: 0.9 });
   }
 });
@@ -123,7 +123,7 @@ test('a placed run names its regions, and its setup line cuts no item at any siz
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPaused(page, '#/raft/free-play?t=1.5');
   const line = buttonOf(page, /^Setup:/);
-  await line.click();
+  await openSetup(page, 'Regions');
   await buttonOf(page, 'Three regions').click();
   await page.keyboard.press('Escape');
   await expect(line).toContainText('in three regions');

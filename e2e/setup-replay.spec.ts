@@ -1,6 +1,6 @@
 import { decodeLink } from '../src/scenario/links/link.ts';
 import { TEN_WRITES } from '../src/tools/bench/response.ts';
-import { openLink } from './cluster.ts';
+import { openLink, openSetup } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
 test('a change of size can be stopped, and the address follows one that finishes', async ({
@@ -8,7 +8,7 @@ test('a change of size can be stopped, and the address follows one that finishes
 }) => {
   const sizeInAddress = () => decodeLink(new URL(page.url()).hash).scenario?.nodes;
   const chooseSeven = async () => {
-    await page.getByRole('button', { name: /^Setup/ }).click();
+    await openSetup(page);
     await page.getByRole('button', { name: '7', exact: true }).click();
   };
   await openLink(page, TEN_WRITES);

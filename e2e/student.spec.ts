@@ -146,18 +146,18 @@ test('the menu of a node makes way for what was done, and for whatever is presse
   await expect(menu).toBeHidden();
   await nodeOf(page, 'n3').click();
   await expect(menu).toBeVisible();
-  await openDockTab(page, 'Replicas');
+  await openDockTab(page, 'Statistics');
   await expect(menu).toBeHidden();
 });
 
 test('Space plays after a click on a tab, also when another key came between', async ({ page }) => {
   await openLink(page, '#/raft/playground?t=1.5');
-  await openDockTab(page, 'Replicas');
+  await openDockTab(page, 'Statistics');
   await page.keyboard.press('.');
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await expect(
-    page.getByRole('region', { name: 'Whole run' }).getByRole('tabpanel', { name: 'Replicas' }),
+    page.getByRole('region', { name: 'Whole run' }).getByRole('tabpanel', { name: 'Statistics' }),
   ).toBeVisible();
 });
 

@@ -106,7 +106,7 @@ test('a value is marked in a message’s card, the panels, a tooltip, Share and 
     await page.keyboard.press('Escape');
   }
   await openPanels(page);
-  for (const name of ['Clients', 'Replicas', 'Script']) {
+  for (const name of ['Diagram', 'Space-time', 'Script']) {
     await openDockTab(page, name);
     await expectMarked(page.getByRole('region', { name: 'Whole run' }));
   }

@@ -88,8 +88,8 @@ for (const [width, height, query] of [
       }),
     );
     expect(new Set(overflowing)).toEqual(new Set([false]));
-    await line.click();
-    await expect(page.getByRole('dialog')).toContainText('Client timeout');
+    await line.press('Enter');
+    await expect(page.getByRole('region', { name: /^Setup of/ })).toContainText('Client timeout');
   });
 
 test('a row shows both waits, and opens a cluster alone at its request', async ({ page }) => {

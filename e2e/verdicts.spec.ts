@@ -31,9 +31,9 @@ test('a rule is switched off, a promise breaks, and the link shows others the sa
 }) => {
   await open(page, '#/raft/figure-8');
   await page.getByRole('button', { name: 'All rules on' }).click();
-  const settings = page.getByRole('dialog', { name: 'Rules' });
+  const settings = page.getByRole('region', { name: 'Setup' });
   await settings.getByText('Count replicas only for the current term').click();
-  await settings.getByRole('button', { name: 'Done' }).click();
+  await settings.getByRole('button', { name: 'Close Setup' }).click();
   await expect(
     page.getByText('Modified Raft: Count replicas only for the current term off').first(),
   ).toBeVisible();
@@ -98,7 +98,7 @@ test('what clients saw is judged in a worker, drawn on the timeline, and stops t
   const chip = verdicts(page).getByRole('button', { name: /^Violated Linearizability/ });
   await expect(chip).toBeVisible({ timeout: 90_000 });
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await openDockTab(page, 'Clients');
+  await openDockTab(page, 'Space-time');
   const operations = page.getByRole('region', { name: 'Clients’ operations' });
   await expect(operations.getByRole('button', { name: /c2 read x = a,a/ })).toBeVisible();
   await openPanels(page);
@@ -199,8 +199,8 @@ test('the dialog that looks for a break leads to the rules that can be switched 
   await openLink(page, '#/paxos/playground?t=0.05');
   await choose(page, 'More', 'Find a violation');
   await page.getByRole('button', { name: 'Switch a rule off' }).click();
-  await expect(page.getByRole('dialog', { name: 'Rules' })).toContainText('Switch off a rule');
-  await expect(page.getByRole('dialog')).toHaveCount(1);
+  await expect(page.getByRole('region', { name: 'Setup' })).toContainText('Switch off a rule');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
 for (const [name, viewport, colorScheme] of [
@@ -216,12 +216,13 @@ for (const [name, viewport, colorScheme] of [
       await expect(page.getByRole('dialog', { name: /^Verdicts/ })).toBeVisible();
       expect(await seriousAxeViolations(page)).toEqual([]);
       await page.keyboard.press('Escape');
-      await openDockTab(page, 'Clients');
+      await openDockTab(page, name === 'a phone' ? 'Clients' : 'Space-time');
       await expect(page.getByRole('region', { name: 'Clients’ operations' })).toBeVisible();
       expect(await seriousAxeViolations(page)).toEqual([]);
       if (name === 'a phone') {
         await page.getByRole('tab', { name: 'Cluster' }).click();
-        await choose(page, 'More', 'Rules');
+        await choose(page, 'More', 'Setup');
+        await page.getByRole('tab', { name: 'Rules' }).click();
       } else await page.getByRole('button', { name: 'All rules on', exact: true }).click();
       await page.getByRole('button', { name: 'Show why: Majority quorums' }).click();
       await page.getByRole('button', { name: 'More tools' }).press('End');

@@ -17,12 +17,16 @@ const MILLIS_BETWEEN_RENDERS = 90;
  * reads up to a given number of events; both it and this hook return whether all are read. Reading
  * during render is safe because readers only cache the run's records.
  */
-const useIncrementalRead = (takeIn: (mostEvents: number) => boolean): boolean => {
+export const useIncrementalRead = (
+  takeIn: (mostEvents: number) => boolean,
+  budgetMillis?: number,
+): boolean => {
   const { store } = useOwnSession();
   const [, renderAgain] = useReducer((count: number) => count + 1, 0);
   const latest = useRef(takeIn);
   latest.current = takeIn;
-  const isComplete = store.getState().pendingSeek === null ? readWithinBudget(takeIn) : takeIn(0);
+  const isComplete =
+    store.getState().pendingSeek === null ? readWithinBudget(takeIn, budgetMillis) : takeIn(0);
   useEffect(() => {
     if (isComplete) return;
     const renderedAt = performance.now();
@@ -30,7 +34,7 @@ const useIncrementalRead = (takeIn: (mostEvents: number) => boolean): boolean =>
     let frame = 0;
     const goOn = () => {
       const isSimulating = store.getState().pendingSeek !== null;
-      const knowsAll = !isSimulating && readWithinBudget(latest.current);
+      const knowsAll = !isSimulating && readWithinBudget(latest.current, budgetMillis);
       const isDue = !isSimulating && performance.now() >= renderedAt + MILLIS_BETWEEN_RENDERS;
       if (knowsAll || isDue) renderAgain();
       else frame = requestAnimationFrame(goOn);

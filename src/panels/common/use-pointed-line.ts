@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { chooseLine } from '../../session/algorithm/chosen-line.ts';
 import { takeLinkedLine } from '../../session/algorithm/line-link.ts';
-import { showLine } from '../../session/page/side-view.ts';
+import { showLine, showSideView } from '../../session/page/side-view.ts';
 import { session, useSession } from '../../session/store.ts';
 import { pointedLine } from '../../session/story/pointers.ts';
 
@@ -18,7 +18,8 @@ export const usePointedLine = (): void => {
   useEffect(() => {
     if (line === null) return;
     const { sideView } = session.store.getState();
-    showLine(line);
+    chooseLine(line);
+    showSideView('algorithm', { isPointing: true });
     return () => {
       chooseLine(null);
       session.chooseSideView(sideView);

@@ -82,7 +82,7 @@ export const chord: Protocol = defineProtocol({
         kind: 'join()',
         canServe: (state) => chordNode.of(state).role === 'outside',
         unserved:
-          'No running server is outside the ring. Choose how many start outside it in the settings.',
+          'No running server is outside the ring. Choose how many start outside it in Setup.',
       },
       { label: 'Stabilise', kind: 'stabilize()', canServe: isMember },
     ],

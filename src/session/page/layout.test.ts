@@ -29,7 +29,7 @@ describe('the stored layout', () => {
       rememberedLayout(JSON.stringify({ ...untouched, ...changes }));
     expect(migrated({})).toEqual(rememberedLayout(null));
     expect(migrated({ dockPanel: 'logs' })).toEqual({
-      dockPanel: 'states',
+      dockPanel: 'clients',
       isDockOpen: true,
       dockHeight: 196,
     });
@@ -37,7 +37,7 @@ describe('the stored layout', () => {
     const kept = { dockPanel: 'space-time', dockHeight: 300 };
     expect(migrated(resized)).toEqual({ ...kept, isDockOpen: true });
     const closed = { ...resized, isDockOpen: false, isSideOpen: false };
-    expect(migrated(closed)).toEqual({ ...kept, isDockOpen: false });
+    expect(migrated(closed)).toEqual({ ...kept, dockPanel: 'messages', isDockOpen: false });
   });
 
   it.each(['{"version":2,"isSideOpen":true}', '{"isSideOpen":true,"sideWidth":400}'])(
@@ -49,7 +49,7 @@ describe('the stored layout', () => {
 
   it('is the default on a first visit or if the stored data is invalid', () => {
     const usual = rememberedLayout(null);
-    expect(usual).toMatchObject({ dockPanel: 'space-time', isDockOpen: false });
+    expect(usual).toMatchObject({ dockPanel: 'messages', isDockOpen: false });
     expect(rememberedLayout('not JSON')).toEqual(usual);
     expect(rememberedLayout('7')).toEqual(usual);
     expect(rememberedLayout('{"dockPanel":"attic","dockHeight":"high"}')).toEqual(usual);
@@ -58,7 +58,13 @@ describe('the stored layout', () => {
   it('opens the replicas in place of the logs, which have left the dock', () => {
     expect(
       rememberedLayout('{"version":2,"dockPanel":"logs","isDockOpen":true,"dockHeight":260}'),
-    ).toMatchObject({ dockPanel: 'states', isDockOpen: true, dockHeight: 260 });
+    ).toMatchObject({ dockPanel: 'clients', isDockOpen: true, dockHeight: 260 });
+  });
+
+  it('turns a closed Space-time into Diagram only once', () => {
+    const panelOf = (version: number) =>
+      rememberedLayout(JSON.stringify({ version, dockPanel: 'space-time' })).dockPanel;
+    expect([2, 3].map(panelOf)).toEqual(['messages', 'space-time']);
   });
 
   it('clamps sizes to the resize limits', () => {

@@ -131,6 +131,8 @@ const measureMessages = async (
   if (encoded.kind === 'problem') throw new Error(encoded.problem.sentence);
   const page = await openPage(browser);
   await page.goto(url + toReleasedLink(encoded.hash));
+  await page.getByRole('button', { name: 'Whole run', exact: true }).click();
+  await page.getByRole('tab', { name: 'Space-time' }).click();
   await untilKnown(page);
   const move = () => panAndZoom(page, atMicros);
   const rate = await countFrames(page, move);

@@ -126,6 +126,7 @@ type PageMemory = Omit<HourPageCost, 'times'>;
 
 const readHistory = async (page: Page): Promise<PageMemory> => {
   await page.getByRole('button', { name: 'Whole run', exact: true }).click();
+  await page.getByRole('tab', { name: 'Space-time' }).click();
   await page.getByRole('button', { name: 'Fit the whole run' }).click();
   await settle(page);
   const { usedSize, backingStorageSize = 0 } = await heapOf(page);

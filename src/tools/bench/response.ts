@@ -62,7 +62,7 @@ const measureProtocol = async (
 const measureResize = async (browser: Browser, url: string): Promise<Figure> => {
   const page = await openPage(browser);
   await page.goto(url + TEN_WRITES, { waitUntil: 'networkidle' });
-  await page.getByRole('button', { name: /^Setup/ }).click();
+  await page.getByRole('button', { name: /^Setup/ }).press('Enter');
   await page.waitForTimeout(SETTLE_MILLIS);
   await slowCpu(page, SLOWED);
   const value = await measureClick(

@@ -49,7 +49,9 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await open(page, '#/raft/free-play?t=1');
     await step(page, /^Write/, /asks n3/);
     await step(page, 'Result', /is committed/);
-    await press(page, /^Setup:/);
+    await buttonOf(page, /^Setup:/)
+      .getByText('No regions')
+      .click();
     await press(page, 'Around the world');
     await page.getByRole('group', { name: 'First leader in' }).getByText('Tokyo').click();
     await page.getByText('takes 301 ms').first().waitFor();

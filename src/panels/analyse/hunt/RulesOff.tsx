@@ -1,4 +1,4 @@
-import { session } from '../../../session/store.ts';
+import { openSetup } from '../../../session/page/column.ts';
 import { isChanged } from '../../../sim/changes/changes.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -12,7 +12,7 @@ interface RulesOffProps {
   readonly servers: number;
 }
 
-/** Lists the switched-off rules, or links to the rules dialog. */
+/** Lists the switched-off rules, or links to the rules in Setup. */
 export const RulesOff = ({ protocol, scenario, servers }: RulesOffProps) => {
   if (isChanged(scenario))
     return (
@@ -30,7 +30,7 @@ export const RulesOff = ({ protocol, scenario, servers }: RulesOffProps) => {
   return (
     <p className={styles['soft']}>
       {protocol.title} with all its rules, {servers} servers at most.{' '}
-      <Button look="link" onClick={() => session.openDialog('rules')}>
+      <Button look="link" onClick={() => openSetup('rules')}>
         Switch a rule off
       </Button>{' '}
       to see what it protects.

@@ -106,7 +106,7 @@ describe('data stored by earlier versions', () => {
     expect(loadAnswers([], scenario)).toEqual({ 'Who leads?': 1 });
     expect(rememberedLayout(samples.storedLayout.text)).toMatchObject({
       ...JSON.parse(samples.storedLayout.text),
-      dockPanel: 'states',
+      dockPanel: 'clients',
     });
     const dataset = {};
     vi.stubGlobal('document', { documentElement: { dataset } });

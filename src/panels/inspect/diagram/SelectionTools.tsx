@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import { deleteEntries } from '../../../session/branches/script-edits.ts';
-import { session } from '../../../session/store.ts';
+import { session, useSession } from '../../../session/store.ts';
 import type { CausalHighlight } from '../../../session/view/causal-highlight.ts';
 import { scriptEntryOf } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -16,6 +16,8 @@ interface SelectionToolsProps {
 /** Buttons to show the selected event's causes or effects, or delete it. */
 export const SelectionTools = ({ run, highlight }: SelectionToolsProps) => {
   const { event, direction, events } = highlight;
+  const selection = useSession((state) => state.selection);
+  const canInspect = useSession(({ inspectorPlace }) => inspectorPlace !== null);
   const record = run.records.at(event);
   return (
     <div className={styles['selection']} role="group" aria-label="The selected event">
@@ -36,6 +38,11 @@ export const SelectionTools = ({ run, highlight }: SelectionToolsProps) => {
         effects
       </Button>
       <span className={styles['count']}>{formatCount(events.size, 'event')}</span>
+      {canInspect && selection && (
+        <Button className={styles['word'] ?? ''} onClick={() => session.inspect(selection)}>
+          Look inside
+        </Button>
+      )}
       {record?.kind === 'intervention' && (
         <Button
           className={styles['word'] ?? ''}

@@ -37,6 +37,8 @@ export const DivergenceStrip = ({ run, sheet, view }: DivergenceStripProps) => {
     const toX = (micros: number) => xOf(window, width, micros);
     return divergenceSteps(divergences, toX, width, toX(end));
   }, [divergences, known, version, window, width, end]);
+  // In Dynamo, for example, each server holds other keys, so there are no whole replicas to compare.
+  if (divergences.every(({ states }) => states === 0)) return null;
   const most = steps.reduce((largest, { states }) => Math.max(largest, states), 3);
   const heightOf = (states: number) =>
     states <= 1 ? 2 : FLOOR + ((states - 1) / (most - 1)) * (HEIGHT - FLOOR - 4);

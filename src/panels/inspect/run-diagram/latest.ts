@@ -1,5 +1,6 @@
 import type { Task } from '../../../narration/index.ts';
 import { buildInSteps } from './build.ts';
+import { type Limits, USUAL_LIMITS } from './extent.ts';
 import type { RunDiagram } from './model.ts';
 import type { Moment } from './moment.ts';
 
@@ -24,4 +25,32 @@ export function* buildLatestActions(moment: Moment): Task<RunDiagram> {
     starts = fits ? starts.slice(0, middle) : starts.slice(middle + 1);
   }
   return best;
+}
+
+/** A busy cluster fills a diagram within this many events, so a first attempt reads no more. */
+const TRIAL_LIMITS: Limits = { ...USUAL_LIMITS, events: 1_200 };
+
+/** Returns a later start, from which the latest events should fill half a diagram. It prefers an action. */
+const findLaterStart = ({ endEvent, firstEvent, isFull }: RunDiagram, moment: Moment): number => {
+  const { actionEvents, eventCount, lastKeyEvent } = moment;
+  const half = Math.max(1, Math.ceil((endEvent - firstEvent) / 2));
+  const goal = isFull && lastKeyEvent < endEvent ? eventCount : lastKeyEvent;
+  const start = Math.max(firstEvent + half, goal - half);
+  return actionEvents.find((event) => event >= start) ?? start;
+};
+
+/** Builds a diagram that reaches a moment. It begins where the last one did, until that is full and drops its first half. */
+export function* buildUpTo(moment: Moment, last?: RunDiagram): Task<RunDiagram> {
+  const { eventCount, startEvent } = moment;
+  const isKept = last && last.firstEvent >= startEvent && last.firstEvent < eventCount;
+  let start = isKept ? last.firstEvent : startEvent;
+  for (;;) {
+    let diagram = yield* buildInSteps(moment, start, TRIAL_LIMITS);
+    if (!diagram.isFull && diagram.endEvent < eventCount)
+      diagram = yield* buildInSteps(moment, start);
+    start = findLaterStart(diagram, moment);
+    // In a very large cluster, the messages that are already in flight fill the diagram.
+    const isStuck = diagram.endEvent <= diagram.firstEvent || start >= eventCount;
+    if (reaches(diagram, moment) || isStuck) return diagram;
+  }
 }

@@ -1,5 +1,6 @@
 import { type FormEvent, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { pageLayout } from '../../../session/page/layout.ts';
 import { restartWith } from '../../../session/setup/apply-setup.ts';
 import { saveDraft, useDraft } from '../../../session/storage/drafts.ts';
 import { session, useSession } from '../../../session/store.ts';
@@ -55,7 +56,8 @@ const StateForm = ({ protocol, scenario, onClose }: StateFormProps) => {
       document.getElementsByName(invalid)[0]?.focus();
     } else if (restartWith(session, { nodes, disks })) {
       saveDraft(draft, null);
-      session.closeDialog();
+      onClose();
+      pageLayout.closeSetup();
     }
   };
 

@@ -4,7 +4,7 @@ import { spellParameter } from '../../../session/setup/product-settings.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { UNTRANSLATED } from '../../../ui/translation/untranslated.ts';
-import styles from './SetupPopover.module.css';
+import styles from './SetupRow.module.css';
 
 interface ProductNameProps {
   readonly protocol: Protocol;

@@ -16,7 +16,7 @@ import {
 import type { ShownSetting } from '../../../session/setup/shown-setup.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import styles from './RegionChooser.module.css';
-import options from './SetupPopover.module.css';
+import options from './SetupRow.module.css';
 import { WorldMap } from './WorldMap.tsx';
 
 interface RegionChooserProps extends Pick<Run, 'protocol' | 'scenario'> {

@@ -1,7 +1,7 @@
 import { describeEvidence, systemNotesOf } from '../../../scenario/real-system-notes.ts';
 import { findSystem } from '../../../scenario/real-systems.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import styles from './SetupPopover.module.css';
+import styles from './SetupRow.module.css';
 
 /** What the model of a real system leaves out, and how it was checked. Other scenarios show nothing. */
 export const SystemDifferences = ({ scenario }: { readonly scenario: Scenario }) => {

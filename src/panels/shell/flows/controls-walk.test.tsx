@@ -40,6 +40,7 @@ it.each([
       await eventually(() => select(OVERLAYS).length).toBeGreaterThan(0);
     for (let left = 3; left > 0 && select(OVERLAYS).length > 0; left--) await page.keys('{Escape}');
     expect(select(OVERLAYS).map(nameOf), visited.join(', ')).toEqual([]);
+    if (document.getElementById('setup')) await page.press('Close Setup');
     await expect
       .poll(() => session.store.getState().mode, { message: visited.join(', ') })
       .toBe(mode);
@@ -49,7 +50,7 @@ it.each([
   await eventually(() => session.store.getState().mode).toBe('paused');
   await page.press('Close the panel');
   await close();
-  // The drawer of the whole run needs a canvas.
+  // Whole run’s space-time diagram needs a canvas.
   const names = new Set(
     select(OPENERS)
       .map(nameOf)

@@ -9,7 +9,7 @@ it('changes a quorum in place, refuses an impossible one, and undoes the change'
   const page = await openPage('#/dynamo/free-play?t=1.5');
   await page.press(/^Write x/, /^Setup/);
   await page.click('button', '5', await find('group', 'Write quorum (W)'));
-  await find('alert', undefined, await find('dialog', 'Setup'));
+  await find('alert', undefined, await find('region', 'Setup'));
   await page.click('button', '1', await find('group', 'Write quorum (W)'));
   await page.keys('{Escape}');
   await expectText('region', 'Story').toContain('replayed with W = 1');
@@ -22,9 +22,9 @@ it('lists the rule of an option only once that option is on', async () => {
   await page.press('All rules on');
   await find('switch', 'Majority quorums');
   expect(all('switch', /pre-vote/)).toEqual([]);
-  await page.press('Done', /^Setup/, 'More settings');
+  await page.click('tab', 'Protocol');
   await page.click('switch', /^CheckQuorum/);
-  await page.press('Done');
+  await page.press('Close Setup');
   await expectText('button', /^Setup/).toContain('CheckQuorum on');
   await page.press('All rules on');
   await find('switch', /^Leader stickiness/);

@@ -23,7 +23,7 @@ export const storyWords: StoryWords = {
 /** The stories, followed by counterexamples for the remaining rules. */
 export const stories = `
 # playground: Transactions under two-phase locking (opens 1 s, ends 1 h)
-Two clients read, write and commit at random. Change the method in the run settings, and watch the verdicts.
+Two clients read, write and commit at random. Change the method in Setup, and watch the verdicts.
 with nodes 3, seed 42, latency 4 ms to 12 ms, c1 prefers n1, c2 prefers n1, c1 at 0.15 0.1, c2 at 0.85 0.1, n1 at 0.5 0.35, n2 at 0.2 0.8, n3 at 0.8 0.8, c1 c2 read read write write commit commit on x y every 150 ms to 400 ms
 expect safe
 

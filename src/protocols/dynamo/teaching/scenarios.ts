@@ -72,7 +72,7 @@ export const library = defineStories(
   2.75 s                                  "All three replicas now store only x=7. This is eventual consistency: every write was accepted, and the replicas converged afterwards."
   highlight n1, n2, n3
   expect safe, dynamo/hint-kept, dynamo/hint-delivered, dynamo/siblings-read, dynamo/siblings-settled
-  afterwards "See also “Hinted handoff”, or choose a strict quorum in the run settings (S) to see which writes stop succeeding."
+  afterwards "See also “Hinted handoff”, or choose a strict quorum in Setup (S) to see which writes stop succeeding."
 
   # hint-comes-home: Hinted handoff (opens 90 ms, ends 1.5 s)
   A fallback node stores a write for a crashed replica and delivers it when the replica recovers.
@@ -197,7 +197,7 @@ export const library = defineStories(
   300 ms                                  "The quorum of n2 and n3 returns no value. This violates linearizability, because an earlier read already returned x=1."
   highlight c3, n2, n3
   expect safe, not linearizable, sequential, monotonic-reads
-  afterwards "In the run settings (S), make read repair happen before replying. c2’s read then writes x=1 back to a quorum, as ABD does."
+  afterwards "In Setup (S), make read repair happen before replying. c2’s read then writes x=1 back to a quorum, as ABD does."
 
   # last-writer-wins: Last writer wins loses a write (opens 50 ms, ends 1.6 s)
   Keeping only the highest timestamp avoids siblings, but silently discards acknowledged writes.
@@ -249,7 +249,7 @@ export const library = defineStories(
   700 ms                                  "Six writes have left six siblings. A dotted version vector would keep only two: the latest write of each client."
   highlight n1, n2, n3
   expect not dynamo/no-false-sibling
-  afterwards "Choose dotted version vectors in the run settings (S) and replay the story."
+  afterwards "Choose dotted version vectors in Setup (S) and replay the story."
 
   # zombie: Expired tombstones resurrect data (opens 90 ms, ends 1.8 s)
   A replica that is unreachable for longer than the tombstone grace period brings a deleted value back.
@@ -286,7 +286,7 @@ export const library = defineStories(
   370 ms                                  "A second read, 200 ms later, returns x=1. Stale reads become less likely as a write has time to propagate."
   highlight c2, n3
   expect safe, not linearizable
-  afterwards "Set the read quorum to 3 in the run settings (S). The first read then returns 1, but waits for the slowest replica."
+  afterwards "Set the read quorum to 3 in Setup (S). The first read then returns 1, but waits for the slowest replica."
 
   # Two virtual nodes on one machine (ends 600 ms)
   with by-hand, nodes 3, virtualNodes 3

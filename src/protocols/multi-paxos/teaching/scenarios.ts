@@ -157,7 +157,7 @@ export const library = defineStories(
   10 ms   campaign n1
   300 ms  "Commands queue at the leader. One slot per round trip limits throughput to about 45 commands per second."
           highlight n1
-  afterwards "Set α to 2 and then 8 in the settings. Throughput grows until the clients become the bottleneck."
+  afterwards "Set α to 2 and then 8 in Setup. Throughput grows until the clients become the bottleneck."
   expect safe, multi-paxos/command-decided
 
   # reconfigure: Reconfiguration (opens 0 ms, ends 800 ms)

@@ -82,7 +82,7 @@ export const stories = `
   - "$230" is 230 -> "Correct. The $30 is in both recorded balances."
   400 ms  "n2 recorded $130. The red transfer crosses the cut backwards: the snapshot contains its receipt but not its sending."
   highlight panel space-time
-  afterwards "Switch on reliable FIFO channels in the settings, and the snapshot contains $200."
+  afterwards "Switch on reliable FIFO channels in Setup, and the snapshot contains $200."
   expect not snapshot/consistent-cut, not snapshot/conserves
 
   # crashed-branch: A snapshot needs every process (ends 520 ms)

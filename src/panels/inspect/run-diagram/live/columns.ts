@@ -1,0 +1,28 @@
+import { nextStopMicros } from '../../../../narration/index.ts';
+import type { Session } from '../../../../session/store.ts';
+import { stopAfter } from '../../../../session/story/story-state.ts';
+import type { RunDiagram } from '../model.ts';
+
+/** Goes to a round's stop if it has one, and otherwise to its start. */
+export const goToColumn = (
+  own: Session,
+  { columns, endEvent }: RunDiagram,
+  index: number,
+): void => {
+  const [event = 0, nextEvent = endEvent] = columns.slice(index).map((each) => each.event);
+  own.seekToEvent(event + 1);
+  const run = own.playback.theRun();
+  const stopMicros = stopAfter(run, run.nowMicros - 1)?.atMicros ?? nextStopMicros(run);
+  if (stopMicros === null || stopMicros > run.knownUntilMicros) return;
+  if (run.events.countUntil(stopMicros) <= nextEvent) own.seekTo(stopMicros);
+};
+
+/** Returns a diagram without its boxes and omissions. They state conclusions, which could answer an open question. */
+export const withoutConclusions = (diagram: RunDiagram): RunDiagram => ({
+  ...diagram,
+  columns: diagram.columns.map((column) => ({
+    ...column,
+    marks: column.marks.filter((mark) => !('text' in mark)),
+  })),
+  omissions: ['results, while a question is open'],
+});

@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { raft } from '../../../../protocols/raft/index.ts';
+import { storyRun } from '../../../../protocols/testing/scenario-runs.ts';
+import { describeRunDiagram } from '../describe.ts';
+import { DiagramFollower } from './follower.ts';
+
+const follow = (story: string) => {
+  const run = storyRun(raft, story);
+  const follower = new DiagramFollower(run, true);
+  const read = (): string => {
+    while (!follower.step());
+    return describeRunDiagram(follower.diagram).join('\n');
+  };
+  return { follower, read, run };
+};
+
+it('keeps later rounds after going back, until an action replaces them', () => {
+  const { follower, read, run } = follow('# (ends 2 s)\n1 s c1 put x=1');
+  const whole = read();
+  run.seekTo(1_001_000);
+  expect(read()).toBe(whole);
+  run.intervene({ kind: 'kill', node: 'n2' });
+  expect(follower.diagram).toBeUndefined();
+  expect(read()).toContain('crash n2');
+  expect(read()).not.toContain('AppendEntries');
+});
+
+it('drops the first actions of a long run, and finds them again on the way back', () => {
+  const writes = Array.from({ length: 20 }, (_, at) => `${1_000 + 200 * at} ms c1 put x=${at}`);
+  const { follower, read, run } = follow(`# (ends 6 s)\n${writes.join('\n')}`);
+  expect(read()).toMatch(/x=18.*x=19.*the run before/s);
+  while (follower.hasEarlier) {
+    run.seekToEvent(follower.diagram.firstEvent);
+    read();
+  }
+  expect(read()).toContain('x=0');
+});
+
+it('shows the last action among long silences', () => {
+  expect(follow('# (ends 140 s)\n1 s c1 put x=1\n70 s c1 put x=2').read()).toContain('x=2');
+});

@@ -1,0 +1,69 @@
+import type { Task } from '../../../../narration/index.ts';
+import type { Run } from '../../../../sim/run/run.ts';
+import { buildUpTo } from '../latest.ts';
+import type { RunDiagram } from '../model.ts';
+import { readMoment } from '../moment.ts';
+
+/** A position in one version of a run's history. */
+interface Position {
+  readonly eventCount: number;
+  readonly revision: number;
+}
+
+/** Keeps a run's diagram up to date, in steps that are short enough for a frame. */
+export class DiagramFollower {
+  readonly #run: Run;
+  readonly #keepsFuture: boolean;
+  #built: (Position & { readonly diagram: RunDiagram; readonly isWhole: boolean }) | undefined;
+  #building:
+    | (Position & { readonly task: Task<RunDiagram>; readonly startEvent: number })
+    | undefined;
+
+  /** If it `keepsFuture`, going back keeps the later columns, so that a click can return to them. */
+  constructor(run: Run, keepsFuture: boolean) {
+    this.#run = run;
+    this.#keepsFuture = keepsFuture;
+  }
+
+  /** The latest diagram that may be shown. During Play, it lags a little behind the run. */
+  get diagram(): RunDiagram | undefined {
+    return this.#built && this.#isValid(this.#built) ? this.#built.diagram : undefined;
+  }
+
+  /** Whether the diagram leaves out the beginning of the run. */
+  get hasEarlier(): boolean {
+    return this.#built?.isWhole === false;
+  }
+
+  /** Does a little work, and returns whether the diagram covers the moment shown. */
+  step(): boolean {
+    if (this.#isCurrent()) return true;
+    if (!this.#building || !this.#isValid(this.#building)) {
+      const moment = readMoment(this.#run);
+      const { eventCount, run, startEvent } = moment;
+      const task = buildUpTo(moment, this.#built?.diagram);
+      this.#building = { eventCount, revision: run.records.revision, startEvent, task };
+    }
+    const { startEvent, task, ...position } = this.#building;
+    const { done, value } = task.next();
+    if (!done) return false;
+    this.#built = { ...position, diagram: value, isWhole: value.firstEvent <= startEvent };
+    this.#building = undefined;
+    return this.#isCurrent();
+  }
+
+  /** An action in the past replaces the events after it. */
+  #isValid({ eventCount, revision }: Position): boolean {
+    return (
+      this.#run.records.keptSince(revision) >= eventCount &&
+      (this.#keepsFuture || eventCount <= this.#run.eventCount)
+    );
+  }
+
+  #isCurrent(): boolean {
+    if (!this.#built || !this.#isValid(this.#built)) return false;
+    const { diagram, eventCount, isWhole } = this.#built;
+    const now = this.#run.eventCount;
+    return now === eventCount || (now < eventCount && (isWhole || now > diagram.firstEvent));
+  }
+}

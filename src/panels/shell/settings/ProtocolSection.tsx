@@ -1,0 +1,36 @@
+import { modesOf } from '../../../narration/setup.ts';
+import { Field } from '../../../ui/Field.tsx';
+import { ParameterControl } from '../../common/ParameterControl.tsx';
+import { ProductName } from '../../run/setup/ProductName.tsx';
+import styles from './Setup.module.css';
+import type { SetupEditor } from './use-setup-editor.ts';
+
+/** All parameters of the protocol, beginning with its modes. */
+export const ProtocolSection = ({ form, change, protocol, scenario }: SetupEditor) => (
+  <section className={styles['section']}>
+    {[...new Set([...modesOf(protocol), ...protocol.parameters])].map((specification) => (
+      <Field
+        key={specification.name}
+        label={specification.label}
+        explanation={
+          <>
+            <ProductName
+              protocol={protocol}
+              scenario={{ ...scenario, parameters: form.parameters }}
+              parameter={specification.name}
+            />
+            {specification.explanation}
+          </>
+        }
+      >
+        <ParameterControl
+          specification={specification}
+          value={form.parameters[specification.name]}
+          onChange={(value) =>
+            change({ parameters: { ...form.parameters, [specification.name]: value } })
+          }
+        />
+      </Field>
+    ))}
+  </section>
+);

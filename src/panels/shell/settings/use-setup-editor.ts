@@ -1,0 +1,77 @@
+import { useMemo, useState } from 'react';
+import type { ScenarioChanges } from '../../../narration/setup.ts';
+import { applySetup } from '../../../session/setup/apply-setup.ts';
+import { withProductSettings } from '../../../session/setup/product-settings.ts';
+import { type ShownSetting, shownSetupOf } from '../../../session/setup/shown-setup.ts';
+import { wantedScenarioOf } from '../../../session/setup/wanted-scenario.ts';
+import { useOwnSession, useSession } from '../../../session/store.ts';
+import { isSameValue } from '../../../sim/data/same-value.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import { useDeferredSetup } from '../../run/setup/use-deferred-setup.ts';
+import {
+  editOf,
+  formOf,
+  type SettingsForm,
+  updateForm,
+  validateSettings,
+} from './settings-form.ts';
+
+/** The values that Setup shows, and the ways to change them. */
+export interface SetupEditor extends Pick<Run, 'protocol' | 'scenario'> {
+  /** The settings of the setup line, and a real system's main ones. */
+  readonly settings: readonly ShownSetting[];
+  readonly form: SettingsForm;
+  /** Why the last edit has not taken effect. */
+  readonly problem: string | null;
+  /** Edits the form. Like `onType`, it takes effect after a pause in typing. */
+  readonly change: (changes: Partial<SettingsForm>) => void;
+  readonly onType: (changes: ScenarioChanges) => void;
+  /** Applies changes at once, as one edit. */
+  readonly onChoose: (...changes: readonly ScenarioChanges[]) => void;
+  /** Applies what has been typed. Returns false if it is refused. */
+  readonly flush: () => boolean;
+}
+
+/** Edits the setup of a run in place. */
+export const useSetupEditor = (run: Run): SetupEditor => {
+  const { protocol } = run;
+  const own = useOwnSession();
+  const scenario = useSession(wantedScenarioOf) ?? run.scenario;
+  const settings = useMemo(
+    () => withProductSettings(protocol, scenario, shownSetupOf(protocol, scenario).settings),
+    [protocol, scenario],
+  );
+  const applied = formOf(protocol, scenario);
+  const [draft, setDraft] = useState<Readonly<Record<'base' | 'form', SettingsForm>> | null>(null);
+  // Undo stays in reach, so typed values last only until the setup changes.
+  if (draft && !isSameValue(draft.base, applied)) setDraft(null);
+  const form = draft?.form ?? applied;
+  const refused = useSession(({ actionError }) =>
+    actionError?.place === 'settings' ? actionError.text : null,
+  );
+  const { flush, schedule } = useDeferredSetup();
+  return {
+    protocol,
+    scenario,
+    settings,
+    form,
+    flush,
+    problem: validateSettings(protocol, form) ?? refused,
+    change(changes) {
+      const next = updateForm(protocol, form, changes);
+      own.dismissError();
+      setDraft({ base: applied, form: next });
+      schedule(editOf(protocol, applied, next));
+    },
+    onType(changes) {
+      own.dismissError();
+      schedule(changes);
+    },
+    onChoose(...changes) {
+      flush();
+      setDraft(null);
+      own.dismissError();
+      applySetup(own, ...changes);
+    },
+  };
+};

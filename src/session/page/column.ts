@@ -1,0 +1,53 @@
+import { type Session, session } from '../store.ts';
+import { showsInspector } from '../view/use-inspector.ts';
+import { isCrowded } from './crowded.ts';
+import {
+  type DockPanel,
+  isWholeRunOpen,
+  type Occupant,
+  pageLayout,
+  type SetupSection,
+  storedLayout,
+  usePageLayout,
+} from './layout.ts';
+
+/** Gives the column beside the stage to an occupant, and closes a panel that would cover it. */
+export const showInColumn = (occupant: Occupant): void => {
+  session.closeInspector();
+  pageLayout.occupy(occupant);
+};
+
+/** Opens a section of Setup for one of the page's clusters. */
+export const openSetup = (setupSection: SetupSection = 'cluster', own: Session = session): void => {
+  own.closeDialog();
+  own.closeInspector();
+  own.dismissError();
+  usePageLayout.setState({ setupSection, isSetupOfSecond: own !== session, phoneView: 'stage' });
+  showInColumn('setup');
+};
+
+/** Returns the tab that was last chosen. Space-time stands in for a diagram that would be crowded. */
+const usualPanel = (): DockPanel => {
+  const { dockPanel } = storedLayout();
+  const { run } = session.store.getState();
+  return dockPanel === 'messages' && run && isCrowded(run) ? 'space-time' : dockPanel;
+};
+
+/** Shows Whole run, by default at its usual tab. A story's drawer stays a drawer. */
+export const openWholeRun = (panel?: DockPanel): void => {
+  const layout = usePageLayout.getState();
+  if (panel) pageLayout.chooseDockPanel(panel);
+  else if (!isWholeRunOpen(layout)) usePageLayout.setState({ dockPanel: usualPanel() });
+  if (!layout.isOpenForStory || layout.occupant === 'whole-run') showInColumn('whole-run');
+  pageLayout.showOnPhone('dock');
+};
+
+/** Closes Whole run if it is in view, at this tab if one is given. Otherwise shows it. */
+export const toggleWholeRun = (panel?: DockPanel): void => {
+  const layout = usePageLayout.getState();
+  const state = session.store.getState();
+  const isCovered = layout.occupant === 'whole-run' && !state.companion && showsInspector(state);
+  const isAtTab = panel === undefined || panel === layout.dockPanel;
+  if (isWholeRunOpen(layout) && isAtTab && !isCovered) pageLayout.closeDock();
+  else openWholeRun(panel);
+};

@@ -1,0 +1,54 @@
+import { expect } from 'vitest';
+import { offersPlacement, setFormula, setRule, settingsOf } from '../../narration/setup.ts';
+import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
+import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
+import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
+import { blanksOf } from '../../sim/changes/blank.ts';
+import { streamKey } from '../../sim/data/random.ts';
+import { openFreePlay } from '../testing/open-free-play.ts';
+import { createPick } from '../testing/walks.ts';
+import { applySetup } from './apply-setup.ts';
+import { regionChoicesOf } from './region-choices.ts';
+import { canReset, listResets } from './reset.ts';
+import { optionsOf, shownSetupOf } from './shown-setup.ts';
+
+export const appliesTo = isRegistered;
+
+export const tests: SharedTests = (protocol) => {
+  const listChanges = (scenario) =>
+    [
+      ...shownSetupOf(protocol, scenario).settings.map((each) =>
+        optionsOf(protocol, scenario, each).map(({ changes }) => changes),
+      ),
+      offersPlacement(protocol, scenario) ? regionChoicesOf(protocol, scenario) : [],
+      protocol.rules.map(({ id }) => setRule(scenario, id, false)),
+      blanksOf(protocol).map((blank) => setFormula(scenario, blank, `(${blank.original})`)),
+      [{ seed: 7 }, { network: { loss: 0.05 } }, { jitterMicros: [0, 500] }, { clients: [{}] }],
+    ].filter((group) => group.length > 0);
+
+  randomSearch(
+    'restores every setting and client in one edit',
+    { count: 2, cost: 40 },
+    async (seeds) => {
+      for (const seed of seeds) {
+        const pick = createPick(streamKey(seed, protocol.id));
+        const { run, session } = await openFreePlay(protocol);
+        const read = () => ({
+          settings: settingsOf(protocol, run().scenario).map(({ id, data }) => [id, data]),
+          clients: run().scenario.clients,
+        });
+        const usual = read();
+        expect(canReset(protocol, run().scenario)).toBe(false);
+        for (let left = 5; left > 0 || !canReset(protocol, run().scenario); left--) {
+          const choice = pick(pick(listChanges(run().scenario)));
+          applySetup(session, choice.findChanges?.() ?? choice);
+        }
+        const changed = read();
+        expect(applySetup(session, ...listResets(protocol, run().scenario))).toBe(true);
+        expect(read()).toEqual(usual);
+        session.undo();
+        expect(read()).toEqual(changed);
+      }
+    },
+  );
+};

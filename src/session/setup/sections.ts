@@ -1,0 +1,25 @@
+import { mainModesOf, type Setting } from '../../narration/setup.ts';
+import { findProductSetting } from '../../scenario/real-system-settings.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { SetupSection } from '../page/layout.ts';
+
+/** Returns whether a setting is among the few with which Setup begins. */
+export const isMainSetting = (
+  protocol: Protocol,
+  scenario: Scenario,
+  { id, kind }: Setting,
+): boolean =>
+  kind === 'size' ||
+  kind === 'timeouts' ||
+  mainModesOf(protocol).some(({ name }) => name === id) ||
+  findProductSetting(scenario, id)?.isMain === true;
+
+/** Lists the sections of Setup that have something to set in a protocol. */
+export const listSections = ({ parameters, rules }: Protocol): readonly SetupSection[] => [
+  'cluster',
+  'regions',
+  'network',
+  ...(parameters.length > 0 ? (['protocol'] as const) : []),
+  ...(rules.length > 0 ? (['rules'] as const) : []),
+];
