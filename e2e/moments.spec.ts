@@ -34,11 +34,15 @@ const act = async (page: Page, ...tools: RegExp[]): Promise<void> => {
 };
 
 /** Crashes the coordinator too late to block anything, and returns the invitation. */
-const crashLate = async (page: Page, query = ''): Promise<Locator> => {
+const crashLate = async (
+  page: Page,
+  query = '',
+  name: string | RegExp = 'Move crash n1: what if earlier?',
+): Promise<Locator> => {
   test.slow();
   await openLink(page, `${query}#/two-phase-commit/free-play?t=1`);
   await act(page, /^Transaction/, /^Crash/);
-  const invitation = buttonOf(page, 'Move crash n1: what if earlier?');
+  const invitation = buttonOf(page, name);
   await expect(invitation).toBeVisible(WORKER);
   return invitation;
 };
@@ -107,7 +111,8 @@ test.describe('on a phone', () => {
   test('a finger taps and drags a crash, and the menu reaches any other action', async ({
     page,
   }) => {
-    await (await crashLate(page)).tap();
+    await (await crashLate(page, '', /^Crash n1 (earlier|at another moment)$/)).tap();
+    await expect(captionOf(page)).toContainText(BLOCKED, WORKER);
     await cellOf(page, 'Aborted').tap();
     await expect(captionOf(page)).toContainText('is aborted');
     const input = await page.context().newCDPSession(page);

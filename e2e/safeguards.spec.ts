@@ -10,10 +10,11 @@ test('a remote plays an experiment without its rule, and then goes on', async ({
   const main = page.getByRole('region', { name: 'Story' }).locator('[data-main-action]');
   const verdicts = page.getByRole('region', { name: 'Verdicts' });
   await openLink(page, '#/spanner/free-play?try=read-through-a-slower-clock');
-  const box = await verdicts.boundingBox();
+  const figure = page.getByRole('tabpanel').first();
+  const box = await figure.boundingBox();
   await buttonOf(page, 'Result').click();
   await expect(verdicts).toContainText('Kept safe by Commit wait', { timeout: 30_000 });
-  expect(await verdicts.boundingBox()).toEqual(box);
+  expect(await figure.boundingBox()).toEqual(box);
   expect(await seriousAxeViolations(page)).toEqual([]);
   await buttonOf(page, 'Present').click();
   await expect(main).toHaveText('Play without the rule');
@@ -24,7 +25,7 @@ test('a remote plays an experiment without its rule, and then goes on', async ({
   await expect(dialog).toContainText('This violates “Strict serializability”');
   await page.keyboard.press('PageDown');
   await expect(dialog).toBeHidden();
-  await expect(main).toHaveText(/^Commit across two shards/);
+  await expect(main).toHaveText(/^New run: Commit across two shards/);
 });
 
 test('a finding outlasts the next action, and a phone reaches it from the verdict', async ({
