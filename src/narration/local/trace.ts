@@ -1,4 +1,4 @@
-import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { NodeId, OperationId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
@@ -18,6 +18,7 @@ interface Delivery extends Timed {
   readonly to: NodeId;
   /** The event that sent the message. */
   readonly cause: number;
+  readonly operation: OperationId | null;
 }
 
 /** A run up to a moment, with one node's inputs and everyone's deliveries. */
@@ -55,8 +56,8 @@ export const traceRun = (protocol: Protocol, viewpoint: Viewpoint): Trace | null
     const content = record.node === observer ? contentOf(record) : null;
     if (content !== null) inputs.push({ atMicros, index, hash: hashOf([atMicros, content]) });
     if (record.kind !== 'deliver') return;
-    const { cause, from, to } = record.message;
-    deliveries.push({ atMicros, index, cause, from, to });
+    const { cause, from, operation, to } = record.message;
+    deliveries.push({ atMicros, index, cause, from, operation, to });
   };
   try {
     const run = Run.start(protocol, scenario, { monitors: false, onNewRecord });

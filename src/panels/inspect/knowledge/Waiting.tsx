@@ -2,6 +2,7 @@ import { explainOwnWait, ownWaitOf, watchedPeersOf } from '../../../narration/lo
 import { tellInCaption } from '../../../session/branches/tell-in-caption.ts';
 import { lastHeardOf } from '../../../session/history/last-heard.ts';
 import { useOwnSession } from '../../../session/store.ts';
+import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { NodeView } from '../../../sim/protocol/world-view.ts';
 import type { Run } from '../../../sim/run/run.ts';
@@ -23,6 +24,7 @@ interface Props {
 /** A node's timers, its wait and its silent peers. Why? needs the whole cluster, so the caption answers it. */
 export const Waiting = ({ run, node, columns = [] }: Props) => {
   const own = useOwnSession();
+  const isNearQuestion = useIsNearQuestion();
   const { id, status } = node;
   if (status === 'down' || status === 'removed') return null;
   const wait = ownWaitOf(run, id);
@@ -43,9 +45,14 @@ export const Waiting = ({ run, node, columns = [] }: Props) => {
               <span>
                 <Prose text={wait.statement} />
               </span>
-              <Button look="link" onClick={() => tellInCaption(own, explainOwnWait(run, id, wait))}>
-                Why?
-              </Button>
+              {!isNearQuestion && (
+                <Button
+                  look="link"
+                  onClick={() => tellInCaption(own, explainOwnWait(run, id, wait))}
+                >
+                  Why?
+                </Button>
+              )}
             </p>
           </dd>
         </div>

@@ -1,16 +1,20 @@
 import { useCallback } from 'react';
 import type { Twin } from '../../../narration/local.ts';
 import { canOfferOtherRun, searchOtherRun } from '../../../session/branches/other-run.ts';
+import { usePageLayout } from '../../../session/page/layout.ts';
 import { session, useOwnSession, useSession } from '../../../session/store.ts';
-import { useIsAsking } from '../../../session/story/use-is-asking.ts';
+import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { useAsync } from '../../common/use-async.ts';
 
 /** Returns the twin to offer for a node at the moment shown. The search ends with the component. */
 export const useTwin = (id: NodeId): Twin | null => {
   const own = useOwnSession();
+  // The offer reveals the real fault, which a lecturer may be hiding with the stage.
+  const hasOnlyColumn = usePageLayout(({ pictures }) => pictures === 'side');
+  const isInColumn = useSession(({ inspectorPlace }) => inspectorPlace === 'column');
   // Only the page's own run has a strip that leads back.
-  const isAllowed = !useIsAsking() && own === session;
+  const isAllowed = !useIsNearQuestion() && !(isInColumn && hasOnlyColumn) && own === session;
   const scenario = useSession(({ run }) => run?.scenario);
   const moment = useSession((state) =>
     isAllowed && canOfferOtherRun(state, id)

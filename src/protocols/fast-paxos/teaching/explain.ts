@@ -131,7 +131,7 @@ export const whyNot = defineWhyNot(fastPaxosNode.read, (server, around) => {
           around,
         ),
       ),
-      ...awaitQuorum(label, { have, needed }, around),
+      ...awaitQuorum(isPreparing(server) ? label : `votes for ${label}`, { have, needed }, around),
     };
   });
 });
