@@ -84,10 +84,11 @@ test('an action is spoken with its explanation, and the stage is one widget', as
   await expectCaptionSpoken(page, /n1 restarts .*disk/);
 
   await keyboard.press('\\');
-  await activate(button(page, 'Link…'));
-  await page.getByRole('menuitem', { name: 'n1 – n2' }).press('Enter');
+  await activate(button(page, 'More for n1'));
+  await page.getByRole('menuitem', { name: 'Link…' }).press('Enter');
+  await activate(button(page, 'n1 – n2'));
   await page
-    .getByLabel('Actions for the link between n1 and n2')
+    .getByLabel('Actions for the link n1 – n2')
     .getByRole('button', { name: 'Cut both ways' })
     .press('Enter');
   await expect(description).toContainText('Cut links: between n1 and n2.');

@@ -87,7 +87,7 @@ test('a click on Crash before the scripts load crashes the leader', { tag: '@qui
 test('early keys and clicks take effect in their order', async ({ page }) => {
   const release = await openHeld(page);
   await page.locator('[data-node="n2"]').click();
-  await button(page, /^Crash/).press('Enter');
+  await page.keyboard.press('k');
   await page.keyboard.press('s');
   await release();
   await expect(crashed(page)).toHaveAttribute('data-node', 'n2');

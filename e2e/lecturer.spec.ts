@@ -80,8 +80,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
 
     test('axe finds nothing serious while something is going on', async ({ page }) => {
       await openLink(page, '#/raft/wrong-side?t=1.284');
-      await page.keyboard.press('5');
-      await expect(page.getByRole('region', { name: 'Details: n5' })).toBeVisible();
+      await page.keyboard.type('5\\');
+      await expect(page.getByRole('region', { name: 'Inside n5' })).toBeVisible();
       expect(await seriousAxeViolations(page)).toEqual([]);
     });
   });
@@ -89,7 +89,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 
 test('all by keyboard: kill, watch, write, pause, cut off, heal, share', async ({ page }) => {
   await openLink(page, '#/raft/playground?t=1.5');
-  await page.keyboard.press('3');
+  await page.keyboard.type('\\3');
   await page.keyboard.press('k');
   await expect(toldOf(page, 'n3')).toHaveAccessibleName(/down/);
   const leader = stageOf(page).getByRole('button', { name: /^n[1245], leader, term 2, up/ });

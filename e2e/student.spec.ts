@@ -31,13 +31,11 @@ test('kill the leader, and see another one elected in a higher term', { tag: '@q
   await openLink(page, '#/raft/playground?t=1.5');
   await expect(toldOf(page, 'n3')).toHaveAccessibleName(/leader, term 1, up/);
   await nodeOf(page, 'n3').click();
-  await page
-    .getByRole('toolbar', { name: 'Actions for n3' })
-    .getByRole('button', { name: /Crash/ })
-    .click();
+  await page.getByRole('button', { name: 'Crash this server' }).click();
   await expect(toldOf(page, 'n3')).toHaveAccessibleName(/down/);
   const leader = stageOf(page).getByRole('button', { name: /^n[1245], leader, term [2-9], up/ });
   await nextMomentsUntil(page, leader);
+  await openDockTab(page, 'Events');
   await expect(page.getByRole('region', { name: 'Events', exact: true })).toContainText(
     /wins term [2-9]/,
   );
@@ -123,16 +121,14 @@ test('whoever asks in the log of a server why an entry is not committed sees the
   await openLink(page, '#/raft/playground?t=1.5');
   for (const key of ['c', '3', '4', 'Enter', '3', 'w']) await page.keyboard.press(key);
   for (let events = 0; events < 12; events++) await page.keyboard.press('.');
-  const answer = page.getByRole('note', { name: /Why has n3 not committed x=100/ });
-  const ask = page.getByRole('button', { name: /on 2 of 5.*why/ });
-  for (const _ of ['once', 'and again']) {
-    await ask.scrollIntoViewIfNeeded();
-    await expect(answer).not.toBeInViewport();
-    await ask.click();
-    await expect(answer).toBeInViewport({ ratio: 1 });
-  }
-  await page.getByRole('button', { name: 'Close the details' }).click();
-  await expect(answer).toBeHidden();
+  await page.keyboard.press('g');
+  await page
+    .locator('button[data-tip*="Why is it not committed?"]', { hasText: 'x=100' })
+    .first()
+    .click();
+  await expect(page.getByRole('region', { name: 'Story' })).toContainText(
+    /Why has n3 not committed x=100.*(cut|partition)/,
+  );
 });
 
 test('the menu of a node makes way for what was done, and for whatever is pressed next', async ({
@@ -140,11 +136,11 @@ test('the menu of a node makes way for what was done, and for whatever is presse
 }) => {
   await openLink(page, '#/raft/playground?t=1.5');
   const menu = page.getByRole('toolbar', { name: 'Actions for n3' });
-  await nodeOf(page, 'n3').click();
+  await nodeOf(page, 'n3').click({ button: 'right' });
   await expect(menu).toBeVisible();
   await page.keyboard.press('w');
   await expect(menu).toBeHidden();
-  await nodeOf(page, 'n3').click();
+  await nodeOf(page, 'n3').click({ button: 'right' });
   await expect(menu).toBeVisible();
   await openDockTab(page, 'Statistics');
   await expect(menu).toBeHidden();
@@ -163,6 +159,7 @@ test('Space plays after a click on a tab, also when another key came between', a
 
 test('what happened stands still under the pointer while the run plays', async ({ page }) => {
   await openLink(page, '#/raft/playground?t=1.5');
+  await openDockTab(page, 'Events');
   const newest = page
     .getByRole('region', { name: 'Events', exact: true })
     .getByRole('listitem')

@@ -107,16 +107,6 @@ test('a row shows both waits, and opens a cluster alone at its request', async (
   await expect(page.getByRole('button', { name: /^Why\?/ }).first()).toBeVisible();
 });
 
-test('Details follows the selected cluster', async ({ page }) => {
-  await page.goto('./#/pair/who-answers?t=4.2&open=details');
-  const details = page.getByRole('complementary', { name: 'Details' });
-  await page.locator('[data-cluster=first] [data-node=n2] [role=button]').first().press('Enter');
-  await expect(details).toContainText('currentTerm');
-  await page.locator('[data-cluster=second] [data-node=n3] [role=button]').first().press('Enter');
-  await expect(page.getByRole('tab', { name: 'Multi-master', selected: true })).toBeVisible();
-  await expect(details).not.toContainText('currentTerm');
-});
-
 test('a presented pair keeps its answer back, takes its repair and ends on its whole table', async ({
   page,
 }) => {

@@ -103,7 +103,8 @@ test('what clients saw is judged in a worker, drawn on the timeline, and stops t
   await expect(operations.getByRole('button', { name: /c2 read x = a,a/ })).toBeVisible();
   await openPanels(page);
   await operations.getByRole('button', { name: /^c1 append x\+a: succeeded/ }).click();
-  await expect(page.getByRole('region', { name: /^Details:/ })).toContainText('c1');
+  await page.keyboard.press('\\');
+  await expect(page.getByRole('region', { name: /^Inside / })).toContainText('c1');
 });
 
 test('every relevant verdict is listed with its claim, by keyboard', async ({ page }) => {
@@ -132,7 +133,7 @@ test('an allowed anomaly is amber and says so, in the summary and in the list', 
 
 test('a rule’s explanation shows the run with it and without it', async ({ page }) => {
   await open(page, '#/raft/figure-8?t=0.44');
-  await openPanels(page);
+  await openDockTab(page, 'Events');
   await page
     .getByRole('button', { name: /^Raft §5\.4\.2/ })
     .first()

@@ -27,5 +27,10 @@ export const useInspector = (place: InspectorPlace, own: Session = session): boo
       own.store.setState({ inspectorPlace: null });
     };
   }, [isAsking, own, place]);
+  // Two layouts can serve one session, as in a presented lab. The one that stays takes over.
+  const isVacant = useStore(own.store, ({ inspectorPlace }) => inspectorPlace === null);
+  useLayoutEffect(() => {
+    if (isVacant && !isAsking) own.store.setState({ inspectorPlace: place });
+  }, [isAsking, isVacant, own, place]);
   return useStore(own.store, (state) => inspectedOf(state) !== null) && !isAsking;
 };

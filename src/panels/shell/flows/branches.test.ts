@@ -1,5 +1,7 @@
 // @vitest-environment happy-dom
-import { expect, it } from 'vitest';
+
+import { beforeEach, expect, it } from 'vitest';
+import { stubWorkers } from '../../testing/mount.tsx';
 import {
   all,
   eventually,
@@ -30,6 +32,9 @@ const pressEnterOn = async (page, name) => {
   (await find('button', name)).focus();
   await page.keys('{Enter}');
 };
+
+// An open panel asks a worker for another run.
+beforeEach(() => void stubWorkers({ findTwin: () => null }));
 
 it('forks at an action in the past, and returns to the old future with one press', async () => {
   const page = await fork();

@@ -1,17 +1,21 @@
 // @vitest-environment happy-dom
 import { fireEvent, within } from '@testing-library/react';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { session } from '../../../session/store.ts';
+import { stubWorkers } from '../../testing/mount.tsx';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
 const open = (hash = '#/raft/playground?t=1.5') =>
-  openPage(hash, { isDockOpen: true, dockPanel: 'events' });
+  openPage(hash, { occupant: 'whole-run', dockPanel: 'events' });
 const expectEvents = () => {
   session.closeInspector();
   return expectText('region', 'Events');
 };
 const shownSeconds = () =>
   Number.parseFloat(all('region', 'Time')[0]?.querySelector('time')?.textContent);
+
+// An open panel asks a worker for another run.
+beforeEach(() => void stubWorkers({ findTwin: () => null }));
 
 it('crashes and restarts a server by key', async () => {
   const page = await open();

@@ -24,7 +24,8 @@ it.each([
   run.advanceTo(0);
   const findWaiting = () =>
     serverIds(scenario).find(
-      (id) => protocol.describeNode(run.world.node(id).state).quorums.length > 0,
+      (id) =>
+        protocol.describeNode(run.world.node(id).state).quorums.length > 0 && readSizes(run, id),
     );
   while (!findWaiting() && run.nowMicros < scenario.untilMicros)
     run.advanceTo(run.nowMicros + 1_000);
