@@ -39,16 +39,13 @@ const listLogged = (log: ReplicaLog): readonly HeldWrite[] => {
   return writes;
 };
 
-const listVersions = (data: ReplicaVersions): readonly HeldWrite[] => {
-  const toWrite = (key: string, version: unknown, isApplied: boolean): HeldWrite => {
-    const { operation: request, value } = data.describe(version, key);
-    return { key, request, value, isApplied };
-  };
-  return [
-    ...[...data.versions].flatMap(([key, all]) => all.map((each) => toWrite(key, each, true))),
-    ...(data.queued?.() ?? []).map(([key, version]) => toWrite(key, version, false)),
-  ];
-};
+const listVersions = (data: ReplicaVersions): readonly HeldWrite[] =>
+  [...data.versions].flatMap(([key, versions]) =>
+    versions.map((version) => {
+      const { operation: request, value } = data.describe(version, key);
+      return { key, request, value, isApplied: true };
+    }),
+  );
 
 /** Lists the writes in a server's state. */
 export const listHeldWrites = (
@@ -59,6 +56,9 @@ export const listHeldWrites = (
   const logs = data.filter((each) => 'entryAt' in each);
   const logged = logs.flatMap(listLogged);
   const stores = data.filter((each) => each.kind === 'versions');
+  const queued = data
+    .flatMap((each) => each.queued?.() ?? [])
+    .map(({ key, request, value }) => ({ key, request, value, isApplied: false }));
   const copies = holdings?.(state).copies ?? [];
   const keyed = copies.flatMap(({ key, request, state, value }) =>
     key === undefined ? [] : { key, request, value, isApplied: state === 'applied' },
@@ -68,8 +68,8 @@ export const listHeldWrites = (
     data.some(({ kind }) => kind === 'decisions') && keyed.length < copies.length;
   const listsCopies = replicaData !== undefined && holdings !== undefined && !hasKeylessWrites;
   return {
-    writes: [...logged, ...stores.flatMap(listVersions), ...keyed],
+    writes: [...logged, ...stores.flatMap(listVersions), ...queued, ...keyed],
     isCompacted: logs.some(({ compactedLength = 0 }) => compactedLength > 0),
-    isComplete: listsCopies || logged.length > 0 || stores.some(({ queued }) => queued),
+    isComplete: listsCopies || logged.length > 0 || data.some((each) => each.queued),
   };
 };

@@ -61,7 +61,7 @@ const describeRows = (run) =>
         `Row: ${row ? `${formatRow(row)} ${row.text}` : (text ?? `${title} ${detail}`)}`,
     );
 
-/** Writes on both sides of a partition, heals it and crashes servers. Returns all that the user is told. */
+/** Writes on both sides of a partition, heals it and crashes servers. A third of the runs repeat a value and destroy the servers. Returns all that the user is told. */
 const tell = async (protocol, seed, values) => {
   const pick = createPick(streamKey(seed, protocol.id));
   const lines = [];
@@ -90,13 +90,18 @@ const tell = async (protocol, seed, values) => {
   const other = pick(servers.filter((id) => id !== alone)) ?? alone;
   const named = pick(writesOf(protocol));
   const unused = [...values];
+  const used = [];
+  const isHarsh = seed % 3 === 0;
   const write = (server) => () => {
-    const [value] = unused.splice(pick([...unused.keys()]), 1);
+    const repeats = isHarsh && used.length === 3;
+    const [value] = repeats ? used : unused.splice(pick([...unused.keys()]), 1);
+    used.push(value);
     const operation = withValue(operationFor(run(), named, server), value);
     sendOperation(run(), operation, { client: null, server }, 'stage', session);
   };
   const read = (server) => () => readNow({ client: null, server }, session);
-  const act = (kind, nodes) => () => session.interveneAll(nodes.map((node) => ({ kind, node })));
+  const act = (kind, nodes) => () =>
+    session.interveneAll(nodes.map((node) => ({ kind, node, ...(isHarsh && { destroys: true }) })));
   for (const step of [
     write(null),
     () => session.intervene({ kind: 'partition', groups: [[alone, 'c1']] }),

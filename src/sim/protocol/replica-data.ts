@@ -30,8 +30,18 @@ export interface ReplicaEntry extends ReplicaItem {
   readonly commands?: readonly { readonly request: RequestId; readonly operation: Operation }[];
 }
 
+/** The writes that a server keeps outside the data by which it is compared. */
+interface WithQueues {
+  /** Lists the writes that it may still send or apply, so that Durability need not search its variables. */
+  queued?(): readonly {
+    readonly key: string;
+    readonly value: string | null;
+    readonly request?: string;
+  }[];
+}
+
 /** A log or a chain. Two of them conflict if they have different entries at one index. */
-export interface ReplicaLog<Entry = unknown> {
+export interface ReplicaLog<Entry = unknown> extends WithQueues {
   readonly kind: 'log' | 'chain';
   /** Names one of several logs. Only the servers that have it are compared. */
   readonly name?: string;
@@ -59,7 +69,7 @@ export interface ReplicaVersion extends ReplicaItem {
 }
 
 /** The stored versions of each key. Two servers conflict if neither has seen the other's. */
-export interface ReplicaVersions<Version = unknown> {
+export interface ReplicaVersions<Version = unknown> extends WithQueues {
   readonly kind: 'versions';
   readonly versions: ReadonlyMap<string, readonly Version[]>;
   /** Returns whether this server has stored or superseded another server's version. */
@@ -67,12 +77,10 @@ export interface ReplicaVersions<Version = unknown> {
   describe(version: Version, key: string): ReplicaVersion;
   /** Returns whether this server should store a key. Defaults to true. */
   isReplicaOf?(key: string): boolean;
-  /** Lists the versions that wait in its queues. Durability then need not search the server's variables. */
-  queued?(): readonly (readonly [key: string, version: Version])[];
 }
 
 /** Facts that a server learns once, such as a chosen value or a delivered message. Two servers conflict if they learn different values. */
-export interface ReplicaDecisions {
+export interface ReplicaDecisions extends WithQueues {
   readonly kind: 'decisions';
   /** Completes "The servers agree on": `the chosen value`. */
   readonly subject: string;

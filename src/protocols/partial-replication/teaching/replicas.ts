@@ -10,7 +10,7 @@ export const replicaData = defineReplica(siteNode, (site) => ({
   queued: () =>
     [...site.outbox]
       .flatMap(([to, queue]) => queue.slice(site.acknowledged.get(to) ?? 0))
-      .map(({ write }) => [write.key, write] as const),
+      .map(({ write: { id, key, value } }) => ({ key, value, request: id })),
 }));
 
 /** A replicated write stays outlined until its dependencies have arrived. */

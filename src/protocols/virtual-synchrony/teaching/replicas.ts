@@ -38,11 +38,18 @@ const sequenceOf = ({ history, replica, self, view }: Server): ReplicaLog<Histor
   };
 };
 
+/** A view is stored with the state at its start, from which the group resumes if every member has restarted. */
+const listSavedWrites = ({ accepted, hasRestarted, view }: Server) =>
+  [...(hasRestarted ? view.replica.entries : []), ...(accepted?.next.replica.entries ?? [])].map(
+    ([key, value]) => ({ key, value }),
+  );
+
 /** Members are compared by their view and the multicasts that they have delivered in it. */
 export const replicaData = defineReplica(groupNode, (server) => {
   const { inbox, self, view } = server;
   if (!view.members.includes(self.id)) return [];
-  if (self.parameters.order === 'total') return [sequenceOf(server)];
+  const queued = () => listSavedWrites(server);
+  if (self.parameters.order === 'total') return [{ ...sequenceOf(server), queued }];
   const delivered = view.members.flatMap((sender, rank) =>
     Array.from(
       { length: inbox.delivered[rank] ?? 0 },
@@ -54,6 +61,7 @@ export const replicaData = defineReplica(groupNode, (server) => {
     subject: 'the view and the multicasts delivered in it',
     verb: 'deliver',
     round: view.id,
+    queued,
     decisions: new Map([[`view ${view.id}`, view.members.join(' ')], ...delivered]),
   };
 });

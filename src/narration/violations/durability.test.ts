@@ -1,0 +1,102 @@
+import { describe, expect, it } from 'vitest';
+import { lostWritesOf } from '../../check/run-lost-writes.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { storyRun } from '../../protocols/testing/scenario-runs.ts';
+import { holdingsAt } from '../cluster/copies.ts';
+import { loadGuide } from '../index.ts';
+import { describeDurability } from './testing/describe-durability.ts';
+import { failover, journal } from './testing/own-protocols.ts';
+import { readBack } from './testing/read-back.ts';
+
+const play = (protocol, script: string) => storyRun(protocol, `# Writes (ends 9 s)\n${script}`);
+const judge = async (id: string, script: string) =>
+  lostWritesOf(play(await loadProtocol(id), script));
+
+it.each(['off', 'on'])(
+  'does not take an earlier “on” for a lost one, after “%s”',
+  async (second) => {
+    const { ids } = await judge(
+      'primary-backup',
+      `with free-play, nodes 3, acknowledge "none"
+    1.5 s c1 put light=on
+    2.5 s c1 put light=${second}
+    3.5 s partition n1 c1 | n2 n3
+    3.6 s c1 put light=on to n1
+    4.5 s crash n1`,
+    );
+    expect(ids).toEqual(['c1#3']);
+  },
+);
+
+it('does not take a parameter for a key of the same name', async () => {
+  const { ids } = await judge(
+    'gossip',
+    `with free-play, nodes 5
+    1 s c1 put k=1 to n1
+    3 s partition n1 c1 | n2 n3 n4 n5
+    3.5 s c1 put k=2 to n1
+    4.5 s destroy n1`,
+  );
+  expect(ids).toEqual(['c1#2']);
+});
+
+it('keeps a queued write whose value was applied before', async () => {
+  const { verdict } = await judge(
+    'partial-replication',
+    `with free-play, seed 42, nodes 4
+    1.5 s c1 put x=1 to n1
+    2 s c1 put x=2 to n1
+    3 s partition n3 c1 | n1 n2 n4
+    4 s c1 put x=1 to n3`,
+  );
+  expect(verdict.kind).toBe('holds');
+});
+
+it('mentions discarded writes where the last writer wins', async () => {
+  const { verdict } = await judge(
+    'session-guarantees',
+    `with free-play, nodes 3
+    1.5 s partition n1 c1 | n2 n3 c2
+    2 s c1 put x=1 to n1
+    3 s c2 put x=2 to n2
+    4 s heal`,
+  );
+  expect(verdict).toMatchObject({
+    kind: 'holds',
+    evidence: { text: expect.stringContaining('discarded') },
+  });
+});
+
+it('counts a copy that no read reaches as kept, as the manual says', async () => {
+  const protocol = await loadProtocol('chain-replication');
+  const { phases } = await loadGuide(protocol);
+  expect(readBack(protocol, phases, 1008)).toMatchObject([{ kind: 'unreachable copy' }]);
+});
+
+it('takes a stale read for no loss in a protocol without `replicas`', () => {
+  const run = play(
+    journal,
+    `with nodes 3
+    0 ms link n1>n2 latency 100 ms
+    100 ms c1 put x=tea to n1
+    500 ms c2 put x=milk to n1
+    540 ms c1 get x to n2`,
+  );
+  expect(run.operations.at(-1).result.value).toBe('tea');
+  expect(lostWritesOf(run).verdict.kind).toBe('holds');
+});
+
+it('finds a user’s plain object for both the stage and the verdict', () => {
+  const run = play(
+    failover,
+    `with nodes 2
+    500 ms c1 put epoch=1 to n1
+    1 s partition n1 c1 | n2
+    2 s c1 put epoch=2 to n1
+    3 s heal`,
+  );
+  expect(holdingsAt(run, 'n1').copies).toMatchObject([{ key: 'epoch', value: '1' }]);
+  expect(lostWritesOf(run).ids).toEqual(['c1#2']);
+});
+
+describe.each([failover, journal])('a user’s $id', (protocol) => describeDurability(protocol, 24));
