@@ -66,7 +66,6 @@ export const harmAt = (
     .map(({ monitor }) => monitor.id);
   const isRepeated = ({ id }: MarkedHarm): number => Number(repeated.includes(id));
   const [best = null] = all
-    .filter(({ evidence, isExpected }) => !isExpected || evidence !== null)
     .filter((harm) => !harm.isLemma || isLemmaShown(run, harm))
     .sort((a, b) => rank(b) - rank(a) || a.atMicros - b.atMicros || isRepeated(a) - isRepeated(b));
   return all.find(({ id }) => id === property) ?? best;

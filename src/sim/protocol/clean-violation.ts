@@ -4,6 +4,7 @@ import type { EvidencePlace, Violation } from './monitor.ts';
 
 /** A longer label would cover the stage. */
 const MAX_LABEL_LENGTH = 60;
+const MAX_ROLE_LENGTH = 16;
 
 const readPlace = (value: unknown): Place | null => {
   const { index, key, kind, log, name } = Object(value);
@@ -15,9 +16,10 @@ const readPlace = (value: unknown): Place | null => {
 };
 
 const readEvidence = (value: unknown): readonly EvidencePlace[] => {
-  const { node, place: given } = Object(value);
+  const { node, place: given, role } = Object(value);
   const place = readPlace(given);
-  return isText(node) ? [{ node, ...(place && { place }) }] : [];
+  const hasRole = isText(role) && role.length <= MAX_ROLE_LENGTH;
+  return isText(node) ? [{ node, ...(place && { place }), ...(hasRole && { role }) }] : [];
 };
 
 /** Drops a malformed label, and malformed or repeated evidence. Users' monitors need not be type-checked. */

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { copiesAt, holdingsAt } from '../../narration/cluster.ts';
 import { loadGuide } from '../../narration/index.ts';
 import { harmAt } from '../../narration/violations.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
@@ -23,6 +24,7 @@ const harmOf = (session) => session.store.getState().harm;
 
 const openStory = async (id: string, story: string, atMillis: number, change = (same) => same) => {
   const protocol = await loadProtocol(id);
+  await loadGuide(protocol);
   const { scenario } = protocol.scenarios.find((each) => each.id === story);
   return withHarm(openAt(change(protocol), scenario, milliseconds(atMillis)));
 };
@@ -91,7 +93,7 @@ it.each([
   {
     id: 'multi-master',
     rulesOff: [],
-    label: 'Acknowledged write lost',
+    label: 'Acknowledged write discarded',
     node: 'c1',
     tone: 'caution',
   },
@@ -171,11 +173,50 @@ it('frames two replicas that have not converged by their deadline', async () => 
   expect(composeHarm(session, smallScreensOf({})[0]).placed.frames).toHaveLength(2);
 });
 
-it('leaves no trace of an allowed anomaly', async () => {
+it('keeps the dated label of an allowed anomaly', async () => {
   const session = await openStory('mutual-exclusion', 'coordinator-restarts', 90);
   expect(harmOf(session)).toMatchObject({ isExpected: true, isStop: true });
   seekFully(session, milliseconds(2_000));
-  expect(harmOf(session)).toBeNull();
+  expect(harmOf(session)).toMatchObject({
+    isExpected: true,
+    evidence: null,
+    label: expect.stringMatching(/^At .*: Both hold the lock$/),
+  });
+});
+
+/** Returns a rule's counterexample at the violation of a property, and a reader of its callout. */
+const stopAtViolation = async (rule: string) => {
+  const run = await playWithout(rule);
+  const { breaks: property } = run.protocol.ruleScenarios().find((each) => each.rule === rule);
+  run.seekTo(run.broken.find(({ monitor }) => monitor.id === property).atMicros);
+  return { run, callout: () => harmAt(run, { property }) };
+};
+
+it('marks the server until its wrong reply is on the card', async () => {
+  const { callout, run } = await stopAtViolation('spanner/commit-wait');
+  expect(callout().evidence).toEqual([{ node: 'n2' }]);
+  run.seekTo(run.operations[1].completedAtMicros);
+  expect(callout().evidence).toEqual([{ node: 'c1' }]);
+});
+
+it('frames the server that stays stuck, and not one that has delivered since', async () => {
+  const { callout } = await stopAtViolation('bracha-broadcast/echo-quorum');
+  expect(callout().evidence.map(({ node }) => node)).toEqual(['n2', 'n4']);
+});
+
+it('says who committed where no chip shows it', async () => {
+  const { run } = await stopAtViolation('three-phase-commit/unanimous-yes');
+  const session = withHarm(openAt(run.protocol, run.scenario, run.nowMicros));
+  const { labels } = stageViewOf(session.store.getState());
+  expect(['n1', 'n3'].map((id) => labels.get(id).role)).toEqual(['Committed', 'Aborted']);
+});
+
+it('frames the hole where a chain’s tail lacks an update', async () => {
+  const { callout, run } = await stopAtViolation('chain-replication/keep-sent');
+  const labels = callout().evidence.map(({ node, place }) =>
+    copiesAt(holdingsAt(run, node), place).map(({ label }) => label),
+  );
+  expect(labels).toEqual([['x=1'], []]);
 });
 
 it('quotes the title of a monitor without a label, and keeps only its time after one server’s act', async () => {

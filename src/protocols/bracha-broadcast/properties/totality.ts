@@ -112,6 +112,9 @@ const isQuiescent = (servers: readonly Server[], broadcast: BroadcastId): boolea
   );
 };
 
+/** A faulty server may still help some of the stuck servers, so several are evidence. */
+const MAX_FRAMED = 5;
+
 /** Byzantine servers may stay silent forever, so a quiescent broadcast can be judged without a deadline. */
 const watchQuiescence = (nodes: readonly NodeId[]): ((record: EventRecord) => Violation | null) => {
   const correct = new Set(nodes);
@@ -137,9 +140,9 @@ const watchQuiescence = (nodes: readonly NodeId[]): ((record: EventRecord) => Vi
     const others = servers.map(({ self }) => self.id).filter((id) => !stuck.includes(id));
     return violation(
       stuck,
-      `${formatList(others)} delivered ${formatBroadcast(latest)}, but ${formatList(stuck)} cannot deliver it without help from a faulty server.`,
+      `${formatList(others)} delivered ${formatBroadcast(latest)}, but ${formatList(stuck)} could not follow without help from a faulty server.`,
       'Only some correct servers can deliver',
-      [...others.slice(0, 1), ...stuck.slice(0, 1)].map((node) => ({
+      [...others.slice(0, 1), ...stuck.slice(-MAX_FRAMED)].map((node) => ({
         node,
         place: broadcastPlace(latest),
       })),

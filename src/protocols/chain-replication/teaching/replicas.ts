@@ -22,13 +22,14 @@ const describeEntry = (update: Update): ReplicaEntry => ({
 export const replicaData = defineReplica(chainNode, ({ committed, copy, role }) => {
   if (role === 'master') return [];
   const length = lastSequenceNumber(copy);
-  const compactedLength = length - copy.history.length;
+  const compactedLength = (copy.history[0]?.sn ?? 1) - 1;
   return logData({
     axis: 'update',
     length,
     committedLength: Math.min(committed, length),
     compactedLength,
-    entryAt: (sn) => copy.history[sn - compactedLength - 1],
+    // With a rule off, a history can skip an update, which leaves a hole.
+    entryAt: (sn) => copy.history.findLast((update) => update.sn === sn),
     describe: describeEntry,
   });
 });

@@ -21,6 +21,7 @@ export const describeSplit = (
   all: readonly LoggedPart[],
   transaction: TransactionId | undefined,
   nodes: readonly NodeId[],
+  committer?: NodeId,
 ): Pick<Violation, 'label' | 'at'> => {
   const logged = all.filter(({ record }) => record.transaction === transaction);
   const nodesWith = (kind: string): readonly NodeId[] =>
@@ -41,7 +42,20 @@ export const describeSplit = (
       part.place ? part : ((committed.includes(part.node) ? kept : dropped) ?? part),
     );
   if (kept && (dropped || aborted.length === 0)) return { label: 'Only partly committed', at };
-  if (aborted.length > 0 || logged.length === 0) return { label: 'Both committed and aborted', at };
+  if (aborted.length > 0 || logged.length === 0) {
+    // A coordinator or a crashed server has no chip that shows its decision.
+    const roles = nodes.map((node) =>
+      (committer ? node === committer : committed.includes(node)) ? 'Committed' : 'Aborted',
+    );
+    const withRole = (part: EvidencePlace, index: number): EvidencePlace => ({
+      ...part,
+      role: roles[index] ?? '',
+    });
+    return {
+      label: 'Both committed and aborted',
+      at: new Set(roles).size > 1 ? at.map(withRole) : at,
+    };
+  }
   // A ring would accuse the coordinator, which has done nothing wrong.
   return { label: 'Participant lacks a committed write', at: at.slice(-1) };
 };
