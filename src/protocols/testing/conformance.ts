@@ -27,6 +27,8 @@ export type SeededSearch =
   | 'physics'
   | 'moments'
   | 'movedRuns'
+  | 'restarts'
+  | 'agreement'
   | 'placements'
   | 'systemWalks'
   | 'setups';

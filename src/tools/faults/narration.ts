@@ -6,7 +6,8 @@ const inNarration = (file: string, test: string) =>
 const result = inNarration('model/result', 'endings/tones');
 const summary = inNarration('endings/summary', 'endings/tones');
 const headline = inNarration('model/harm', 'endings/headline');
-const rows = inNarration('endings/rows', 'endings/headline');
+const rows = inNarration('model/report', 'endings/headline');
+const report = inNarration('model/report', 'endings/tones');
 const subjects = inNarration('model/subjects', 'stops/subjects');
 const anchor = inNarration('replay/anchor', 'replay/anchor');
 const controls = inFile('src/session/page/step-key.ts', 'src/session/page/blank-screen');
@@ -16,12 +17,12 @@ const job = inFile('src/workers/job.ts', 'src/panels/common/use-job');
 
 /** Mutations of results, stops and replays, and of the workers that compute them. */
 export const narrationFaults: readonly Fault[] = [
-  result('a lost, acknowledged update is green', "? 'bad' : 'caution'", "? 'good' : 'caution'"),
+  report('a lost, acknowledged update is green', "LOSS = { tone: 'bad'", "LOSS = { tone: 'good'"),
   result('an acknowledged write may be discarded', "reply === 'ok' ? 'damage' : null", 'null'),
   result('a write that only crashed servers hold is safe', "return 'at-risk'", 'return null'),
   summary('a good result hides a violation', 'const broken = violation ??', 'const broken ='),
   headline('a headline puts the latest request before damage', ' isLasting(claim),', ' false,'),
-  rows('a request is blocked as soon as it is sent', 'isEarly &&', 'false &&'),
+  rows('a request is blocked as soon as it is sent', 'isUnderWay &&', 'false &&'),
   subjects('a step that sends nothing has no message', ', deliveredBy(records)]', ']'),
   anchor('a replay acts at the first occurrence of a phase', '    .at(-1);', '    .at(0);'),
   anchor(

@@ -2,9 +2,11 @@ import {
   type EventRecord,
   effectsByKind,
   type FigureBox,
+  type FigureInput,
   type Figures,
   formatDuration,
   type GridDiagram,
+  isErased,
   logGrid,
   type NodeId,
   nodeHeading,
@@ -21,7 +23,9 @@ const createRoundTable = () => ({
   instance: 1,
   rounds: new Map<number, Map<NodeId, FigureBox>>(),
   decisions: new Map<NodeId, FigureBox>(),
-  observe({ node, effects }: EventRecord): void {
+  steps: new Set<EventRecord>(),
+  observe(record: EventRecord): void {
+    const { node, effects } = record;
     for (const { id, data } of effectsByKind(effects).notes) {
       if (!CELL_NOTES.includes(id ?? '')) continue;
       if (node === null || data === undefined || Number(data['instance']) < this.instance) continue;
@@ -30,7 +34,9 @@ const createRoundTable = () => ({
         this.instance = Number(instance);
         this.rounds.clear();
         this.decisions.clear();
+        this.steps.clear();
       }
+      this.steps.add(record);
       const value = String(data['value']);
       const colour = { value };
       if (id === 'decided') {
@@ -56,6 +62,15 @@ const createRoundTable = () => ({
   },
 });
 
+/** Returns the table without the steps that a crash kept from the disk. */
+const savedRoundsOf = ({ nodes, observe }: FigureInput): ReturnType<typeof createRoundTable> => {
+  const table = observe(createRoundTable) ?? createRoundTable();
+  if (!nodes.some(({ unsaved }) => unsaved)) return table;
+  const saved = { ...createRoundTable(), instance: table.instance };
+  for (const step of table.steps) if (!isErased(nodes, step)) saved.observe(step);
+  return saved;
+};
+
 const detectorBox = ({ suspects, timeoutMicros }: Server): FigureBox => ({
   text: suspects.join(' ') || 'none',
   details: [`timeout ${formatDuration(timeoutMicros)}`],
@@ -67,7 +82,7 @@ const detectorBox = ({ suspects, timeoutMicros }: Server): FigureBox => ({
 /** Rounds by server, with the coordinator moving down the diagonal; and the delivered sequences. */
 export const figures: Figures = (input) => {
   const servers = input.nodes.map(({ state }) => chandraTouegNode.of(state));
-  const { instance, rounds, decisions } = input.observe(createRoundTable) ?? createRoundTable();
+  const { instance, rounds, decisions } = savedRoundsOf(input);
   const grid: GridDiagram = {
     kind: 'grid',
     columns: servers.map(({ self }) => nodeHeading(input, self.id)),

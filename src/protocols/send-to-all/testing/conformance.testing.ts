@@ -4,7 +4,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { drawnWalks: [3_310_002], hastyWalks: [470_347_627] },
+  regressionSeeds: { agreement: [16], drawnWalks: [3_310_002], hastyWalks: [470_347_627] },
   violations: {
     'send-to-all/determinism crashes cuts loss': (protocol) =>
       storyRun(
