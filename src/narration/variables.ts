@@ -1,7 +1,7 @@
 /** A server's variables, by the names of its pseudocode. */
 
-export { type DrawnChip, drawCopy, type Piece } from './variables/pieces.ts';
+export { type DrawnChip, drawCopy } from './variables/pieces.ts';
 export { changedVariables, createVariableReader, type VariableReader } from './variables/reader.ts';
 export type { DrawnItem, VariableRow } from './variables/rows.ts';
 export { valueText } from './variables/values.ts';
-export { type VariableBox, type VariablesView, variablesView } from './variables/view.ts';
+export { type VariablesView, variablesView } from './variables/view.ts';

@@ -79,13 +79,17 @@ const declaredReader = ({ listing, variables }: Declared) => {
   };
 };
 
-/** Recovery can replay a whole log, so its result is kept until the disk or the server's status changes. */
+/** Recovery can replay a whole log, so its result is kept until the disk changes. */
 const diskReader = ({ machine }: Protocol): VariableReader['recover'] => {
-  let last: { readonly inputs: readonly unknown[]; readonly state: NodeState } | undefined;
+  const latest = new Map<
+    NodeView['status'],
+    { readonly inputs: readonly unknown[]; readonly state: NodeState }
+  >();
   return ({ durable, incarnation, state, status }) => {
     if (state.context === null) return null;
     const { role, self } = state.context as AnyState;
-    const inputs = [durable, self, role, status];
+    const inputs = [durable, self, role];
+    const last = latest.get(status);
     if (last?.inputs.every((input, index) => input === inputs[index])) return last.state;
     // A running server has not restarted: Raft's would otherwise take its unwritten disk for a wiped one.
     const next = { ...self, incarnation: incarnation + (status === 'down' ? 1 : 0) };
@@ -93,8 +97,9 @@ const diskReader = ({ machine }: Protocol): VariableReader['recover'] => {
       ...next,
       durable: durable as never,
     });
-    last = { inputs, state: { ...state, context: { ...recovered, self: next, role } } };
-    return last.state;
+    const result = { ...state, context: { ...recovered, self: next, role } };
+    latest.set(status, { inputs, state: result });
+    return result;
   };
 };
 

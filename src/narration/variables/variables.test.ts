@@ -94,7 +94,7 @@ describe('a step of the paper', () => {
     const { view } = await atLastChange('dynamo', story, 'n3', 'items');
     expect(boxesOf(view())).toEqual({
       disk: {
-        items: '*[x=tea applied] n1.1 [x=milk applied] n2.1, seen n1:1 n2:1*',
+        items: '*[x=tea applied] dot n1.1 [x=milk applied] dot n2.1, seen n1:1 n2:1*',
         counter: 'empty',
         name: 'n3',
       },
@@ -113,6 +113,7 @@ describe('the disk', () => {
       votedFor: '*n1 → none*',
       log: 'empty',
     });
+    expect(view(null).boxes[0].remark).toContain('losses are marked');
     expect(view(null).boxes.map(({ isLost }) => isLost)).toEqual([false, true]);
   });
 
@@ -209,6 +210,16 @@ it.each([
   expect(items.filter(({ isChanged }) => isChanged).flatMap(({ pieces }) => pieces)).toEqual(
     marked,
   );
+});
+
+it('names the one item that has left a list, and counts several', () => {
+  const removed = (before) => drawValue(flatten, show.items(['c']), show.items(before)).removed;
+  expect(
+    [
+      ['b', 'c'],
+      ['a', 'b', 'c'],
+    ].map(removed),
+  ).toEqual(['b', '2 items']);
 });
 
 it('lists the peers of a cluster that is too large for a table', async () => {

@@ -1,6 +1,6 @@
 import { Fragment, useLayoutEffect, useRef, useState } from 'react';
 import type { VariableRow } from '../../../narration/variables.ts';
-import { foldItems, isBareChip } from './fold-items.ts';
+import { foldItems, maxLinesOf } from './fold-items.ts';
 import { Item } from './Item.tsx';
 import styles from './Variables.module.css';
 
@@ -9,19 +9,23 @@ const MAX_FOLDED_ITEMS = 8;
 const lineCount = (element: HTMLElement): number =>
   Math.round(element.offsetHeight / Number.parseFloat(getComputedStyle(element).lineHeight));
 
-/** The items of a list that fit, and a button for the others. Chips get one line, and longer items two. */
-export const ItemList = ({ items, name, omitted = 0, removed = 0 }: VariableRow) => {
+/** The items of a list that fit, and a button for the others. */
+export const ItemList = ({ items, name, omitted = 0, removed }: VariableRow) => {
   const element = useRef<HTMLDivElement>(null);
   const [isOpen, setIsOpen] = useState(false);
-  const [fitted, setFitted] = useState({ length: 0, count: 0 });
+  const [fitted, setFitted] = useState({ text: '', count: 0 });
   const length = items.length + omitted;
-  const count = fitted.length === length ? fitted.count : Math.min(items.length, MAX_FOLDED_ITEMS);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the items' widths decide how many fit
+  const text = items
+    .flatMap(({ pieces }) =>
+      pieces.map((piece) => (typeof piece === 'string' ? piece : piece.label)),
+    )
+    .join();
+  const maxLines = maxLinesOf(items, removed !== undefined);
+  const count = fitted.text === text ? fitted.count : Math.min(items.length, MAX_FOLDED_ITEMS);
   useLayoutEffect(() => {
     if (isOpen || count <= 1 || element.current === null) return;
-    if (lineCount(element.current) > (items.every(isBareChip) ? 1 : 2))
-      setFitted({ length, count: count - 1 });
-  }, [count, isOpen, length, JSON.stringify(items.slice(-count))]);
+    if (lineCount(element.current) > maxLines) setFitted({ text, count: count - 1 });
+  }, [count, isOpen, maxLines, text]);
   const more = isOpen ? 'fewer' : `${length - count} more`;
   return (
     <div ref={element}>
@@ -49,9 +53,9 @@ export const ItemList = ({ items, name, omitted = 0, removed = 0 }: VariableRow)
           </Fragment>
         ),
       )}{' '}
-      {removed > 0 && (
+      {removed !== undefined && (
         <mark className={styles['item']}>
-          <span className={styles['quiet']}>{removed} removed</span>
+          <span className={styles['quiet']}>without {removed}</span>
         </mark>
       )}
     </div>

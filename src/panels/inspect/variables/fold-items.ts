@@ -13,8 +13,14 @@ const epochOf = (item: DrawnItem | undefined): string | undefined =>
   item?.pieces.find((piece) => typeof piece !== 'string')?.epoch;
 
 /** Returns whether an item is a chip without words, which needs no comma. */
-export const isBareChip = ({ pieces }: DrawnItem): boolean =>
+const isBareChip = ({ pieces }: DrawnItem): boolean =>
   pieces.length === 1 && typeof pieces[0] !== 'string';
+
+/** Returns the lines that a folded list may take. Chips get one, and up to three longer items one each. */
+export const maxLinesOf = (items: readonly DrawnItem[], hasRemark: boolean): number => {
+  if (items.every(isBareChip) && !hasRemark) return 1;
+  return items.length <= 3 ? 3 : 2;
+};
 
 /** Chooses `count` items, in their order: first the changed ones, and then the last. */
 export const foldItems = (items: readonly DrawnItem[], count: number): readonly ListedItem[] =>

@@ -8,7 +8,7 @@ export const variables: ServerVariables<Member> = {
     retransmitted: server.retransmitted,
     buffer: show.list(server.buffer, ({ id, lastRound, value }) => [
       show.value(value),
-      ` ${formatId(id)} until round ${lastRound}`,
+      ` as ${formatId(id)}, until round ${lastRound}`,
     ]),
     next: show.map(server.positions, (delivered, sender) => `${sender}: ${delivered + 1}`),
   }),

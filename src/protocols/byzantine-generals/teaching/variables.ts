@@ -9,6 +9,9 @@ export const variables: ServerVariables<General> = {
       `${path.replaceAll(' ', '→') || 'own order'}: `,
       show.value(order, 'held'),
     ]),
-    decision: show.value(server.decision, 'applied'),
+    decision:
+      server.decision !== null && server.role === 'deliberating'
+        ? `${server.decision}, in an earlier battle`
+        : show.value(server.decision, 'applied'),
   }),
 };

@@ -13,7 +13,7 @@ export const variables: ServerVariables<Server> = {
     predecessor: formatNode(server, server.predecessor),
     list: show.items(server.successors.map((each) => formatNode(server, each))),
     finger: show.items(
-      fingerTable(server).map((each, index) => [`${index + 1}: `, formatNode(server, each)]),
+      fingerTable(server).map((each, index) => [`[${index + 1}] `, formatNode(server, each)]),
     ),
   }),
 };

@@ -5,7 +5,9 @@ import { formatVector } from './explain.ts';
 
 /** Shows each version with its dot, and all the dots that the item has seen. */
 const showItem = (key: string, { known, versions }: Item): Phrase => [
-  show.joined(versions.map(({ dot, value }) => [show.write({ key, value }), ` ${formatDot(dot)}`])),
+  show.joined(
+    versions.map(({ dot, value }) => [show.write({ key, value }), ` dot ${formatDot(dot)}`]),
+  ),
   `, seen ${formatVector(known)}`,
 ];
 

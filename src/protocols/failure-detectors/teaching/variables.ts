@@ -43,7 +43,7 @@ export const variables: ServerVariables<Observer> = {
     heard: show.tableOf(
       server.table,
       ({ gossipedAtMicros, heardAtMicros }) =>
-        `${formatTime(heardAtMicros)}, gossip\u00a0${formatTime(gossipedAtMicros)}`,
+        `${formatTime(heardAtMicros)}, gossip ${formatTime(gossipedAtMicros)}`,
     ),
     Δ: show.items(
       server.table.length === 0

@@ -13,6 +13,15 @@ const showLog = ({ log }: Server) => ({
   sources: [log],
 });
 
+/** The store reflects the whole log, so a value in it may not be committed yet. */
+const showStore = ({ log, stable, store }: Server) =>
+  show.map(store.values, (value, key) => {
+    const isPending = log
+      .after(Math.max(stable, log.base))
+      .some(({ changes }) => changes.some((change) => change.key === key));
+    return show.write({ key, value }, isPending ? 'held' : 'applied');
+  });
+
 /** The code has no flag: its own marker in the log says so, and after a restart a new replicationId does. */
 const hasLed = ({ appointed, epoch, log, order, replicationId, self }: Server): boolean =>
   ownerOf(order, epoch) === self.id &&
@@ -39,7 +48,7 @@ export const variables: ServerVariables<Server> = {
         server.log.base > 0
           ? show.concat(show.items([`state up to index ${server.log.base}`]), showLog(server))
           : showLog(server),
-      store: show.store(server.store.values),
+      store: showStore(server),
       commitIndex: server.stable,
       ...show.onlyOn('a backup', server.role !== 'primary', { matched: server.matched }),
       replicationId: server.replicationId,

@@ -6,6 +6,9 @@ export const variables: ServerVariables<General> = {
   read: (server) => ({
     battle: server.begunAt === null ? null : formatTime(server.begunAt),
     heard: server.heard,
-    decision: show.value(server.decision, 'applied'),
+    decision:
+      server.decision !== null && (server.role === 'preparing' || server.role === 'camp')
+        ? `${server.decision}, in an earlier battle`
+        : show.value(server.decision, 'applied'),
   }),
 };

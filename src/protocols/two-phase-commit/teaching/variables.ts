@@ -11,9 +11,16 @@ export const variables: ServerVariables<TwoPhaseNode> = {
     ),
     store: show.map(server.values, ({ value }, key) => showWrites([{ key, value }], 'applied')),
     locks: show.map(server.locks, (id, key) => `${key} for ${operationOf(id)}`),
-    ...show.onlyOn('a coordinator', server.coordinated.size > 0, {
-      yes: show.map(server.coordinated, ({ yes }, id) => `${operationOf(id)}: ${show.set(yes)}`),
-    }),
+    // The code empties `yes` when it decides, which would read as a commit without votes.
+    ...show.onlyOn(
+      'a coordinator that collects votes',
+      [...server.coordinated.values()].some(({ phase }) => phase === 'voting'),
+      {
+        yes: show.flatMap(server.coordinated, ({ phase, yes }, id) =>
+          phase === 'voting' ? [`${operationOf(id)}: ${show.set(yes)}`] : [],
+        ),
+      },
+    ),
     acked: show.flatMap(server.coordinated, ({ acknowledged, phase }, id) =>
       phase === 'voting' ? [] : [`${operationOf(id)}: ${show.set(acknowledged)}`],
     ),
