@@ -50,6 +50,10 @@ export const checks: ClaimChecks<Server> = {
       ),
     'broken-link': ({ later, nodes: [from = '', to = ''], run }) =>
       run.world.isCut(from, to) && later(from, seconds(1)).successor.node === to,
+    reconfiguring({ each, value }) {
+      const chain = String(value).split(' ');
+      return each(({ successor }, id) => successor.node !== (chain[chain.indexOf(id) + 1] ?? null));
+    },
     chain: ({ each, nodes }) =>
       each(({ successor }, id) => successor.node === (nodes[nodes.indexOf(id) + 1] ?? null)),
   },

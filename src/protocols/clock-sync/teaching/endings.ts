@@ -30,6 +30,16 @@ export const condition = (cluster: Cluster): Condition | null => {
   const nodes = cluster.where(
     ({ self, silentIntervals }) => self.id !== SOURCE && silentIntervals >= SILENT_INTERVALS,
   );
+  // On a lossy or slow network, the next poll may succeed.
+  if (nodes.length > 0 && cluster.world.degradation)
+    return {
+      kind: 'missed-polls',
+      label: 'Drifting',
+      harm: 'divergence',
+      nodes,
+      value,
+      text: `${formatServers(nodes, 'has', 'have')} had no usable reply to the last polls, and a clock drifts until one arrives. ${skew} so far.`,
+    };
   if (nodes.length > 0)
     return {
       kind: 'drifting',

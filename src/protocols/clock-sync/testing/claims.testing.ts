@@ -35,6 +35,8 @@ export const checks: ClaimChecks<Server> = {
   },
   endings: {
     polling: statesTrueSkew,
+    'missed-polls': (claim) =>
+      statesTrueSkew(claim) && claim.each(({ silentIntervals }) => silentIntervals > 2),
     drifting: (claim) =>
       statesTrueSkew(claim) &&
       claim.each(

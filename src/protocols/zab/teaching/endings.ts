@@ -45,12 +45,17 @@ export const condition = (cluster: ClusterView<Server>): Condition | null => {
   });
   const outside = cluster.where(({ phase }) => phase !== 'broadcast');
   if (leadership?.kind !== 'leader' || outside.length === 0) return leadership;
+  // On a lossy or slow network, the next attempt to join may succeed.
+  const isPassing = cluster.world.degradation !== undefined;
+  const absence = isPassing
+    ? `${formatServers(outside, 'has', 'have')} not joined it yet`
+    : `${formatServers(outside)} cannot join it`;
   return {
-    kind: 'looking',
+    kind: isPassing ? 'joining' : 'looking',
     label: 'One leader',
     harm: null,
     nodes: outside,
     isImplied: cluster.requests.at(-1)?.outcome === 'ok',
-    text: `${leadership.nodes?.[0]} leads epoch ${leadership.value}. ${formatServers(outside)} cannot join it, and a server without a leader turns clients away.`,
+    text: `${leadership.nodes?.[0]} leads epoch ${leadership.value}. ${absence}, and a server without a leader turns clients away.`,
   };
 };

@@ -56,6 +56,7 @@ export const checks: ClaimChecks<Server> = {
       ({ currentEpoch }) => currentEpoch,
       ({ delivered }) => delivered,
     ),
+    joining: ({ each }) => each(({ phase }) => phase !== 'broadcast'),
     looking: ({ each, later }) => each((_, id) => later(id, seconds(2)).phase !== 'broadcast'),
     synchronised: wasEstablished,
     fresh: ({ run: { operations }, value }) =>
