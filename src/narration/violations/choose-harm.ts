@@ -51,10 +51,21 @@ export const harmAt = (
   { property, results = checkProperties(run, { budgetSteps: BUDGET_STEPS }) }: HarmOptions = {},
 ): MarkedHarm | null => {
   const all = [...listMonitorHarms(run), ...listClientHarms(run, results, property)];
+  const shown = all.filter((harm) => !harm.isLemma || isLemmaShown(run, harm));
+  // Nothing changes on the stage when a write is doomed, so its label would only flash over that of its cause.
+  const hasStandingCause = (harm: MarkedHarm): boolean =>
+    harm.id === 'no-lost-writes' &&
+    shown.some(
+      ({ atMicros, evidence, isExpected }) =>
+        atMicros < harm.atMicros && evidence !== null && isExpected === harm.isExpected,
+    );
+  // A broken guarantee is told from its start. Of past anomalies, "declared failed" says more than the earlier "suspected".
+  const order = ({ atMicros, evidence, isExpected }: MarkedHarm): number =>
+    isExpected && evidence === null ? -atMicros : atMicros;
   const rank = (harm: MarkedHarm): number =>
     [
       !harm.isExpected,
-      isInstantOf(run, harm),
+      isInstantOf(run, harm) && !hasStandingCause(harm),
       harm.evidence !== null,
       isStoryAbout(run, harm.id),
       !harm.isLemma,
@@ -65,8 +76,8 @@ export const harmAt = (
     .filter(({ monitor }) => detectsLostWrites(monitor) || monitor.about === 'acknowledged-writes')
     .map(({ monitor }) => monitor.id);
   const isRepeated = ({ id }: MarkedHarm): number => Number(repeated.includes(id));
-  const [best = null] = all
-    .filter((harm) => !harm.isLemma || isLemmaShown(run, harm))
-    .sort((a, b) => rank(b) - rank(a) || a.atMicros - b.atMicros || isRepeated(a) - isRepeated(b));
+  const [best = null] = shown.toSorted(
+    (a, b) => rank(b) - rank(a) || order(a) - order(b) || isRepeated(a) - isRepeated(b),
+  );
   return all.find(({ id }) => id === property) ?? best;
 };

@@ -70,6 +70,15 @@ it('marks nothing while a minority only waits', async () => {
   expect(harmOf(session)).toBeNull();
 });
 
+it('keeps one label while the minority’s write is acknowledged', async () => {
+  const { session } = await splitAndHeal('raft', 3_500, ['raft/majority']);
+  const { completedAtMicros } = session.playback.theRun().operations.at(-1);
+  for (const offsetMicros of [-10, 0, 10]) {
+    seekFully(session, completedAtMicros + offsetMicros);
+    expect(harmOf(session).label).toBe('Committed logs disagree');
+  }
+});
+
 it('points at the minority’s commit from its own side, clear of the cut', async () => {
   const { session, smaller } = await splitAndHeal('raft', 3_100, ['raft/majority']);
   session.store.setState({ subject: { ...OPEN_SUBJECT, property: 'raft/state-machine-safety' } });

@@ -1,9 +1,9 @@
+import { bridgingClients } from '../../session/network/change-side.ts';
 import { authoredScript } from '../../session/network/create-partition.ts';
 import type { SessionState } from '../../session/state.ts';
 import { obstaclesOf } from '../layout/layout.ts';
 import { textBoxesOf, textWidthsOf } from '../layout/text-boxes.ts';
 import {
-  bridgingClients,
   gatherClients,
   labelHeadings,
   partitionZones,
