@@ -14,16 +14,21 @@ test.use({ viewport: { width: 1366, height: 657 } });
 test('one click shows a whole server, which loads on demand, and the stage does not move', async ({
   page,
 }) => {
-  const loads: string[] = [];
-  page.on('request', (request) => /\/Inspector-/.test(request.url()) && loads.push(request.url()));
+  const scripts: Promise<string>[] = [];
+  page.on(
+    'response',
+    (each) => each.url().endsWith('.js') && scripts.push(each.text().catch(() => '')),
+  );
+  const isLoaded = async () =>
+    (await Promise.all(scripts)).some((text) => text.includes('Last notable step'));
   await openPaused(page, RAFT);
   const boxes = () =>
     Promise.all([stageOf(page), toldOf(page, 'n1')].map((each) => each.boundingBox()));
   const before = await boxes();
-  expect(loads).toEqual([]);
+  expect(await isLoaded()).toBe(false);
   await clickServer(page, 'n3');
   await expect(panelOf(page, 'n3').getByText('Timers')).toBeInViewport({ ratio: 1 });
-  expect(loads).not.toEqual([]);
+  expect(await isLoaded()).toBe(true);
   expect(await boxes()).toEqual(before);
   await expect(page.getByRole('region', { name: 'Verdicts' })).toBeVisible();
   await button(page, 'Pseudocode').click();
