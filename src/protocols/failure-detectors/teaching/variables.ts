@@ -12,8 +12,13 @@ import { DETECTORS } from '../paper.ts';
 const formatBeat = ({ counter, generation }: Peer['direct']): string =>
   `(${generation}, ${counter})`;
 
-const formatMean = (intervals: readonly Micros[]): string =>
-  `mean ${formatDuration(Math.round(intervals.reduce((sum, each) => sum + each, 0) / intervals.length / 1_000) * 1_000)}`;
+/** Keeps a number with its unit in a narrow cell. */
+const unbroken = (quantity: string): string => quantity.replace(' ', '\u00a0');
+
+const formatMean = (intervals: readonly Micros[]): string => {
+  const meanMicros = intervals.reduce((sum, each) => sum + each, 0) / intervals.length;
+  return `mean ${unbroken(formatDuration(Math.round(meanMicros / 1_000) * 1_000))}`;
+};
 
 /** Gives one timeout if it is the same for every peer, and otherwise their range. */
 const formatTimeouts = (timeouts: readonly Micros[]): string =>
@@ -43,7 +48,7 @@ export const variables: ServerVariables<Observer> = {
     heard: show.tableOf(
       server.table,
       ({ gossipedAtMicros, heardAtMicros }) =>
-        `${formatTime(heardAtMicros)}, gossip ${formatTime(gossipedAtMicros)}`,
+        `${formatTime(heardAtMicros)}, gossip ${unbroken(formatTime(gossipedAtMicros))}`,
     ),
     Δ: show.items(
       server.table.length === 0
