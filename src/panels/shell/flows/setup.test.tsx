@@ -83,3 +83,16 @@ it('names and changes a real system’s settings in its own words', async () => 
   await page.press('acks=1');
   await find('button', /^Setup: Kafka, modified.*acks=1/);
 });
+
+it('resets a prepared pair to its own conditions', async () => {
+  const page = await openPage('#/pair/who-blocks');
+  await find('button', /^Setup/);
+  const scenario = () => session.store.getState().run.scenario;
+  const { network, nodes } = scenario();
+  await page.user.click(all('button', /^Setup/)[1]);
+  await page.click('button', '3', await find('group', 'Servers'));
+  await eventually(() => scenario().nodes).toBe(3);
+  await page.press('Reset all');
+  await eventually(scenario).toMatchObject({ network, nodes });
+  await eventually(() => all('button', 'Reset all')[0].disabled).toBe(true);
+});

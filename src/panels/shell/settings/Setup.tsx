@@ -6,12 +6,14 @@ import {
   useRef,
   useState,
 } from 'react';
+import { useStore } from 'zustand';
 import { shortTimeoutsOf } from '../../../scenario/timeout-notices.ts';
+import { partnerOf } from '../../../session/branches/branches.ts';
 import { openSetup } from '../../../session/page/column.ts';
 import { pageLayout, type SetupSection, usePageLayout } from '../../../session/page/layout.ts';
-import { canReset, listResets } from '../../../session/setup/reset.ts';
+import { canReset, listResets, pairBaseOf } from '../../../session/setup/reset.ts';
 import { listSections } from '../../../session/setup/sections.ts';
-import { useOwnSession, useSession } from '../../../session/store.ts';
+import { session, useOwnSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
@@ -63,6 +65,8 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
   const own = useOwnSession();
   const editor = useSetupEditor(run);
   const { flush, onChoose, problem, protocol, scenario } = editor;
+  const partner = useStore(session.store, ({ tree }) => partnerOf(tree));
+  const base = partner && pairBaseOf(partner, own !== session);
   const sections = listSections(protocol);
   const active = usePageLayout(({ setupSection }) =>
     sections.includes(setupSection) ? setupSection : 'cluster',
@@ -100,8 +104,8 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
         <Button
           look="link"
           tip="Restore every setting, rule and formula. Your actions stay"
-          disabled={!problem && !canReset(protocol, scenario)}
-          onClick={() => onChoose(...listResets(protocol, scenario))}
+          disabled={!problem && !canReset(protocol, scenario, base)}
+          onClick={() => onChoose(...listResets(protocol, scenario, base))}
         >
           Reset all
         </Button>

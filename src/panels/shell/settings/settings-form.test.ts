@@ -5,7 +5,14 @@ import { cops } from '../../../protocols/cops/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { describedIn, runOf, scenarioOf } from '../../../protocols/testing/scenario-runs.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { changesOf, formOf, updateForm, validateSettings, withClients } from './settings-form.ts';
+import {
+  changesOf,
+  editOf,
+  formOf,
+  updateForm,
+  validateSettings,
+  withClients,
+} from './settings-form.ts';
 
 const scenario: Scenario = {
   protocol: 'raft',
@@ -129,4 +136,13 @@ it('takes the number of servers from a list of identifiers, and checks them', ()
   expect(typing('1, 8, 14').nodes).toBe(3);
   expect(validateSettings(chord, typing('1, 8, 14'))).toBeNull();
   expect(validateSettings(chord, typing('1 8 x'))).toContain('not all numbers');
+});
+
+it('reads its own regions back, and leaves them alone in another edit', () => {
+  const [{ scenario: usual }] = raft.scenarios;
+  const before = formOf(raft, usual);
+  const edit = { regions: 2, farMicros: 70_000 };
+  const form = formOf(raft, { ...usual, ...editOf(raft, before, { ...before, ...edit }) });
+  expect(form).toMatchObject(edit);
+  expect(editOf(raft, form, { ...form, seed: 1 })).not.toHaveProperty('regions');
 });
