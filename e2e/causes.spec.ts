@@ -39,8 +39,10 @@ const effects = (page: Page): Locator => page.getByRole('button', { name: 'effec
 const onSomeLine = async (page: Page): Promise<void> => {
   const box = await diagramOf(page).boundingBox();
   if (box === null) throw new Error('The diagram is not on the page.');
+  const lane = await diagramOf(page).getByText('n1', { exact: true }).boundingBox();
+  const y = lane.y + lane.height + 12;
   for (let x = box.x + 90; x < box.x + 600; x += 4) {
-    await page.mouse.move(x, box.y + 62);
+    await page.mouse.move(x, y);
     if (await pointedInDiagram(page, 'message').isVisible()) return;
   }
   throw new Error('There was no line under the pointer.');

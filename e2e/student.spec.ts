@@ -15,8 +15,6 @@ import {
 } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
-test.use({ hasPanelsOpen: true });
-
 test('the page opens on a running cluster', { tag: '@quick' }, async ({ page }) => {
   await openLink(page, '');
   await expect(page.getByRole('button', { name: 'Guided story' })).toBeVisible();

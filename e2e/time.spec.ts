@@ -65,6 +65,7 @@ test('a link holds all branches with their names, or only the one shown', async 
 
 test('dragging a flag in time makes a branch in which it happens then', async ({ page }) => {
   await open(page, '#/raft/wrong-side?t=1.284');
+  await page.getByRole('button', { name: 'Fit the whole run' }).click();
   const flag = page.getByRole('button', { name: /^✂ partition n4 n5/ });
   await drag(page, flag, 60);
   await expect(current(page)).toHaveText(/^isolate n4 and n5 at \d\.\d+ s$/);

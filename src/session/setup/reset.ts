@@ -1,15 +1,14 @@
+import { findCommonSetup, partnerSetup } from '../../narration/pairs.ts';
 import {
   changeKeepingLeader,
   differencesOf,
   type ScenarioChanges,
-  scaleTimeouts,
   settingsOf,
-  timeoutScaleOf,
 } from '../../narration/setup.ts';
 import type { Partner } from '../../scenario/links/partner-link.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { isPlaced } from '../../sim/scenario/regions.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { defaultOf } from './shown-setup.ts';
 
@@ -48,16 +47,30 @@ export const listResets = (
   return [first, { clients, ...copySettings(protocol, base, after) }];
 };
 
-/** Returns the setup to which a cluster of a pair is reset: as it was prepared, or its usual parameters under the first cluster's conditions. */
+/** Returns the setups of a fresh pair of two protocols, at a size that suits both. Empty if there is no such size. */
+const freshPairOf = (protocol: Protocol, partner: Partner): readonly Scenario[] => {
+  const first = { protocol, scenario: defaultOf(protocol, partner.basis) };
+  const second = { ...partner, scenario: defaultOf(partner.protocol, partner.scenario) };
+  try {
+    const scenario = findCommonSetup(first, second);
+    return [scenario, partnerSetup({ protocol, scenario }, second)];
+  } catch (error) {
+    if (error instanceof ScenarioError) return [];
+    throw error;
+  }
+};
+
+/** Returns the setup to which one cluster of a pair is reset. `protocol` is the first cluster's. */
 export const pairBaseOf = (
-  { originals, protocol, scenario }: Partner,
+  protocol: Protocol,
+  partner: Partner,
   isSecond: boolean,
 ): Scenario | undefined => {
-  if (originals || !isSecond) return originals?.[Number(isSecond)];
-  const { parameters = {} } = defaultOf(protocol, scenario);
-  const usual = { ...scenario, parameters, rulesOff: [], changes: {} };
-  const scale = timeoutScaleOf(protocol, scenario);
-  return isPlaced(scenario)
-    ? { ...usual, parameters: scaleTimeouts(protocol, usual, scale).parameters ?? parameters }
-    : usual;
+  const [first, second] = partner.originals ?? freshPairOf(protocol, partner);
+  if (!isSecond || !second) return first;
+  // Its clients use the servers opposite those of the first cluster's clients.
+  return {
+    ...second,
+    clients: second.clients.map((each, index) => partner.scenario.clients[index] ?? each),
+  };
 };

@@ -66,7 +66,7 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
   const editor = useSetupEditor(run);
   const { flush, onChoose, problem, protocol, scenario } = editor;
   const partner = useStore(session.store, ({ tree }) => partnerOf(tree));
-  const base = partner && pairBaseOf(partner, own !== session);
+  const base = partner && pairBaseOf(session.playback.theRun().protocol, partner, own !== session);
   const sections = listSections(protocol);
   const active = usePageLayout(({ setupSection }) =>
     sections.includes(setupSection) ? setupSection : 'cluster',

@@ -1,4 +1,4 @@
-import { nextStopMicros } from '../../../../narration/index.ts';
+import { stopsOf } from '../../../../narration/index.ts';
 import type { Session } from '../../../../session/store.ts';
 import { stopAfter } from '../../../../session/story/story-state.ts';
 import type { RunDiagram } from '../model.ts';
@@ -12,8 +12,11 @@ export const goToColumn = (
   const [event = 0, nextEvent = endEvent] = columns.slice(index).map((each) => each.event);
   own.seekToEvent(event + 1);
   const run = own.playback.theRun();
-  const stopMicros = stopAfter(run, run.nowMicros - 1)?.atMicros ?? nextStopMicros(run);
-  if (stopMicros === null || stopMicros > run.knownUntilMicros) return;
+  const stopMicros = (
+    stopAfter(run, run.nowMicros - 1) ??
+    stopsOf(run).find(({ atMicros }) => atMicros >= run.nowMicros)
+  )?.atMicros;
+  if (stopMicros === undefined || stopMicros > run.knownUntilMicros) return;
   if (run.events.countUntil(stopMicros) <= nextEvent) own.seekTo(stopMicros);
 };
 

@@ -6,6 +6,7 @@ import { DiagramFollower } from './follower.ts';
 
 const follow = (story: string) => {
   const run = storyRun(raft, story);
+  run.advanceTo(run.scenario.untilMicros);
   const follower = new DiagramFollower(run, true);
   const read = (): string => {
     while (!follower.step());

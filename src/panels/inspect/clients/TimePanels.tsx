@@ -1,0 +1,23 @@
+import { useShownRun } from '../../common/use-shown-run.ts';
+import { type AxisProps, Diagram } from '../diagram/SpaceTimeDiagram.tsx';
+import { DivergenceStrip } from '../divergence/DivergenceStrip.tsx';
+import { ClientsStrip } from './ClientsStrip.tsx';
+
+const strips = (axis: AxisProps) => (
+  <>
+    {axis.run.scenario.clients.length > 0 && <ClientsStrip {...axis} />}
+    <DivergenceStrip {...axis} />
+  </>
+);
+
+/** The space-time diagram, above the clients' operations and the number of states among the replicas. */
+export const SpaceTimePanel = () => {
+  const run = useShownRun();
+  return run && <Diagram run={run} strips={strips} />;
+};
+
+/** The same strips on a time axis, without the lifelines. */
+export const ClientsPanel = () => {
+  const run = useShownRun();
+  return run && <Diagram run={run} strips={strips} isBare />;
+};
