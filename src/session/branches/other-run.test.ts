@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { findTwin } from '../../narration/run-twins.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { decodeLink, encodeTreeLink } from '../../scenario/links/link.ts';
@@ -72,4 +72,26 @@ it('keeps the way back in a link', async () => {
   backToMyRun(reloaded);
   settle();
   expect(momentOf(reloaded)).toEqual(home);
+});
+
+it('keeps its caption when the other run takes several frames to open', async () => {
+  const { run, session, settle, state } = await openOtherRun();
+  backToMyRun(session);
+  session.seekTo(8_000_000);
+  settle();
+  const twin = findTwin(run().protocol, { ...session.currentPlace(), observer: 'n3' });
+  // The page has listeners that write to the store, so later ones hear of the changes out of order.
+  session.store.subscribe((now, before) => {
+    if (now.pendingSeek !== before.pendingSeek) session.store.setState({ hover: null });
+  });
+  let millis = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => 1_000 * millis++);
+  onTestFinished(() => clock.mockRestore());
+  showOtherRun(session, twin);
+  expect(state().pendingSeek).not.toBeNull();
+  settle();
+  expect(state().aside).toContain('n3 cannot tell this run from yours');
+  session.seekTo(7_000_000);
+  settle();
+  expect(state().aside).toBeNull();
 });

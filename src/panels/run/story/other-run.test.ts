@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { loadGuide } from '../../../narration/index.ts';
+import { mayHaveTwin } from '../../../narration/local.ts';
+import { findTwin } from '../../../narration/run-twins.ts';
+import { loadProtocol } from '../../../protocols/index.ts';
+import { backToMyRun, isAsOffered, showOtherRun } from '../../../session/branches/other-run.ts';
+import { tellInCaption } from '../../../session/branches/tell-in-caption.ts';
+import { createSession } from '../../../session/store.ts';
+import { bandContentOf } from './band-content.ts';
+
+it.each(['two-phase-commit', 'two-generals', 'byzantine-generals'])(
+  'leaves a story of %s for another run, and returns to its caption',
+  async (id) => {
+    const protocol = await loadProtocol(id);
+    await loadGuide(protocol);
+    const session = createSession();
+    const readCaption = (): string => {
+      while (session.store.getState().pendingSeek) session.frame(100);
+      return bandContentOf(session.store.getState()).text;
+    };
+    let offers = 0;
+    for (const { scenario } of protocol.scenarios)
+      for (const observer of ['n1', 'n2']) {
+        session.open(protocol, scenario, scenario.captions?.at(-2)?.atMicros ?? 0, {
+          pausedBy: 'user',
+        });
+        const caption = readCaption();
+        tellInCaption(session, 'An answer.');
+        expect(readCaption()).toBe('An answer.');
+        const twin =
+          mayHaveTwin(session.playback.theRun(), observer) &&
+          findTwin(protocol, { ...session.currentPlace(), observer });
+        if (!twin) continue;
+        offers++;
+        showOtherRun(session, twin);
+        expect(readCaption()).toContain(twin.claim);
+        expect(isAsOffered(session.store.getState(), observer)).toBe(true);
+        backToMyRun(session);
+        expect(readCaption()).toBe(caption);
+      }
+    expect(offers).toBeGreaterThan(0);
+  },
+);
