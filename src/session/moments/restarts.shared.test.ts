@@ -31,24 +31,30 @@ const hasCopy = ({ protocol, world }: Run, node: NodeId, { request }: FateClaim)
   );
 };
 
-/** Whether a server began more disk writes than it finished. */
-const wasWriting = ({ records }: Run, node: NodeId): boolean => {
+const presentFateOf = (run: Run): FateClaim | undefined =>
+  finalStateOf(run, { ...loadedPhases(run.protocol), horizonMicros: 1 }).fates.at(-1);
+
+/** Whether a server came to hold the request in a step whose disk write never finished. */
+const holdsByUnsavedStep = ({ protocol, records, scenario }: Run, node: NodeId): boolean => {
   const own = [...records].filter((each) => each.node === node);
-  const finished = own.filter(({ kind }) => kind === 'diskDone');
-  return (
-    own.flatMap(({ effects }) => effects).filter(({ kind }) => kind === 'persist').length >
-    finished.length
+  const begun = own.flatMap(({ atMicros, effects }) =>
+    effects.flatMap(({ kind }) => (kind === 'persist' ? atMicros : [])),
   );
+  const unsavedMicros = begun[own.filter(({ kind }) => kind === 'diskDone').length];
+  if (unsavedMicros === undefined) return false;
+  const earlier = Run.start(protocol, scenario, { monitors: false });
+  // A fate looks one microsecond ahead.
+  earlier.advanceTo(Math.max(0, unsavedMicros - 2));
+  return !presentFateOf(earlier)?.result.holders?.running.includes(node);
 };
 
 /** Restarts the victim of one notch, and lists what was said about it that proves false. */
 const findFalseClaims = (protocol: Protocol, notch: JudgedNotch): readonly string[] => {
   const phases = loadedPhases(protocol);
   const run = Run.start(protocol, notch.scenario, { monitors: false });
-  const presentFate = () => finalStateOf(run, { ...phases, horizonMicros: 1 }).fates.at(-1);
   run.advanceTo(notch.atMicros + DOWNTIME_MICROS);
   const node = run.world.nodeIds.find((id) => run.world.node(id).status === 'down');
-  const said = presentFate();
+  const said = presentFateOf(run);
   if (!node || !said || isRead(said.request.operation.kind)) return [];
   const hadCopy = hasCopy(run, node, said);
   // The row may mark a copy as lost with the server's memory, but that does not excuse an unsaved step.
@@ -57,14 +63,14 @@ const findFalseClaims = (protocol: Protocol, notch: JudgedNotch): readonly strin
       run,
       toRow(protocol, said, () => false),
       node,
-    ) === 'lost' && !wasWriting(run, node);
+    ) === 'lost' && !holdsByUnsavedStep(run, node);
   run.intervene({ kind: 'restart', node });
   while (run.world.node(node).status === 'down') expect(run.stepForward()).not.toBeNull();
   const faults: string[] = [];
   if (said.result.holders?.crashed.includes(node) && !isMarkedLost) {
     const has = hadCopy
       ? hasCopy(run, node, said)
-      : presentFate().result.holders?.running.includes(node);
+      : presentFateOf(run).result.holders?.running.includes(node);
     if (!has) faults.push(`${node} restarts without it.`);
   }
   const isCommitted =
