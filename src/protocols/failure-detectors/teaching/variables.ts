@@ -48,7 +48,7 @@ export const variables: ServerVariables<Observer> = {
     heard: show.tableOf(
       server.table,
       ({ gossipedAtMicros, heardAtMicros }) =>
-        `${formatTime(heardAtMicros)}, gossip ${unbroken(formatTime(gossipedAtMicros))}`,
+        `${unbroken(formatTime(heardAtMicros))} direct ${unbroken(formatTime(gossipedAtMicros))} gossip`,
     ),
     Δ: show.items(
       server.table.length === 0
