@@ -16,10 +16,13 @@ import { checkEndingFacts, checkStepFacts, type FactChecks } from './check-facts
 import { checkRecoveryStop, checkRetry, checkReturn } from './check-recovery.ts';
 import { holdersOf } from './experiment-result.ts';
 
+/** A lossy or slow network deposes leaders by chance and not on a schedule, so the next changes may take this much longer. */
+const PATIENCE_WITH_CHANCE = 5;
+
 /** Presents a claim to a protocol's checks, with the run at its stop. */
 export const shownClaim = (
   run: Run,
-  { nodes = [], request, text, value = null }: Conclusion & Pick<Claim, 'request'>,
+  { kind, nodes = [], request, text, value = null }: Conclusion & Pick<Claim, 'request'>,
 ): ShownClaim<unknown> => {
   const { eventCount, interventions, records, world } = run;
   const servers = world.nodeIds.filter(isServerId);
@@ -53,7 +56,8 @@ export const shownClaim = (
       const future = run.fork(eventCount);
       // The checks' times are for the usual timeouts.
       const scale = isPlaced(run.scenario) ? timeoutScaleOf(run.protocol, run.scenario) : 1;
-      future.advanceTo(run.nowMicros + scale * micros);
+      const patience = kind === 'unstable' && world.degradation ? PATIENCE_WITH_CHANCE : 1;
+      future.advanceTo(run.nowMicros + patience * scale * micros);
       return future.node(id).state.context;
     },
   };

@@ -109,11 +109,10 @@ export const leaderChecks = <Server>(
         isLeader(server) && committedOf(later(id, seconds(2))) === committedOf(server),
     ),
   'no-leader': ({ later, running }) => running.every((id) => !isLeader(later(id, seconds(2)))),
-  // Random loss deposes a leader at irregular intervals, so it may spare one for those eight seconds.
-  unstable: ({ later, run, running }) =>
-    (run.world.degradation ? [20, 90] : [20]).some((end) =>
-      running.some((id) => epochOf(later(id, seconds(end))) > epochOf(later(id, seconds(12)))),
-    ),
+  disrupted: ({ later, running }) =>
+    running.some((id) => epochOf(later(id, seconds(20))) > epochOf(later(id, 0))),
+  unstable: ({ later, running }) =>
+    running.some((id) => epochOf(later(id, seconds(20))) > epochOf(later(id, seconds(12)))),
 });
 
 /** Returns the facts of claims about leaders. `leads` returns the epoch that a server leads, or null. */

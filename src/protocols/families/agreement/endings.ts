@@ -109,6 +109,14 @@ export const describeLeadership = <Server>(
   { epochName, hasQuorum, leaderless, leads, title, unstable }: Leadership<Server>,
 ): Condition | null => {
   if (cluster.running.length === 0) return null;
+  // Timeouts that back off can outgrow a lossy or slow network, so these changes need not last.
+  if (cluster.recurring.includes('elected') && cluster.world.degradation)
+    return {
+      kind: 'disrupted',
+      label: 'Unstable',
+      harm: 'blocked',
+      text: `For now, no ${title} lasts: it is replaced whenever lost or late messages make it look crashed.`,
+    };
   if (cluster.recurring.includes('elected'))
     return { kind: 'unstable', label: 'Unstable', harm: 'blocked', text: unstable };
   const leaders = cluster.running

@@ -54,6 +54,7 @@ with by-hand, noOpOnElection on, nodes 3, clients 1
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
+    badNetworks: [3],
     quorums: [324_263_249],
     guarantees: [1228265, 1229819],
     drawnWalks: [90_003],
