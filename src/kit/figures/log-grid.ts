@@ -32,7 +32,9 @@ export const logGrid = (
       ...nodeHeading(input, id),
       cells: indices.map((index): FigureBox | null => {
         const cell = log.find((each) => each.index === index);
-        if (cell === undefined) return index <= length ? { text: '…', style: 'tinted' } : null;
+        // Only a prefix is compacted. A later index without a cell is a hole.
+        const isCompacted = index <= length && log.every((each) => each.index > index);
+        if (cell === undefined) return isCompacted ? { text: '…', style: 'tinted' } : null;
         return {
           text: cell.label,
           ...(cell.value === undefined

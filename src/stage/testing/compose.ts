@@ -9,7 +9,6 @@ import {
   partitionZones,
   placeZoneLabels,
   rectangleZones,
-  splitStage,
   withLinksInZones,
   zoneCountLines,
 } from '../partition-extras.ts';
@@ -18,6 +17,7 @@ import { shownChecklists } from '../quorums/meters.ts';
 import { markQuorums, shapeQuorums } from '../quorums/place-quorums.ts';
 import { shownQuorums } from '../quorums/shown-quorums.ts';
 import { freedomOf } from '../sides/freedom.ts';
+import { splitStage } from '../sides/split-stage.ts';
 import { stageViewOf } from '../use-stage.ts';
 import { layOut, type Screen } from './screens.ts';
 

@@ -23,14 +23,23 @@ export const replicaData = defineReplica(chainNode, ({ committed, copy, role }) 
   if (role === 'master') return [];
   const length = lastSequenceNumber(copy);
   const compactedLength = (copy.history[0]?.sn ?? 1) - 1;
+  // With a rule off, a history can skip an update. Its committed prefix then ends at that hole.
+  const holeOffset = copy.history.findIndex(
+    ({ sn }, offset) => sn !== compactedLength + offset + 1,
+  );
+  const hasHole = holeOffset >= 0;
   return logData({
     axis: 'update',
     length,
-    committedLength: Math.min(committed, length),
+    committedLength: Math.min(committed, hasHole ? compactedLength + holeOffset : length),
     compactedLength,
-    // With a rule off, a history can skip an update, which leaves a hole.
-    entryAt: (sn) => copy.history.findLast((update) => update.sn === sn),
-    describe: describeEntry,
+    entryAt: (sn) =>
+      hasHole
+        ? copy.history.findLast((update) => update.sn === sn)
+        : copy.history[sn - compactedLength - 1],
+    describe: hasHole
+      ? (update) => ({ ...describeEntry(update), isCommitted: update.sn <= committed })
+      : describeEntry,
   });
 });
 
