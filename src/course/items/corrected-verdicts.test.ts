@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRunnableFile } from '../../scenario/files/read-file.ts';
-import { currentRelease } from '../../session/release.ts';
 import { challengeAddress } from '../challenges/address.ts';
 import { createAssignment } from '../course.ts';
 import { warnAboutCorrections } from '../homework/judge-warnings.ts';
@@ -50,7 +49,7 @@ it.each([undefined, '1.5.0'])('keeps a win saved by release %s, and flags it', a
   });
 });
 
-it.each([currentRelease(), '1.10.0'])('replays a win saved by release %s', async (release) => {
+it.each(['1.6.0', '1.10.0'])('replays a win saved by release %s', async (release) => {
   expect(await mark(losing, { moves: ['finish'], score: 1, release })).toMatchObject({
     status: 'marked',
     score: 0,

@@ -1,11 +1,15 @@
 import { expect, it } from 'vitest';
-import { runCommand } from '../../tools/compatibility/testing/command.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { readRunnableFile } from '../../scenario/files/read-file.ts';
+import { writeCaptions } from './captions.ts';
 
-const captionsOf = async (story) =>
-  (await runCommand('sim story.txt --captions', { 'story.txt': story })).output.replace(
-    /\s+/g,
-    ' ',
-  );
+const captionsOf = async (story) => {
+  const { protocol, scenario } = await readRunnableFile(story, loadProtocol);
+  const { seed, untilMicros } = scenario;
+  const parts = [];
+  await writeCaptions({ protocol, scenario, seed, untilMicros }, false, (text) => parts.push(text));
+  return parts.join('');
+};
 
 it.each([
   ['1 1 1 3', '1 1 1 2 2', '2 conflicting entries'],
