@@ -7,6 +7,7 @@ import {
 } from '../../check/replicas/comparison.ts';
 import { groupBy, type Position, type Side } from '../../check/replicas/difference.ts';
 import { formatList, formatServers } from '../../kit/presentation/words.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -154,3 +155,10 @@ export const openConflictsAt = (
 /** Whether the servers that a bulletin names still hold what it says. Others may have joined them. */
 export const isStillOpen = ({ holdings = [] }: Bulletin, open: readonly OpenConflict[]): boolean =>
   open.some(({ bulletin }) => holdings.every((each) => bulletin.holdings?.includes(each)));
+
+/** Returns the conflicts that a report of damage tells in other words: those of decisions, and those between the logs of `named`. */
+export const disagreementsIn = (run: Run, named: readonly NodeId[] = []): readonly Topic[] =>
+  findConflicts(run).flatMap(({ position, sides = [], topic }) => {
+    const { length } = sides.filter(({ nodes }) => nodes.some((id) => named.includes(id)));
+    return position?.kind === 'decisions' || (position?.kind === 'log' && length > 1) ? topic : [];
+  });
