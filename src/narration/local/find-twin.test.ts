@@ -110,6 +110,23 @@ it.each([
   expect(twinOf(run, 'n1')?.claim).toMatch(claim);
 });
 
+it('leaves out a later action that the other run makes impossible', async () => {
+  const run = await start('raft');
+  run.intervene({ kind: 'partition', groups: [['n3', 'n4']] });
+  wait(run, 20);
+  run.intervene({ kind: 'fireTimer', node: 'n1', timer: 'electionTimeout' });
+  wait(run, 600);
+  expect(twinOf(run, 'n3')?.claim).toBe('n1, n2 and n5 have crashed');
+});
+
+it('finds a twin for the stale leader of a story', async () => {
+  const protocol = await loadProtocol('raft');
+  const { scenario } = protocol.scenarios.find(({ id }) => id === 'wrong-side');
+  expect(twinOf({ nowMicros: 1_284_000, protocol, scenario }, 'n5')?.claim).toMatch(
+    /have crashed$/,
+  );
+});
+
 it('tells a stale replica that nobody may have written', async () => {
   const run = await start('multi-master');
   run.intervene({ kind: 'partition', groups: [['n3']] });

@@ -3,6 +3,7 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { omitFields, STORY_GROUPS } from '../../sim/scenario/fields.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -73,7 +74,7 @@ const describeSuccess = (real: Run, twin: Run): string | undefined => {
  */
 export const findTwin = (protocol: Protocol, viewpoint: Viewpoint): Twin | null => {
   const real = traceRun(protocol, viewpoint);
-  if (real === null) return null;
+  if (real instanceof ScenarioError) return null;
   const { run } = real;
   const past = run.interventions.filter(({ index, skipped }) => index < run.eventCount && !skipped);
   const setup = withoutConclusions(run.scenario);
@@ -82,7 +83,15 @@ export const findTwin = (protocol: Protocol, viewpoint: Viewpoint): Twin | null 
     eventsLeft -= run.eventCount;
     if (eventsLeft < 0) return null;
     const script = entries.toSorted((one, other) => one.atMicros - other.atMicros);
-    return traceRun(protocol, { ...viewpoint, scenario: { ...setup, script }, eventCount: null });
+    const trace = traceRun(protocol, {
+      ...viewpoint,
+      scenario: { ...setup, script },
+      eventCount: null,
+    });
+    if (!(trace instanceof ScenarioError)) return trace;
+    // A later action may no longer apply, such as firing a timer of a server that has crashed in this run.
+    const possible = script.filter((_, index) => index !== trace.entry);
+    return possible.length < script.length ? simulate(possible) : null;
   };
   let first: Twin | null = null;
   for (const { claim, holds, script } of listCandidates(real, past, simulate)) {

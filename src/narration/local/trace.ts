@@ -45,8 +45,8 @@ const contentOf = (record: EventRecord): unknown => {
   }
 };
 
-/** Simulates up to a moment. Returns null if the script is impossible, as when it drops a message that is never sent. */
-export const traceRun = (protocol: Protocol, viewpoint: Viewpoint): Trace | null => {
+/** Simulates up to a moment. Returns the error if the script is impossible. */
+export const traceRun = (protocol: Protocol, viewpoint: Viewpoint): Trace | ScenarioError => {
   const { observer, scenario } = viewpoint;
   const inputs: Input[] = [];
   const deliveries: Delivery[] = [];
@@ -65,7 +65,7 @@ export const traceRun = (protocol: Protocol, viewpoint: Viewpoint): Trace | null
     run.seekToMoment(viewpoint);
     return { run, observer, inputs, deliveries };
   } catch (error) {
-    if (error instanceof ScenarioError) return null;
+    if (error instanceof ScenarioError) return error;
     throw error;
   }
 };
