@@ -56,7 +56,10 @@ for (const { isStill = false, name, slowdown = 1, viewport } of DEVICES)
         await expect(button).toHaveText(label, { timeout: isStill ? 300 : PATIENT.timeout });
       }).toPass({ ...PATIENT, intervals: [0] });
 
-    const press = async (button: Locator, ...labels: readonly string[]): Promise<void> => {
+    const press = async (
+      button: Locator,
+      ...labels: readonly (string | RegExp)[]
+    ): Promise<void> => {
       for (const label of labels) {
         await reach(button, label);
         // A visitor reads the caption while the searches run. On a busy machine, they outlast any fixed time.
@@ -73,7 +76,8 @@ for (const { isStill = false, name, slowdown = 1, viewport } of DEVICES)
         'Follow a write',
         'Cut off the leader',
         'Send to n3',
-        'Send to n2',
+        // The moment of the partition decides who wins the election.
+        /^Send to n[125]$/,
         'Heal the network',
       );
       const before = (await main.boundingBox())!;
