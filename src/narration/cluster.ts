@@ -47,5 +47,5 @@ export { quietCutsOf } from './cluster/quiet-cuts.ts';
 export { roleIdOf } from './cluster/role-id.ts';
 export { compareForTags, MAX_TAGGED_SERVERS, withoutMergeable } from './cluster/standings.ts';
 export { stateOnDisk } from './cluster/state-on-disk.ts';
-export { type LogEntry, lastEntries, logsOf, valuesOf } from './cluster/stored-data.ts';
+export { lastEntries, logsOf, valuesOf } from './cluster/stored-data.ts';
 export { cachedLinks, existingLinks, type ServerLink } from './cluster/topology.ts';

@@ -1,5 +1,4 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
-import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 
@@ -16,7 +15,3 @@ export const pauseOrResume = (world: WorldView, node: NodeId): Intervention | nu
   if (kind === 'client' || status === 'removed' || status === 'down') return null;
   return { kind: status === 'paused' ? 'resume' : 'pause', node };
 };
-
-/** Whether the protocol supports reads. */
-export const servesReads = ({ operations }: Pick<Protocol, 'operations'>): boolean =>
-  operations.includes('get');
