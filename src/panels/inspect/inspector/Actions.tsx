@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { type PanelButton, performInPanel } from '../../../session/inspector/panel-actions.ts';
 import { useOwnSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
-import styles from './Frame.module.css';
+import styles from './InspectorFrame.module.css';
 
 interface ActionsProps {
   readonly label: string;
