@@ -1,7 +1,7 @@
 import type { Figure, FigureInput, Figures } from '../../../kit/internal.ts';
-import { formatUpdate } from '../algorithm/database.ts';
+import { formatUpdate, isLater } from '../algorithm/database.ts';
 import { gossipNode } from '../algorithm/gossip.ts';
-import { EpidemicLog } from '../properties/measures.ts';
+import { type Epidemic, EpidemicLog, type SpreadingPoint } from '../properties/measures.ts';
 import { merkleFigures } from './merkle-figure.ts';
 
 const TITLE = 'Infection curve';
@@ -14,6 +14,23 @@ const SERIES = [
 ] as const;
 
 const createLog = (): EpidemicLog => new EpidemicLog();
+
+/** A site that crashes while it writes the update to its disk never had it, so the curve ends with it susceptible. */
+const savedPointsOf = (
+  { arrivals, points, update }: Epidemic,
+  nodes: FigureInput['nodes'],
+): readonly SpreadingPoint[] => {
+  const { length: unsavedCount } = nodes.filter(({ id, state, unsaved }) => {
+    const entry = gossipNode.read(state)?.database.entries.get(update.key);
+    return unsaved && arrivals.has(id) && (entry === undefined || isLater(update, entry));
+  });
+  const last = points.at(-1);
+  if (last === undefined || unsavedCount === 0) return points;
+  const susceptible = last.susceptible + unsavedCount;
+  const removed = Math.max(0, last.removed - unsavedCount);
+  const infective = last.infective + last.removed - removed - unsavedCount;
+  return points.with(-1, { ...last, susceptible, infective, removed });
+};
 
 /** The numbers of susceptible, infective and removed sites since the latest update of a key on the stage. */
 const infectionCurve = ({ nodes, nowMicros, observe, shownKeys }: FigureInput): Figure[] => {
@@ -31,7 +48,7 @@ const infectionCurve = ({ nodes, nowMicros, observe, shownKeys }: FigureInput): 
   const cycleMicros = gossipNode.read(nodes[0]?.state ?? null)?.self.parameters.cycleLength ?? 1;
   const cyclesAt = (micros: number): number =>
     (micros - (epidemic?.injectedAtMicros ?? nowMicros)) / cycleMicros;
-  const points = epidemic?.points ?? [];
+  const points = epidemic ? savedPointsOf(epidemic, nodes) : [];
   const latest = points.at(-1) ?? {
     atMicros: nowMicros,
     susceptible: nodes.length,
