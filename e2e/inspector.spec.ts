@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { axeViolationsInBothThemes, seriousAxeViolations } from './axe.ts';
-import { nodeOf, openPaused, shownSeconds, stageOf, toldOf } from './cluster.ts';
+import { nodeOf, openLink, openPaused, shownSeconds, stageOf, toldOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 
 const RAFT = '#/raft/free-play?t=1';
@@ -30,11 +30,11 @@ test('one click shows a whole server, which loads on demand, and the stage does 
   await expect(panelOf(page, 'n3').getByText('Timers')).toBeInViewport({ ratio: 1 });
   expect(await isLoaded()).toBe(true);
   expect(await boxes()).toEqual(before);
-  await expect(page.getByRole('region', { name: 'Verdicts' })).toBeVisible();
   await button(page, 'Pseudocode').click();
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
   await button(page, 'Crash this server').dblclick();
   await expect(panelOf(page, 'n3')).toContainText('lost in the crash');
+  await expect(page.getByRole('region', { name: 'Verdicts' })).toBeVisible();
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
   await button(page, 'Restart this server').click();
   await expect(panelOf(page, 'n3')).toContainText('read back');
@@ -67,7 +67,7 @@ for (const mode of ['present', 'embed', 'present&show=stage']) {
   test(`a link opens its server with ?${mode}, and Escape closes only the panel`, async ({
     page,
   }) => {
-    await page.goto(`./?${mode}${RAFT}&open=details&node=n2`);
+    await openLink(page, `?${mode}${RAFT}&open=details&node=n2`);
     await expect(button(page, 'commitIndex')).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('Escape');
     await expect(panelOf(page, 'n2')).toBeHidden();
