@@ -102,7 +102,7 @@ const checkDisk = ({ reader }, { protocol, scenario, world }, id) => {
   for (const { isLost, storage } of boxes) expect(storage).toBe(isLost ? 'memory' : 'disk');
 };
 
-/** Sends requests, and crashes and restarts servers a few events apart, often while a disk is writing. */
+/** Mixes requests, partitions, heals, pauses, crashes and restarts a few events apart, often while a disk is writing. */
 const checkHastyRun = (loaded, protocol, scenario, pick, rounds) => {
   const run = Run.start(protocol, scenario);
   const nodes = () => run.world.nodeIds.map((id) => run.world.node(id));
@@ -118,12 +118,31 @@ const checkHastyRun = (loaded, protocol, scenario, pick, rounds) => {
       checkMarks(loaded, run.world.node(node), record);
     }
   };
+  const partition = () => {
+    const { id: first } = pick(servers('up'));
+    const { nodeIds } = run.world;
+    const other = pick(nodeIds.filter((id) => id !== first));
+    const side = nodeIds.filter((id) => id === first || (id !== other && pick([true, false])));
+    run.intervene({
+      kind: 'partition',
+      groups: [side, nodeIds.filter((id) => !side.includes(id))],
+    });
+  };
+  const pause = () => {
+    const { id } = pick(servers('up'));
+    run.intervene({ kind: 'pause', node: id });
+    expect(run.world.node(id).status).toBe('paused');
+    step(pick([5, 40]));
+    run.intervene({ kind: 'resume', node: id });
+  };
   step(80);
   for (let round = 0; round < rounds; round++) {
     const operation = pick([nextWrite, nextWrite, nextRead])(run) ?? nextWrite(run);
     const clients = nodes().filter(({ kind }) => kind === 'client');
     if (operation && clients.length > 0)
       run.intervene({ kind: 'operation', client: pick(clients).id, operation });
+    step(pick([0, 3]));
+    pick([partition, pause, null])?.();
     step(pick([3, 6, 12, 40]));
     const { id } =
       servers('up').find(({ pendingWrites }) => pendingWrites > 0) ?? pick(servers('up'));
@@ -133,6 +152,10 @@ const checkHastyRun = (loaded, protocol, scenario, pick, rounds) => {
     step(pick([0, 5, 40]));
     run.intervene({ kind: 'restart', node: id });
     step(pick([5, 40]));
+    if (run.world.cutLinks().length > 0 && (round === rounds - 1 || pick([true, false]))) {
+      run.intervene({ kind: 'heal' });
+      step(pick([5, 40]));
+    }
   }
 };
 
