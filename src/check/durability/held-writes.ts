@@ -2,6 +2,7 @@ import { type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ReplicaLog, ReplicaVersions } from '../../sim/protocol/replica-data.ts';
 import type { NodeState } from '../../sim/run/record.ts';
+import type { HistoryOperation } from '../history.ts';
 import { writesOf } from '../run-history.ts';
 
 /** A write at a server. Its value identifies it only if the server does not store its request. */
@@ -11,6 +12,8 @@ export interface HeldWrite {
   /** Null for a deletion, and undefined for a write that states no value, such as an addition. */
   readonly value: string | null | undefined;
   readonly isApplied: boolean;
+  /** The log entry or version that carries it. */
+  readonly source?: unknown;
 }
 
 /** The writes that a protocol declares in one server's logs, versions and queues. */
@@ -18,9 +21,13 @@ export interface HeldWrites {
   readonly writes: readonly HeldWrite[];
   /** Whether a snapshot has replaced some entries, so that their requests are no longer known. */
   readonly isCompacted: boolean;
-  /** Whether the protocol lists the writes that wait, so that there is no need to search its variables. */
-  readonly isComplete: boolean;
+  /** How many of the writes that wait are listed. Unless all are, the server's variables must be searched. */
+  readonly coverage: 'all' | 'some' | 'none';
 }
+
+/** Returns a write's value as `HeldWrite` has it. */
+export const statedValueOf = (write: HistoryOperation['operation']): HeldWrite['value'] =>
+  'value' in write ? write.value : write.kind === 'delete' ? null : undefined;
 
 const listLogged = (log: ReplicaLog): readonly HeldWrite[] => {
   const writes: HeldWrite[] = [];
@@ -32,8 +39,9 @@ const listLogged = (log: ReplicaLog): readonly HeldWrite[] => {
         writes.push({
           key: write.key,
           request: operationIdOf(request),
-          value: 'value' in write ? write.value : write.kind === 'delete' ? null : undefined,
+          value: statedValueOf(write),
           isApplied: index <= log.committedLength,
+          source: entry,
         });
   }
   return writes;
@@ -43,15 +51,13 @@ const listVersions = (data: ReplicaVersions): readonly HeldWrite[] =>
   [...data.versions].flatMap(([key, versions]) =>
     versions.map((version) => {
       const { operation: request, value } = data.describe(version, key);
-      return { key, request, value, isApplied: true };
+      return { key, request, value, isApplied: true, source: version };
     }),
   );
 
 /** Lists the writes in a server's state. */
-export const listHeldWrites = (
-  { holdings, replicaData }: Pick<Protocol, 'holdings' | 'replicaData'>,
-  state: NodeState,
-): HeldWrites => {
+export const listHeldWrites = (protocol: Protocol, state: NodeState): HeldWrites => {
+  const { builtInId, holdings, id, replicaData } = protocol;
   const data = replicaData?.(state) ?? [];
   const logs = data.filter((each) => 'entryAt' in each);
   const logged = logs.flatMap(listLogged);
@@ -67,9 +73,13 @@ export const listHeldWrites = (
   const hasKeylessWrites =
     data.some(({ kind }) => kind === 'decisions') && keyed.length < copies.length;
   const listsCopies = replicaData !== undefined && holdings !== undefined && !hasKeylessWrites;
+  const listsWrites = listsCopies || logged.length > 0;
+  // A user or a student may declare a log, yet keep an acknowledged write in an outbox.
+  const isBuiltIn = builtInId === id && !('submission' in protocol);
+  const listsAll = (isBuiltIn && listsWrites) || data.some((each) => each.queued);
   return {
     writes: [...logged, ...stores.flatMap(listVersions), ...queued, ...keyed],
     isCompacted: logs.some(({ compactedLength = 0 }) => compactedLength > 0),
-    isComplete: listsCopies || logged.length > 0 || data.some((each) => each.queued),
+    coverage: listsAll ? 'all' : listsWrites ? 'some' : 'none',
   };
 };

@@ -3,7 +3,8 @@ import { isObject } from '../../sim/data/type-guards.ts';
 import { SNAPSHOT_FIELDS } from '../../sim/machine/statechart.ts';
 import type { HistoryOperation } from '../history.ts';
 import { writtenValues } from '../written-values.ts';
-import type { Copy } from './copies.ts';
+import type { Copy, CopyReader } from './copies.ts';
+import { statedValueOf } from './held-writes.ts';
 import { valuesStoredWith } from './stored-values.ts';
 
 /** The writes of one key to look for. */
@@ -34,6 +35,7 @@ const requestOf = (entry: object): string | null => {
 export const searchServer = (
   { disk, state, status }: Copy,
   { isInStore, isOnlyKey, key, writes }: ServerSearch,
+  excluded?: ReadonlySet<unknown>,
 ): ReadonlySet<string> => {
   const whole = status === 'up' ? state.context : disk;
   const fields =
@@ -50,6 +52,7 @@ export const searchServer = (
         : Object.fromEntries(fields);
   const options = {
     written: writtenValues(writes),
+    excluded,
     countsNumbers: !isInStore,
     // An old entry does not stand for a new write of the same value.
     skips: (entry: object): boolean => {
@@ -61,4 +64,29 @@ export const searchServer = (
   return isOnlyKey && !isInStore && values.size === 0
     ? valuesStoredWith(data, null, options)
     : values;
+};
+
+/**
+ * Searches for a write that a server's declared data lacks. After x=1, x=2, x=1, the first write's log entry and
+ * its value in the store are left out, so that only another variable, such as an outbox, can hold the third.
+ * Returns null if there is nothing to leave out, so that `searchServer` will do.
+ */
+export const searchOtherVariables = (
+  reader: CopyReader,
+  running: Copy,
+  { id, operation }: HistoryOperation,
+  search: ServerSearch,
+): ReadonlySet<string> | null => {
+  const { coverage, writes } = reader.heldBy(running);
+  if (coverage !== 'some') return null;
+  const value = statedValueOf(operation);
+  const equal = writes.filter(
+    (each) =>
+      each.key === search.key && each.value === value && each.request && each.request !== id,
+  );
+  if (equal.length === 0) return null;
+  // A version that is just the text `1` cannot be told from the same text in an outbox.
+  const sources = equal.map(({ source }) => source).filter((source) => source !== value);
+  const store = value ? reader.variableShowing(running, search.key, value) : undefined;
+  return searchServer(running, search, new Set([...sources, store]));
 };

@@ -27,6 +27,8 @@ interface SearchOptions {
   readonly countsNumbers?: boolean;
   /** Returns whether a part of the data is about some other write. */
   readonly skips?: (part: object) => boolean;
+  /** The parts of the data that are left out. */
+  readonly excluded?: ReadonlySet<unknown> | undefined;
   /** The values that clients wrote, which are never taken apart. */
   readonly written?: ReadonlySet<string>;
 }
@@ -52,7 +54,7 @@ const createWordReader = (written: ReadonlySet<string>): ((text: string) => read
 export const valuesStoredWith = (
   data: unknown,
   key: string | null,
-  { countsNumbers = true, skips, written = new Set() }: SearchOptions = {},
+  { countsNumbers = true, excluded, skips, written = new Set() }: SearchOptions = {},
 ): ReadonlySet<string> => {
   const wordsOf = createWordReader(written);
   const values = new Set<string>();
@@ -61,6 +63,7 @@ export const valuesStoredWith = (
   const open: (readonly [item: unknown, isWithKey: boolean])[] = [[data, key === null]];
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const [item, isWithKey] = next;
+    if (excluded?.has(item)) continue;
     if (typeof item === 'string') {
       const words = wordsOf(item);
       const keyIndex = words.indexOf(key ?? '');

@@ -5,6 +5,7 @@ import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { holdingsAt } from '../cluster/copies.ts';
 import { loadGuide } from '../index.ts';
 import { describeDurability } from './testing/describe-durability.ts';
+import { defineOutboxStore } from './testing/outbox-store.ts';
 import { failover, journal } from './testing/own-protocols.ts';
 import { readBack } from './testing/read-back.ts';
 
@@ -52,7 +53,7 @@ it('keeps a queued write whose value was applied before', async () => {
   expect(verdict.kind).toBe('holds');
 });
 
-it('mentions discarded writes where the last writer wins', async () => {
+it('names a discarded write where the last writer wins', async () => {
   const { verdict } = await judge(
     'session-guarantees',
     `with free-play, nodes 3
@@ -63,7 +64,54 @@ it('mentions discarded writes where the last writer wins', async () => {
   );
   expect(verdict).toMatchObject({
     kind: 'holds',
-    evidence: { text: expect.stringContaining('discarded') },
+    evidence: {
+      text: '2 acknowledged writes, including x=1, which was discarded in favour of x=2',
+    },
+  });
+});
+
+it.each([
+  ['overwritten', '2 s c1 put x=1 to n1\n5 s c2 put x=2 to n2'],
+  [
+    'still kept by one side',
+    '1 s partition n1 c1 | n2 n3 c2\n2 s c1 put x=1 to n1\n3 s c2 put x=2 to n2',
+  ],
+])('does not name a write that is %s as discarded', async (_, script) => {
+  const { verdict } = await judge('session-guarantees', `with free-play, nodes 3\n${script}`);
+  expect(verdict.evidence.text).not.toContain('x=1');
+});
+
+describe.each([
+  ['tea', 'milk', 'jam'],
+  ['tea', 'milk', 'tea'],
+  ['tea', 'tea', 'tea'],
+])('a user’s log of %s and %s, with %s in an outbox', (first, second, third) => {
+  const lostAfter = (ending: string, declared = {}) =>
+    lostWritesOf(
+      storyRun(
+        defineOutboxStore(declared),
+        `# Outbox (ends 6 s)
+        with nodes 3
+        1 s c1 put x=${first} to n1
+        3 s c1 put x=${second} to n1
+        5.2 s c1 put x=${third} to n1
+        ${ending}`,
+      ),
+    ).ids;
+
+  it.each(['', '5.5 s c1 get x to n1', '5.5 s crash n1'])(
+    'keeps the write after “%s”',
+    (ending) => {
+      expect(lostAfter(ending)).toEqual([]);
+    },
+  );
+
+  it('loses the write with its server', () => {
+    expect(lostAfter('5.5 s destroy n1')).toEqual(['c1#3']);
+  });
+
+  it('is not searched once it declares `queued`', () => {
+    expect(lostAfter('', { queued: () => [] })).toEqual(['c1#3']);
   });
 });
 

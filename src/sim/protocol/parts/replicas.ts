@@ -18,6 +18,11 @@ export interface ProtocolReplicas {
    * Empty for a server that holds no replica. Without it, the page says only whether the servers' values differ.
    */
   readonly replicaData?: (state: NodeState) => readonly ReplicaData[];
+  /**
+   * Equals `id` in a built-in protocol, whose data and copies list every write that a server holds.
+   * It is no flag, because a user's `{ ...raft, id: 'mine' }` would inherit that.
+   */
+  readonly builtInId?: string;
   /** Returns the servers whose replicas must converge. Defaults to all. */
   readonly replicaMembers?: (
     servers: readonly { readonly id: NodeId; readonly state: NodeState }[],

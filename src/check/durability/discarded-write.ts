@@ -1,0 +1,45 @@
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { NodeState } from '../../sim/run/record.ts';
+import type { Copy, CopyReader } from './copies.ts';
+
+/** A write to a register, and the state of the server that acknowledged it. */
+export interface Acknowledgement {
+  readonly key: string;
+  readonly value: string | null;
+  readonly state: NodeState;
+}
+
+interface DiscardSearch {
+  /** The last two acknowledgements of each key. */
+  readonly latest: readonly (readonly Acknowledgement[])[];
+  readonly survivors: readonly Copy[];
+  readonly reader: CopyReader;
+}
+
+/**
+ * Returns a clause that names a write which every replica has replaced by a conflicting one. Returns null if
+ * the last two writes of no key show that, although an earlier write may have been discarded.
+ */
+export const describeDiscardedWrite = (
+  { replicaData }: Protocol,
+  { latest, reader, survivors }: DiscardSearch,
+): string | null => {
+  const storeOf = ({ state }: Acknowledgement) =>
+    replicaData?.(state).find((data) => data.kind === 'versions');
+  const isDiscarded = (loser: Acknowledgement, winner: Acknowledgement): boolean => {
+    const { key, value } = loser;
+    if (value === null || winner.value === null || value === winner.value) return false;
+    const shown = new Set(survivors.flatMap((copy) => reader.valueOf(copy, key)?.value ?? []));
+    if (shown.size !== 1 || !shown.has(winner.value)) return false;
+    const store = storeOf(loser);
+    const version = store?.versions
+      .get(key)
+      ?.find((each) => store.describe(each, key).value === value);
+    return version !== undefined && storeOf(winner)?.hasSeen(version, key) === false;
+  };
+  for (const pair of latest)
+    for (const [loser, winner] of [pair, pair.toReversed()])
+      if (loser && winner && isDiscarded(loser, winner))
+        return `including ${loser.key}=${loser.value}, which was discarded in favour of ${winner.key}=${winner.value}`;
+  return null;
+};
