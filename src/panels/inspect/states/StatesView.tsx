@@ -107,9 +107,11 @@ const InstanceView = ({
       layoutChart(withoutEdges(graph, JSON.parse(hidden), JSON.parse(stranded)), servers.length),
     [graph, hidden, stranded, servers.length],
   );
+  // A selected server's last step takes room from the chart, and names the arrow that it took.
+  const showsStep = useSession(({ selection }) => selection?.kind === 'node') && !('read' in chart);
   const fitted =
     size && !isText
-      ? fitChart(layouts, size, isOnProjector ? PRESENTED_FONT_PIXELS : undefined)
+      ? fitChart(layouts, size, isOnProjector ? PRESENTED_FONT_PIXELS : undefined, !showsStep)
       : null;
   const unlabelled = fitted?.layout.labelWidth === 0 ? lastEdge(graph.edges, tokens) : undefined;
   return (

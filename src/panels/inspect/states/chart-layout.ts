@@ -308,6 +308,7 @@ export const fitChart = (
   layouts: readonly ChartLayout[],
   space: Size,
   fontPixels = MIN_FONT_PIXELS,
+  scrollsForLabels = true,
 ) => {
   const wanted = fontPixels / CHART.labelFont;
   const largest = (some: readonly ChartLayout[]) =>
@@ -339,6 +340,7 @@ export const fitChart = (
     .sort((one, other) => overflowOf(one) - overflowOf(other));
   if (
     best.layout.labelWidth === 0 &&
+    (scrollsForLabels || plain.scale < least) &&
     wanted === least &&
     space.width >= MIN_SCROLLING_PIXELS &&
     scrolling

@@ -131,3 +131,24 @@ it('fits three states of 100 servers on a projector, with labels of 20 px', () =
   expect(scale * CHART.labelFont).toBeGreaterThanOrEqual(20);
   expect(layout.edges.map(({ label }) => label?.lines)).toEqual([['hears'], ['stops']]);
 });
+
+it('drops its labels instead of scrolling a state out of view, if asked', () => {
+  const states = {
+    follower: { on: { 'times out': 'candidate' } },
+    candidate: { on: { wins: 'leader' } },
+    leader: {},
+  };
+  const layouts = layoutChart(chartGraph(createMachine({ initial: 'follower', states })), 7);
+  const heights = Array.from({ length: 30 }, (_, index) => 100 + 5 * index);
+  const cutOff = (scrollsForLabels) =>
+    heights.filter((height) => {
+      const { layout, scale } = fitChart(
+        layouts,
+        { width: 400, height },
+        undefined,
+        scrollsForLabels,
+      );
+      return layout.height * scale > height + 1 || layout.width * scale > 401;
+    });
+  expect(cutOff(false).length).toBeLessThan(cutOff(true).length);
+});
