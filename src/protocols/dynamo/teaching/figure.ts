@@ -111,7 +111,12 @@ const replicaGrid = (
           ? { text: 'empty', style: 'dashed' }
           : null;
       const text = formatItem(key, item);
-      const details = hintsFor(server, key).map(({ home }) => `hint: ${home}`);
+      const homes = hintsFor(server, key).map(({ home }) => home);
+      // A short cell shows only its first line, which must not name one replica of two.
+      const details =
+        homes.length > 1
+          ? [`${homes.length} hints`, homes.join(' ')]
+          : homes.map((home) => `hint: ${home}`);
       return {
         text,
         details,
