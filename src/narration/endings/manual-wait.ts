@@ -23,6 +23,6 @@ export const withManualWait = (condition: Claim, { running, world }: ClusterView
     label: 'Waiting for a timeout',
     nodes,
     advice: { kind: 'fireTimer', node: first.node, timer: first.name },
-    text: `The cluster is stuck for now. ${formatServers(nodes, 'has', 'have')} a manual timeout, which you can fire from the server’s menu.`,
+    text: `The cluster is stuck for now. ${formatServers(nodes, 'has', 'have')} a manual timeout, which you can fire from the server’s panel.`,
   };
 };

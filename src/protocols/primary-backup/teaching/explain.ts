@@ -235,7 +235,7 @@ export const narrate = (record: EventRecord) => {
 const recoveries = {
   order: '',
   election: 'it starts an election when its failure timeout expires',
-  manual: 'only an operator can promote it, with Promote in its menu',
+  manual: 'only an operator can promote it, with Promote in its panel',
   controller: 'only the controller can replace the primary',
 } as const;
 
