@@ -59,7 +59,7 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
     'draft',
     'typedRequest',
   ],
-  passingInspection: ['dialog', 'huntTarget', 'whyTarget', 'causalDirection'],
+  passingInspection: ['aside', 'dialog', 'huntTarget', 'whyTarget', 'causalDirection'],
   feedback: [
     'actionError',
     'announcement',
@@ -80,6 +80,8 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
   ],
   derived: [
     'harm',
+    'mainOffer',
+    'isSeekingRule',
     'movable',
     'revision',
     'opening',
