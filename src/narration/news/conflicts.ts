@@ -16,9 +16,9 @@ import { holdingsOf, requestCopies } from '../cluster/copies.ts';
 import { delayOf } from '../cluster/delay.ts';
 import { gravityOf } from '../model/harm.ts';
 import { PLAIN_STOP } from '../model/stop.ts';
+import { type Bulletin, type Topic, topicOf } from '../model/topics.ts';
 import { describeReplicas } from '../outcomes/replica-sentences.ts';
 import { loadedGuide } from '../stops/guide.ts';
-import { type Bulletin, type Topic, topicOf } from './topics.ts';
 
 /** A shorter conflict, in message delays, is ended by messages that are already in flight. Only its resolution is told. */
 const DELAYS_TO_LAST = 2;

@@ -1,8 +1,8 @@
 import type { Position } from '../../check/replicas/difference.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { OperationId } from '../../sim/data/identifiers.ts';
-import type { Claim } from '../model/claim.ts';
-import type { PlayStep, Stop } from '../model/stop.ts';
+import type { Claim } from './claim.ts';
+import type { PlayStep, Stop } from './stop.ts';
 
 /** Identifies a result, whichever sentence tells it. */
 export type Topic = string;
