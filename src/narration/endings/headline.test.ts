@@ -3,7 +3,8 @@ import { raft } from '../../protocols/raft/index.ts';
 import { writeNow } from '../../session/actions/instant-requests.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
 import { holderStateOf, requestRowsOf } from '../../session/view/request-rows.ts';
-import { HEADLINE_CHARACTERS, headlineOf, omittedFrom } from './headline.ts';
+import { HEADLINE_CHARACTERS } from '../model/stop.ts';
+import { headlineOf, omittedFrom } from './headline.ts';
 
 const endingWith = (...claims) => ({
   type: 'ending',

@@ -1,8 +1,8 @@
 import { sentencesOf } from '../../text/prose.ts';
-import { HEADLINE_CHARACTERS } from '../endings/headline.ts';
 import { type Claim, firstSentenceOf } from '../model/claim.ts';
 import { harmOf, isLasting, rankClaims } from '../model/harm.ts';
 import type { Stop } from '../model/stop.ts';
+import { HEADLINE_CHARACTERS } from '../model/stop.ts';
 import type { MomentResult } from './ruler.ts';
 
 /** Words an ending for a held action: its requests, then the gravest lasting harm, and as much else as fits. */
