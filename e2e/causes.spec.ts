@@ -131,8 +131,7 @@ test('a message picked on the stage is lit alone, and what has faded can still b
   await page.locator('[data-message^="n1>n3#"]').click();
   await expect(page.locator('[data-message]:not([data-faded])')).toHaveCount(1);
   await expect(nodeOf(page, 'c2')).toHaveAttribute('data-light', 'faded');
-  // The message's card covers some of the nodes.
-  await expect(page.getByRole('button', { name: 'Show in Algorithm' })).toBeVisible();
+  await expect(page.getByRole('region', { name: /^Inside AppendEntries/ })).toBeVisible();
   const uncovered = await page.locator('[data-node][data-light="faded"]').evaluateAll(
     (nodes) =>
       nodes

@@ -99,11 +99,11 @@ test('a value is marked in a message’s card, the panels, a tooltip, Share and 
   await page.locator('svg [data-tip*="oolong"]').first().hover({ force: true });
   await expectMarked(page.locator('.TooltipLayer-tip'));
   await press(/^Explain y=oolong/);
-  for (const name of [/^Why\?/, /^Share/]) {
-    await press(name);
+  for (const names of [[/^Why\?/], [/^Share/, /^Diagram$/]]) {
+    for (const name of names) await press(name);
     await waitUntilSettled(page);
-    await expectMarked(page.getByRole('dialog'));
-    await page.keyboard.press('Escape');
+    await expectMarked(page.getByRole('dialog').last());
+    for (const _ of names) await page.keyboard.press('Escape');
   }
   await openPanels(page);
   for (const name of ['Diagram', 'Space-time', 'Script']) {

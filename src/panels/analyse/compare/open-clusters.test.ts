@@ -32,11 +32,13 @@ it('shows the lost write of the first comparison at its key difference, and Raft
       .map(({ text }) => text)
       .join(),
   ).not.toMatch(/heals|Links cut/);
-  expect(writeIn(clusters.results[difference]).map(({ tone }) => tone === 'bad')).toEqual([
+  expect(writeIn(clusters.results[difference]).map((cell) => wordsOf(cell) === LOST)).toEqual([
     false,
     true,
     false,
   ]);
+  // Asynchronous replication allows the loss, so it is amber here as on the stage.
+  expect(writeIn(clusters.results[difference])[1].tone).toBe('caution');
   for (const { operations } of runsOf(clusters)) expect(operations.length).toBeLessThanOrEqual(2);
 });
 

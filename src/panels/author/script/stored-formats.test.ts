@@ -104,9 +104,11 @@ describe('data stored by earlier versions', () => {
   it('restores answers, layout and theme', () => {
     vi.stubGlobal('localStorage', storageWith('quorate.answers', samples.storedAnswers.text));
     expect(loadAnswers([], scenario)).toEqual({ 'Who leads?': 1 });
-    expect(rememberedLayout(samples.storedLayout.text)).toMatchObject({
-      ...JSON.parse(samples.storedLayout.text),
-      dockPanel: 'clients',
+    // This layout had Details open, whose events are in Whole run.
+    expect(rememberedLayout(samples.storedLayout.text)).toEqual({
+      dockHeight: JSON.parse(samples.storedLayout.text).dockHeight,
+      dockPanel: 'events',
+      isDockOpen: true,
     });
     const dataset = {};
     vi.stubGlobal('document', { documentElement: { dataset } });
