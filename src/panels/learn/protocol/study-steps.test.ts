@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { builtInChallenges } from '../../../course/challenges/entries.ts';
 import { exerciseKinds } from '../../../course/exercises/library.ts';
 import { LABS } from '../../../labs/catalogue.ts';
+import { listedStories } from '../../../protocols/superseded-stories.ts';
 import { recordCheck } from '../../../session/course/check-results.ts';
 import { finishChapter, recordExercise } from '../../../session/course/results.ts';
 import { loadChapter } from '../chapter/load-chapter.ts';
@@ -25,7 +26,9 @@ it.each(catalogue)(
       ...groupStories(protocol).flatMap(({ cards }) => cards.map(({ href }) => href)),
     ];
     expect(hrefs).toEqual([...new Set(hrefs)]);
-    for (const { id } of protocol.scenarios) expect(hrefs).toContain(`#/${protocol.id}/${id}`);
+    for (const { id } of listedStories(protocol.id, protocol.scenarios))
+      expect(hrefs).toContain(`#/${protocol.id}/${id}`);
+    expect(hrefs).not.toContain('#/failure-detectors/eventually-perfect');
     const [address, anchor] = hrefs
       .find((href) => href.startsWith('#/chapter/'))
       .split('?section=');
