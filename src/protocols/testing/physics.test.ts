@@ -11,7 +11,7 @@ const scenario = {
   untilMicros: 4e6,
 };
 const auditSeeds = (settings) =>
-  Array.from({ length: 30 }, (_, seed) =>
+  Array.from({ length: 80 }, (_, seed) =>
     auditPhysics(raft, { ...scenario, seed, ...settings }),
   ).flat();
 
