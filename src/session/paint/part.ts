@@ -34,15 +34,15 @@ export const createPart = (): Part => {
     getInitialState,
     getState,
     subscribe(listener) {
-      let lastReported: State | undefined;
+      // The store's own `before` will not do. If an earlier listener answers A → B with B → C, this one hears of B → C first.
+      let lastReported = getState();
       const catchUp = (): void => {
         const before = lastReported;
-        lastReported = undefined;
-        if (before !== undefined) listener(getState(), before);
+        lastReported = getState();
+        if (lastReported !== before) listener(lastReported, before);
       };
       const stopCatchingUp = onRelease(catchUp);
-      const unsubscribe = subscribe((_, before) => {
-        lastReported ??= before;
+      const unsubscribe = subscribe(() => {
         if (!isHeld) catchUp();
       });
       return () => {
