@@ -90,7 +90,7 @@ test('the keyboard moves, puts back, keeps and removes a crash in Present', asyn
   await expect(speechOf(page)).toContainText(BLOCKED);
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect(bandOf(page)).toHaveAttribute('aria-valuetext', /^After it receives YES.*though/);
+  await expect(bandOf(page)).toHaveAttribute('aria-valuetext', /^After it receives YES.*undecided/);
   await page.keyboard.press('Escape');
   await expect(captionOf(page)).toHaveText(before);
   await expect(buttonOf(page, 'Exit presentation')).toBeVisible();
