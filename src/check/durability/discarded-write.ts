@@ -17,8 +17,11 @@ interface DiscardSearch {
 }
 
 /**
- * Returns a clause that names a write which every replica has replaced by a conflicting one. Returns null if
- * the last two writes of no key show that, although an earlier write may have been discarded.
+ * Returns a clause that names a write which every replica has replaced by a conflicting one. For example, n1
+ * acknowledges x=tea and n2, which has not seen it, acknowledges x=milk. If all replicas now show milk, tea was
+ * discarded. Had n2 seen tea first, tea would only be overwritten.
+ *
+ * Only the last two writes of each key are compared, so null does not rule out an earlier discard.
  */
 export const describeDiscardedWrite = (
   { replicaData }: Protocol,

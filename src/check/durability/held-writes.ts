@@ -21,7 +21,10 @@ export interface HeldWrites {
   readonly writes: readonly HeldWrite[];
   /** Whether a snapshot has replaced some entries, so that their requests are no longer known. */
   readonly isCompacted: boolean;
-  /** How many of the writes that wait are listed. Unless all are, the server's variables must be searched. */
+  /**
+   * Whether `writes` has all, some or none of the writes that the server holds but has not applied. With `some` or
+   * `none`, a write that is not listed may still be in an undeclared variable, so the variables must be searched.
+   */
   readonly coverage: 'all' | 'some' | 'none';
 }
 
@@ -69,12 +72,14 @@ export const listHeldWrites = (protocol: Protocol, state: NodeState): HeldWrites
   const keyed = copies.flatMap(({ key, request, state, value }) =>
     key === undefined ? [] : { key, request, value, isApplied: state === 'applied' },
   );
-  // A general's order or an input of CALM is a client's write, but its copy names no key.
+  // Some protocols hold a client's write under no key, such as the order "attack" in Byzantine generals. `keyed`
+  // misses those writes, so the list is then incomplete.
   const hasKeylessWrites =
     data.some(({ kind }) => kind === 'decisions') && keyed.length < copies.length;
   const listsCopies = replicaData !== undefined && holdings !== undefined && !hasKeylessWrites;
   const listsWrites = listsCopies || logged.length > 0;
-  // A user or a student may declare a log, yet keep an acknowledged write in an outbox.
+  // Only a built-in protocol is trusted to list everything. A user's may declare its log, yet keep an acknowledged
+  // write in an outbox that is not declared.
   const isBuiltIn = builtInId === id && !('submission' in protocol);
   const listsAll = (isBuiltIn && listsWrites) || data.some((each) => each.queued);
   return {

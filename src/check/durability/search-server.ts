@@ -42,7 +42,8 @@ export const searchServer = (
     isObject(whole) && !(Symbol.iterator in whole)
       ? Object.entries(whole).filter(([name]) => !ENGINE_FIELDS.includes(name))
       : null;
-  // A variable named `epoch` is not the key `epoch`, if that key lives in a store.
+  // If the key lives in a store, the variables' names are dropped before the search. Otherwise a client's write
+  // epoch=2 would seem to survive in the server's own variable `epoch`, whenever that is 2.
   const hasOwnNames = isInStore && status === 'up';
   const data =
     fields === null
@@ -54,7 +55,7 @@ export const searchServer = (
     written: writtenValues(writes),
     excluded,
     countsNumbers: !isInStore,
-    // An old entry does not stand for a new write of the same value.
+    // An entry that names its request stands only for that request: c1#1's x=1 in a log is no copy of c1#3's x=1.
     skips: (entry: object): boolean => {
       const request = requestOf(entry);
       return request !== null && !writes.some(({ id }) => id === request);
@@ -85,7 +86,8 @@ export const searchOtherVariables = (
       each.key === search.key && each.value === value && each.request && each.request !== id,
   );
   if (equal.length === 0) return null;
-  // A version that is just the text `1` cannot be told from the same text in an outbox.
+  // Sources are excluded by identity. If a version is the bare text `1`, excluding it would also hide a `1` in the
+  // outbox, so it stays in the search.
   const sources = equal.map(({ source }) => source).filter((source) => source !== value);
   const store = value ? reader.variableShowing(running, search.key, value) : undefined;
   return searchServer(running, search, new Set([...sources, store]));

@@ -41,7 +41,8 @@ export const findStore = (
   const tables = (named ?? Object.keys(variables))
     .map((name) => readTable(variables[name], named !== undefined))
     .filter((table) => table !== null);
-  // Clients write text, so a table of numbers beside one of texts holds versions.
+  // Clients write text. Given `{ x: 'tea' }` and `{ x: 3 }`, the first is the store and the second holds its
+  // versions.
   const store =
     tables.find((table) => table.some(([, value]) => typeof value === 'string')) ??
     tables.find(({ length }) => length > 0) ??

@@ -13,7 +13,10 @@ export const withoutUnsavedSteps = (node: NodeView): NodeView => {
     : node;
 };
 
-/** Returns whether a crash has erased every trace of a step. One whose messages did not wait for the disk has left some. */
+/**
+ * Returns whether a crash has erased every trace of a step. A step that sent a message without waiting for the disk
+ * still counts, because another node may have received it.
+ */
 export const isErased = (
   nodes: readonly Pick<NodeView, 'id' | 'unsaved'>[],
   { index, kind, node, sent }: EventRecord,
