@@ -1,6 +1,9 @@
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 
-/** Whether the network is lossy, and nobody has acted since it became so with the run's first action. */
+/**
+ * Returns whether the user has done nothing but make the network lossy: that was the only action, every server is
+ * running and no link is cut.
+ */
 export const hasOnlyLostMessages = <Server>({
   actedAtMicros,
   firstActedAtMicros,

@@ -47,7 +47,10 @@ const entry = (index: number, label: string, epoch?: number, state?: CopyState):
   state,
 });
 
-/** Shows a sequence, without its first `start` items. `format` gets an index from 1, and its words must depend on nothing else. */
+/**
+ * Shows a sequence, without its first `start` items. `format` gets an index from 1. Its text must depend only on
+ * its arguments, because two lists of the same `items` are taken to be equal without formatting them.
+ */
 const list = <Item>(
   items: Sequence<Item>,
   format: (item: Item, index: number) => Phrase,

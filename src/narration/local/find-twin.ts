@@ -17,7 +17,10 @@ const MAX_SIMULATED_EVENTS = 500_000;
 
 type Simulate = (script: readonly ScriptEntry[]) => Trace | null;
 
-/** A story's captions, an experiment's answer and a case's claim are all about the real run. */
+/**
+ * Removes a story's captions, an experiment's answer and a What if case's claim, which are true only of the real
+ * run.
+ */
 const withoutConclusions = (scenario: Scenario): Scenario => {
   const system = scenario.freePlay?.system;
   return {
@@ -26,11 +29,16 @@ const withoutConclusions = (scenario: Scenario): Scenario => {
   };
 };
 
+/** Cutting a link in both directions takes two actions at one time, which are one fault. */
 const isSameFault = (one: InterventionRecord, other: InterventionRecord): boolean =>
   one.atMicros === other.atMicros &&
   [one, other].every(({ entry }) => ['cut', 'partition'].includes(entry.intervention.kind));
 
-/** Yields candidates for each fault that has changed the observer's inputs, the latest first. */
+/**
+ * Yields candidates for each fault that has changed the observer's inputs, the latest first. The run is simulated
+ * without the fault to find that out: if n3 would have received the same messages anyway, it has nothing to
+ * explain.
+ */
 function* listCandidates(
   real: Trace,
   past: readonly InterventionRecord[],
@@ -69,8 +77,11 @@ const describeSuccess = (real: Run, twin: Run): string | undefined => {
 };
 
 /**
- * Searches for another run in which a node has had the same inputs at the same times. The first candidate
- * that passes wins, unless a later one tells a client of a further success.
+ * Searches for a twin: another run in which a node has had the same inputs at the same times. For a participant
+ * whose coordinator has crashed, that is a run in which the coordinator is only cut off.
+ *
+ * Each candidate is simulated, and the first one with equal inputs wins. A later one is preferred if a client is
+ * told of a success in it, because "and c1 has been told 'committed'" shows why the participant cannot abort.
  */
 export const findTwin = (protocol: Protocol, viewpoint: Viewpoint): Twin | null => {
   const real = traceRun(protocol, viewpoint);
@@ -97,6 +108,7 @@ export const findTwin = (protocol: Protocol, viewpoint: Viewpoint): Twin | null 
   for (const { claim, holds, script } of listCandidates(real, past, simulate)) {
     const other = holds(real) ? null : simulate(script);
     if (other === null || findDivergence(real, other) !== null) continue;
+    // If the observer has a further input at this very instant in the other run, stop just before it.
     const moment = {
       atMicros: run.nowMicros,
       eventCount: other.inputs[real.inputs.length]?.index ?? null,

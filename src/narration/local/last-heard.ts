@@ -5,12 +5,18 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { delayOf } from '../cluster/delay.ts';
 
-/** A peer counts as silent after this many message delays, and never before its age would read `0.1 s`. */
+/**
+ * A peer counts as silent after this many message delays. The minimum keeps its age from being shown as `0.0 s
+ * ago`.
+ */
 const SILENT_DELAYS = 7;
 const MIN_SILENT_MICROS = 100_000;
 const MAX_NAMED_PEERS = 4;
 
-/** A node's stopwatch, which read `readMicros` when its rate last changed. */
+/**
+ * Elapsed time by a node's own clock, which may run fast or slow. It read `readMicros` at `sinceMicros`, when its
+ * rate last changed. At a rate of 2, a silence of 1 s is 2 s to that node.
+ */
 interface Stopwatch {
   readonly sinceMicros: Micros;
   readonly readMicros: number;

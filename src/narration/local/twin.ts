@@ -21,7 +21,7 @@ export interface Twin extends Viewpoint {
   /** What is true there, and not in the user's run: `n1 is only cut off`. */
   readonly claim: string;
   readonly forkMicros: Micros;
-  /** Of that run, at that moment. */
+  /** The twin's fingerprint at the moment offered, which shows later whether the user has changed that run. */
   readonly fingerprint: string;
 }
 
@@ -38,7 +38,8 @@ export const mayHaveTwin = ({ eventCount, interventions, world }: Run, id: NodeI
 
 /** Returns the caption with which a twin of this run opens. */
 export const describeTwin = ({ protocol, world }: Run, { claim, observer }: Twin): string => {
-  // The twin does not prove that a stale leader must keep leading: with CheckQuorum it steps down in both runs.
+  // A cut-off leader need not keep leading: with CheckQuorum it steps down, in both runs. So its sentence names
+  // both choices.
   const conclusion =
     isServerId(observer) && descriptionOf(protocol, world.node(observer).state).leads
       ? 'it must either carry on in both or give up in both'

@@ -65,7 +65,11 @@ function* simulateRescue(
   }
 }
 
-/** Drops each suspect without which the timeout is still averted, oldest first. Returns none if all together do not avert it. */
+/**
+ * Returns a minimal set of suspects whose delivery averts the timeout, or none if delivering them all does not. If
+ * the votes of n2 and n4 were lost and either would have made a quorum, the older suspect is cleared and the other
+ * is blamed.
+ */
 function* narrowDown(
   world: World,
   timeout: Timeout,
@@ -129,8 +133,10 @@ export function* findTimeoutCause(
     each.sequence > (lastDelivered.get(streamOf(each)) ?? 0);
   const setAtMicros = records.find((each) => each.index === cause)?.atMicros ?? 0;
   const recent = related.filter(({ arrivesAtMicros }) => arrivesAtMicros > setAtMicros);
-  // A timer that only checks a deadline is set again and again, so the silence can be older than the timer.
+  // The silence can be older than the timer. A detector may check its deadline every 50 ms and suspect a peer after
+  // 300 ms, so most of the lost heartbeats precede the last setting of its timer.
   const awaited = related.filter((each) => each.to === node && isMissing(each));
+  // Try the likeliest set of suspects first.
   for (const messages of [recent.filter(isMissing), recent, awaited]) {
     const suspects = groupBy(
       messages.slice(-MAX_MESSAGES),

@@ -91,7 +91,8 @@ const diskReader = ({ machine }: Protocol): VariableReader['recover'] => {
     const inputs = [durable, self, role];
     const last = latest.get(status);
     if (last?.inputs.every((input, index) => input === inputs[index])) return last.state;
-    // A running server has not restarted: Raft's would otherwise take its unwritten disk for a wiped one.
+    // Only a crashed server is recovered as its next incarnation. A Raft server that restarts with an empty disk
+    // assumes that it was wiped, which would be wrong for a running one that has yet to write anything.
     const next = { ...self, incarnation: incarnation + (status === 'down' ? 1 : 0) };
     const recovered = recoverState(machine.config.meta?.definition, {
       ...next,
@@ -119,7 +120,10 @@ export const createVariableReader = (protocol: Protocol, declared?: Declared): V
   };
 };
 
-/** Lists the variables of `after` that differ in `before`. One that a new role brings counts unless it is still empty. */
+/**
+ * Lists the variables of `after` that differ in `before`. A variable can be missing from `before`, as a follower
+ * has no `nextIndex`. It then counts as changed unless it is still empty.
+ */
 export const changedVariables = (
   { read, ticking }: VariableReader,
   before: NodeState | null,

@@ -22,7 +22,11 @@ const showStore = ({ log, stable, store }: Server) =>
     return show.write({ key, value }, isPending ? 'held' : 'applied');
   });
 
-/** The code has no flag: its own marker in the log says so, and after a restart a new replicationId does. */
+/**
+ * Whether this server has been the primary of the current epoch. The pseudocode has a flag for that, but the code
+ * does not. It shows in the log, which ends in that epoch, or for an appointed primary in a replicationId other
+ * than 0.
+ */
 const hasLed = ({ appointed, epoch, log, order, replicationId, self }: Server): boolean =>
   ownerOf(order, epoch) === self.id &&
   (log.epochAt(log.length) === epoch || (appointed && replicationId !== 0));

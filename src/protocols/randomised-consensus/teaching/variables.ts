@@ -6,7 +6,7 @@ import type { Server } from '../algorithm/state.ts';
 export const variables: ServerVariables<Server> = {
   read: (server) => ({
     r: roundOf(server),
-    // Deciding ends the round's last step, and begins no other.
+    // A server that has decided begins no further step, so it is shown at the last one that it concluded.
     step: phaseOf(server, server.conclusions.length - (server.decision === null ? 0 : 1)),
     votes: show.map(server.votes, (votes, step) => [
       `(${roundOf(server, step)}, ${phaseOf(server, step)}): `,
