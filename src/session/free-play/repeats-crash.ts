@@ -24,8 +24,11 @@ const actionsOf = (
 };
 
 /**
- * Whether an experiment only crashes a server that the user has just crashed. If it interrupts a request, as in "Crash the
- * coordinator after the votes", the moment matters, and the user has seen that moment only if they opened the crash's band.
+ * Whether an experiment would only repeat a crash that the user has caused, and so need not be offered.
+ *
+ * An experiment that begins with the crash, such as that of Raft's leader, repeats any crash of that server. One
+ * that interrupts a request, such as "Crash the coordinator after the votes", is about the moment. It is a repeat
+ * only if the user has also moved their crash, and so has seen every moment.
  */
 export const repeatsCrash = (run: Run, experiment: FreePlayExperiment, tried: Tried): boolean => {
   if (experiment.parameters || experiment.placement) return false;

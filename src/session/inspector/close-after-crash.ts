@@ -5,8 +5,9 @@ import type { Session } from '../store.ts';
 const LINGER_MILLIS = 2_000;
 
 /**
- * Closes a server's panel once the run has moved on from the user's crashing it, since the side view then has more to show.
- * The server stays selected, so that it is easy to restart. Returns a function that stops watching.
+ * Closes a server's panel after the user has crashed that server and time has moved on. Nothing more happens in a
+ * crashed leader, and its panel would cover the side view during the election. The server stays selected, so that
+ * it is easy to restart. Returns a function that stops watching.
  */
 export const closeAfterCrash = (
   { closeInspector, store }: Session,
@@ -23,6 +24,7 @@ export const closeAfterCrash = (
   return store.subscribe(({ mode, revision, run }, before) => {
     if (run === null || revision === before.revision) return;
     if (!isDown()) crash = null;
+    // A changed script means that the user has just acted. Playing past an earlier crash closes nothing.
     else if (!wasDown && run === before.run && run.scenario.script !== script)
       crash = { atMicros: run.nowMicros, realMillis: performance.now() };
     wasDown = isDown();

@@ -31,7 +31,7 @@ const ACTIONS: readonly Action[] = [
   ),
 ];
 
-/** A delayed message's card stays to show its new fate, but must not cover what happens next. */
+/** A delayed message's panel stays open to show its new arrival time. It closes once time moves on. */
 const closeWhenTimeMoves = (session: Session): void => {
   const { run, selection } = session.store.getState();
   const atMicros = run?.nowMicros;

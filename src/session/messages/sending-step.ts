@@ -3,7 +3,11 @@ import type { ReplyMessage } from '../../sim/machine/wire.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 
-/** Returns the step that asked to send a message. One disk write may hold back the replies of several steps. */
+/**
+ * Returns the step that asked to send a message. A message that waited for the disk leaves in a `diskDone` event,
+ * which can release the messages of several steps. If two of those steps sent an equal acknowledgement to n1, the
+ * second message belongs to the second step.
+ */
 export const sendingStepOf = ({ records }: Run, sent: MessageInFlight): EventRecord | undefined => {
   const record = records.at(sent.cause);
   if (record?.kind !== 'diskDone') return record;

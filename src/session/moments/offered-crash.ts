@@ -25,7 +25,8 @@ export const judgeCrash = (
   ruler: Ruler,
   isExperiment: boolean,
 ): OfferedCrash | null => {
-  // An experiment has chosen its moment, so its band is worth a detour only if it shows a window of harm.
+  // An experiment already crashes its server at the interesting moment. Moving that crash is worth offering only if
+  // some moment does harm, such as blocking the participants.
   if (isExperiment && !bandOf(ruler).some(({ isGrave }) => isGrave)) return null;
   const direction = suggestDirection(ruler);
   return direction && { action, direction };

@@ -33,7 +33,7 @@ const usualPanel = (): DockPanel => {
   return dockPanel === 'messages' && run && isCrowded(run) ? 'space-time' : dockPanel;
 };
 
-/** Shows Whole run, by default at its usual tab. A story's drawer stays a drawer. */
+/** Shows Whole run, by default at its usual tab. If a story has opened it beneath the stage, it stays there. */
 export const openWholeRun = (panel?: DockPanel): void => {
   const layout = usePageLayout.getState();
   if (panel) pageLayout.chooseDockPanel(panel);

@@ -31,8 +31,10 @@ const DeferredPart = ({ children, isOnStage = false }: AfterStageProps) => {
 };
 
 /**
- * Its children show an action only once the stage and the caption have been painted. One inside another joins the
- * outer one, or it could render the new run with its parent's old props.
+ * Delays its children's rendering of an action until the stage and the caption have been painted.
+ *
+ * A nested `AfterStage` does nothing, and its children wait with the outer one. If it were released first, they
+ * would render the new run with props that their parent had computed from the old one.
  */
 export const AfterStage = (props: AfterStageProps) =>
   useContext(PartContext) === null ? <DeferredPart {...props} /> : props.children;

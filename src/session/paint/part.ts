@@ -34,7 +34,8 @@ export const createPart = (): Part => {
     getInitialState,
     getState,
     subscribe(listener) {
-      // The store's own `before` will not do. If an earlier listener answers A → B with B → C, this one hears of B → C first.
+      // This tracks its own previous state, because the store can report changes out of order. If an earlier
+      // listener reacts to A → B by setting C, the store tells this one of B → C first, and of A → B afterwards.
       let lastReported = getState();
       const catchUp = (): void => {
         const before = lastReported;

@@ -68,7 +68,7 @@ export const pairBaseOf = (
 ): Scenario | undefined => {
   const [first, second] = partner.originals ?? freshPairOf(protocol, partner);
   if (!isSecond || !second) return first;
-  // Its clients use the servers opposite those of the first cluster's clients.
+  // The second cluster keeps its present clients, because each must use the counterpart of its server in the first.
   return {
     ...second,
     clients: second.clients.map((each, index) => partner.scenario.clients[index] ?? each),

@@ -27,7 +27,8 @@ export const useInspector = (place: InspectorPlace, own: Session = session): boo
       own.store.setState({ inspectorPlace: null });
     };
   }, [isAsking, own, place]);
-  // Two layouts can serve one session, as in a presented lab. The one that stays takes over.
+  // Two layouts can be mounted for one session, as when a lab is presented. The one that unmounts clears the place,
+  // so the other must claim it again.
   const isVacant = useStore(own.store, ({ inspectorPlace }) => inspectorPlace === null);
   useLayoutEffect(() => {
     if (isVacant && !isAsking) own.store.setState({ inspectorPlace: place });

@@ -13,7 +13,7 @@ import type { Session } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { type Split, type SplitRequest, splitStage } from './split-stage.ts';
 
-/** The menu is painted first, and input gets a turn between two layouts. */
+/** The wait before each layout is computed. It lets the menu paint first, and keeps the page responsive in between. */
 const PAUSE_MILLIS = 50;
 
 type Splitter = (members: Members, cuts: Cuts, parts: readonly NetworkComponent[]) => Split | null;

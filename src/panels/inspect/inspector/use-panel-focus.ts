@@ -13,7 +13,10 @@ export const usePanelFocus = (panel: RefObject<HTMLElement | null>): void =>
     };
   }, [panel]);
 
-/** Passes the focus to the whole panel when another selection replaces a frame. It would otherwise land on Crash, where Space is not Play. */
+/**
+ * Moves the focus to the panel's container when another selection replaces this frame. It would otherwise land on
+ * the new frame's first button, Crash, and Space would crash a server instead of playing the run.
+ */
 export const useFrameFocus = (frame: RefObject<HTMLElement | null>): void =>
   useLayoutEffect(() => {
     const { current } = frame;

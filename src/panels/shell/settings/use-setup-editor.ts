@@ -43,7 +43,7 @@ export const useSetupEditor = (run: Run): SetupEditor => {
   );
   const applied = formOf(protocol, scenario);
   const [draft, setDraft] = useState<Readonly<Record<'base' | 'form', SettingsForm>> | null>(null);
-  // Undo stays in reach, so typed values last only until the setup changes.
+  // Undo can change the setup while this form is open. What was typed for the old setup is then dropped.
   if (draft && !isSameValue(draft.base, applied)) setDraft(null);
   const form = draft?.form ?? applied;
   const refused = useSession(({ actionError }) =>

@@ -38,7 +38,8 @@ export const ScrollingRow = ({ current, diagram }: ScrollingRowProps) => {
   const [size, observe] = useContentSize();
   const { height = 0, width = 0 } = size ?? {};
   const [isScrolled, setScrolled] = useState(false);
-  // Routine messages change nothing but the footer.
+  // Each heartbeat makes a new diagram that differs only in its footer. Comparing the content saves laying it out
+  // again.
   const content = useMemo(() => JSON.stringify([diagram.columns, diagram.lifelines]), [diagram]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the content stands for the diagram
   const { layout, lifelines, margin, pitch, strip, top, words } = useMemo(
@@ -48,7 +49,7 @@ export const ScrollingRow = ({ current, diagram }: ScrollingRowProps) => {
     }),
     [content, height],
   );
-  /** Returns the first edge of a column from which a position is in view. */
+  /** Returns the least scroll position that brings `x` into view and does not cut a column in half. */
   const edgeShowing = (x: number): number =>
     strip.find(({ left }) => left >= x + margin - width)?.left ?? x;
   const { left = 0, right = 0 } = strip[current] ?? {};
