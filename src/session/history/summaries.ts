@@ -126,13 +126,13 @@ export class RunSummaries {
   }
 }
 
-const cache = new WeakMap<Run, RunSummaries>();
+const cache = new WeakMap<Run['records'], RunSummaries>();
 
-/** Returns the summaries of a run, which live as long as the run. */
+/** Returns the summaries of a run, which live as long as its history. */
 export const summariesOf = (run: Run): RunSummaries => {
-  const cached = cache.get(run);
+  const cached = cache.get(run.records);
   if (cached !== undefined) return cached;
   const summaries = new RunSummaries(run);
-  cache.set(run, summaries);
+  cache.set(run.records, summaries);
   return summaries;
 };

@@ -1,10 +1,7 @@
 import { CourseError } from '../../course/course.ts';
-import { loadGuide } from '../../narration/index.ts';
 import {
   type ActionRow,
-  compareActions,
   isFinished,
-  listActions,
   loadPair,
   nameClusters,
   tourOf,
@@ -13,23 +10,12 @@ import {
 import { loadProtocol } from '../../protocols/index.ts';
 import { readPairedView } from '../../scenario/links/paired-view.ts';
 import { readView } from '../../scenario/links/view.ts';
-import type { NodeId } from '../../sim/data/identifiers.ts';
-import { Run } from '../../sim/run/run.ts';
 import { openComparison } from '../comparison/open-comparison.ts';
-import type { Moment } from '../state.ts';
-import type { Session } from '../store.ts';
-import { playToLastStop } from '../two-clusters/open-pair-link.ts';
 import { captionOfPair, writtenCaption } from '../two-clusters/pair-view.ts';
 import { findWaitRow } from '../two-clusters/share-wait.ts';
-import { resolveRun, type Still } from './last-run.ts';
-import { openStill } from './open-still.ts';
+import { listPairMoments, loadPairPages, loadStepPages, type StillSide } from './cluster-pages.ts';
+import { resolveRun } from './last-run.ts';
 import { divideSteps } from './printed-steps.ts';
-
-/** One of two clusters. */
-export interface StillSide extends Still {
-  readonly title: string;
-  readonly seating?: readonly NodeId[];
-}
 
 /** Two clusters at the end of their item. */
 export interface LastClusters {
@@ -58,56 +44,33 @@ export const loadLastPair = async (address: string, signal: AbortSignal): Promis
   const { end: saved, tab } = readView(address);
   const end = saved && saved.atMicros <= loaded.scenario.untilMicros ? saved : undefined;
   const partner = end ? loaded.partner : withRepair(loaded.partner);
-  await Promise.all([protocol, partner.protocol].map(loadGuide));
-  const { atMicros, eventCount } =
-    end ??
-    playToLastStop(
-      partner,
-      [Run.start(protocol, partner.basis), Run.start(partner.protocol, partner.scenario)],
-      position,
-    );
-  const openBoth = (moment: Moment) =>
-    Promise.all([
-      openStill(protocol, { ...moment, scenario: partner.basis }, { tab }, signal),
-      openStill(
-        partner.protocol,
-        { ...moment, eventCount: null, scenario: partner.scenario },
-        {},
-        signal,
-      ),
-    ]);
-  const [first, second] = await openBoth({ atMicros, eventCount });
-  const run = first.playback.theRun();
-  const runs = [run, second.playback.theRun()];
-  const rows = compareActions(runs.map((each) => listActions(each)));
-  const names = nameClusters(run, partner);
+  const last = end ?? (await listPairMoments(protocol, partner, position)).at(-1) ?? position;
   const tour = tourOf(partner);
-  const written = isFinished(tour, atMicros)
+  const written = isFinished(tour, last.atMicros)
     ? tour?.conclusion
-    : writtenCaption(tour, atMicros, false);
-  const waitRow = findWaitRow(rows, run, 0, first.store.getState().sideView);
-  const bare = { caption: '', subject: undefined };
-  const sidesOf = (left: Session, right: Session): readonly StillSide[] => [
-    { ...bare, title: names[0].title, view: left },
-    { ...bare, title: names[1].title, view: right, seating: partner.opposite },
-  ];
+    : writtenCaption(tour, last.atMicros, false);
   const { questions, rest } = divideSteps(
     tour?.stops.filter(({ text }) => text !== written) ?? [],
     position.atMicros,
-    atMicros,
+    last.atMicros,
     ({ text }) => text.endsWith('?'),
   );
+  const moments = questions.map(({ stop }) => ({ atMicros: stop.atMicros, eventCount: null }));
+  const pages = await loadPairPages(protocol, partner, [...moments, last], { tab }, signal);
+  const { rows = [], runs = [], sides = [] } = pages.at(-1) ?? {};
+  const first = sides[0]?.view;
+  const waitRow =
+    first && findWaitRow(rows, first.playback.theRun(), 0, first.store.getState().sideView);
+  const names = nameClusters({ protocol, scenario: partner.basis }, partner);
   return {
     kind: 'clusters',
     caption: written ?? captionOfPair(runs, waitRow ? [waitRow] : rows, names, false),
-    sides: sidesOf(first, second),
-    questions: await Promise.all(
-      questions.map(async ({ steps, stop }) => ({
-        text: stop.text,
-        steps,
-        sides: sidesOf(...(await openBoth({ atMicros: stop.atMicros, eventCount: null }))),
-      })),
-    ),
+    sides,
+    questions: questions.map(({ steps, stop }, index) => ({
+      text: stop.text,
+      steps,
+      sides: pages[index]?.sides ?? [],
+    })),
     steps: rest,
     rows,
     waitRow,
@@ -135,10 +98,6 @@ export const loadLastBranches = async (
     signal,
   );
   if (player === null) throw new CourseError(summary);
-  player.jumpTo(player.steps.length);
-  const sides = player.sides.map(({ label, session }, side) => {
-    const { subject, text = '' } = player.steps.at(-1)?.[side] ?? {};
-    return { title: label, view: session, caption: text, subject };
-  });
+  const [sides = []] = await loadStepPages(player, player.steps.slice(-1), signal);
   return { kind: 'clusters', caption: summary, sides, questions: [], steps: [], rows: [] };
 };

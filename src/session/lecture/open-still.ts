@@ -2,26 +2,31 @@ import type { View } from '../../scenario/links/view.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { seekWithinBudget } from '../playback/seek.ts';
+import type { Moment } from '../state.ts';
 import { createSession, type Session } from '../store.ts';
 import type { Entry } from './enter-item.ts';
 
 const SLICE_MILLIS = 32;
 
-/** Opens a session that is paused at a moment. The page stays responsive meanwhile. */
-export const openStill = async (
-  protocol: Protocol,
-  { scenario, ...moment }: Entry,
-  view: View,
-  signal: AbortSignal,
-): Promise<Session> => {
-  const run = Run.start(protocol, scenario, runOptions);
+/** Every still reads the events before it, and one that is no longer cached would be simulated again for each. */
+const SHARED_RECORDS = 50_000;
+
+const seekInSlices = async (run: Run, moment: Moment, signal: AbortSignal): Promise<void> => {
   do {
     await new Promise((resolve) => setTimeout(resolve));
     signal.throwIfAborted();
   } while (!seekWithinBudget(run, moment, () => performance.now(), SLICE_MILLIS));
+};
+
+const openSession = (
+  protocol: Protocol,
+  run: Run,
+  { atMicros, eventCount, scenario }: Entry,
+  view: View,
+): Session => {
   const still = createSession();
-  const { atMicros, eventCount } = moment;
   still.open(protocol, scenario, atMicros, {
     run,
     eventCount,
@@ -30,4 +35,40 @@ export const openStill = async (
     pausedBy: 'opening',
   });
   return still;
+};
+
+/** Opens a session that is paused at a moment. The page stays responsive meanwhile. */
+export const openStill = async (
+  protocol: Protocol,
+  entry: Entry,
+  view: View,
+  signal: AbortSignal,
+): Promise<Session> => {
+  const run = Run.start(protocol, entry.scenario, runOptions);
+  await seekInSlices(run, entry, signal);
+  return openSession(protocol, run, entry, view);
+};
+
+/** Returns each step with a session that is paused at it. Steps of the same scenario share one simulation, so none can be played on. */
+export const openStills = async <Step extends Entry>(
+  protocol: Protocol,
+  steps: readonly Step[],
+  view: View,
+  signal: AbortSignal,
+): Promise<readonly (Step & { readonly view: Session })[]> => {
+  const runs = new Map<Scenario, Run>();
+  const simulate = async (scenario: Scenario): Promise<Run> => {
+    const run = Run.start(protocol, scenario, { ...runOptions, mostRecords: SHARED_RECORDS });
+    const times = steps.flatMap((step) => (step.scenario === scenario ? step.atMicros : []));
+    await seekInSlices(run, { atMicros: Math.max(...times), eventCount: null }, signal);
+    runs.set(scenario, run);
+    return run;
+  };
+  const stills: (Step & { readonly view: Session })[] = [];
+  for (const step of steps) {
+    const run = runs.get(step.scenario) ?? (await simulate(step.scenario));
+    await seekInSlices(run, step, signal);
+    stills.push({ ...step, view: openSession(protocol, run.share(), step, view) });
+  }
+  return stills;
 };

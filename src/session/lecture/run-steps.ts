@@ -2,9 +2,9 @@ import {
   followsPhases,
   hasAccount,
   hasHappened,
-  listRunStops,
   momentOf,
   outcomesOf,
+  stopsSoFar,
   withQuestion,
 } from '../../narration/index.ts';
 import { headlineOf } from '../../narration/results.ts';
@@ -17,20 +17,23 @@ import { addressViewer } from '../text/address-viewer.ts';
 export interface RunStep extends Moment {
   readonly text: string;
   readonly subject: Subject | undefined;
+  readonly isAction: boolean;
 }
 
-/** Lists a session's stops from the first action to the moment shown, worded for a class. Call `loadGuide` first. */
-export const listRunSteps = ({ playback, store }: Session): readonly RunStep[] => {
+/** Yields the steps of `listRunSteps`, latest first. Each earlier action costs a forecast. */
+export function* runStepsBackwards({ playback, store }: Session): Generator<RunStep, void> {
   const run = playback.theRun();
   const first = hasAccount(run)
     ? undefined
     : run.interventions.find(({ atMicros }) => atMicros > 0);
   const stops = followsPhases(run)
-    ? listRunStops(run)
-    : outcomesOf(run).filter((stop) => !stop.isRoutine && hasHappened(stop, run));
-  return stops
-    .filter(({ event }) => event >= (first?.index ?? 0))
-    .map((stop) => ({
+    ? stopsSoFar(run)
+    : outcomesOf(run)
+        .filter((stop) => !stop.isRoutine && hasHappened(stop, run))
+        .toReversed();
+  for (const stop of stops) {
+    if (stop.event < (first?.index ?? 0)) continue;
+    yield {
       ...momentOf(run, stop),
       text: addressViewer(
         withQuestion({ ...stop, text: headlineOf(stop) }),
@@ -39,5 +42,11 @@ export const listRunSteps = ({ playback, store }: Session): readonly RunStep[] =
         true,
       ),
       subject: stop.subject,
-    }));
-};
+      isAction: stop.type === 'action',
+    };
+  }
+}
+
+/** Lists a session's stops from the first action to the moment shown, worded for a class. Call `loadGuide` first. */
+export const listRunSteps = (session: Session): readonly RunStep[] =>
+  [...runStepsBackwards(session)].reverse();

@@ -20,17 +20,15 @@ import { session } from '../store.ts';
 import { showConclusion } from './conclusion.ts';
 import { hasConclusion, nextPairMicros } from './steps.ts';
 
-/** Advances both runs as Next would, and returns the moment of their last stop. */
-export const playToLastStop = (
+/** Advances both runs as Next would, and returns the stops that follow a moment. */
+export const playStops = (
   partner: Partner,
   runs: readonly [Run, Run],
   from: Moment,
-): Moment => {
+): readonly Moment[] => {
   for (const run of runs) run.seekTo(from.atMicros);
-  const atMicros = nextPairMicros(partner, runs) ?? 0;
-  return atMicros > from.atMicros
-    ? playToLastStop(partner, runs, { atMicros, eventCount: null })
-    : from;
+  const next = { atMicros: nextPairMicros(partner, runs) ?? 0, eventCount: null };
+  return next.atMicros > from.atMicros ? [next, ...playStops(partner, runs, next)] : [];
 };
 
 /** Opens two clusters, or returns the link's problem. Without a time they start playing, except in a lecture. */
@@ -58,7 +56,7 @@ export const openPairLink = async (
     ]);
     if (signal.aborted) return null;
     const { atMicros, eventCount } = opensAtEnding
-      ? playToLastStop(partner, [run, second], start)
+      ? (playStops(partner, [run, second], start).at(-1) ?? start)
       : start;
     const branches = tree ? fromSharedTree(tree) : singleBranch(scenario);
     const hasMoment = /[?&]t=/.test(hash);

@@ -3,7 +3,9 @@ import { loadProtocol } from '../../../protocols/index.ts';
 import { openComparison } from '../../../session/comparison/open-comparison.ts';
 import { openLink } from '../../../session/routing/open-link.ts';
 import { session } from '../../../session/store.ts';
-import { loadComparisonPages } from './export/comparison-pages.ts';
+import { momentText } from '../../../session/text/format.ts';
+import { MAX_PAGES } from './export/latest-steps.ts';
+import { loadComparisonPrintout } from './export/two-clusters.ts';
 import { loadPrintout } from './load-printout.ts';
 
 const { signal } = new AbortController();
@@ -28,10 +30,35 @@ it('gives an idle cluster one page', async () => {
 });
 
 it('ends a busy cluster at the moment shown', async () => {
-  const { pages } = await printoutOf('#/raft/playground?t=1');
+  const { omission, pages } = await printoutOf('#/raft/playground?t=5');
   expect(pages.map(({ sides }) => sides[0].caption).join()).toMatch(/n\d wins term 1/);
-  expect(pages.at(-1).atMicros).toBeLessThanOrEqual(1_000_000);
+  expect(pages.at(-1)).toMatchObject({
+    atMicros: 5_000_000,
+    sides: [{ caption: expect.stringMatching(/^Earlier, at 4\.\d+ s: /) }],
+  });
+  expect(omission).toBeUndefined();
 });
+
+it('keeps the latest whole actions of long free play, says so, and simulates them once', async () => {
+  await printoutOf('#/raft/free-play?t=1');
+  for (let value = 1; value <= 30; value++) {
+    session.playback.travel((run) => run.seekTo(1_000_000 + 200_000 * value));
+    session.intervene({
+      kind: 'operation',
+      client: 'c1',
+      operation: { kind: 'put', key: 'x', value: `v${value}` },
+    });
+  }
+  const { omission, pages } = await loadPrintout(signal);
+  const captions = pages.map(({ sides }) => sides[0].caption);
+  expect(pages.length).toBeGreaterThan(MAX_PAGES - 10);
+  expect(pages.length).toBeLessThanOrEqual(MAX_PAGES);
+  expect(captions[0]).toMatch(/^c1 asks/);
+  expect(captions.at(-1)).toContain('v30');
+  expect(omission).toBe(`the run before ${momentText(pages[0].atMicros)}`);
+  const histories = pages.map(({ sides }) => sides[0].view.playback.theRun().records);
+  expect(new Set(histories).size).toBe(1);
+}, 60_000);
 
 it('takes an experiment’s turns without changing the page’s run', async () => {
   const { pages } = await printoutOf('#/raft/free-play?try=lose-one-of-two-regions');
@@ -41,8 +68,8 @@ it('takes an experiment’s turns without changing the page’s run', async () =
 });
 
 it('plays a prepared pair through its repair to its table', async () => {
-  const { isCut, pages, table } = await printoutOf('#/pair/who-answers');
-  expect(isCut).toBe(false);
+  const { omission, pages, table } = await printoutOf('#/pair/who-answers');
+  expect(omission).toBeUndefined();
   expect(pages.at(-1).caption).toContain('heals');
   expect(table.rows.at(-1).action.kind).toBe('heal');
 });
@@ -61,7 +88,7 @@ it('shows each of two runs at its own step, and leaves their player where it is'
     sides,
     untilMicros: scenario.untilMicros,
   });
-  const { pages } = await loadComparisonPages('Two runs', player, signal);
+  const { pages } = await loadComparisonPrintout('Two runs', player, signal);
   expect(player.steps).toMatchObject(
     pages.map((page) =>
       page.sides.map(({ caption, view }) => ({

@@ -2,7 +2,7 @@ import { FREE_PLAY_TITLE } from '../../../protocols/free-play.ts';
 import type { View } from '../../../scenario/links/view.ts';
 import { UNTITLED_STORY } from '../../../scenario/stories/untitled.ts';
 import { partnerOf } from '../../../session/branches/branches.ts';
-import { openStill } from '../../../session/lecture/open-still.ts';
+import { openStills } from '../../../session/lecture/open-still.ts';
 import { linkedTab } from '../../../session/routing/shown-view.ts';
 import { session } from '../../../session/store.ts';
 import { hasOwnActions } from '../../../session/story/own-run.ts';
@@ -10,20 +10,26 @@ import { printedStops } from '../../../session/story/printed-story.ts';
 import { isStory } from '../../../session/story/story-state.ts';
 import { modifiedText } from '../../../session/text/disabled-rules.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import type { Page, Printout } from './printout.ts';
+import type { Printout } from './printout.ts';
 
 const loadStoryPages = async (
   { protocol, scenario: story }: Run,
   shown: View,
   signal: AbortSignal,
 ): Promise<Pick<Printout, 'pages'>> => {
-  const pages: Page[] = [];
-  for (const { question, scenario, stop } of printedStops(protocol, story)) {
-    const { atMicros, subject, text } = stop;
-    const view = await openStill(protocol, { atMicros, eventCount: null, scenario }, shown, signal);
-    pages.push({ atMicros, question, sides: [{ title: '', caption: text, subject, view }] });
-  }
-  return { pages };
+  const steps = printedStops(protocol, story).map((step) => ({
+    ...step,
+    atMicros: step.stop.atMicros,
+    eventCount: null,
+  }));
+  const stills = await openStills(protocol, steps, shown, signal);
+  return {
+    pages: stills.map(({ atMicros, question, stop: { subject, text }, view }) => ({
+      atMicros,
+      question,
+      sides: [{ title: '', caption: text, subject, view }],
+    })),
+  };
 };
 
 const loadDiagram = async (run: Run | undefined): Promise<Printout['diagram']> => {
@@ -37,7 +43,8 @@ export const loadPrintout = async (signal: AbortSignal): Promise<Printout> => {
   const run = session.playback.theRun();
   const { protocol, scenario } = run;
   const partner = partnerOf(session.treeNow());
-  if (partner) return (await import('./export/pair-pages.ts')).loadPairPages(run, partner, signal);
+  if (partner)
+    return (await import('./export/two-clusters.ts')).loadPairPrintout(run, partner, signal);
   const { sideView } = session.store.getState();
   const isFigure = sideView === 'messages' || sideView.startsWith('figure');
   const view = { tab: isFigure ? linkedTab(sideView) : 'figure' };

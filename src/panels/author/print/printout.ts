@@ -1,11 +1,8 @@
 import type { ActionRow } from '../../../narration/pairs.ts';
-import type { StillSide } from '../../../session/lecture/last-clusters.ts';
+import type { StillSide } from '../../../session/lecture/cluster-pages.ts';
 import type { PrintedQuestion } from '../../../session/story/printed-story.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { RunDrawing } from '../../inspect/run-diagram/drawing.ts';
-
-/** Each page holds a simulation and a stage, so a long run's are limited. */
-export const MAX_PAGES = 80;
 
 /** One stop on paper. */
 export interface Page {
@@ -22,8 +19,8 @@ export interface Page {
 export interface Printout {
   readonly title: string;
   readonly pages: readonly Page[];
-  /** Whether stops after the first `MAX_PAGES` are left out. */
-  readonly isCut?: boolean;
+  /** What a long run's pages leave out: `the run before 26.4 s`. */
+  readonly omission?: string | undefined;
   readonly diagram?: RunDrawing | undefined;
   /** A pair's results. */
   readonly table?: {

@@ -1,16 +1,17 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { Session } from '../../../session/store.ts';
+import type { Page } from './printout.ts';
 
 /** Sizes are measured, and effects run, a few frames after the change that causes them. */
 const QUIET_FRAMES = 8;
 
 /**
- * Draws paused sessions until their pictures in `container` are complete: every run has reached its
- * time, all code has loaded, and nothing changes any more. `onLoad` is for `LoadListener`.
+ * Adds one page in each frame, and then draws their paused sessions until the pictures in `container` are complete:
+ * every run has reached its time, all code has loaded, and nothing changes any more. `onLoad` is for `LoadListener`.
  */
-export const useDrawn = (views: readonly Session[]) => {
+export const useDrawn = (pages: readonly Page[]) => {
   const container = useRef<HTMLDivElement>(null);
   const loads = useRef(0);
+  const [drawnCount, setDrawnCount] = useState(0);
   const [isDrawn, setDrawn] = useState(false);
   const onLoad = useCallback((load: Promise<unknown>): void => {
     loads.current += 1;
@@ -19,6 +20,11 @@ export const useDrawn = (views: readonly Session[]) => {
     });
   }, []);
   useEffect(() => {
+    if (drawnCount < pages.length) {
+      const request = requestAnimationFrame(() => setDrawnCount(drawnCount + 1));
+      return () => cancelAnimationFrame(request);
+    }
+    const views = pages.flatMap(({ sides }) => sides.map(({ view }) => view));
     let markup = '';
     let quietFrames = 0;
     const draw = (): void => {
@@ -36,6 +42,6 @@ export const useDrawn = (views: readonly Session[]) => {
     };
     let request = requestAnimationFrame(draw);
     return () => cancelAnimationFrame(request);
-  }, [views]);
-  return { container, isDrawn, onLoad };
+  }, [drawnCount, pages]);
+  return { container, drawnCount, isDrawn, onLoad };
 };

@@ -13,7 +13,7 @@ const PrintPreview = lazyComponent(
 );
 
 const loadPages = async (title: string, { player }: OpenedComparison, signal: AbortSignal) =>
-  (await import('../print/export/comparison-pages.ts')).loadComparisonPages(title, player, signal);
+  (await import('../print/export/two-clusters.ts')).loadComparisonPrintout(title, player, signal);
 
 interface ShareComparisonProps {
   readonly comparison: RunComparison;

@@ -1,30 +1,93 @@
-import { loadGuide } from '../../../../narration/index.ts';
+import {
+  followsPhases,
+  formatAsEarlier,
+  hasAccount,
+  hasHappened,
+  loadGuide,
+  MOST_EVENTS_READ,
+  stopsOf,
+} from '../../../../narration/index.ts';
 import { hasFreeActions, isFreePlay } from '../../../../protocols/free-play.ts';
 import type { View } from '../../../../scenario/links/view.ts';
 import { playToEnding } from '../../../../session/lecture/enter-item.ts';
-import { openStill } from '../../../../session/lecture/open-still.ts';
-import { listRunSteps } from '../../../../session/lecture/run-steps.ts';
+import { openStill, openStills } from '../../../../session/lecture/open-still.ts';
+import { type RunStep, runStepsBackwards } from '../../../../session/lecture/run-steps.ts';
+import { isBefore } from '../../../../session/lecture/span.ts';
+import type { Moment } from '../../../../session/state.ts';
+import type { Session } from '../../../../session/store.ts';
+import { addressViewer } from '../../../../session/text/address-viewer.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { MAX_PAGES, type Page, type Printout } from '../printout.ts';
+import type { Printout } from '../printout.ts';
+import { describeRunBefore, keepLatestActions, MAX_PAGES } from './latest-steps.ts';
 
-/** Makes a page for each step of a run without written captions, up to its last action's result. An idle cluster gets one. */
+/** Whether a run goes on by itself, so that it has no last result to end on. */
+const isPlayground = (run: Run): boolean =>
+  !followsPhases(run) ||
+  !(isFreePlay(run.scenario) || hasAccount(run) || run.scenario.script.length > 0);
+
+/** Returns a session's latest steps in order: one more than fit, if it has so many. */
+const listLatestSteps = async (played: Session, signal: AbortSignal): Promise<RunStep[]> => {
+  const steps: RunStep[] = [];
+  for (const step of runStepsBackwards(played)) {
+    if (steps.unshift(step) > MAX_PAGES) break;
+    // The action before it needs a forecast, so the page may respond first.
+    if (step.isAction) await new Promise((resolve) => setTimeout(resolve));
+    signal.throwIfAborted();
+  }
+  return steps;
+};
+
+/** Describes a moment between two steps by the latest outcome, even a routine one such as a busy cluster's tenth commit. */
+const describeMoment = ({ playback, store }: Session, moment: Moment): RunStep => {
+  const run = playback.theRun();
+  const step = { ...moment, subject: undefined, isAction: false };
+  const stop = stopsOf(run).findLast((each) => hasHappened(each, run));
+  if (stop === undefined) return { ...step, text: run.protocol.summary };
+  const text = addressViewer(stop.text, stop, store.getState(), true);
+  return stop.atMicros === run.nowMicros
+    ? { ...step, text, subject: stop.subject }
+    : { ...step, text: formatAsEarlier(stop, text) };
+};
+
+const listSteps = async (run: Run, signal: AbortSignal) => {
+  const { nowMicros, protocol, scenario, world } = run;
+  const isMidInstant = world.nextEventMicros() === nowMicros;
+  const now = { atMicros: nowMicros, eventCount: isMidInstant ? run.eventCount : null };
+  const idle = { ...now, text: protocol.summary, subject: undefined, isAction: false };
+  if (isFreePlay(scenario) && !hasFreeActions(scenario)) return { scenario, steps: [idle] };
+  const endsNow = isPlayground(run);
+  const end = endsNow
+    ? { ...now, scenario }
+    : playToEnding(protocol, { ...now, eventCount: null, scenario });
+  const played = await openStill(protocol, end, {}, signal);
+  const steps = await listLatestSteps(played, signal);
+  const last = steps.at(-1);
+  if (endsNow && (last === undefined || isBefore(last, now)))
+    steps.push(describeMoment(played, now));
+  return { scenario: end.scenario, steps: steps.length > 0 ? steps : [idle] };
+};
+
+/**
+ * Makes a page for each step of a run without written captions, up to its last action's result. A playground
+ * ends at the moment shown, and an idle cluster has only that page.
+ */
 export const loadRunPages = async (
-  { nowMicros, protocol, scenario: given }: Run,
+  run: Run,
   shown: View,
   signal: AbortSignal,
-): Promise<Pick<Printout, 'isCut' | 'pages'>> => {
-  await loadGuide(protocol);
-  const now = { atMicros: nowMicros, eventCount: null };
-  const end = playToEnding(protocol, { ...now, scenario: given });
-  const { scenario } = end;
-  const isIdle = isFreePlay(scenario) && !hasFreeActions(scenario);
-  const played = isIdle ? [] : listRunSteps(await openStill(protocol, end, {}, signal));
-  const steps =
-    played.length > 0 ? played : [{ ...now, text: protocol.summary, subject: undefined }];
-  const pages: Page[] = [];
-  for (const { subject, text, ...moment } of steps.slice(0, MAX_PAGES)) {
-    const view = await openStill(protocol, { ...moment, scenario }, shown, signal);
-    pages.push({ atMicros: moment.atMicros, sides: [{ title: '', caption: text, subject, view }] });
-  }
-  return { pages, isCut: steps.length > MAX_PAGES };
+): Promise<Pick<Printout, 'omission' | 'pages'>> => {
+  await loadGuide(run.protocol);
+  const { scenario, steps } = await listSteps(run, signal);
+  const kept = keepLatestActions(steps, ({ isAction }) => isAction);
+  const entries = kept.map((step) => ({ ...step, scenario }));
+  const stills = await openStills(run.protocol, entries, shown, signal);
+  // Only the recent outcomes of a very long playground are known.
+  const isUnread = !followsPhases(run) && run.eventCount > MOST_EVENTS_READ;
+  return {
+    pages: stills.map(({ atMicros, subject, text, view }) => ({
+      atMicros,
+      sides: [{ title: '', caption: text, subject, view }],
+    })),
+    omission: kept.length < steps.length || isUnread ? describeRunBefore(kept) : undefined,
+  };
 };

@@ -1,0 +1,64 @@
+import { formatCount } from '../../../../kit/presentation/words.ts';
+import { nameClusters, tourOf, withRepair } from '../../../../narration/pairs.ts';
+import type { Partner } from '../../../../scenario/links/partner-link.ts';
+import type { ComparisonPlayer } from '../../../../session/comparison/player.ts';
+import { beginningOf } from '../../../../session/lecture/beginning.ts';
+import {
+  listPairMoments,
+  loadPairPages,
+  loadStepPages,
+} from '../../../../session/lecture/cluster-pages.ts';
+import {
+  captionOfPair,
+  concludingCaption,
+  writtenCaption,
+} from '../../../../session/two-clusters/pair-view.ts';
+import type { Run } from '../../../../sim/run/run.ts';
+import type { Printout } from '../printout.ts';
+import { describeRunBefore, keepLatestActions, MAX_PAGES } from './latest-steps.ts';
+
+/** Makes a page for each stop at which Next shows a pair, and its table of results. */
+export const loadPairPrintout = async (
+  run: Run,
+  given: Partner,
+  signal: AbortSignal,
+): Promise<Printout> => {
+  const partner = withRepair(given);
+  const tour = tourOf(partner);
+  const names = nameClusters(run, partner);
+  const titles = names.map(({ title }) => title);
+  const atMicros = tour?.stops[0]?.atMicros ?? beginningOf(run, run.nowMicros) ?? run.nowMicros;
+  const all = await listPairMoments(run.protocol, partner, { atMicros, eventCount: null });
+  const moments = keepLatestActions(all, (moment) =>
+    partner.basis.script.some((entry) => entry.atMicros === moment.atMicros),
+  );
+  const pages = await loadPairPages(run.protocol, partner, moments, {}, signal);
+  const { atMicros: endMicros = 0, rows = [] } = pages.at(-1) ?? {};
+  const caption = concludingCaption(tour, endMicros, rows, null);
+  return {
+    title: titles.join(' beside '),
+    pages: pages.map((page) => ({
+      ...page,
+      caption:
+        writtenCaption(tour, page.atMicros, false) ??
+        captionOfPair(page.runs, page.rows, names, true),
+    })),
+    omission: moments.length < all.length ? describeRunBefore(moments) : undefined,
+    ...(rows.length > 0 && { table: { caption, rows, titles } }),
+  };
+};
+
+/** Makes a page for each step of two runs. A last step that is only offered is left out until the user takes it. */
+export const loadComparisonPrintout = async (
+  title: string,
+  player: ComparisonPlayer,
+  signal: AbortSignal,
+): Promise<Printout> => {
+  const count = Math.max(player.restIndex, player.store.getState().reachedIndex) + 1;
+  const pages = await loadStepPages(player, player.steps.slice(0, count).slice(-MAX_PAGES), signal);
+  return {
+    title,
+    pages: pages.map((sides) => ({ sides })),
+    omission: count > MAX_PAGES ? formatCount(count - MAX_PAGES, 'earlier step') : undefined,
+  };
+};

@@ -1,0 +1,105 @@
+import { loadGuide } from '../../narration/index.ts';
+import {
+  type ActionRow,
+  compareActions,
+  listActions,
+  nameClusters,
+} from '../../narration/pairs.ts';
+import type { Partner } from '../../scenario/links/partner-link.ts';
+import type { View } from '../../scenario/links/view.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import type { ComparisonPlayer } from '../comparison/player.ts';
+import type { Moment } from '../state.ts';
+import { playStops } from '../two-clusters/open-pair-link.ts';
+import type { Still } from './last-run.ts';
+import { openStills } from './open-still.ts';
+
+/** One cluster on a page of slides or of a handout. */
+export interface StillSide extends Still {
+  readonly title: string;
+  readonly seating?: readonly NodeId[];
+}
+
+/** Both clusters of a pair at one moment, and the rows of its table so far. */
+interface PairPage {
+  readonly atMicros: Moment['atMicros'];
+  readonly sides: readonly StillSide[];
+  readonly runs: readonly Run[];
+  readonly rows: readonly ActionRow[];
+}
+
+const NO_CAPTION = { caption: '', subject: undefined };
+
+/** Turns the stills of each cluster into the clusters of each page. */
+const toPages = (clusters: readonly (readonly StillSide[])[]): readonly (readonly StillSide[])[] =>
+  (clusters[0] ?? []).map((_, page) => clusters.flatMap((stills) => stills[page] ?? []));
+
+/** Lists a moment of a pair, and every later one at which Next stops. */
+export const listPairMoments = async (
+  protocol: Protocol,
+  partner: Partner,
+  from: Moment,
+): Promise<readonly Moment[]> => {
+  await Promise.all([protocol, partner.protocol].map(loadGuide));
+  const first = Run.start(protocol, partner.basis);
+  const second = Run.start(partner.protocol, partner.scenario);
+  return [from, ...playStops(partner, [first, second], from)];
+};
+
+/** Opens a pair at each moment. The view and the event counts belong to the first cluster. */
+export const loadPairPages = async (
+  protocol: Protocol,
+  partner: Partner,
+  moments: readonly Moment[],
+  view: View,
+  signal: AbortSignal,
+): Promise<readonly PairPage[]> => {
+  await Promise.all([protocol, partner.protocol].map(loadGuide));
+  const [left, right] = nameClusters({ protocol, scenario: partner.basis }, partner);
+  const first = { ...NO_CAPTION, title: left.title, scenario: partner.basis };
+  const second = {
+    ...NO_CAPTION,
+    title: right.title,
+    scenario: partner.scenario,
+    seating: partner.opposite,
+    eventCount: null,
+  };
+  const clusters = await Promise.all([
+    openStills(
+      protocol,
+      moments.map((each) => ({ ...each, ...first })),
+      view,
+      signal,
+    ),
+    openStills(
+      partner.protocol,
+      moments.map((each) => ({ ...each, ...second })),
+      {},
+      signal,
+    ),
+  ]);
+  return toPages(clusters).map((sides) => {
+    const runs = sides.map((side) => side.view.playback.theRun());
+    const rows = compareActions(runs.map((run) => listActions(run)));
+    return { atMicros: runs[0]?.nowMicros ?? 0, sides, runs, rows };
+  });
+};
+
+/** Opens two runs of one protocol at each of some steps of their comparison. */
+export const loadStepPages = async (
+  { sides }: ComparisonPlayer,
+  steps: ComparisonPlayer['steps'],
+  signal: AbortSignal,
+): Promise<readonly (readonly StillSide[])[]> => {
+  const clusters = sides.map(({ label, session }, side) => {
+    const { protocol, scenario } = session.playback.theRun();
+    const stills = steps.map((step) => {
+      const { atMicros = 0, subject, text = '' } = step[side] ?? {};
+      return { atMicros, eventCount: null, scenario, title: label, caption: text, subject };
+    });
+    return openStills(protocol, stills, {}, signal);
+  });
+  return toPages(await Promise.all(clusters));
+};
