@@ -31,6 +31,22 @@ const retryKeyOf = (message: TracedMessage): string => {
   ].join();
 };
 
+const requestKeyOf = ({ label, sent }: TracedMessage): string =>
+  [sent.from, sent.to, sent.message.type, label].join();
+
+/**
+ * Returns a message as the request that it repeats, if it only passes for a heartbeat. A worker that waits for
+ * a lock sends ACQUIRE again and again. The stage draws those retries as quietly as heartbeats, but a diagram counts them.
+ */
+const asRequest = (
+  message: TracedMessage,
+  requests: ReadonlyMap<string, TracedMessage>,
+): TracedMessage => {
+  const isTimed = message.family === 'heartbeat' && message.step.event.kind === 'timer';
+  const request = isTimed ? requests.get(requestKeyOf(message)) : undefined;
+  return request ? { ...message, family: request.family } : message;
+};
+
 /** Returns whether a server sends a message again while its first copy is still in flight. */
 export const isRedundant = ({ sent, step }: TracedMessage, original: TracedMessage): boolean =>
   isServerId(sent.to) &&
@@ -42,6 +58,7 @@ export const classifyMessages = ({ firstEvent, steps }: Trace, keptType?: string
   const originals = new Set<TracedMessage>();
   const repeats = new Map<TracedMessage, TracedMessage>();
   const byKey = new Map<string, TracedMessage>();
+  const requests = new Map<string, TracedMessage>();
   for (const { event, isFault, sends, trigger } of steps) {
     // A fault or a repair makes a retry worth drawing again.
     if (isFault) byKey.clear();
@@ -54,14 +71,16 @@ export const classifyMessages = ({ firstEvent, steps }: Trace, keptType?: string
       trigger.family !== 'acknowledgement' &&
       !isPeriodic(trigger);
     for (const message of sends) {
+      const described = asRequest(message, requests);
+      if (message.family === 'vote') requests.set(requestKeyOf(message), message);
       const isRoutine =
         message.family === 'acknowledgement' && trigger
           ? !hasNewCause && !repeats.has(trigger)
-          : isPeriodic(message) &&
+          : isPeriodic(described) &&
             !isRequested &&
             !(message.sent.message.type === keptType && event.index >= firstEvent);
       if (isRoutine || isReceipt(message) || message.endEvent < firstEvent) continue;
-      const key = retryKeyOf(message);
+      const key = retryKeyOf(described);
       const original = byKey.get(key);
       if (original && (!hasNewCause || isRedundant(message, original)))
         repeats.set(message, original);

@@ -203,7 +203,7 @@ export const note = defineChangeableNotes({
   'deny-outdated-log': {
     ...denial('raft/up-to-date-check'),
     outcome: 'refused',
-    label: ({ candidateId }: Ballot) => `${candidateId} denied a vote`,
+    label: ({ candidateId }: Ballot) => `vote denied to ${candidateId}`,
     values: compareLogs('<'),
     callout: ({ lastLogTerm, ownLastIndex, ownLastTerm }: Ballot) =>
       `Log ends ${lastLogTerm === ownLastTerm ? `at index ${ownLastIndex}` : `in term ${ownLastTerm}`}`,

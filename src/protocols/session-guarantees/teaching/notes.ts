@@ -85,7 +85,8 @@ export const noteBehind = (node: Node, behind: Behind): void => {
     behind: {
       rule: behind.rule,
       outcome: refuses ? 'refused' : 'blocked',
-      label: ({ message }: Behind) => `${message.request.client} ${refuses ? 'refused' : 'waits'}`,
+      label: ({ message }: Behind) =>
+        refuses ? `refuses ${message.request.client}` : `${message.request.client} waits`,
       text: ({ message, name, needed, vector }: Behind) =>
         `${refuses ? 'refuses' : 'delays'} ${operationText(message.operation)} to enforce ${name}: it has ${formatVector(vector)}, but the session needs ${formatVector(needed)}`,
       callout: ({ needed }: Behind) => `Session needs ${formatVector(needed)}`,

@@ -158,7 +158,7 @@ export const note = defineNotes({
   'refuse-client': {
     rule: 'zab/check-client-zxid',
     outcome: 'refused',
-    label: ({ client }: { client: NodeId }) => `${client} refused`,
+    label: ({ client }: { client: NodeId }) => `refuses ${client}`,
     text: ({ client, seen }: { client: NodeId; seen: Zxid }) =>
       `refuses ${client}, which has already seen ${formatZxid(seen)}`,
     values: ({ own, seen }: { own: Zxid; seen: Zxid }) =>
