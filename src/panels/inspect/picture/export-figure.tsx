@@ -10,6 +10,7 @@ import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 import { pngOf } from '../diagram/export/png.ts';
 import { colourSampler } from '../diagram/palette.ts';
 import { loadFontStyles } from './page-styles.ts';
+import { fontOf, type PictureFormat } from './picture-font.ts';
 
 /** An export has the proportions of a slide, whatever the size of the window. */
 const SPACE = { width: 840, height: 440 } as const;
@@ -47,7 +48,7 @@ export const exportPicture = async (
     subtitle,
     title,
   }: Picture<FigureLayout | (Size & { readonly drawing: Element })>,
-  format: 'svg' | 'png',
+  format: PictureFormat,
 ): Promise<string> => {
   const layout = layOut(SPACE);
   // Without the page's font, a PNG would keep a wider one that overflows the boxes.
@@ -64,7 +65,7 @@ export const exportPicture = async (
         width={width}
         height={height}
         viewBox={`0 0 ${width} ${height}`}
-        fontFamily="'Atkinson Hyperlegible Next Variable', 'Atkinson Hyperlegible Next', Helvetica, Arial, sans-serif"
+        fontFamily={fontOf(format)}
       >
         <title>{title}</title>
         <desc>{description.join('\n')}</desc>
@@ -109,7 +110,7 @@ export const exportPicture = async (
 export const exportFigure = (
   figure: Figure,
   title: string,
-  format: 'svg' | 'png',
+  format: PictureFormat,
 ): Promise<string> =>
   exportPicture(
     {
