@@ -7,6 +7,7 @@ import { setAuthoring } from '../../../session/story/authoring.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { ScenarioError } from '../../../sim/scenario/errors.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import styles from './Authoring.module.css';
@@ -45,7 +46,12 @@ export const TextField = ({
 }: ComponentProps<'input'> & { readonly label: string }) => (
   <label className={styles['field']}>
     {label}
-    <input autoComplete="off" maxLength={limits.sentence} {...input} />
+    <input
+      autoComplete="off"
+      maxLength={limits.sentence}
+      dir={directionOf(String(input.value))}
+      {...input}
+    />
   </label>
 );
 

@@ -4,6 +4,7 @@ import { session } from '../../../session/store.ts';
 import { momentText, secondsText } from '../../../session/text/format.ts';
 import type { Caption, Scenario } from '../../../sim/scenario/scenario.ts';
 import { standalone } from '../../../standalone/page.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { openForm } from '../authoring/open-form.ts';
 import { CheckTag } from '../authoring/WordsToCheck.tsx';
@@ -36,7 +37,7 @@ export const CaptionRow = ({ scenario, index, caption, isAhead, onLeave }: Capti
       <time translate="no" className={styles['time']}>
         {secondsText(caption.atMicros)}
       </time>{' '}
-      <span className={styles['what']}>
+      <span className={styles['what']} dir={directionOf(caption.ask?.question ?? caption.text)}>
         <span className="unseen">caption: </span>
         <CheckTag captions={[caption]} />
         {caption.ask === undefined ? caption.text : `Question: ${caption.ask.question}`}

@@ -5,6 +5,7 @@ import { textSlidesOf } from '../../../course/lecture/text-slides.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import type { Slide } from '../../../standalone/page.ts';
 import { mergeSlides } from '../../../standalone/slides.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { LoadListener } from '../../../ui/lazy-component.tsx';
 import { trackPending } from '../../../ui/pending.ts';
@@ -50,8 +51,8 @@ const Handout = ({ course, pictures }: HandoutProps) => {
   return (
     <article className={styles['handout']}>
       <header>
-        <h1 dir="auto">{course.title}</h1>
-        {firstIndex > 0 && <p dir="auto">{course.description}</p>}
+        <h1 dir={directionOf(course.title)}>{course.title}</h1>
+        {firstIndex > 0 && <p dir={directionOf(course.description)}>{course.description}</p>}
         <p className={frame['note']}>
           {formatCount(slides.length, 'slide')}. Each run is shown at its questions and at its end,
           with the answers.
@@ -77,7 +78,7 @@ const Handout = ({ course, pictures }: HandoutProps) => {
                 <>
                   {heading}
                   {[...paragraphs.entries()].map(([position, text]) => (
-                    <p key={position} dir="auto">
+                    <p key={position} dir={directionOf(text)}>
                       {text}
                     </p>
                   ))}

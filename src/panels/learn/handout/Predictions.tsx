@@ -1,5 +1,6 @@
 import type { PrintedPrediction } from '../../../session/lecture/last-run.ts';
 import { optionLetter } from '../../../session/story/printed-story.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { Prose } from '../../common/Prose.tsx';
 import styles from './Handout.module.css';
 
@@ -12,7 +13,7 @@ export const Steps = ({ steps }: Pick<PrintedPrediction, 'steps'>) =>
   steps.length > 0 && (
     <ul className={styles['list']} data-steps>
       {[...steps.entries()].map(([index, text]) => (
-        <li key={index}>
+        <li key={index} dir={directionOf(text)}>
           <Prose text={text} />
         </li>
       ))}
@@ -26,10 +27,10 @@ export const Question = ({
   options,
   question,
 }: PrintedPrediction & { readonly isAlone: boolean }) => (
-  <div className={styles['question']} data-question>
+  <div className={styles['question']} dir={directionOf(question)} data-question>
     <p>
       <b>
-        Question{!isAlone && ` ${number}`}. {question}
+        <bdi>Question{!isAlone && ` ${number}`}.</bdi> {question}
       </b>
     </p>
     <ol>
@@ -44,10 +45,10 @@ export const Question = ({
 
 /** The answers to a run's questions, which go after its last picture. */
 export const Answers = ({ predictions }: PredictionsProps) =>
-  predictions.map(({ answer, explanation, number }) => (
-    <div key={number} className={styles['answer']} data-answer>
+  predictions.map(({ answer, explanation, number, question }) => (
+    <div key={number} className={styles['answer']} dir={directionOf(question)} data-answer>
       <p>
-        <b>Answer{predictions.length > 1 && ` ${number}`}:</b> {answer}
+        <b dir="ltr">Answer{predictions.length > 1 && ` ${number}`}:</b> {answer}
       </p>
       {explanation !== '' && <p>{explanation}</p>}
     </div>

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { directionOf } from '../../../text/direction.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { Problem } from '../course/Frame.tsx';
 import styles from './Handout.module.css';
@@ -14,7 +15,7 @@ interface SheetProps {
 /** One slide of a handout, under its number and title. */
 export const Sheet = ({ children, number, opensPart, title }: SheetProps) => {
   const heading = (
-    <h2 className={styles['title']} dir="auto">
+    <h2 className={styles['title']} dir={directionOf(title)}>
       <span className={styles['number']}>{number}</span> {title}
     </h2>
   );

@@ -6,6 +6,7 @@ import { SessionProvider } from '../../../session/store.ts';
 import { modifiedText } from '../../../session/text/disabled-rules.ts';
 import { isWaitTab } from '../../../session/view/wait-tab.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { Prose } from '../../common/Prose.tsx';
 import { ActionTable } from '../../run/action-table/ActionTable.tsx';
@@ -109,7 +110,7 @@ export const RunStill = (props: LastRun & SlideProps) => {
         </div>
         {endsOnStage && open}
         {caption !== '' && (
-          <p className={styles['caption']}>
+          <p className={styles['caption']} dir={directionOf(caption)}>
             <LinkedText text={caption} isPlain />
           </p>
         )}
@@ -130,7 +131,7 @@ const Sides = ({ pictures, sides }: Pick<LastClusters, 'sides'> & PicturesProps)
           <div className={styles['stage']} inert>
             {pictures.stage(seating)}
           </div>
-          <p>
+          <p dir={directionOf(caption)}>
             <LinkedText text={caption} isPlain />
           </p>
         </div>

@@ -5,6 +5,7 @@ import { pageLayout } from '../../../session/page/layout.ts';
 import { useSession } from '../../../session/store.ts';
 import { useIsAsking } from '../../../session/story/use-is-asking.ts';
 import { type Slide, standalone } from '../../../standalone/page.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { Button } from '../../../ui/Button.tsx';
 import type { MenuGroups } from '../../../ui/Menu.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
@@ -53,7 +54,7 @@ export const LectureBar = ({ hasExit, index }: LectureBarProps) => {
   return (
     <nav className={styles['bar']} aria-label="Lecture">
       <p data-spoken data-tip={topic ? `${topic}: ${title}` : title} data-tip-when-cut>
-        <b>{title}</b>
+        <b dir={directionOf(title)}>{title}</b>
         <span>{context.isDetour || title.includes(topic) ? '' : ` · ${topic}`}</span>
       </p>
       {context.isDetour && (

@@ -1,4 +1,5 @@
 import type { MouseEventHandler } from 'react';
+import { directionOf } from '../../../text/direction.ts';
 import { type Tip, tipAttributes } from '../../../ui/Button.tsx';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import styles from './TitleButton.module.css';
@@ -34,10 +35,13 @@ export const TitleButton = ({
     {...tipAttributes(tip)}
   >
     <span className={styles['title']}>
-      <span>{title}</span>
+      <span dir={directionOf(title)}>{title}</span>
       <ChevronIcon />
     </span>
-    <span className={styles['context']}> {context} </span>
+    <span className={styles['context']} dir={directionOf(context)}>
+      {' '}
+      {context}{' '}
+    </span>
     {action !== undefined && <span className="unseen">{action}</span>}
   </button>
 );
