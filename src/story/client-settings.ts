@@ -1,5 +1,6 @@
 import type { NodeId } from '../sim/data/identifiers.ts';
 import type { MicrosRange } from '../sim/data/time.ts';
+import { namedIn } from '../sim/scenario/intervention.ts';
 import type {
   ClientSettings,
   ClientSpecification,
@@ -15,22 +16,19 @@ import type { Vocabulary } from './vocabulary.ts';
 /** The largest number of clients in a scenario. */
 export const MAX_CLIENTS = 16;
 
-/** Returns default clients up to the highest one that has a region, or an operation in the script or the challenge. */
+/** Returns default clients up to the highest one that has a region, or that an action of the script or the challenge names. */
 export const impliedClients = ({
   script,
   challenge,
   regions,
 }: Pick<Scenario, 'script' | 'challenge' | 'regions'>): readonly ClientSpecification[] => {
-  const indices = [
+  const named = [
     ...script.map(({ intervention }) => intervention),
     ...(challenge?.allowances ?? []).flatMap(({ moves }) => moves),
-  ].flatMap((action) =>
-    typeof action === 'object' && action.kind === 'operation'
-      ? [Number(action.client.slice(1))]
-      : [],
-  );
-  for (const { nodes } of regions?.names ?? [])
-    indices.push(...nodes.filter((id) => /^c\d+$/.test(id)).map((id) => Number(id.slice(1))));
+  ].flatMap((action) => (typeof action === 'object' ? namedIn(action) : []));
+  const indices = [...named, ...(regions?.names ?? []).flatMap(({ nodes }) => nodes)]
+    .filter((id) => /^c\d+$/.test(id))
+    .map((id) => Number(id.slice(1)));
   const count = Math.max(0, ...indices.filter((index) => index <= MAX_CLIENTS));
   return Array.from({ length: count }, () => ({}));
 };
