@@ -1,9 +1,11 @@
 import * as kit from '../kit/index.ts';
 import { StepContext } from '../kit/node/step-context.ts';
 import { asHandlers } from '../kit/statechart/as-handlers.ts';
+import { withStateChanges } from '../kit/statechart/state-changes.ts';
 import { formatValue } from '../sim/data/format-value.ts';
 import { isObject } from '../sim/data/type-guards.ts';
 import { CONSOLE_NOTE } from '../sim/machine/console-notes.ts';
+import { WITH_MACHINE } from '../sim/machine/statechart.ts';
 
 /** The members of a definition that hold code which runs in or after a step. */
 const CODE_MEMBERS = [
@@ -59,18 +61,26 @@ export const instrument = (
     step?.lines.push(text);
     step?.node.note('', { id: CONSOLE_NOTE, data: { text } });
   };
-  const wrapCode = (definition: object): never =>
-    Object.fromEntries(
-      Object.entries(asHandlers(definition)).map(([name, value]) => [
-        name,
-        CODE_MEMBERS.includes(name) ? wrapFunctions(value, wrap) : value,
-      ]),
-    ) as never; // the definition keeps its type, whatever that is
+  const wrapCode = (definition: object): never => {
+    const handlers: { readonly [WITH_MACHINE]?: (variant: unknown) => object } =
+      asHandlers(definition);
+    const withMachine = handlers[WITH_MACHINE];
+    const members = Object.entries(handlers).map(([name, value]) => [
+      name,
+      CODE_MEMBERS.includes(name) ? wrapFunctions(value, wrap) : value,
+    ]);
+    return {
+      ...Object.fromEntries(members),
+      // A step is repeated on a variant of the machine to learn its guards, actions and descriptions.
+      ...(withMachine && { [WITH_MACHINE]: (variant: unknown) => wrapCode(withMachine(variant)) }),
+    } as never; // the definition keeps its type, whatever that is
+  };
   return {
     kit: {
       ...kit,
       defineNode: (definition: object) => kit.defineNode(wrapCode(definition)),
-      defineProtocol: (definition: object) => kit.defineProtocol(wrapCode(definition)),
+      defineProtocol: (definition: object) =>
+        withStateChanges(kit.defineProtocol(wrapCode(definition))),
     },
     console: new Proxy(console, {
       get: (real, name) =>

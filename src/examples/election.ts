@@ -8,6 +8,7 @@ import {
   defineRules,
   including,
   invariant,
+  isInState,
   type MachineTypes,
   majorityOf,
   type NodeId,
@@ -96,13 +97,16 @@ export default defineProtocol<typeof machine>({
     invariant(
       'one-leader-per-term',
       (nodes) => {
-        const terms = nodes.flatMap(({ state }) => (state.role === 'leader' ? [state.term] : []));
+        // Unlike a comparison of `state.role`, this test still works if `leader` gets nested states.
+        const terms = nodes.flatMap(({ state }) =>
+          isInState(state, 'leader') ? [state.term] : [],
+        );
         return new Set(terms).size === terms.length;
       },
       {
         label: 'Two leaders in one term',
         at(nodes) {
-          const leaders = nodes.filter(({ state }) => state.role === 'leader');
+          const leaders = nodes.filter(({ state }) => isInState(state, 'leader'));
           return leaders
             .filter((a) => leaders.some((b) => a !== b && a.state.term === b.state.term))
             .map(({ id }) => ({ node: id }));

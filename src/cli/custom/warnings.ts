@@ -5,6 +5,7 @@ import {
   notesEmittedIn,
 } from '../../kit/diagnosis/listing.ts';
 import { unknownMemberWarnings } from '../../kit/diagnosis/members.ts';
+import { nestedStateWarnings } from '../../kit/diagnosis/nested-states.ts';
 import { unhandledEventWarnings } from '../../kit/diagnosis/unhandled-events.ts';
 import { differenceWarnings } from '../../kit/statechart/differences.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -64,6 +65,7 @@ export const authorWarnings = async (
     const emitted = notesEmittedIn(steps);
     warnings.push(...unhandledEventWarnings(steps, protocol.machine));
     warnings.push(...differenceWarnings(steps));
+    warnings.push(...nestedStateWarnings(protocol, steps));
     warnings.push(...(await phaseWarnings(protocol, emitted)));
     warnings.push(...listingWarnings(protocol, (await loadListing(protocol)) ?? [], emitted));
   } catch (error) {

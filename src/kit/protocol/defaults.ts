@@ -49,6 +49,15 @@ const itemsOf = (fields: object, { term }: StateFields): readonly string[] => {
   );
 };
 
+/** Finds an active state `leader` or `primary`, at any depth. Several keys are parallel regions, which are always active. */
+const findLeadingState = (value: unknown): string | undefined =>
+  isObject(value)
+    ? Object.entries(value)
+        .flatMap((entry, _, all) => (all.length > 1 ? [entry[1]] : entry))
+        .map(findLeadingState)
+        .find(Boolean)
+    : ['leader', 'primary'].find((name) => name === value);
+
 /** Describes a server by listing its variables. Servers are compared by `replicaContent`, if there is one. */
 export const describeAnyNode =
   (
@@ -64,11 +73,13 @@ export const describeAnyNode =
     // The stage already shows a log and its term.
     const isLogShown = drawn.log !== undefined && !('values' in fields);
     const items = isLogShown ? [] : itemsOf(fields, named);
+    const leading = findLeadingState(variables['stateValue'] ?? role);
     return nodeDescription({
       ...drawn,
-      role: titleFromId(role),
+      // Captions call a leading server by this word, as in "n3, the leader, crashes".
+      role: titleFromId(leading ?? role),
       belief: `is in state "${role}"`,
-      leads: role === 'leader' || role === 'primary',
+      leads: leading !== undefined,
       value: shorten(items.join(' ')),
       items,
       replica: replicaContent?.(state),

@@ -1,7 +1,7 @@
 import type { Run } from '../../sim/run/run.ts';
 import { MIN_GAP_MICROS, type Stop } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
-import { isFutile } from './headline.ts';
+import { headlineOf, isFutile } from './headline.ts';
 
 /**
  * Tells the last step at the ending if nothing happens between them, so that Next does not stop twice at one
@@ -32,19 +32,17 @@ export const mergeEnding = ({ scenario }: Run, stops: readonly Stop[]): readonly
   const isStep = (step.beganAtMicros ?? step.claim ?? step.retry) !== undefined;
   if (!isStill || !isStep) return stops;
   const { kind, node, proof } = ending.proof ? ending : step;
+  const merged: Stop = {
+    ...ending,
+    kind,
+    node,
+    proof,
+    text,
+    subject: isFutile(step, ending) ? ending.subject : joinSubjects(step.subject, ending.subject),
+    lastStep: step,
+  };
+  // An ending's claims say nothing of a machine's states, so a headline without room for the step would hide it.
+  if (step.isTransition && !headlineOf(merged).includes(step.text)) return stops;
   // A link can still name the step's own instant.
-  return stops.toSpliced(
-    index - 1,
-    2,
-    { ...step, isRoutine: true },
-    {
-      ...ending,
-      kind,
-      node,
-      proof,
-      text,
-      subject: isFutile(step, ending) ? ending.subject : joinSubjects(step.subject, ending.subject),
-      lastStep: step,
-    },
-  );
+  return stops.toSpliced(index - 1, 2, { ...step, isRoutine: true }, merged);
 };

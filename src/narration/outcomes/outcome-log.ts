@@ -17,6 +17,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { ClientEffect, NoteEffect } from '../../sim/machine/effect.ts';
 import { effectsByKind } from '../../sim/machine/effects-by-kind.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { type StateChanges, stateChangesOf } from '../../sim/protocol/state-changes.ts';
 import type { EventRecord, InterventionRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { isDestruction } from '../../sim/scenario/intervention.ts';
@@ -118,6 +119,7 @@ export class OutcomeLog implements sentences.Situation {
   /** The last action on each message that is still in flight. */
   readonly #touched = new Map<MessageId, InterventionRecord>();
   readonly #history: OperationsLog;
+  readonly #watchStates: ReturnType<StateChanges['watch']> | undefined;
   /** Whether a changed formula may have decided otherwise than the original, and the blanks that have since the last action. */
   hasDecidingStep: boolean;
   readonly #decidingBlanks = new Set<string>();
@@ -127,6 +129,7 @@ export class OutcomeLog implements sentences.Situation {
     this.scenario = scenario;
     this.eventCount = fromEvent;
     this.#history = new OperationsLog(protocol);
+    this.#watchStates = stateChangesOf(protocol)?.watch();
     this.fromEvent = fromEvent;
     this.hasDecidingStep = fromEvent > 0;
     this.delayMicros = delayOf(scenario);
@@ -198,6 +201,8 @@ export class OutcomeLog implements sentences.Situation {
     const before = record.before && withCurrentRules(this, record.before);
     const step = before === record.before ? record : ({ ...record, before } as EventRecord);
     this.quorums.takeStep(step);
+    const text = this.#watchStates?.(record);
+    if (text) this.#add({ kind: 'step', isTransition: true, node: record.node, label: '', text });
     if (record.node === null || record.effects.length === 0) return;
     if (this.scenario.changes) this.#takeDecidingSteps(record);
     const { ends, invocations, notes } = effectsByKind(record.effects);

@@ -1,6 +1,7 @@
 import { judgeRun } from '../../check/judge-run.ts';
 import { isViolated } from '../../check/property-verdict.ts';
 import { resultText } from '../../kit/presentation/words.ts';
+import { titleFromId } from '../../kit/protocol/defaults.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -8,6 +9,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import { COMMON_PROPERTIES } from '../../sim/protocol/criteria.ts';
 import type { NodeDescription } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { NodeState } from '../../sim/run/record.ts';
 import { Run, type RunOptions } from '../../sim/run/run.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { Prediction, RunQuestion, Scenario } from '../../sim/scenario/scenario.ts';
@@ -107,6 +109,10 @@ const operationOf = (
 ): OperationRecord | undefined =>
   run.operations.filter(({ client }) => client === question.client)[question.operation - 1];
 
+/** Returns the role that questions and goals test. In a user's `leader.beating` it is the innermost state, although the stage says Leader. */
+export const roleOf = (protocol: Protocol, state: NodeState): string =>
+  protocol.listsVariables ? titleFromId(state.value) : protocol.describeNode(state).role;
+
 const computeAnswer = (run: Run, question: RunQuestion): string => {
   const { protocol, scenario } = run;
   const described = (id: NodeId, atMicros: Micros): NodeDescription => {
@@ -127,7 +133,8 @@ const computeAnswer = (run: Run, question: RunQuestion): string => {
     case 'value':
       return described(question.node, question.atMicros).value;
     case 'role':
-      return described(question.node, question.atMicros).role;
+      run.seekTo(question.atMicros);
+      return roleOf(protocol, run.world.node(question.node).state);
     case 'epoch': {
       const { epoch } = described(question.node, question.atMicros);
       return epoch === null ? 'none' : String(epoch);

@@ -1,7 +1,7 @@
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition, StateValue } from 'xstate';
+import { formatGuard, nameOf, raisedBy } from '../../../kit/statechart/references.ts';
 import { statesIn as nodesIn } from '../../../kit/statechart/structure.ts';
 import { wordsOf } from '../../../session/text/format.ts';
-import { formatGuard, nameOf, raisedBy } from './references.ts';
 
 /** A state and its substates. */
 export interface ChartState {

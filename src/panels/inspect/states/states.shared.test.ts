@@ -3,6 +3,7 @@ import { type AnyStateMachine, createActor } from 'xstate';
 import { loadListing } from '../../../kit/algorithm/parse.ts';
 import { loadCharts } from '../../../kit/statechart/load-charts.ts';
 import { statesIn } from '../../../kit/statechart/structure.ts';
+import { createTracer } from '../../../kit/statechart/trace-step.ts';
 import { randomRun } from '../../../protocols/testing/every-folder/folders.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
@@ -13,7 +14,6 @@ import { fitChart, layoutChart } from './chart-layout.ts';
 import { hiddenEdges } from './chart-view.ts';
 import { copyOf, expectSoundLayouts } from './charts.testing.ts';
 import { lineOfEdge } from './edge-line.ts';
-import { createTracer } from './trace-step.ts';
 
 const structureOf = ({ root }: AnyStateMachine) =>
   statesIn(root).map((state) => [

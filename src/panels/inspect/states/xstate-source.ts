@@ -1,7 +1,7 @@
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
+import { combinationOf, nameOf, raisedBy } from '../../../kit/statechart/references.ts';
 import { statesIn } from '../../../kit/statechart/structure.ts';
 import { delayOf, isOnDone, transitionsOf } from './chart-graph.ts';
-import { combinationOf, nameOf, raisedBy } from './references.ts';
 
 /** Stands in for a delay that the protocol computes. */
 const COMPUTED_DELAY_MILLIS = 1_000;

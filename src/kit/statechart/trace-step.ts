@@ -1,13 +1,13 @@
 import { type AnyStateMachine, type AnyStateNodeConfig, createMachine } from 'xstate';
-import { triggerOf } from '../../../kit/algorithm/follow.ts';
-import { type Interpreter, interpret } from '../../../kit/node/interpreter.ts';
-import type { AnyState, NodeContext, NodeTypes } from '../../../kit/node/types.ts';
-import { isSameValue } from '../../../sim/data/same-value.ts';
-import { isConsoleNote } from '../../../sim/machine/console-notes.ts';
-import type { AnyEffect, NoteData, NoteEffect } from '../../../sim/machine/effect.ts';
-import { compiledChartIn, WITH_MACHINE } from '../../../sim/machine/statechart.ts';
-import type { EventRecord } from '../../../sim/run/record.ts';
-import type { Run } from '../../../sim/run/run.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import { isConsoleNote } from '../../sim/machine/console-notes.ts';
+import type { AnyEffect, NoteData, NoteEffect } from '../../sim/machine/effect.ts';
+import { compiledChartIn, WITH_MACHINE } from '../../sim/machine/statechart.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { triggerOf } from '../algorithm/follow.ts';
+import { type Interpreter, interpret } from '../node/interpreter.ts';
+import type { AnyState, NodeContext, NodeTypes } from '../node/types.ts';
 import { actionNames, formatGuard, nameOf } from './references.ts';
 
 /*
@@ -25,8 +25,8 @@ export interface Trace {
   readonly hasTarget: boolean;
 }
 
-/** Returns the trace of a recorded step, or null if it cannot be repeated. */
-export type Tracer = (run: Run, record: EventRecord) => Trace | null;
+/** Returns the trace of a recorded step, or null if it cannot be repeated. Without a run, the server's clock is taken to be right. */
+export type Tracer = (run: Run | null, record: EventRecord) => Trace | null;
 
 const TRACE_NOTE = 'xstate.trace';
 
@@ -83,10 +83,14 @@ const tracedHandlers = (wrapper: AnyStateMachine): Interpreter['chart'] | null =
   return copy ? interpret(copy).chart : null;
 };
 
+const localTimeOf = ({ nowMicros, world }: Run, { atMicros, node }: EventRecord): number => {
+  const { clockRate, localMicros } = world.node(node ?? '');
+  return localMicros - Math.round((nowMicros - atMicros) * clockRate);
+};
+
 /** Rebuilds a step's event. A record has neither its random bits nor its local time, so the result must be checked. */
-const eventOf = ({ nowMicros, world }: Run, record: EventRecord, type: string) => {
-  const { clockRate, localMicros } = world.node(record.node ?? '');
-  const now = localMicros - Math.round((nowMicros - record.atMicros) * clockRate);
+const eventOf = (run: Run | null, record: EventRecord, type: string) => {
+  const now = run ? localTimeOf(run, record) : record.atMicros;
   const delivery = record.kind === 'deliver' && {
     from: record.message.from,
     message: record.message.message,
@@ -124,8 +128,10 @@ export const createTracer = (wrapper: AnyStateMachine): Tracer => {
         eventOf(run, record, type),
         true,
       );
-      if (state.role !== after?.value || !isSameValue(outline(effects), outline(record.effects)))
-        return null;
+      const isSameState =
+        state.role === after?.value &&
+        isSameValue(state['stateValue'], (after.context as AnyState)['stateValue']);
+      if (!isSameState || !isSameValue(outline(effects), outline(record.effects))) return null;
       const listed = (field: string) =>
         effects
           .filter(isReport)

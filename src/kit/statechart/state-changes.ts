@@ -1,0 +1,109 @@
+import type { StateValue } from 'xstate';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import { statechartOf, statesIn, stateValueOf } from '../../sim/machine/statechart.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import {
+  STATE_CHANGES,
+  type StateChange,
+  type StateChanges,
+} from '../../sim/protocol/state-changes.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { formatList, formatServers, toSentence } from '../presentation/words.ts';
+import { lazy } from '../protocol/lazy.ts';
+import { activePaths } from './state-values.ts';
+import { createTracer } from './trace-step.ts';
+
+/** A server that makes a move this often between two actions is going round in a cycle. */
+const MIN_RECURRENCES = 3;
+/** After an action, one move is news for at most this many servers. */
+const MAX_SERVERS = 4;
+
+const namesIn = (value: StateValue): readonly string[] =>
+  activePaths(value).map((path) => `“${path.join('.')}”`);
+
+/** Names the states that differ, and so leaves out a parallel region that stays as it is. */
+const moveOf = ({ after, before, kind }: EventRecord): string | null => {
+  if (after === null) return null;
+  if (kind === 'start') return `in ${formatList(namesIn(stateValueOf(after)))}`;
+  if (before === null || stateValueOf(before) === stateValueOf(after)) return null;
+  const [from, to] = [namesIn(stateValueOf(before)), namesIn(stateValueOf(after))];
+  const left = from.filter((name) => !to.includes(name));
+  const entered = to.filter((name) => !from.includes(name));
+  return left.length === 0 ? null : `from ${formatList(left)} to ${formatList(entered)}`;
+};
+
+const read = (record: EventRecord): StateChange | null => {
+  const { atMicros, kind, node } = record;
+  if (node === null || !isServerId(node) || kind === 'intervention') return null;
+  const move = kind === 'start' && atMicros === 0 ? null : moveOf(record);
+  return move === null ? null : { node, record, move };
+};
+
+const describeTrigger = (record: EventRecord): string => {
+  if (record.kind === 'deliver') {
+    const { from, message } = record.message;
+    return ` on receiving ${message.type === 'request' ? 'a request' : `“${message.type}”`} from ${from}`;
+  }
+  if (record.kind !== 'timer') return '';
+  // An `after` without a named delay has a timer such as `after150`.
+  const delayMillis = /(?:^|-)after(\d+)$/.exec(record.timer)?.[1];
+  return ` when ${delayMillis ? `a timer of ${delayMillis} ms` : `the timer “${record.timer}”`} fires`;
+};
+
+/** Joins the descriptions of a step's transitions. An author may write "takes over" or "The backup takes over.". */
+const formatDescriptions = (descriptions: readonly string[]): string =>
+  descriptions.length === 0
+    ? ''
+    : ` (${[...new Set(descriptions)].map((each) => each.trim().replace(/\.$/, '')).join('; ')})`;
+
+const notedClauses = ({ effects, kind }: EventRecord): readonly string[] =>
+  kind === 'start' ? [] : effects.flatMap((each) => (each.kind === 'note' && each.text) || []);
+
+const createFormatter = (machine: Protocol['machine']): StateChanges['format'] => {
+  const tracer = lazy(() => createTracer(machine));
+  return ({ move, node, record }, nodes = [node]) => {
+    const [noted] = notedClauses(record);
+    if (noted !== undefined) {
+      const others = nodes.filter((id) => id !== node);
+      const likewise = others.length > 0 ? ` ${formatServers(others, 'does', 'do')} likewise.` : '';
+      return toSentence(`${node} ${noted}`) + likewise;
+    }
+    if (record.kind === 'start') return `${formatServers(nodes, 'starts', 'start')} ${move}.`;
+    const descriptions = formatDescriptions(tracer()(null, record)?.causes ?? []);
+    return `${formatServers(nodes, 'goes', 'go')} ${move}${describeTrigger(record)}${descriptions}.`;
+  };
+};
+
+/** Without a forecast, a move is news the first time that a server makes it after an action, unless it recurred before. */
+const createWatch = (format: StateChanges['format']): ReturnType<StateChanges['watch']> => {
+  let counts = new Map<string, Map<NodeId, number>>();
+  let countsBefore: typeof counts = new Map();
+  return (record) => {
+    if (record.kind === 'intervention' && counts.size > 0)
+      [countsBefore, counts] = [counts, new Map()];
+    // The action's own caption tells a restart, at the same instant.
+    const change = record.kind === 'start' ? null : read(record);
+    if (change === null) return null;
+    const { move, node } = change;
+    const byServer = counts.get(move) ?? new Map<NodeId, number>();
+    const isNews =
+      !byServer.has(node) &&
+      byServer.size < MAX_SERVERS &&
+      (countsBefore.get(move)?.get(node) ?? 0) < MIN_RECURRENCES;
+    counts.set(move, byServer.set(node, (byServer.get(node) ?? 0) + 1));
+    const hasOwnStop = record.effects.some(
+      (each) => each.kind === 'note' && (each.outcome || each.important) && each.text,
+    );
+    return isNews && !hasOwnStop ? format(change) : null;
+  };
+};
+
+/** Lets the captions tell a protocol's changes of state, if its servers run a machine with several states. */
+export const withStateChanges = <Defined extends Protocol>(protocol: Defined): Defined => {
+  const root = statechartOf(protocol.machine)?.root;
+  if (!root || statesIn(root).every(({ states }) => Object.keys(states).length < 2))
+    return protocol;
+  const format = createFormatter(protocol.machine);
+  const changes: StateChanges = { read, format, watch: () => createWatch(format) };
+  return Object.assign(protocol, { [STATE_CHANGES]: changes });
+};

@@ -1,0 +1,30 @@
+import type { NodeId } from '../data/identifiers.ts';
+import type { EventRecord } from '../run/record.ts';
+import type { Protocol } from './protocol.ts';
+
+/** A step in which a server's machine changes state, or starts again. */
+export interface StateChange {
+  readonly node: NodeId;
+  readonly record: EventRecord;
+  /** Identifies the states that it leaves and enters, whatever the server and the event. */
+  readonly move: string;
+}
+
+/** Reads and words the changes of state of a user's machine. */
+export interface StateChanges {
+  readonly read: (record: EventRecord) => StateChange | null;
+  /** Words a change as a step of some servers, or else of its own. */
+  readonly format: (change: StateChange, nodes?: readonly NodeId[]) => string;
+  /** Creates a reader of consecutive events, which returns a sentence for each change that is news. */
+  readonly watch: () => (record: EventRecord) => string | null;
+}
+
+/** The key of a protocol's `StateChanges`. They are attached to it so that only a user's bundle loads their code. */
+export const STATE_CHANGES = Symbol.for('quorate.stateChanges');
+
+/** Returns the reader of a user's machine, or undefined for any other protocol and for one that declares its stops. */
+export const stateChangesOf = ({
+  phases,
+  [STATE_CHANGES]: changes,
+}: Protocol & { readonly [STATE_CHANGES]?: StateChanges }): StateChanges | undefined =>
+  typeof phases === 'function' || phases?.stops ? undefined : changes;
