@@ -57,7 +57,7 @@ export const DiagramPage = ({ hash }: { readonly hash: string }) => {
   return (
     <Frame
       title={TITLE}
-      help="formats/message-diagrams"
+      help="formats/typed-diagrams"
       navigation={<LibraryNavigation current="diagram" />}
     >
       <h1>{TITLE}</h1>
