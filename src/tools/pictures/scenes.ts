@@ -45,6 +45,12 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await fieldOf(page).blur();
     await page.getByText('Kept safe by').first().waitFor();
   },
+  async server(page) {
+    await open(page, '#/raft/free-play?t=1&open=details&node=n3');
+    await step(page, /^Write/, /asks n3/);
+    for (const caption of [/appends/, /from n2/, /commits/])
+      await step(page, 'Next step of n3', caption);
+  },
   async world(page) {
     await open(page, '#/raft/free-play?t=1');
     await step(page, /^Write/, /asks n3/);

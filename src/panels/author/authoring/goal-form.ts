@@ -148,7 +148,7 @@ export const applyGoal = (run: Run, values: FormValues): Scenario => {
   if (run.scenario.rulesOffFromMicros)
     throw new FieldError(
       'goal',
-      'A challenge cannot switch a rule off during the run. Switch it on and off again under Rules.',
+      'A challenge cannot switch a rule off during the run. Switch it on and off again in Setup.',
     );
   const challenge = readChallenge(run, values);
   const untilMicros = readSeconds(values, 'end');
