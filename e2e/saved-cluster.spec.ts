@@ -4,20 +4,24 @@ import { expect, test } from './fixtures.ts';
 
 const SPLIT = `# Split (ends 1 s)
 on raft
-100 ms c1 put colour=ultramarine-blue
+100 ms c1 put x=1
 500 ms partition n1 n2
-520 ms c1 put x=2
+520 ms c1 put colour=ultramarine-blue
+600 ms crash n5
 `;
 
 /** Runs in the page. Returns the width of each single line of text in an SVG image. */
 const measureLines = (svg: Element) =>
   [...svg.querySelectorAll('text')]
     .filter((text) => text.querySelector('[x], [dy]') === null)
-    .map((text) => ({ words: text.textContent, width: text.getBoundingClientRect().width }));
+    .map((text) => ({
+      words: text.textContent.replace(/\s/g, ' '),
+      width: text.getBoundingClientRect().width,
+    }));
 
 test('the saved cluster needs nothing that librsvg or LibreOffice ignores', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openLink(page, `${await storyLink(SPLIT)}&t=0.6`);
+  await openLink(page, (await storyLink(SPLIT)).replace('t=0', 't=0.74'));
   const file = (await savePicture(page, 'Cluster as SVG')).toString();
   const shown = await page.locator('main svg[data-mesh]').evaluate(measureLines);
 
@@ -26,6 +30,10 @@ test('the saved cluster needs nothing that librsvg or LibreOffice ignores', asyn
   // LibreOffice reads only the first font, and sets a weight such as 680 as regular.
   expect(file.match(/font-family="[^,"]*/g)).toEqual(['font-family="Arial']);
   expect(file).not.toMatch(/font-weight="(?!bold|normal|700)/);
+  // It drops a space beside a tspan, and both programs misplace a narrowed line that is centred.
+  expect(file).not.toMatch(/ <tspan|<\/tspan> /);
+  const narrowed = file.match(/<text[^>]* scale\([^>]*>/g);
+  expect(narrowed.filter((tag) => !tag.includes('text-anchor="start"'))).toEqual([]);
 
   await page.goto('about:blank');
   await page.setContent(file);

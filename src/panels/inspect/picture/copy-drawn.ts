@@ -71,26 +71,34 @@ const measureText = (element: Element, copier: Copier): number => {
   return width;
 };
 
-/** Returns the matrix that narrows a line about its anchor, if it would be wider in the file than on screen and so leave its chip. */
-const fitLine = (source: Element, copier: Copier): DOMMatrix => {
-  if (!(source instanceof SVGTextElement) || source.querySelector('[x], [dy]'))
-    return new DOMMatrix();
+/** The share of a line that lies before its `x`. */
+const ANCHOR_SHARES: Readonly<Record<string, number>> = { middle: 0.5, end: 1 };
+
+/** Narrows a line that would be wider in the file than on screen, and so would leave its chip. */
+const fitLine = (copy: Element, source: SVGTextElement, copier: Copier): void => {
+  if (source.querySelector('[x], [dy]')) return;
   const room = Number(source.getAttribute('textLength') ?? source.getComputedTextLength());
-  const share = room / measureText(source, copier);
-  const anchor = Number(source.getAttribute('x'));
-  return share < 0.99 ? new DOMMatrix().scale(share, 1, 1, anchor, 0) : new DOMMatrix();
+  const scale = room / measureText(source, copier);
+  if (!(scale < 0.99)) return;
+  // librsvg and LibreOffice both misplace a scaled line that is centred, so it is placed by its start.
+  const before = room * (ANCHOR_SHARES[getComputedStyle(source).textAnchor] ?? 0);
+  const start = Number(source.getAttribute('x')) - before;
+  const narrowing = `translate(${start.toFixed(1)}) scale(${scale.toFixed(3)} 1)`;
+  copy.removeAttribute('x');
+  copy.setAttribute('text-anchor', 'start');
+  copy.setAttribute('transform', `${copy.getAttribute('transform') ?? ''} ${narrowing}`.trim());
 };
 
+/** LibreOffice drops an ordinary space beside a `tspan`, which makes `saved in21 ms`. */
+const keepOuterSpaces = (text: string): string => text.replace(/^ | $/g, '\u00a0');
+
 /** Style sheets and animations also move things, each about an origin of its own. */
-const copyTransform = (copy: Element, source: Element, copier: Copier): void => {
+const copyTransform = (copy: Element, source: Element): void => {
   const [outer, inner] = [source.parentElement, source].map((each) =>
     each instanceof SVGGraphicsElement ? each.getScreenCTM() : null,
   );
   if (!outer || !inner) return;
-  const { a, b, c, d, e, f } = DOMMatrix.fromMatrix(outer)
-    .inverse()
-    .multiply(inner)
-    .multiply(fitLine(source, copier));
+  const { a, b, c, d, e, f } = DOMMatrix.fromMatrix(outer).inverse().multiply(inner);
   const numbers = [a, b, c, d, e, f].map((each) => Number(each.toFixed(3))).join(' ');
   if (numbers !== '1 0 0 1 0 0') copy.setAttribute('transform', `matrix(${numbers})`);
 };
@@ -134,11 +142,14 @@ const copyElement = (
   if (style.opacity !== '1') copy.setAttribute('opacity', style.opacity);
   if (style.textDecorationLine !== 'none')
     copy.setAttribute('text-decoration', style.textDecorationLine);
-  copyTransform(copy, source, copier);
+  copyTransform(copy, source);
+  if (source instanceof SVGTextElement) fitLine(copy, source, copier);
   scaleDashes(copy, source, style);
   for (const child of source.childNodes)
     copy.append(
-      ...(child instanceof Element ? copyElement(child, style, copier) : [child.cloneNode()]),
+      ...(child instanceof Element
+        ? copyElement(child, style, copier)
+        : [keepOuterSpaces(child.textContent ?? '')]),
     );
   const hasHalo = style.paintOrder.startsWith('stroke') && style.stroke !== 'none';
   return source instanceof SVGTextElement && hasHalo ? splitHalo(copy) : [copy];
