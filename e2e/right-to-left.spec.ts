@@ -27,7 +27,7 @@ test('a Hebrew caption is set right to left on the page, on slides and in the ed
 }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openLink(page, `${await storyLink(STORY)}&t=0`);
+  await openLink(page, await storyLink(STORY));
   await expectRightToLeft(page.getByRole('region', { name: 'Story' }).locator('p').first());
 
   await button(page, 'Share').click();

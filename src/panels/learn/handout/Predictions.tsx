@@ -30,13 +30,16 @@ export const Question = ({
   <div className={styles['question']} dir={directionOf(question)} data-question>
     <p>
       <b>
-        <bdi>Question{!isAlone && ` ${number}`}.</bdi> {question}
+        <bdi>Question{!isAlone && ` ${number}`}</bdi>. {question}
       </b>
     </p>
     <ol>
       {options.map((option, index) => (
         <li key={optionLetter(index)}>
-          <b>{optionLetter(index)}.</b> {option}
+          <b>
+            <bdi>{optionLetter(index)}</bdi>.
+          </b>{' '}
+          {option}
         </li>
       ))}
     </ol>
@@ -48,7 +51,10 @@ export const Answers = ({ predictions }: PredictionsProps) =>
   predictions.map(({ answer, explanation, number, question }) => (
     <div key={number} className={styles['answer']} dir={directionOf(question)} data-answer>
       <p>
-        <b dir="ltr">Answer{predictions.length > 1 && ` ${number}`}:</b> {answer}
+        <b>
+          <bdi>Answer{predictions.length > 1 && ` ${number}`}</bdi>:
+        </b>{' '}
+        {answer}
       </p>
       {explanation !== '' && <p>{explanation}</p>}
     </div>

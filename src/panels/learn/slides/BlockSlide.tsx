@@ -1,4 +1,5 @@
 import { type ReactNode, useCallback } from 'react';
+import { directionOf } from '../../../text/direction.ts';
 import styles from './Slide.module.css';
 import { SlideBody } from './SlideBody.tsx';
 import { StageContext } from './stage-context.ts';
@@ -44,7 +45,7 @@ export const BlockSlide = ({ markdown, onEnter, stage, title }: BlockSlideProps)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <main ref={observe} className={styles['presented']} tabIndex={0}>
-      <h1 dir="auto" data-spoken>
+      <h1 dir={directionOf(title)} data-spoken>
         {title}
       </h1>
       <StageContext value={stage}>

@@ -1,5 +1,6 @@
 import { parseSlide } from '../../../course/lecture/slide-content.ts';
 import { lexCaption, lexProse } from '../../../course/lecture/slide-markdown.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { Blocks, renderAll } from '../../common/Markdown.tsx';
 import styles from './Slide.module.css';
@@ -18,7 +19,7 @@ export const SlideBody = ({ isSpoken, markdown }: SlideBodyProps) => {
   return (
     <div className={styles['body']}>
       {prose.trim() !== '' && (
-        <div className={styles['prose']} dir="auto" data-spoken={isSpoken}>
+        <div className={styles['prose']} dir={directionOf(prose)} data-spoken={isSpoken}>
           <Blocks text={prose} lex={lexProse} />
         </div>
       )}
@@ -28,7 +29,7 @@ export const SlideBody = ({ isSpoken, markdown }: SlideBodyProps) => {
             <SlideFigure source={figures[0].value} />
           </div>
           {captions[0] && (
-            <figcaption dir="auto" data-spoken={isSpoken}>
+            <figcaption dir={directionOf(captions[0].value)} data-spoken={isSpoken}>
               {renderAll(lexCaption(captions[0].value))}
             </figcaption>
           )}

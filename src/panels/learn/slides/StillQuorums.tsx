@@ -1,5 +1,6 @@
 import type { CSSProperties } from 'react';
 import type { QuorumFigure } from '../../../course/lecture/figures/quorum-figure.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { QuorumRow } from './QuorumRow.tsx';
 import styles from './Still.module.css';
 
@@ -14,9 +15,9 @@ export const StillQuorums = ({ figure }: { readonly figure: QuorumFigure }) => {
   return (
     <div className={styles['quorums']} style={{ '--servers': serverCount } as CSSProperties}>
       <div>
-        <b dir="auto">{first.name}</b>
+        <b dir={directionOf(first.name)}>{first.name}</b>
         <QuorumRow servers={servers} quorums={quorums} />
-        <b dir="auto">{second.name}</b>
+        <b dir={directionOf(second.name)}>{second.name}</b>
       </div>
       <p>{conclusion}</p>
     </div>

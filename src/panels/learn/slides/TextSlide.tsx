@@ -3,6 +3,7 @@ import { useCourseContext } from '../../../session/course/context.ts';
 import { slidesOf, useSlideIndex } from '../../../session/lecture/slides.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
 import { step } from '../../../session/page/step-key.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import styles from './TextSlide.module.css';
@@ -42,9 +43,11 @@ export const TextSlide = ({
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
         <main key={hash} ref={enter} className={styles['slide']} tabIndex={0}>
           <div data-spoken>
-            <h1 className={title === '' ? 'unseen' : undefined}>{title || 'Slide'}</h1>
+            <h1 className={title === '' ? 'unseen' : undefined} dir={directionOf(title)}>
+              {title || 'Slide'}
+            </h1>
             {[...paragraphs.entries()].map(([index, text]) => (
-              <p key={index} dir="auto">
+              <p key={index} dir={directionOf(text)}>
                 {text}
               </p>
             ))}
