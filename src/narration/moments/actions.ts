@@ -4,13 +4,11 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Intervention, ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { serverIds } from '../../sim/world/nodes.ts';
-import { movesOnlyClients } from '../cluster/client-moves.ts';
+import { listGestures } from '../cluster/gestures.ts';
 import { MAX_FOLLOWED } from '../endings/fates.ts';
 import { shortText } from '../text/interventions.ts';
 import { taskIn } from '../text/operations.ts';
 import { describeRegionCut } from '../text/regions.ts';
-import { groupAdjacent } from './group-adjacent.ts';
 
 /** The script entries of one gesture, such as the two directions of a cut. */
 export interface ScriptAction {
@@ -54,56 +52,17 @@ const nameAction = (
   return describeRegionCut(scenario, main)?.label ?? shortText(main);
 };
 
-/** Whether an entry cuts a link of a new client, just before its first request. */
-const cutsNewClient = (
-  { clients, script }: Scenario,
-  { atMicros, intervention }: ScriptEntry,
-): boolean =>
-  intervention.kind === 'cut' &&
-  clients.some(({ byHand }, index) => {
-    const id = `c${index + 1}`;
-    if (!byHand || (intervention.from !== id && intervention.to !== id)) return false;
-    const first = script.findIndex(
-      ({ intervention: each }) => each.kind === 'operation' && each.client === id,
-    );
-    return (
-      script[first]?.atMicros === atMicros &&
-      script.slice(0, first).some((each) => each.intervention === intervention)
-    );
-  });
-
-/**
- * Divides a script into actions, in order of time. The drops that interrupt a broadcast belong to their crash, and the
- * partition or cuts that only give a new client its side belong to that client's request.
- */
-export const listActions = (protocol: Protocol, scenario: Scenario): readonly ScriptAction[] => {
-  const script = scenario.script.toSorted((one, other) => one.atMicros - other.atMicros);
-  const servers = serverIds(scenario);
-  const clientMoves = script.filter(
-    (entry, index) =>
-      cutsNewClient(scenario, entry) ||
-      movesOnlyClients(entry.intervention, script.slice(0, index), servers),
+/** Lists a script's gestures with their names, in order of time. */
+export const listActions = (protocol: Protocol, scenario: Scenario): readonly ScriptAction[] =>
+  listGestures(scenario, scenario.script, (entry) => entry.intervention).map(
+    ({ items: entries, kind, last: { atMicros, intervention }, main }, index) => {
+      if (kind === 'move')
+        return { index, entries, atMicros, name: 'move a client', kind: 'other' };
+      const all = main.map((each) => each.intervention);
+      const name = nameAction(protocol, scenario, intervention, all);
+      return { index, entries, atMicros, name, kind: kindOf(intervention) };
+    },
   );
-  const gestureOf = (entry: ScriptEntry): Intervention['kind'] => {
-    if (clientMoves.includes(entry)) return 'operation';
-    return entry.intervention.kind === 'drop' ? 'kill' : entry.intervention.kind;
-  };
-  const groups = groupAdjacent(script, (entry) => `${entry.atMicros} ${gestureOf(entry)}`);
-  return groups.map((entries, index) => {
-    const main =
-      entries.findLast((each) => each.intervention.kind === gestureOf(each)) ?? entries[0];
-    const { atMicros, intervention } = main;
-    if (clientMoves.includes(main))
-      return { index, entries, atMicros, name: 'move a client', kind: 'other' };
-    const name = nameAction(
-      protocol,
-      scenario,
-      intervention,
-      entries.map((each) => each.intervention),
-    );
-    return { index, entries, atMicros, name, kind: kindOf(intervention) };
-  });
-};
 
 /** Other traffic pushes a request out of an ending's results. */
 const hasTrafficAfter = ({ clients }: Scenario, atMicros: Micros): boolean =>

@@ -1,5 +1,6 @@
 import type { Stop } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
+import { mergeRepeats } from '../text/repeats.ts';
 import { findWholeRegion, joinSlowLinks, MAX_SENTENCES, summariseActions } from './action-stop.ts';
 
 const isPartition = (stop: Stop | undefined): boolean =>
@@ -14,7 +15,7 @@ export const joinActions = (all: readonly Stop[]): Stop | undefined => {
   const sentences =
     outcomes.length > MAX_SENTENCES || findWholeRegion(outcomes)
       ? summariseActions(outcomes)
-      : (joinSlowLinks(outcomes) ?? outcomes.map(({ action }) => action?.sentence));
+      : (joinSlowLinks(outcomes) ?? mergeRepeats(outcomes.flatMap(({ action }) => action ?? [])));
   return {
     ...last,
     subject: joinSubjects(...outcomes.map(({ subject }) => subject).reverse()),

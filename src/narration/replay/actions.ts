@@ -3,6 +3,7 @@ import { type InterventionRecord, scriptEntryOf } from '../../sim/run/record.ts'
 import type { Run } from '../../sim/run/run.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
+import { listInstants } from '../cluster/gestures.ts';
 import { complete, type Task } from '../forecast/task.ts';
 import { isSetupEntry } from '../setup/setup.ts';
 import { prepareEpisodeAt } from '../stops/guide.ts';
@@ -35,10 +36,8 @@ export function* readActionsInSteps(run: Run, skipped = 0): Task<readonly Action
     .slice(skipped)
     .filter((each) => !isSetupEntry(each.entry) && each.skipped === undefined && !isMatch(each));
   const actions: Action[] = [];
-  for (const [index, micros] of [...new Set(records.map(({ atMicros }) => atMicros))].entries()) {
-    const group = records.filter(({ atMicros }) => atMicros === micros);
+  for (const [index, group] of listInstants(records).entries()) {
     const [first] = group;
-    if (first === undefined) continue;
     yield;
     if (index < MAX_ANCHORED_ACTIONS) yield* prepareEpisodeAt(run, first.index);
     const stretch = stretchAt(run, first.index, index < MAX_ANCHORED_ACTIONS);

@@ -5,6 +5,7 @@ import { Run } from '../../sim/run/run.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listInstants } from '../cluster/gestures.ts';
 import { advanceInSteps, type Task } from '../forecast/task.ts';
 import { stepOf } from '../model/stop.ts';
 import { episodeAt, prepareEpisodeAt } from '../stops/guide.ts';
@@ -63,14 +64,10 @@ export const isSameRun = (one: Scenario, other: Scenario): boolean =>
   sameData(withoutAnnotations(one), withoutAnnotations(other));
 
 const listActions = ({ script }: Scenario): readonly NarratedAction[] =>
-  [...new Set(script.map(({ atMicros }) => atMicros))]
-    .sort((one, other) => one - other)
-    .map((atMicros) => ({
-      atMicros,
-      interventions: script.flatMap((each) =>
-        each.atMicros === atMicros ? each.intervention : [],
-      ),
-    }));
+  listInstants(script).map((entries) => ({
+    atMicros: entries[0].atMicros,
+    interventions: entries.map(({ intervention }) => intervention),
+  }));
 
 /** Plays a scenario as free play, up to the ending of its last action. Call `loadGuide` first. */
 export function* playToEnding(protocol: Protocol, scenario: Scenario): Task<Run> {

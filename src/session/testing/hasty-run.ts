@@ -16,7 +16,7 @@ const SETUPS = ['rule off', 'default', 'mode', 'default', 'mode'] as const;
 const GAPS_MICROS = [8_000, 30_000, 100_000, 300_000, 1_000_000];
 
 /** The regression seeds depend on this generator, and on the order of its draws. */
-const createPick = (text: string): Pick => {
+export const createPick = (text: string): Pick => {
   let state = [...text].reduce((hash, each) => Math.imul(hash ^ each.charCodeAt(0), 16777619), 1);
   return <Item>(items: readonly Item[]): Item => {
     state = (Math.imul(state ^ (state >>> 15), 1_664_525) + 1_013_904_223) >>> 0;

@@ -1,0 +1,77 @@
+import { formatServers, spanText } from '../../kit/presentation/words.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
+import { groupAdjacent } from '../cluster/group-adjacent.ts';
+
+/** An action with its sentence, or with a clause that has no full stop. */
+interface WordedAction {
+  readonly intervention: Intervention;
+  readonly sentence: string;
+}
+
+const PLURAL_VERBS: Partial<Record<Intervention['kind'], string>> = {
+  kill: 'crash',
+  restart: 'restart',
+  pause: 'pause',
+  resume: 'resume',
+};
+
+/** These have an effect each time. Any other action, such as a heal, has none when it is repeated. */
+const COUNTED: readonly Intervention['kind'][] = [
+  'operation',
+  'duplicate',
+  'fireTimer',
+  'processEvent',
+];
+
+/** Gives crashes, restarts, pauses or resumes of several servers one clause: `n1 and n2 crash`. Null for other actions. */
+export const joinServers = (alike: readonly Intervention[]): string | null => {
+  const verb = alike[0] && PLURAL_VERBS[alike[0].kind];
+  const nodes = alike.flatMap((each) => ('node' in each ? each.node : []));
+  return verb && nodes.length > 1 ? `${formatServers(nodes)} ${verb}` : null;
+};
+
+/** Identifies what an action applies to. Two actions on "the next vote" find different messages. */
+const targetOf = ({ intervention }: WordedAction, index: number): string =>
+  'message' in intervention
+    ? `${parseMessagePattern(intervention.message) ? index : intervention.message}`
+    : '';
+
+const amountOf = ({ intervention }: WordedAction): number =>
+  'byMicros' in intervention ? Math.abs(intervention.byMicros) : 0;
+
+/** Replaces the amount in a sentence. It comes last, after any message label that might look like it. */
+const withAmount = (action: WordedAction, text: string): string => {
+  const [own, { sentence }] = [spanText(amountOf(action)), action];
+  const start = sentence.lastIndexOf(own);
+  return start < 0
+    ? sentence
+    : sentence.slice(0, start) + text + sentence.slice(start + own.length);
+};
+
+/** Replaces the delays of one message, or one clock's jumps in one direction, by their sum. */
+const addUp = (actions: readonly WordedAction[]): readonly WordedAction[] => {
+  const keys = actions.map((each, index) => targetOf(each, index) + withAmount(each, ''));
+  return actions.flatMap((action, index) => {
+    if (amountOf(action) === 0) return action;
+    const same = actions.filter((_, other) => keys[other] === keys[index]);
+    const total = same.reduce((sum, each) => sum + amountOf(each), 0);
+    return same[0] === action ? { ...action, sentence: withAmount(action, spanText(total)) } : [];
+  });
+};
+
+const describeCount = (equal: readonly [WordedAction, ...WordedAction[]]): string => {
+  const others = new Set(equal.map(targetOf)).size - 1;
+  if (others > 0) return `, and so ${others === 1 ? 'is' : 'are'} ${others} more like it`;
+  if (equal.length === 1 || !COUNTED.includes(equal[0].intervention.kind)) return '';
+  return equal.length === 2 ? ' twice' : ` ${equal.length} times`;
+};
+
+/**
+ * Returns the sentences of one instant's actions without repetitions. Four delays of 100 ms are one of 400 ms, three
+ * duplicates are "duplicated 3 times", and a second heal is left out.
+ */
+export const mergeRepeats = (actions: readonly WordedAction[]): readonly string[] =>
+  groupAdjacent(actions, ({ intervention }) => intervention.kind)
+    .flatMap((alike) => groupAdjacent(addUp(alike), ({ sentence }) => sentence))
+    .map((equal) => equal[0].sentence.replace(/\.?$/, (stop) => describeCount(equal) + stop));
