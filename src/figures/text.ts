@@ -1,3 +1,5 @@
+import { type FontMetrics, measureText, wrapWords } from '../text/text-width.ts';
+
 /** Font sizes in the figure's units, which are CSS pixels or larger. */
 export const FONT = { small: 12, normal: 14, large: 16, huge: 22 } as const;
 
@@ -10,12 +12,11 @@ const characterWidth = (character: string): number => {
   return character >= 'A' && character <= 'Z' ? 0.67 : 0.58;
 };
 
-/** Estimates the width of text without a browser, which keeps layout a pure function. */
-export const textWidth = (text: string, size: number): number => {
-  let width = 0;
-  for (const character of text.slice(0, MAX_CHARACTERS)) width += characterWidth(character);
-  return width * size;
-};
+const PLAIN_FONT: FontMetrics = { size: 1, widthOf: characterWidth };
+
+/** Estimates the width of a figure's text without a browser, which keeps layout a pure function. */
+export const textWidth = (text: string, size: number): number =>
+  measureText(text.slice(0, MAX_CHARACTERS), size, PLAIN_FONT);
 
 /** Shortens text with an ellipsis until it fits a width. */
 export const fitText = (text: string, size: number, width: number): string => {
@@ -34,12 +35,8 @@ export const fitFirst = (wordings: readonly string[], size: number, width: numbe
   fitText(wordings[0] ?? '', size, width);
 
 /** Breaks text at spaces into lines that fit a width. */
-export const wrapText = (text: string, size: number, width: number): readonly string[] => {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const joined = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && textWidth(joined, size) <= width) lines[lines.length - 1] = joined;
-    else lines.push(fitText(word, size, width));
-  }
-  return lines;
-};
+export const wrapText = (text: string, size: number, width: number): readonly string[] =>
+  wrapWords(
+    text.split(' ').map((word) => fitText(word, size, width)),
+    (line) => textWidth(line, size) <= width,
+  );

@@ -1,5 +1,6 @@
 import type { ScriptEntry } from '../sim/scenario/intervention.ts';
 import type { Caption, Expectation, Scenario } from '../sim/scenario/scenario.ts';
+import { wrapWords } from '../text/text-width.ts';
 import { printActions } from './action-words.ts';
 import { printChanges } from './change-text.ts';
 import { impliedClients } from './client-settings.ts';
@@ -18,16 +19,8 @@ const WIDTH = 100;
 const CAPTION_COLUMN = 32;
 
 /** Wraps a comma-separated list to a line width. */
-const wrapItems = (items: readonly string[], width: number): readonly string[] => {
-  const lines: string[] = [];
-  for (const item of items) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + 2 + item.length <= width) {
-      lines[lines.length - 1] = `${last}, ${item}`;
-    } else lines.push(item);
-  }
-  return lines;
-};
+const wrapItems = (items: readonly string[], width: number): readonly string[] =>
+  wrapWords(items, ({ length }) => length <= width, ', ');
 
 const labelled = (label: string, items: readonly string[]): readonly string[] =>
   wrapItems(items, WIDTH - label.length - 1).map((line) => `${label} ${line}`);

@@ -6,6 +6,7 @@ import { differencesOf, legend, tableOf } from '../../compare/table/format.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { csvTable, escapeMarkdown, markdownTable, textTable } from '../../scenario/table.ts';
+import { wrapWords } from '../../text/text-width.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { startThreads } from '../threads/start.ts';
 import { parseCompareArguments, type TableFormat } from './arguments.ts';
@@ -49,10 +50,14 @@ const linksOf = async ({
     }),
   );
 
+const MAX_CELL_CHARACTERS = 30;
+
 /** Wraps long cells at spaces, so that a few columns fit in a terminal. */
 const wrapRow = (row: readonly string[]): readonly (readonly string[])[] => {
   const cells = row.map((text, column) =>
-    column === 0 ? [text] : (text.match(/\S.{0,29}(?=\s|$)|\S+/g) ?? []),
+    column === 0
+      ? [text]
+      : wrapWords(text.split(' '), ({ length }) => length <= MAX_CELL_CHARACTERS),
   );
   const height = Math.max(...cells.map(({ length }) => length));
   return Array.from({ length: height }, (_, line) => cells.map((lines) => lines[line] ?? ''));

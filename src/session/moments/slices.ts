@@ -1,4 +1,5 @@
 import { complete, type Task } from '../../narration/index.ts';
+import { runWithin } from '../playback/run-within.ts';
 
 /** About one frame. The first slice waits this long too, so that the input is drawn first. */
 const SLICE_MILLIS = 16;
@@ -13,9 +14,7 @@ export interface SlicedTask {
 /** Runs a task in slices, between which the page takes input and draws. */
 export const runInSlices = (steps: Task<void>): SlicedTask => {
   const runSlice = (): void => {
-    const deadline = performance.now() + SLICE_MILLIS;
-    while (performance.now() < deadline) if (steps.next().done) return;
-    timer = setTimeout(runSlice);
+    if (!runWithin(steps, SLICE_MILLIS).done) timer = setTimeout(runSlice);
   };
   let timer = setTimeout(runSlice, SLICE_MILLIS);
   return { finish: () => complete(steps), cancel: () => clearTimeout(timer) };

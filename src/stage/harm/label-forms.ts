@@ -1,4 +1,5 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
+import { wrapWords } from '../../text/text-width.ts';
 import { SMALL_TYPE, textWidth, wrapText } from '../labels/text-fit.ts';
 import type { Size } from '../layout/geometry.ts';
 
@@ -22,16 +23,6 @@ const WRAPS = [1.1, 0.68, 0.42] as const;
 const MIN_LINE_WIDTH = 64;
 const STAGE_MARGIN = 50;
 
-/** Breaks a text only between words, even if one is wider than `width`. */
-const wrapWords = (text: string, width: number): readonly string[] => {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const fits = lines.length > 0 && textWidth(`${lines.at(-1)} ${word}`) <= width;
-    lines.push(fits ? `${lines.pop()} ${word}` : word);
-  }
-  return lines;
-};
-
 /** Lists the ways to set a label, from the most legible to the most compact. */
 export const labelForms = (
   label: string,
@@ -44,7 +35,8 @@ export const labelForms = (
     share: number,
     padding: number = VERTICAL_PADDING.usual,
   ): LabelForm => {
-    const whole = wrapWords(label, clamp(share * textWidth(label), MIN_LINE_WIDTH, widest));
+    const room = clamp(share * textWidth(label), MIN_LINE_WIDTH, widest);
+    const whole = wrapWords(label.split(' '), (line) => textWidth(line) <= room);
     // A user's monitor may give a label of any length.
     const fits = whole.length <= MAX_LINES && whole.every((line) => textWidth(line) <= widest);
     const lines = fits ? whole : wrapText(label, widest, MAX_LINES).lines;

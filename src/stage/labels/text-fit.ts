@@ -1,3 +1,5 @@
+import { type FontMetrics, measureText } from '../../text/text-width.ts';
+
 /** The stage's smallest font size, in stage units. */
 export const SMALL_TYPE = 14;
 
@@ -15,9 +17,11 @@ const characterWidth = (character: string): number => {
   return /[A-Z]/.test(character) ? 9.4 : 8.2;
 };
 
+const BOLD_FONT: FontMetrics = { size: SMALL_TYPE, widthOf: characterWidth };
+
 /** Estimates the width of bold text on the stage. */
 export const textWidth = (text: string, size: number = SMALL_TYPE): number =>
-  ([...text].reduce((sum, each) => sum + characterWidth(each), 0) * size) / SMALL_TYPE;
+  measureText(text, size, BOLD_FONT);
 
 /** A line that is this much too long is condensed rather than shortened. */
 export const MAX_CONDENSING = 1.25;

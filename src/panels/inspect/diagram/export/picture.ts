@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
+import { type FontMetrics, measureText } from '../../../../text/text-width.ts';
 import type { Flag } from '../flags.ts';
 import { type Lanes, lanesFor } from '../lanes.ts';
 import { isDense, type Plot, type PlotColours } from '../shapes.ts';
@@ -41,12 +42,12 @@ export const pictureLanes = (ids: readonly NodeId[]): Lanes => {
 };
 
 /** The maximum character width in ems, allowing for fallback fonts. */
-const LETTER_WIDTH = 0.6;
-const BOLD_LETTER_WIDTH = 0.66;
+const WIDEST_FONT: FontMetrics = { size: 1, widthOf: () => 0.6 };
+const WIDEST_BOLD_FONT: FontMetrics = { size: 1, widthOf: () => 0.66 };
 
 /** Estimates a text's width in pixels, erring on the wide side. */
 export const textWidth = (text: string, size = 12, isBold = false): number =>
-  [...text].length * size * (isBold ? BOLD_LETTER_WIDTH : LETTER_WIDTH);
+  measureText(text, size, isBold ? WIDEST_BOLD_FONT : WIDEST_FONT);
 
 /** Returns the picture's mapping from time to x in pixels. */
 export const toXOf =

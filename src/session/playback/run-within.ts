@@ -1,0 +1,12 @@
+import type { Task } from '../../narration/index.ts';
+
+/** Takes a task's steps until it ends or a budget of real time is spent, and at least one. Returns the last. */
+export const runWithin = <Result>(
+  steps: Task<Result>,
+  budgetMillis: number,
+): IteratorResult<void, Result> => {
+  const deadline = performance.now() + budgetMillis;
+  let step = steps.next();
+  while (!step.done && performance.now() < deadline) step = steps.next();
+  return step;
+};
