@@ -4,6 +4,7 @@ import { raft } from '../../protocols/raft/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { comparisonLink } from '../../scenario/links/comparison-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
+import { withRuleExplained } from './describe-comparison.ts';
 import { openComparison } from './open-comparison.ts';
 import { alignStops, findKeyStep } from './steps.ts';
 
@@ -135,6 +136,17 @@ describe('a comparison of runs', () => {
   it('parts at an extra final event, and never from itself', async () => {
     expect((await openComparison(withEntry({ kind: 'heal' }))).summary).toMatch(/^The runs part/);
     expect((await openComparison(comparisonWith({}))).summary).toMatch(/^Both runs are the same/);
+  });
+
+  it('explains a link’s rule only if the runs differ in nothing else', () => {
+    const [rule, second] = raft.rules;
+    const explain = (changes) => withRuleExplained({ ...comparisonWith(changes), about: '' });
+    expect(explain({ rulesOff: [rule.id] })).toMatchObject({
+      title: rule.title,
+      about: rule.claim,
+    });
+    expect(explain({ rulesOff: [rule.id, second.id] }).about).toBe('');
+    expect(explain({ rulesOff: [rule.id], nodes: 7 }).about).toBe('');
   });
 
   it('says why a run cannot start', async () => {

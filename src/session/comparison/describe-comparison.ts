@@ -43,16 +43,32 @@ export const describeComparison = ({
       ].join(' ');
 };
 
-/** Returns the one rule that the second run switches off on its way, if the first has all rules and the same actions. */
-export const lateRuleOf = ({
+type ComparedScenarios = Pick<RunComparison, 'protocol'> & {
+  readonly sides: readonly [{ readonly scenario: Scenario }, { readonly scenario: Scenario }];
+};
+
+/** Returns the one rule that only the second run lacks, if their other settings and their actions are the same. */
+const missingRuleOf = ({
   protocol,
   sides: [{ scenario: one }, { scenario: other }],
-}: Pick<RunComparison, 'protocol'> & {
-  readonly sides: readonly [{ readonly scenario: Scenario }, { readonly scenario: Scenario }];
-}): Rule | undefined =>
-  other.rulesOffFromMicros &&
-  !one.rulesOff?.length &&
-  isSameValue(one.script, other.script) &&
-  differencesOf(protocol, one, other).length === 1
-    ? protocol.rules.find(({ id }) => other.rulesOff?.includes(id))
-    : undefined;
+}: ComparedScenarios): Rule | undefined => {
+  const [missing, second] = (other.rulesOff ?? []).filter((id) => !one.rulesOff?.includes(id));
+  const isOnlyDifference =
+    second === undefined &&
+    (one.rulesOff ?? []).every((id) => other.rulesOff?.includes(id)) &&
+    isSameValue(one.script, other.script) &&
+    differencesOf(protocol, one, other).length === 1;
+  return isOnlyDifference ? protocol.rules.find(({ id }) => id === missing) : undefined;
+};
+
+/** Returns the one rule that the second run switches off on its way, if the first has all rules and the same actions. */
+export const lateRuleOf = (comparison: ComparedScenarios): Rule | undefined => {
+  const [{ scenario: one }, { scenario: other }] = comparison.sides;
+  return other.rulesOffFromMicros && !one.rulesOff?.length ? missingRuleOf(comparison) : undefined;
+};
+
+/** Gives a link's two runs the title and explanation of the rule in which they differ. A link carries neither. */
+export const withRuleExplained = (comparison: RunComparison): RunComparison => {
+  const rule = comparison.about === '' ? missingRuleOf(comparison) : undefined;
+  return rule ? { ...comparison, title: rule.title, about: rule.claim } : comparison;
+};

@@ -3,6 +3,9 @@ import { judgeRun } from '../../../check/judge-run.ts';
 import { findFinalHarm } from '../../../hunt/safeguards/final-harm.ts';
 import { delayOf } from '../../../narration/cluster/delay.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
+import { comparisonLink } from '../../../scenario/links/comparison-link.ts';
+import { decodeLink } from '../../../scenario/links/link.ts';
+import { withRuleExplained } from '../../../session/comparison/describe-comparison.ts';
 import { openComparison } from '../../../session/comparison/open-comparison.ts';
 import { recordRun } from '../../../session/comparison/record-run.ts';
 import { loadShowWhy } from './load-show-why.ts';
@@ -16,6 +19,10 @@ export const tests: SharedTests = (protocol) => {
   it.each(protocol.ruleScenarios())('ends Show why on the harm without $rule', async (entry) => {
     const comparison = await loadShowWhy(protocol, entry);
     const { sides, untilMicros } = comparison;
+    const { branches } = decodeLink(comparisonLink(comparison).hash).tree;
+    const linked = { ...comparison, title: '', about: '', sides: branches };
+    const { about, title } = comparison;
+    expect(withRuleExplained(linked)).toMatchObject({ about, title });
     const [real, altered] = await Promise.all(
       sides.map(async ({ scenario }) => (await recordRun(protocol, scenario, untilMicros)).run),
     );
