@@ -7,7 +7,7 @@ import type { Run } from '../../sim/run/run.ts';
 import { violationsOf } from '../outcomes/run-outcomes.ts';
 import { listClientHarms } from './client-harms.ts';
 import { isInstantOf, isStoryAbout, type MarkedHarm } from './marked-harm.ts';
-import { standingEvidence } from './standing-evidence.ts';
+import { hasEvidenceChanged, standingEvidence } from './standing-evidence.ts';
 
 const BUDGET_STEPS = 100_000;
 
@@ -19,6 +19,7 @@ const listMonitorHarms = (run: Run): readonly MarkedHarm[] => {
   return run.broken.flatMap((finding, index) => {
     const { atEvent, atMicros, monitor, violation } = finding;
     if (atEvent >= run.eventCount || isDeadline(monitor)) return [];
+    const evidence = standingEvidence(run, finding);
     return {
       id: monitor.id,
       title: monitor.title,
@@ -28,7 +29,8 @@ const listMonitorHarms = (run: Run): readonly MarkedHarm[] => {
       isExpected: outcomes[index]?.isExpected === true,
       isLemma: Boolean(monitor.isInternal || monitor.isInvariant),
       isWorded: Boolean(violation.label),
-      evidence: standingEvidence(run, finding),
+      evidence,
+      isOver: evidence === null || hasEvidenceChanged(run, finding),
     };
   });
 };

@@ -20,6 +20,8 @@ export interface MarkedHarm {
   readonly isWorded: boolean;
   /** The facts that show it, the newest last. Null once the cluster has moved on. */
   readonly evidence: readonly EvidencePlace[] | null;
+  /** Set once its label may no longer be true, which can be before the evidence goes. */
+  readonly isOver: boolean;
 }
 
 /** Returns whether a violation is at most one message delay old, so that its reply may still be on its way. */

@@ -128,7 +128,7 @@ const ringSafety = (
 /** Formats a cycle: `1 → 8 → 1`. */
 export const formatRing = (ring: readonly Identifier[]): string => [...ring, ring[0]].join(' → ');
 
-/** Zave's four invariants. */
+/** Zave's four invariants. A label stays after stabilisation has corrected a pointer, so it tells what happened. */
 export const ringInvariants: readonly Monitor[] = [
   ringSafety(statements['at-least-one-ring'], ({ rings, stranded }) =>
     rings.length > 0
@@ -156,7 +156,7 @@ export const ringInvariants: readonly Monitor[] = [
               [
                 [from, skipped],
                 `The ring ${formatRing(ring)} skips node ${skipped} after node ${from}.`,
-                'The ring skips a node',
+                'The ring skipped a node',
                 [from, skipped],
               ],
             ];
@@ -170,7 +170,7 @@ export const ringInvariants: readonly Monitor[] = [
       : [
           stranded,
           `The successors of node ${stranded[0]} lead to no ring.`,
-          'Successors lead to no ring',
+          'Successors led to no ring',
           stranded.slice(0, 1),
         ],
   ),
