@@ -1,12 +1,12 @@
-/** After a correction of a run: repeat its later actions, and update its story's captions. */
+/** An edited run: find the steps that its captions tell and, after a correction, repeat its later actions and update them. */
 
-export { repeatLaterInSteps } from './replay/repeat-later.ts';
+export { divideAtAction, divideAtEdit, repeatLaterInSteps } from './replay/repeat-later.ts';
 export { mergeCaptions } from './retelling/merge.ts';
 export {
   asFreePlay,
-  isNarrated,
   isSameRun,
   type Narration,
   narrate,
   playToEnding,
 } from './retelling/narrate.ts';
+export { findToldSteps, isEditedRun } from './retelling/recognise.ts';

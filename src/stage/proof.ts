@@ -1,13 +1,16 @@
 import { currentOutcome, type Proof, type Stop } from '../narration/index.ts';
 import type { SessionState } from '../session/state.ts';
+import { borrowedStepOf } from '../session/story/story-state.ts';
 import { isSameValue } from '../sim/data/same-value.ts';
 
-/** Returns the outcome that the caption describes. A story's caption does if it stops at the outcome and names its node. */
+/** Returns the outcome that the caption describes. A written caption does if it stops at the outcome and names its node. */
 export const describedOutcome = ({ pendingSeek, run, subject }: SessionState): Stop | null => {
-  const outcome = run === null || pendingSeek !== null ? null : currentOutcome(run);
+  if (run === null || pendingSeek !== null) return null;
+  const step = borrowedStepOf(run);
+  const outcome = step && isSameValue(subject, step.subject) ? step : currentOutcome(run);
   if (outcome === null) return null;
   const isNamed = outcome.node !== null && subject.nodes.includes(outcome.node);
-  const isStop = outcome.proof !== undefined && outcome.atMicros === run?.nowMicros && isNamed;
+  const isStop = outcome.proof !== undefined && outcome.atMicros === run.nowMicros && isNamed;
   return isStop || isSameValue(subject, outcome.subject) ? outcome : null;
 };
 

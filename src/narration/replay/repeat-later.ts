@@ -1,3 +1,5 @@
+import { sameData } from '../../scenario/schema/same-data.ts';
+import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { scriptEntryOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -8,35 +10,89 @@ import { type Action, readActionsInSteps } from './actions.ts';
 import { readAnchor, stretchAt } from './anchor.ts';
 import { resolveInSteps } from './resolve.ts';
 
-/** Reads the actions of a run that a corrected script lacks. The first counts its phases from the correction. */
-function* readLaterActions(run: Run, corrected: Scenario['script']): Task<readonly Action[]> {
-  const skipped = run.interventions.findIndex((each) => !corrected.includes(scriptEntryOf(each)));
+type Script = Scenario['script'];
+
+/** A script, divided at the end of a correction. */
+interface Correction {
+  /** The corrected script, up to and including the correction. */
+  readonly script: Script;
+  /** The original's entries that come after it. */
+  readonly later: Script;
+  /** The time in the original from which the first of them counts its phases. */
+  readonly fromMicros: Micros;
+}
+
+/** Divides a script after an action that was taken in its past. That has dropped the later actions, unless they came with a link. */
+export const divideAtAction = (original: Script, corrected: Script): Correction => {
+  const end = corrected.findLastIndex((entry) => !original.includes(entry)) + 1;
+  const script = corrected.slice(0, end);
+  const later = original.filter((entry) => !script.includes(entry));
+  return { script, later, fromMicros: script.at(-1)?.atMicros ?? 0 };
+};
+
+/** Counts the entries with which two scripts both begin. */
+const countShared = (one: Script, other: Script): number => {
+  const index = one.findIndex((entry, at) => !sameData(entry, other[at]));
+  return index < 0 ? one.length : index;
+};
+
+/**
+ * Divides a script after the last entry that an edit has added, changed or deleted. Returns null if no action follows.
+ * If `write, read` becomes `write, crash, read`, the corrected script is `write, crash`, and `read` is later.
+ */
+export const divideAtEdit = (original: Script, edited: Script): Correction | null => {
+  const start = countShared(original, edited);
+  if (start === original.length) return null;
+  const sharedCount = countShared(
+    original.slice(start).toReversed(),
+    edited.slice(start).toReversed(),
+  );
+  const replaced = original.slice(start, original.length - sharedCount).at(-1);
+  // The entries of one instant are one action, so those beside a changed entry stay with it.
+  const later = original
+    .slice(original.length - sharedCount)
+    .filter(({ atMicros }) => atMicros > (replaced?.atMicros ?? 0));
+  const script = edited.slice(0, edited.length - later.length);
+  const fromMicros = (replaced ?? script.at(-1))?.atMicros ?? 0;
+  return later.length === 0 ? null : { script, later, fromMicros };
+};
+
+/** Reads the actions after a correction. The first counts its phases from there. */
+function* readLaterActions(run: Run, { fromMicros, later }: Correction): Task<readonly Action[]> {
+  const skipped = run.interventions.findIndex((each) => later.includes(scriptEntryOf(each)));
   const record = run.interventions[skipped];
   const [first, ...others] = record ? yield* readActionsInSteps(run, skipped) : [];
   if (record === undefined || first === undefined) return [];
-  const fromMicros = Math.min(record.atMicros, corrected.at(-1)?.atMicros ?? 0);
+  const startMicros = Math.min(record.atMicros, fromMicros);
   const stops = stretchAt(run, record.index).stops.filter(
-    ({ atMicros, ending }) => atMicros > fromMicros || ending,
+    ({ atMicros, ending }) => atMicros > startMicros || ending,
   );
-  return [{ ...first, after: readAnchor({ fromMicros, stops }, record.atMicros) }, ...others];
+  const after = readAnchor({ fromMicros: startMicros, stops }, record.atMicros);
+  return [{ ...first, after }, ...others];
 }
 
 /**
- * Repeats the later actions of `original` after an action in its past, by phase and role. The run stands at its
- * ending, and `gaps` names whatever could not be repeated. The protocol's guide must be loaded.
+ * Repeats the later actions of `original` after a correction, by phase and role, in the setup of `corrected`. The run
+ * stands at its ending, and `gaps` names whatever could not be repeated. The protocol's guide must be loaded.
  */
 export function* repeatLaterInSteps(
   protocol: Protocol,
   original: Scenario,
   corrected: Scenario,
+  correction: Correction,
 ): Task<{ readonly run: Run; readonly gaps: readonly string[] }> {
   const whole = Run.start(protocol, original);
   yield* advanceInSteps(whole, original.script.at(-1)?.atMicros ?? 0);
-  // A link's later actions have stayed in the script. They are repeated in their turn, too.
-  const end = corrected.script.findLastIndex((entry) => !original.script.includes(entry)) + 1;
-  const script = corrected.script.slice(0, end);
-  const actions = yield* readLaterActions(whole, script);
-  const { gaps, run } = yield* resolveInSteps(protocol, { ...corrected, script }, actions);
+  const actions = yield* readLaterActions(whole, correction);
+  const { fromMicros, script } = correction;
+  // After a deletion, the next action would otherwise count from an earlier one, or from the start of the run.
+  const isDeletion = script.every((entry) => original.script.some((each) => sameData(each, entry)));
+  const { gaps, run } = yield* resolveInSteps(
+    protocol,
+    { ...corrected, script },
+    actions,
+    isDeletion ? fromMicros : 0,
+  );
   yield* prepareEpisodeAt(run);
   const endMicros = Math.min(episodeAt(run)?.stops.at(-1)?.atMicros ?? 0, corrected.untilMicros);
   yield* advanceInSteps(run, Math.max(run.nowMicros, endMicros));

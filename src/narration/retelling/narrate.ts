@@ -1,13 +1,14 @@
 import { sameData } from '../../scenario/schema/same-data.ts';
 import { type Micros, seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { InterventionRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listInstants } from '../cluster/gestures.ts';
 import { advanceInSteps, type Task } from '../forecast/task.ts';
-import { stepOf } from '../model/stop.ts';
+import { type Stop, stepOf } from '../model/stop.ts';
 import { episodeAt, prepareEpisodeAt } from '../stops/guide.ts';
 import { forReader, listCaptions } from '../stops/to-story.ts';
 
@@ -29,6 +30,10 @@ export interface NarratedStep {
   readonly isEnding: boolean;
   /** The last action up to it. */
   readonly action: NarratedAction | undefined;
+  /** The stop of free play that it tells, the time of that stop's event, and the first action after it. */
+  readonly stop: Stop;
+  readonly eventMicros: Micros;
+  readonly nextAction: InterventionRecord | undefined;
 }
 
 /** What free play says about a scenario's run. It is never stored. */
@@ -102,11 +107,10 @@ export function* narrate(protocol: Protocol, scenario: Scenario): Task<Narration
       isAction: type === 'action',
       isEnding: stop.type === 'ending',
       action: actions.findLast(({ atMicros }) => atMicros <= (actedMicros ?? -1)),
+      stop,
+      eventMicros: run.events.atMicrosOf(stop.event) ?? 0,
+      nextAction: run.interventions.find(({ index }) => index > stop.event),
     };
   });
   return { scenario, actions, steps };
 }
-
-/** Returns whether any caption of a story is a computed one. */
-export const isNarrated = ({ steps }: Narration, { captions = [] }: Scenario): boolean =>
-  captions.some(({ text }) => steps.some((step) => step.text === text));

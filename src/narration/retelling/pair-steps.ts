@@ -44,6 +44,16 @@ const sharesEntry: Test<NarratedAction> = (one, other) =>
 const hasSameKind: Test<NarratedAction> = (one, other) =>
   one.interventions.at(-1)?.kind === other.interventions.at(-1)?.kind;
 
+const requestIn = ({ interventions }: NarratedAction): unknown =>
+  interventions.flatMap((each) =>
+    each.kind === 'operation' ? [[each.client, each.operation]] : [],
+  );
+
+/** A request that is repeated after a correction may go to another server, such as the new leader. */
+const isSameRequest: Test<NarratedAction> = (one, other) =>
+  one.interventions.some(({ kind }) => kind === 'operation') &&
+  sameData(requestIn(one), requestIn(other));
+
 /** Finds each action after an edit, which may have moved or changed it. */
 export const pairActions = (
   before: Narration,
@@ -57,7 +67,14 @@ export const pairActions = (
     after.actions,
     isReplay && before.actions.length === after.actions.length
       ? [[hasSameKind]]
-      : [[sharesEntry, isSimultaneous], [sharesEntry], [isNear], [hasSameKind]],
+      : [
+          [sharesEntry, isSimultaneous],
+          [sharesEntry],
+          [isSameRequest],
+          [hasSameKind, isNear],
+          [hasSameKind],
+          [isNear],
+        ],
   );
 };
 

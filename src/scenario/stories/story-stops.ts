@@ -12,6 +12,8 @@ export interface StoryStop {
   readonly awaits: AwaitedAction | null;
   /** Set where something breaks, or the story ends. At any other stop, Play only holds for its reading time. */
   readonly pausesPlay?: boolean;
+  /** Set if the stop comes before an action of its own instant. Any other stop shows every event of its instant. */
+  readonly eventCount?: number;
 }
 
 /** A slow reader reads 2.5 words per second, and first needs time to find the text. */

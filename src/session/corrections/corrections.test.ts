@@ -4,6 +4,7 @@ import { uncorrectedOf } from '../branches/branches.ts';
 import { replaceEntry } from '../branches/script-edits.ts';
 import { clearActions } from '../free-play/actions.ts';
 import { applySetup } from '../setup/apply-setup.ts';
+import { useAuthoring } from '../story/authoring.ts';
 import { authorStory } from '../testing/author-story.ts';
 import { playAfterRequest, sendMainRequest } from '../testing/main-request.ts';
 import type { FreePlay } from '../testing/open-free-play.ts';
@@ -130,12 +131,29 @@ describe('a story with computed captions', () => {
     expect(await story.captions()).toEqual(captions);
   });
 
-  it('disables a later action that a new one makes impossible', async () => {
+  it('leaves out a later action that a correction makes impossible, and says so', async () => {
     const play = await playAfterRequest('paxos', [(each) => dropPrepare(each, 'n2')]);
     const story = await authorStory(play);
-    play.session.seekTo(story.computed()[0].atMicros);
-    play.settle();
-    play.session.intervene({ kind: 'kill', node: 'n1' });
+    const { scenario } = play.run();
+    const [{ atMicros }, drop] = scenario.script;
+    play.session.seekTo(atMicros);
+    const kill = { atMicros, intervention: { kind: 'kill', node: 'n5' } };
+    play.session.rewrite({ ...scenario, script: [kill, drop] });
+    expect(await story.captions()).toEqual(story.computed());
+    expect(kindsIn(play)).toEqual(['kill']);
+    expect(play.session.store.getState().announcement).toMatch(/leaves out “drop/);
+  });
+
+  it('disables such an action if the author has typed its time', async () => {
+    const play = await playAfterRequest('paxos', [(each) => dropPrepare(each, 'n2')]);
+    const story = await authorStory(play);
+    const { scenario } = play.run();
+    const [request, drop] = scenario.script;
+    const kill = { atMicros: request.atMicros + 1, intervention: { kind: 'kill', node: 'n1' } };
+    play.session.seekTo(request.atMicros);
+    useAuthoring.setState({ form: { kind: 'text' } });
+    play.session.rewrite({ ...scenario, script: [request, kill, drop] });
+    useAuthoring.setState({ form: null });
     expect(await story.captions()).toEqual(story.computed());
     expect(kindsIn(play)).toEqual(['operation', 'kill']);
     expect(play.session.scriptNow().off).toHaveLength(1);

@@ -1,24 +1,23 @@
-import { hasWorkload, loadGuide, type Task } from '../../narration/index.ts';
+import { loadGuide, type Task } from '../../narration/index.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import { Run } from '../../sim/run/run.ts';
-import { findStory } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { branchOf } from '../branches/branches.ts';
-import { findStaleInSteps, switchedOffText } from '../branches/stale-interventions.ts';
+import { branchOf, currentBranch } from '../branches/branches.ts';
 import { runInSlices, type SlicedTask } from '../moments/slices.ts';
 import type { Session, SessionState } from '../store.ts';
 import { useAuthoring } from '../story/authoring.ts';
-import { isStory } from '../story/story-state.ts';
+import { keepSteps, mayRetell, showBorrowedStep } from '../story/edited-run.ts';
+import { isStory, stopAt } from '../story/story-state.ts';
 import { createReteller } from './reteller.ts';
 import { createStoryEditor } from './story-editor.ts';
 
-/** The library's stories and runs with traffic are left alone. So is a story that awaits an action, which its script lacks. */
-const mayRetell = (run: Run): boolean =>
-  isStory(run.scenario) &&
-  !hasWorkload(run) &&
-  !run.scenario.captions?.some(({ awaits }) => awaits) &&
-  findStory(run.protocol.scenarios, run.scenario) === undefined;
+/** Whether the latest edit was made with the author's tools. Edit as text and Script state every time, so those stay. */
+const isCorrection = ({ tree, visit: { left } }: SessionState): boolean => {
+  const { form, isAuthoring } = useAuthoring.getState();
+  const isInScript = tree.current !== left?.tree.current || currentBranch(tree).edited !== null;
+  return isAuthoring && form?.kind !== 'text' && !isInScript;
+};
 
 /** Returns the story from before the latest undo step, if that step edited it. */
 const storyBeforeEdit = ({
@@ -56,24 +55,37 @@ export const followOwnWords = (session: Session): (() => void) => {
   };
 
   /** Shows new captions as part of the edit's own undo step, without interrupting playback. */
-  const showCaptions = ({ captions = [], untilMicros }: Scenario): void => {
+  const showCaptions = (retold: Scenario): void => {
+    const { captions = [], untilMicros } = retold;
     const run = playback.theRun();
     run.annotate({ captions });
     run.prolong(untilMicros);
+    keepSteps(retold, run.scenario);
     playback.player.send({ type: 'prolong', endMicros: run.scenario.untilMicros });
     store.setState(({ revision }) => ({ tree: session.treeNow(), revision: revision + 1 }));
   };
 
-  /** An action in the past can leave a later one without its message or server. */
-  const showWithout = (retold: Scenario, stale: Scenario['script']): void => {
+  /** Shows the story with other later actions, as part of the edit's own undo step. */
+  const showRun = (retold: Scenario, stale: Scenario['script']): void => {
     const { nowMicros, protocol } = playback.theRun();
     session.replaceRun(
       Run.start(protocol, retold, runOptions),
-      { atMicros: nowMicros, eventCount: null },
+      { atMicros: Math.min(nowMicros, retold.untilMicros), eventCount: null },
       { authored: retold.script, off: [...session.scriptNow().off, ...stale] },
       { isUndoable: false },
     );
-    playback.tell(switchedOffText(stale));
+  };
+
+  /** An action that was taken at a result shares its instant, and has its own caption a microsecond later. */
+  const showEdit = (): void => {
+    const { nowMicros, scenario } = playback.theRun();
+    const left = store.getState().visit.left?.scenario.script ?? [];
+    const isNew = scenario.script.some(
+      (each) => each.atMicros === nowMicros && !left.includes(each),
+    );
+    if (isNew && stopAt(scenario, nowMicros)?.eventCount !== undefined)
+      session.seekTo(nowMicros + 1);
+    else showBorrowedStep(session);
   };
 
   const fail = (error: unknown): void => {
@@ -85,13 +97,14 @@ export const followOwnWords = (session: Session): (() => void) => {
 
   function* update({ protocol, scenario }: Run): Task<void> {
     try {
-      isNarrated = yield* reteller.isNarrated(protocol, scenario);
+      isNarrated = yield* reteller.recognise(protocol, scenario);
       if (isNarrated && reteller.isOutdated(scenario)) {
-        const stale = yield* findStaleInSteps(protocol, scenario);
-        const script = scenario.script.filter((entry) => !stale.includes(entry));
+        const { notice, script, stale } = yield* reteller.correct(protocol, scenario);
         const retold = yield* reteller.retell(protocol, scenario, { ...scenario, script });
-        if (stale.length > 0) showWithout(retold, stale);
-        else showCaptions(retold);
+        if (script === scenario.script) showCaptions(retold);
+        else showRun(retold, stale);
+        showEdit();
+        if (notice !== '') playback.tell(notice);
       } else reteller.markCurrent(scenario, reteller.toCheckIn(scenario));
       publish();
     } catch (error) {
@@ -132,7 +145,8 @@ export const followOwnWords = (session: Session): (() => void) => {
     if (run && state.opening !== opening) {
       isNarrated = false;
       reteller.markCurrent(run.scenario);
-    } else if (run && before && mayRetell(run)) reteller.noteEdit(before, run.scenario);
+    } else if (run && before && mayRetell(run))
+      reteller.noteEdit(before, run.scenario, isCorrection(state));
     seen = { scenario: run?.scenario, visit };
     opening = state.opening;
     restart();

@@ -1,6 +1,6 @@
 import type { Task } from '../../narration/index.ts';
 import {
-  isNarrated,
+  isEditedRun,
   isSameRun,
   mergeCaptions,
   type Narration,
@@ -9,6 +9,8 @@ import {
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { borrowSteps } from '../story/edited-run.ts';
+import { type CorrectedScript, keepTimes, repeatByPhase } from './correct-script.ts';
 
 /** An edit needs the runs before and after it, and a dragged action keeps returning to the first. */
 const CACHED_NARRATIONS = 3;
@@ -24,6 +26,8 @@ export const createReteller = () => {
   /** For each story with outdated captions, the scenario that they describe. */
   const described = new WeakMap<Scenario, Scenario>();
   const current = new WeakSet<Scenario>();
+  /** The outdated stories whose later actions are to be repeated by phase. */
+  const corrected = new WeakSet<Scenario>();
   const doubts = new WeakMap<object, readonly string[]>();
   let narrations: readonly Narration[] = [];
 
@@ -49,17 +53,27 @@ export const createReteller = () => {
     markCurrent,
     isOutdated: (story: Scenario): boolean => described.has(story),
 
-    /** Records an edit, which may follow another whose captions are still outdated. */
-    noteEdit(before: Scenario, after: Scenario): void {
+    /** Records an edit, which may follow another whose captions are still outdated. After a correction, the later actions move. */
+    noteEdit(before: Scenario, after: Scenario, isCorrection: boolean): void {
       if (current.has(after)) return;
       const basis = described.get(before) ?? before;
       if (!isSameRun(basis, after)) described.set(after, basis);
+      if (isCorrection) corrected.add(after);
       doubts.set(after.captions ?? [], toCheckIn(before));
     },
 
-    /** Returns whether a story has a computed caption. */
-    *isNarrated(protocol: Protocol, story: Scenario): Task<boolean> {
-      return isNarrated(yield* narrationOf(protocol, described.get(story) ?? story), story);
+    /** Returns an outdated story's script, with the actions that come after the edit. */
+    correct(protocol: Protocol, story: Scenario): Task<CorrectedScript> {
+      return corrected.has(story)
+        ? repeatByPhase(protocol, story, described.get(story) ?? story)
+        : keepTimes(protocol, story);
+    },
+
+    /** Returns whether a story is an edited run. One whose captions are up to date then borrows its steps. */
+    *recognise(protocol: Protocol, story: Scenario): Task<boolean> {
+      const narration = yield* narrationOf(protocol, described.get(story) ?? story);
+      if (!described.has(story)) borrowSteps(story, narration);
+      return isEditedRun(narration, story);
     },
 
     /** Returns an edited run with a story's captions, brought up to date. It ends just after its last step, unless the story went on beyond its own. */
@@ -72,6 +86,7 @@ export const createReteller = () => {
       const untilMicros = Math.max(ownEndMicros, lastStepMicrosOf({ ...edited, captions }) + 1);
       const retold = { ...edited, captions, untilMicros };
       markCurrent(retold, [...new Set([...toCheckIn(story), ...toCheck])]);
+      borrowSteps(retold, after);
       return retold;
     },
   };

@@ -1,10 +1,11 @@
 import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';
-import { type StoryStop, stopsOf } from '../../scenario/stories/story-stops.ts';
+import type { StoryStop } from '../../scenario/stories/story-stops.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Prediction, Scenario } from '../../sim/scenario/scenario.ts';
 import { captionInRun, changeOf, type QuestionContext, withCondition } from './changed-story.ts';
+import { stopsIn } from './story-state.ts';
 
 /**
  * Returns the context of a question. The library's premises, options and replies describe its own run. If the runs
@@ -29,7 +30,7 @@ export const questionContextOf = (
 
 /** Lists a story's stops with the captions that the page shows at them. */
 export const shownStopsOf = (protocol: Protocol, scenario: Scenario): readonly StoryStop[] => {
-  const stops = stopsOf(scenario.captions);
+  const stops = stopsIn(scenario);
   if (!scenario.rulesOff?.length && !isChanged(scenario)) return stops;
   const run = Run.start(
     protocol,

@@ -1,3 +1,4 @@
+import type { Stop } from '../../narration/index.ts';
 import { listedStories } from '../../protocols/superseded-stories.ts';
 import { isAwaitedDone } from '../../scenario/stories/awaited-action.ts';
 import { isInScript } from '../../scenario/stories/pending-stops.ts';
@@ -18,13 +19,34 @@ export const isStory = ({ captions }: Scenario): boolean => (captions ?? []).len
 export const firstStopMicros = ({ captions }: Scenario): Micros | null =>
   stopsOf(captions)[0]?.atMicros ?? null;
 
-const stopsByScenario = new WeakMap<Scenario, readonly StoryStop[]>();
+/** A story's stop. In an edited run, it borrows the picture of the `step` of free play that it tells. */
+export interface ShownStop extends StoryStop {
+  readonly step?: Stop;
+}
+
+const stopsByScenario = new WeakMap<Scenario, readonly ShownStop[]>();
 
 /** Returns a scenario's stops. They are cached, because every node asks for the current one after each event. */
-const stopsIn = (scenario: Scenario): readonly StoryStop[] => {
+export const stopsIn = (scenario: Scenario): readonly ShownStop[] => {
   const stops = stopsByScenario.get(scenario) ?? stopsOf(scenario.captions);
   stopsByScenario.set(scenario, stops);
   return stops;
+};
+
+/** Replaces a story's stops with the same ones that have borrowed their steps. */
+export const setStopsIn = (scenario: Scenario, stops: readonly ShownStop[]): void =>
+  void stopsByScenario.set(scenario, stops);
+
+/** Returns a story's stop at exactly a time. */
+export const stopAt = (scenario: Scenario, micros: Micros): ShownStop | undefined =>
+  stopsIn(scenario).find(({ atMicros }) => atMicros === micros);
+
+/** Returns the step that the current caption of an edited run tells. */
+export const borrowedStepOf = ({ nowMicros, scenario }: Run): Stop | undefined => {
+  const { step } = stopsIn(scenario).findLast(({ atMicros }) => atMicros <= nowMicros) ?? {};
+  // The story ends a microsecond after its last stop, and keeps that picture.
+  const isEnd = nowMicros === scenario.untilMicros && step?.atMicros === nowMicros - 1;
+  return isEnd ? { ...step, atMicros: nowMicros } : step;
 };
 
 /** The stop whose awaited action is overdue, or null. */

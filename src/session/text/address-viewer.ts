@@ -1,4 +1,4 @@
-import type { Stop } from '../../narration/index.ts';
+import { hasLaterAction, type Stop } from '../../narration/index.ts';
 import { quote } from '../../narration/text.ts';
 import { formatTurn } from '../../scenario/wording.ts';
 import { writtenBy } from '../../sim/clients/operation.ts';
@@ -14,18 +14,20 @@ const hasGivenRequest = ({ openedAtMicros, run, sharedRun }: SessionState): bool
   ].some(({ intervention }) => intervention.kind === 'operation');
 };
 
-/** Words a stop's caption for its viewer: a class takes no turns, and someone else's write is not “your write”. */
+/** Words a stop's caption for its viewer: a class takes no turns, nobody takes one that is recorded, and someone else's write is not “your write”. */
 export const addressViewer = (
   text: string,
   stop: Stop | null,
   state: SessionState,
   isInLecture = shownSlide() !== undefined,
 ): string => {
-  if (!isInLecture && !hasGivenRequest(state)) return text;
   const prompt = stop?.turn ? ` ${formatTurn(stop.turn)}` : '';
   const end = text.length - (text.endsWith(prompt) ? prompt.length : 0);
+  const isRecorded = prompt !== '' && state.run !== null && hasLaterAction(state.run);
+  const shown = isInLecture || isRecorded ? text.slice(0, end) : text;
+  if (!isInLecture && !hasGivenRequest(state)) return shown;
   const writes = (state.run?.scenario.script ?? []).flatMap(({ intervention }) =>
     intervention.kind === 'operation' ? writtenBy(intervention.operation) : [],
   );
-  return quote({ text: isInLecture ? text.slice(0, end) : text, writes });
+  return quote({ text: shown, writes });
 };

@@ -4,6 +4,7 @@ import { limits, parseScenario } from '../../../scenario/schema/schema.ts';
 import { type FormValues, saveDraft, useDraft } from '../../../session/storage/drafts.ts';
 import { session } from '../../../session/store.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
+import { keepSteps, showBorrowedStep } from '../../../session/story/edited-run.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { ScenarioError } from '../../../sim/scenario/errors.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -77,14 +78,16 @@ export const Checkbox = ({
 );
 
 /** Replaces the open scenario as an undoable edit, or throws a FieldError. */
-export const replaceScenario = ({ protocol }: Run, scenario: Scenario): void => {
+export const replaceScenario = ({ protocol, scenario: before }: Run, scenario: Scenario): void => {
   const parsed = parseScenario(scenario);
   const [problem] =
     parsed.kind === 'problem' ? [parsed.report] : findProblems(protocol, scenario, () => 1);
   if (problem !== undefined) throw new FieldError('', problem.sentence);
   if (scenario.captions?.some(({ atMicros }) => atMicros > scenario.untilMicros))
     throw new FieldError('end', 'The run would end before its last caption.');
+  keepSteps(before, scenario);
   session.rewrite(scenario);
+  showBorrowedStep(session);
 };
 
 interface FormDialogProps {

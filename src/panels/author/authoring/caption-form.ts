@@ -1,6 +1,7 @@
 import { formatSeconds } from '../../../scenario/links/seconds.ts';
 import { changeCaption } from '../../../session/branches/script-edits.ts';
 import type { FormValues } from '../../../session/storage/drafts.ts';
+import { keepSteps } from '../../../session/story/edited-run.ts';
 import { type Micros, seconds } from '../../../sim/data/time.ts';
 import type { Caption, Prediction, Scenario } from '../../../sim/scenario/scenario.ts';
 import { FieldError, readSeconds, readText, rowsOf } from './form-values.ts';
@@ -86,14 +87,13 @@ export const applyCaption = (
       throw new FieldError('question', 'The story already asks this question. Reword it.');
   }
   const caption = { ...before, atMicros, text, ...(ask && { ask }) };
+  const others = changeCaption(scenario, index, null);
+  // The order of a stop and an action at one instant is known only from the borrowed steps.
+  keepSteps(scenario, others);
   const edited =
     before?.atMicros === atMicros
       ? { ...scenario, captions: scenario.captions?.with(index, caption) ?? [] }
-      : insertStep(changeCaption(scenario, index, null), {
-          kind: 'stop',
-          atMicros,
-          captions: [caption],
-        });
+      : insertStep(others, { kind: 'stop', atMicros, captions: [caption] });
   // A story that has ended shows its answers instead of asking.
   const asksAtEnd = edited.captions?.some(
     (each) => each.ask && each.atMicros === edited.untilMicros,

@@ -1,3 +1,4 @@
+import { stopAt } from '../../../session/story/story-state.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 import type { Caption, Scenario } from '../../../sim/scenario/scenario.ts';
@@ -5,25 +6,52 @@ import type { Caption, Scenario } from '../../../sim/scenario/scenario.ts';
 /** A fault or other action, or a stop with the captions of one instant. */
 export type AuthoredStep = { readonly atMicros: Micros } & (
   | { readonly kind: 'action'; readonly entry: ScriptEntry }
-  | { readonly kind: 'stop'; readonly captions: readonly Caption[] }
+  | {
+      readonly kind: 'stop';
+      readonly captions: readonly Caption[];
+      /** The time of an action that shares its instant, but comes after it: an edited run's result and its next request. */
+      readonly sharedMicros?: Micros;
+    }
 );
 
-/** Lists a story's steps in the order in which the reader sees them. A stop shows the actions of its own instant. */
-export const stepsOf = ({ script, captions = [] }: Scenario): readonly AuthoredStep[] =>
-  [
+const precedesAction = (step: AuthoredStep | undefined): boolean =>
+  step?.kind === 'stop' && step.sharedMicros === step.atMicros;
+
+/** Lists a story's steps in the order in which the reader sees them. Most stops show the actions of their own instant. */
+export const stepsOf = (story: Scenario): readonly AuthoredStep[] => {
+  const { script, captions = [] } = story;
+  return [
     ...script.map((entry): AuthoredStep => ({ kind: 'action', atMicros: entry.atMicros, entry })),
     ...[...new Set(captions.map(({ atMicros }) => atMicros))].map(
       (atMicros): AuthoredStep => ({
         kind: 'stop',
         atMicros,
         captions: captions.filter((caption) => caption.atMicros === atMicros),
+        ...(stopAt(story, atMicros)?.eventCount !== undefined && { sharedMicros: atMicros }),
       }),
     ),
-  ].sort((one, other) => one.atMicros - other.atMicros);
+  ].sort(
+    (one, other) =>
+      one.atMicros - other.atMicros || Number(precedesAction(other)) - Number(precedesAction(one)),
+  );
+};
 
-/** Returns the earliest time of a step that follows another. Whatever follows a stop must be a microsecond later. */
-const earliestAfter = (step: AuthoredStep | undefined): Micros =>
-  step === undefined ? 0 : step.atMicros + Number(step.kind === 'stop');
+/** Returns the time that shows a step. For an action that follows a stop of its instant, that is a microsecond later. */
+export const shownMicrosOf = (steps: readonly AuthoredStep[], step: AuthoredStep): Micros =>
+  step.atMicros +
+  Number(
+    steps.some((each) => each !== step && each.atMicros === step.atMicros && precedesAction(each)),
+  );
+
+/** Returns the earliest time of a step that follows another. Whatever follows a stop is a microsecond later, unless it shared its instant before. */
+const earliestAfter = (previous: AuthoredStep | undefined, step: AuthoredStep): Micros => {
+  if (previous === undefined) return 0;
+  const mayShare =
+    previous.kind === 'action'
+      ? !precedesAction(step)
+      : precedesAction(previous) && step.kind === 'action';
+  return previous.atMicros + Number(!mayShare);
+};
 
 /** Returns the story with these steps, delaying each as little as their order requires. */
 export const withSteps = (scenario: Scenario, steps: readonly AuthoredStep[]): Scenario => {
@@ -31,7 +59,7 @@ export const withSteps = (scenario: Scenario, steps: readonly AuthoredStep[]): S
   const captions: Caption[] = [];
   let previous: AuthoredStep | undefined;
   for (const step of steps) {
-    const atMicros = Math.max(step.atMicros, earliestAfter(previous));
+    const atMicros = Math.max(step.atMicros, earliestAfter(previous, step));
     if (step.kind === 'stop')
       captions.push(...step.captions.map((caption) => ({ ...caption, atMicros })));
     else if (step.entry.atMicros === atMicros) script.push(step.entry);
@@ -50,7 +78,7 @@ export const withSteps = (scenario: Scenario, steps: readonly AuthoredStep[]): S
 /** Adds a step after all others up to its time. It never joins or replaces a stop. */
 export const insertStep = (scenario: Scenario, step: AuthoredStep): Scenario => {
   const steps = stepsOf(scenario);
-  const index = steps.findLastIndex(({ atMicros }) => atMicros <= step.atMicros) + 1;
+  const index = steps.findLastIndex((each) => shownMicrosOf(steps, each) <= step.atMicros) + 1;
   // It goes before a step that is only a microsecond later, which `withSteps` then delays.
   return withSteps(scenario, steps.toSpliced(index, 0, step));
 };

@@ -5,6 +5,7 @@ import { partnerOf } from '../../../session/branches/branches.ts';
 import { openStills } from '../../../session/lecture/open-still.ts';
 import { linkedTab } from '../../../session/routing/shown-view.ts';
 import { session } from '../../../session/store.ts';
+import { loadSteps } from '../../../session/story/edited-run.ts';
 import { hasOwnActions } from '../../../session/story/own-run.ts';
 import { printedStops } from '../../../session/story/printed-story.ts';
 import { isStory } from '../../../session/story/story-state.ts';
@@ -17,10 +18,11 @@ const loadStoryPages = async (
   shown: View,
   signal: AbortSignal,
 ): Promise<Pick<Printout, 'pages'>> => {
+  await loadSteps({ protocol, scenario: story }, () => !signal.aborted);
   const steps = printedStops(protocol, story).map((step) => ({
     ...step,
     atMicros: step.stop.atMicros,
-    eventCount: null,
+    eventCount: step.stop.eventCount ?? null,
   }));
   const stills = await openStills(protocol, steps, shown, signal);
   return {

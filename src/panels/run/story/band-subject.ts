@@ -1,5 +1,6 @@
 import { currentOutcome } from '../../../narration/index.ts';
 import { parseSubject } from '../../../scenario/stories/subject.ts';
+import { borrowedStepOf } from '../../../session/story/story-state.ts';
 import type { SubjectSource } from '../../../session/view/follow-subject.ts';
 import { bandContentOf } from './band-content.ts';
 
@@ -10,6 +11,9 @@ export const bandSubjectOf: SubjectSource = (state) => {
   const content = bandContentOf(state);
   if (run === null || content === null || content.kind === 'invitation') return undefined;
   if (content.kind === 'stop') return content.subject;
-  if (content.kind === 'end') return parseSubject(content.text);
+  if (content.kind === 'end') {
+    const step = content.isGenerated ? undefined : borrowedStepOf(run);
+    return step?.atMicros === run.nowMicros ? step.subject : parseSubject(content.text);
+  }
   return content.explainsPause || pendingSeek !== null ? undefined : currentOutcome(run)?.subject;
 };

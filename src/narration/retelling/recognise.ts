@@ -1,0 +1,50 @@
+import type { Micros } from '../../sim/data/time.ts';
+import type { Caption, Scenario } from '../../sim/scenario/scenario.ts';
+import type { NarratedStep, Narration } from './narrate.ts';
+import { hasSameText, isNear, isSimultaneous, pairUp, type Timed } from './pair-steps.ts';
+
+/** A written story's caption can lie on a step by chance, so each caption elsewhere needs more than this many on steps. */
+const MATCHES_PER_OTHER_CAPTION = 2;
+
+/**
+ * Returns whether a story is an edited run: free play whose captions were copied and then perhaps reworded. Nothing
+ * stored says so. It either still has a computed caption, or its captions lie on the very microseconds of computed steps.
+ * Those at an action prove nothing, because any author puts a caption there.
+ */
+export const isEditedRun = (
+  { actions, steps }: Narration,
+  { captions = [] }: Scenario,
+): boolean => {
+  if (captions.some((caption) => steps.some((step) => hasSameText(caption, step)))) return true;
+  // Actions in quick succession can leave no step between them, so a caption on every step is enough too.
+  const isCopied = (step: NarratedStep): boolean =>
+    captions.some((each) => isSimultaneous(each, step));
+  if (steps.length > actions.length && steps.every(isCopied)) return true;
+  const between = captions.filter((caption) => !actions.some((each) => isNear(caption, each)));
+  const matches = between.filter((caption) => steps.some((each) => isSimultaneous(caption, each)));
+  const others = between.filter(
+    (caption) => !caption.ask && !steps.some((each) => isNear(caption, each)),
+  );
+  return matches.length > MATCHES_PER_OTHER_CAPTION * others.length;
+};
+
+/** Whether a run can look at a time as it does at a step: after the step's event, and not after the next action. */
+const canShow = ({ atMicros }: Timed, { eventMicros, nextAction }: NarratedStep): boolean =>
+  eventMicros <= atMicros && atMicros <= (nextAction?.atMicros ?? atMicros);
+
+/** Finds the step that each caption of an edited run tells, by the caption's time. An added caption has none. */
+export const findToldSteps = (
+  { steps }: Narration,
+  captions: readonly Caption[],
+): ReadonlyMap<Micros, NarratedStep> => {
+  const pairs = pairUp(
+    captions.filter(({ ask }) => !ask),
+    steps,
+    [
+      [hasSameText, isNear, canShow],
+      [isSimultaneous, canShow],
+      [isNear, canShow],
+    ],
+  );
+  return new Map([...pairs].map(([{ atMicros }, step]) => [atMicros, step]));
+};

@@ -1,0 +1,226 @@
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { listRunStops, loadGuide } from '../../../narration/index.ts';
+import { loadProtocol } from '../../../protocols/index.ts';
+import { parseScenarioFile } from '../../../scenario/files/file.ts';
+import { readNow } from '../../../session/actions/instant-requests.ts';
+import { followOwnWords } from '../../../session/corrections/follow.ts';
+import { session } from '../../../session/store.ts';
+import { setAuthoring } from '../../../session/story/authoring.ts';
+import { loadSteps } from '../../../session/story/edited-run.ts';
+import { stopsIn } from '../../../session/story/story-state.ts';
+import { playAfterRequest, sendMainRequest } from '../../../session/testing/main-request.ts';
+import type { FreePlay } from '../../../session/testing/open-free-play.ts';
+import { walkExperiment } from '../../../session/testing/walks.ts';
+import { addressViewer } from '../../../session/text/address-viewer.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import files from '../../../tools/compatibility/released/files-02bcc8c6.json';
+import { loadDiagram } from '../share/load-diagram.ts';
+import { editCaptions } from './edit-captions.ts';
+import { applySteps, goToStep, rewordCaption } from './step-actions.ts';
+import { insertStep, stepsOf, withSteps } from './story-steps.ts';
+
+const { getState } = session.store;
+const { theRun } = session.playback;
+const storyNow = () => theRun().scenario;
+const textNow = () =>
+  storyNow()
+    .captions.map(({ text }) => text)
+    .join('\n');
+const actionsNow = () => storyNow().script.map(({ intervention }) => intervention);
+const stopWith = (text: RegExp) => storyNow().captions.find((each) => text.test(each.text));
+const read = ({ session: own }: FreePlay) => readNow(undefined, own);
+const copyOf = (value) => JSON.parse(JSON.stringify(value));
+
+const settle = (): Promise<unknown> =>
+  vi.waitUntil(
+    () => {
+      while (getState().pendingSeek !== null) session.frame(100);
+      return getState().ownWords?.editor && !getState().ownWords.isOutdated;
+    },
+    { timeout: 60_000, interval: 5 },
+  );
+
+const edit = async ({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>): Promise<void> => {
+  session.open(protocol, scenario, 0, { pausedBy: 'user' });
+  await editCaptions();
+  await settle();
+};
+
+/** Edits a Raft run of two writes and a read, each sent at the instant of the result before it. */
+const editRequests = async (): Promise<void> =>
+  edit((await playAfterRequest('raft', [sendMainRequest, read])).run());
+
+const crashLeaderAt = async (atMicros: number): Promise<void> => {
+  goToStep(atMicros);
+  await settle();
+  session.intervene({ kind: 'kill', node: actionsNow()[0].to });
+  await settle();
+};
+
+beforeEach(() => {
+  onTestFinished(followOwnWords(session));
+  onTestFinished(() => setAuthoring(false));
+});
+
+describe('a correction in the editor', () => {
+  it('comes before the next request, which then waits for the new leader', async () => {
+    await editRequests();
+    const before = storyNow();
+    await crashLeaderAt(stopWith(/The write x=1 /).atMicros);
+    expect(actionsNow().map(({ kind }) => kind)).toEqual([
+      'operation',
+      'kill',
+      'operation',
+      'operation',
+    ]);
+    expect(textNow()).not.toContain('queues');
+    expect(textNow()).toMatch(/The write x=1 .*crashes.*leads term 2.*The write x=2 .*read/s);
+    expect(stopWith(/crashes/).atMicros).toBe(theRun().nowMicros);
+    session.undo();
+    await settle();
+    expect(storyNow()).toEqual(before);
+  });
+
+  it('moves the author’s words in a reopened run that has no others', async () => {
+    await editRequests();
+    const { protocol, scenario } = theRun();
+    const { atMicros } = stopWith(/The write x=1 /);
+    const index = scenario.captions.findIndex((each) => each.atMicros > atMicros);
+    const captions = scenario.captions.map((each, at) => ({ ...each, text: `No. ${at}` }));
+    setAuthoring(false);
+    await edit({ protocol, scenario: copyOf({ ...scenario, captions }) });
+    await crashLeaderAt(atMicros);
+    const [, crash, write] = storyNow().script;
+    expect(write.atMicros - crash.atMicros).toBeGreaterThan(100_000);
+    const moved = storyNow().captions.find(({ text }) => text === `No. ${index}`);
+    expect([0, 1]).toContain(moved.atMicros - write.atMicros);
+  });
+
+  it('takes a restart to the server that now crashes', async () => {
+    const act = (kind) => (play: FreePlay) => play.session.intervene({ kind, node: 'n2' });
+    await edit((await playAfterRequest('paxos', [act('kill'), act('restart')])).run());
+    const { script } = storyNow();
+    const crash = { ...script[1], intervention: { kind: 'kill', node: 'n3' } };
+    expect(applySteps({ ...storyNow(), script: script.with(1, crash) })).toBe('');
+    await settle();
+    expect(actionsNow().at(-1)).toEqual({ kind: 'restart', node: 'n3' });
+  });
+
+  it('closes the gap that a deleted action leaves', async () => {
+    await editRequests();
+    const [first, second, third] = storyNow().script;
+    const steps = stepsOf(storyNow()).filter(({ entry }) => entry !== second);
+    expect(applySteps(withSteps(storyNow(), steps))).toBe('');
+    await settle();
+    expect(storyNow().script).toEqual([first, { ...third, atMicros: second.atMicros }]);
+  });
+
+  it('is not made of times that the author has typed as text', async () => {
+    await editRequests();
+    const [first, ...later] = storyNow().script;
+    const crash = {
+      atMicros: first.atMicros + 1,
+      intervention: { kind: 'kill', node: first.intervention.to },
+    };
+    setAuthoring(true, { kind: 'text' });
+    session.rewrite({ ...storyNow(), script: [first, crash, ...later] });
+    await settle();
+    expect(storyNow().script.slice(2)).toEqual(later);
+  });
+});
+
+it('keeps the later actions at their times when a reader acts', async () => {
+  await editRequests();
+  const { script } = storyNow();
+  setAuthoring(false);
+  goToStep(stopWith(/The write x=1 /).atMicros);
+  session.intervene({ kind: 'kill', node: actionsNow()[0].to });
+  expect(storyNow().script.toSpliced(1, 1)).toEqual(script);
+});
+
+describe('a result that shares its instant with the next request', () => {
+  it('stays before that request when it is reworded', async () => {
+    await editRequests();
+    const result = stopWith(/The write x=1 /);
+    goToStep(result.atMicros);
+    const { eventCount } = theRun();
+    expect(theRun().interventions.at(1)?.index ?? eventCount).toBe(eventCount);
+    expect(rewordCaption(result, 'Done.')).toBe('');
+    expect(theRun().eventCount).toBe(eventCount);
+    expect(withSteps(storyNow(), stepsOf(storyNow()))).toEqual(storyNow());
+  });
+
+  it('is followed by an added caption first, and no step loses its picture', async () => {
+    await editRequests();
+    const { atMicros } = stopWith(/The write x=1 /);
+    const texts = textNow();
+    const added = { kind: 'stop', atMicros, captions: [{ atMicros, text: 'Added.' }] };
+    expect(applySteps(insertStep(storyNow(), added))).toBe('');
+    await settle();
+    expect(stopWith(/^Added/).atMicros).toBeLessThan(storyNow().script[1].atMicros);
+    expect(textNow().replace('Added.\n', '')).toBe(texts);
+    expect(stopsIn(storyNow()).flatMap(({ step, text }) => (step ? [] : text))).toEqual(['Added.']);
+  });
+});
+
+it('asks for no turn that is already recorded', async () => {
+  const protocol = await loadProtocol('raft');
+  const { experiments } = await loadGuide(protocol);
+  const play = await walkExperiment(
+    protocol,
+    experiments.find(({ turns }) => turns?.length),
+    () => {},
+  );
+  const turn = listRunStops(play.run()).find((stop) => stop.turn);
+  await edit(play.run());
+  expect(turn.text).toContain('Your turn');
+  expect(textNow()).not.toContain('Your turn');
+  play.session.previousMoment();
+  play.session.seekTo(turn.atMicros - 1);
+  play.settle();
+  expect(addressViewer(turn.text, turn, play.session.store.getState())).not.toContain('Your turn');
+});
+
+it('draws the whole story’s diagram from its first stop', async () => {
+  await editRequests();
+  const { signal } = new AbortController();
+  goToStep(storyNow().captions.at(-1).atMicros);
+  const whole = await loadDiagram(theRun(), false, signal);
+  goToStep(storyNow().captions[0].atMicros);
+  expect(await loadDiagram(theRun(), true, signal)).toEqual(whole);
+});
+
+describe('a stored story', () => {
+  const released = JSON.parse(files['edited-captions.json']);
+  const borrowedIn = async (captions) => {
+    const { scenario } = parseScenarioFile(JSON.stringify({ ...released, captions }));
+    await loadSteps({ protocol: await loadProtocol(scenario.protocol), scenario });
+    return stopsIn(scenario).map(({ step }) => step !== undefined);
+  };
+  const reworded = released.captions.map((each) => ({ ...each, text: 'Mine.' }));
+
+  it('regains every picture if an earlier release saved it', async () => {
+    expect(await borrowedIn(released.captions)).not.toContain(false);
+    expect(await borrowedIn(reworded)).not.toContain(false);
+  });
+
+  it('keeps the pictures of an added stop and a highlight', async () => {
+    const [first, second, ...rest] = reworded;
+    const added = { atMicros: first.atMicros + 500, text: 'Added.' };
+    const highlighted = { ...second, points: [{ kind: 'node', node: 'n1' }] };
+    expect(await borrowedIn([first, added, highlighted, ...rest])).toEqual([
+      true,
+      false,
+      false,
+      ...rest.map(() => true),
+    ]);
+  });
+
+  it('is no edited run if it was written by hand', async () => {
+    const captions = released.script.map(({ atMicros }) => ({ atMicros, text: 'Mine.' }));
+    expect(await borrowedIn(captions)).not.toContain(true);
+    expect(
+      await borrowedIn([...captions, reworded[5], { atMicros: 1_750_000, text: 'Late.' }]),
+    ).not.toContain(true);
+  });
+});

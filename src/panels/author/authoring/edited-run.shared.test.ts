@@ -1,0 +1,112 @@
+import { expect, onTestFinished, vi } from 'vitest';
+import { complete, momentOf } from '../../../narration/index.ts';
+import { playToEnding } from '../../../narration/retelling.ts';
+import { listCaptions } from '../../../narration/stops/to-story.ts';
+import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
+import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
+import { parseScenario } from '../../../scenario/schema/schema.ts';
+import { type Session, session } from '../../../session/store.ts';
+import { setAuthoring } from '../../../session/story/authoring.ts';
+import { showSteps } from '../../../session/story/edited-run.ts';
+import { story } from '../../../session/story/story.ts';
+import { sendMainRequest } from '../../../session/testing/main-request.ts';
+import { openFreePlay } from '../../../session/testing/open-free-play.ts';
+import { actAtRandom, createPick, drawSetup } from '../../../session/testing/walks.ts';
+import { streamKey } from '../../../sim/data/random.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { messageIdOf } from '../../../sim/run/record.ts';
+import { selectMessages } from '../../../stage/labels/use-message-labels.ts';
+import { drawnProof } from '../../../stage/proof.ts';
+import { shownChecklists } from '../../../stage/quorums/meters.ts';
+import { shownQuorums } from '../../../stage/quorums/shown-quorums.ts';
+import { bandSubjectOf } from '../../run/story/band-subject.ts';
+import { loadPrintout } from '../print/load-printout.ts';
+import { editCaptions } from './edit-captions.ts';
+
+const settle = (own: Session): void => {
+  const state = own.store.getState;
+  while (state().pendingSeek !== null || state().mode === 'playing') own.frame(100);
+};
+
+const pictureOf = ({ store }: Session) => {
+  const state = store.getState();
+  return {
+    actionCount: state.run.interventions.filter(({ index }) => index < state.run.eventCount).length,
+    arrows: selectMessages(state).map(messageIdOf),
+    proof: drawnProof(state)?.messages.map(messageIdOf),
+    quorums: [...shownQuorums(state, false), ...shownChecklists(state)],
+  };
+};
+
+/** Takes three actions, at endings and between phases, and returns the picture of each caption. */
+const playFreely = async (protocol: Protocol, seed: number) => {
+  const pick = createPick(streamKey(seed, protocol.id));
+  const play = await openFreePlay(protocol, undefined, drawSetup(protocol, pick));
+  for (const act of [sendMainRequest, actAtRandom, actAtRandom]) {
+    act(play, pick);
+    pick([play.next, play.follow, play.follow])();
+  }
+  const { scenario } = play.run();
+  const whole = complete(playToEnding(protocol, scenario));
+  play.session.followSubject(bandSubjectOf);
+  const pictures = listCaptions(whole).map(({ stop }) => {
+    play.session.playback.startSeek(momentOf(whole, stop));
+    settle(play.session);
+    return pictureOf(play.session);
+  });
+  return { pictures, scenario };
+};
+
+/** Goes through the page's story from its first stop, and returns the picture of each. */
+const stepThrough = () => {
+  const { theRun } = session.playback;
+  const { captions } = theRun().scenario;
+  session.seekTo(captions[0].atMicros);
+  settle(session);
+  return captions.map(({ atMicros }) => {
+    // A violation can have a stop of its own in between.
+    while (theRun().nowMicros < atMicros) {
+      story.next();
+      settle(session);
+    }
+    return pictureOf(session);
+  });
+};
+
+export const tests: SharedTests = (protocol) => {
+  randomSearch(
+    'keeps every picture after Edit captions, and when it is reopened with all captions reworded',
+    { count: 1, cost: 30 },
+    async (seeds) => {
+      vi.stubGlobal('location', new URL('https://example.org/'));
+      vi.stubGlobal('matchMedia', () => ({ matches: true }));
+      onTestFinished(session.followSubject(bandSubjectOf));
+      onTestFinished(() => setAuthoring(false));
+      for (const seed of seeds) {
+        const { pictures, scenario } = await playFreely(protocol, seed);
+        session.open(protocol, scenario, 0, { pausedBy: 'user' });
+        await editCaptions();
+        expect(stepThrough()).toEqual(pictures);
+
+        setAuthoring(false);
+        const edited = session.playback.theRun().scenario;
+        const captions = edited.captions.map((each, index) => ({ ...each, text: `No. ${index}` }));
+        const reopen = () => {
+          const file = JSON.parse(JSON.stringify({ ...edited, captions }));
+          session.open(protocol, parseScenario(file).scenario, 0, { pausedBy: 'user' });
+        };
+        reopen();
+        await showSteps(session, session.playback.theRun());
+        expect(stepThrough()).toEqual(pictures);
+
+        reopen();
+        const { pages } = await loadPrintout(new AbortController().signal);
+        const slides = pages.map(({ sides: [{ subject, view }] }) => {
+          view.followSubject(() => subject);
+          return pictureOf(view);
+        });
+        expect(slides).toEqual(pictures);
+      }
+    },
+  );
+};

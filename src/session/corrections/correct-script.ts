@@ -1,0 +1,56 @@
+import type { Task } from '../../narration/index.ts';
+import { asFreePlay, divideAtEdit, repeatLaterInSteps } from '../../narration/retelling.ts';
+import { sameData } from '../../scenario/schema/same-data.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findStaleInSteps, switchedOffText } from '../branches/stale-interventions.ts';
+
+/** A story's script, once its later actions have followed an edit. */
+export interface CorrectedScript {
+  /** The edited script itself, if they are all as they were. */
+  readonly script: Scenario['script'];
+  /** The entries that no longer apply, such as the loss of a message that is never sent. */
+  readonly stale: Scenario['script'];
+  /** Tells the author what has become of the later actions. */
+  readonly notice: string;
+}
+
+/** Leaves an edited story's actions at their times, except those that have become impossible. */
+export function* keepTimes(protocol: Protocol, edited: Scenario): Task<CorrectedScript> {
+  const stale = yield* findStaleInSteps(protocol, edited);
+  const script =
+    stale.length === 0 ? edited.script : edited.script.filter((entry) => !stale.includes(entry));
+  return { script, stale, notice: switchedOffText(stale) };
+}
+
+/** Repeats the actions after an edit, each after the same phase as in the `original` story and on the server with the same role. */
+export function* repeatByPhase(
+  protocol: Protocol,
+  edited: Scenario,
+  original: Scenario,
+): Task<CorrectedScript> {
+  const correction = divideAtEdit(original.script, edited.script);
+  if (correction === null) return yield* keepTimes(protocol, edited);
+  const { notice, script, stale } = yield* keepTimes(protocol, {
+    ...edited,
+    script: correction.script,
+  });
+  try {
+    const { gaps, run } = yield* repeatLaterInSteps(
+      protocol,
+      asFreePlay(original),
+      asFreePlay(edited),
+      { ...correction, script },
+    );
+    return {
+      script: sameData(run.scenario.script, edited.script) ? edited.script : run.scenario.script,
+      stale,
+      notice: [notice, ...gaps].join(' ').trim(),
+    };
+  } catch (error) {
+    // A run that a changed formula stops has no phases to follow.
+    if (!(error instanceof ScenarioError && endsRunEarly(error))) throw error;
+    return yield* keepTimes(protocol, edited);
+  }
+}
