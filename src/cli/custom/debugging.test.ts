@@ -11,7 +11,8 @@ const builtInCount = protocols.length;
 afterEach(() => void (protocols as unknown[]).splice(builtInCount));
 
 const toolkit = readFileSync(new URL('../../docs/api.md', import.meta.url), 'utf8');
-const livenessExample = /```ts\n(import \{ leaderLiveness[^`]*)```/.exec(toolkit)?.[1] ?? '';
+const livenessExample =
+  /```ts\n(import \{ isInState, leaderLiveness[^`]*)```/.exec(toolkit)?.[1] ?? '';
 
 /** Runs a command on a protocol whose line 9 is `onPing`. */
 const run = async (
