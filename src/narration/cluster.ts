@@ -10,7 +10,6 @@ export {
 } from './cluster/copies.ts';
 export { delayOf } from './cluster/delay.ts';
 export { descriptionOf } from './cluster/descriptions.ts';
-export { listGestures } from './cluster/gestures.ts';
 export { keysInPlay } from './cluster/keys-in-play.ts';
 export { currentLeader, currentReader, type LeadingNode } from './cluster/leader.ts';
 export { linksAcross, planLinkChanges, withLinks, withoutLinks } from './cluster/link-changes.ts';

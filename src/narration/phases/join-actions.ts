@@ -14,7 +14,7 @@ export const joinActions = (all: readonly Stop[]): Stop | undefined => {
   if (last === undefined || outcomes.length === 1) return last;
   const sentences =
     outcomes.length > MAX_SENTENCES || findWholeRegion(outcomes)
-      ? summariseActions(outcomes)
+      ? summariseActions(outcomes, mergeRepeats)
       : (joinSlowLinks(outcomes) ?? mergeRepeats(outcomes.flatMap(({ action }) => action ?? [])));
   return {
     ...last,

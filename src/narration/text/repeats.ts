@@ -1,4 +1,4 @@
-import { formatServers, spanText } from '../../kit/presentation/words.ts';
+import { spanText } from '../../kit/presentation/words.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
 import { groupAdjacent } from '../cluster/group-adjacent.ts';
@@ -9,13 +9,6 @@ interface WordedAction {
   readonly sentence: string;
 }
 
-const PLURAL_VERBS: Partial<Record<Intervention['kind'], string>> = {
-  kill: 'crash',
-  restart: 'restart',
-  pause: 'pause',
-  resume: 'resume',
-};
-
 /** These have an effect each time. Any other action, such as a heal, has none when it is repeated. */
 const COUNTED: readonly Intervention['kind'][] = [
   'operation',
@@ -23,13 +16,6 @@ const COUNTED: readonly Intervention['kind'][] = [
   'fireTimer',
   'processEvent',
 ];
-
-/** Gives crashes, restarts, pauses or resumes of several servers one clause: `n1 and n2 crash`. Null for other actions. */
-export const joinServers = (alike: readonly Intervention[]): string | null => {
-  const verb = alike[0] && PLURAL_VERBS[alike[0].kind];
-  const nodes = alike.flatMap((each) => ('node' in each ? each.node : []));
-  return verb && nodes.length > 1 ? `${formatServers(nodes)} ${verb}` : null;
-};
 
 /** Identifies what an action applies to. Two actions on "the next vote" find different messages. */
 const targetOf = ({ intervention }: WordedAction, index: number): string =>
