@@ -1,7 +1,7 @@
 /** A run's settings, and the same actions or an experiment in another setup. */
 
 export { askAgainInSteps, type Replay, withAllActions } from './experiments/ask-again.ts';
-export { loadExperiments, parseActions } from './experiments/experiment.ts';
+export { findExperiment, loadExperiments, parseActions } from './experiments/experiment.ts';
 export { withLetteredSetup } from './experiments/lettered.ts';
 export { planExperiment } from './experiments/plan.ts';
 export { setUpExperiment } from './experiments/set-up.ts';

@@ -58,7 +58,7 @@ export const loadExperiments = async ({
 
 /** Returns the experiment that a run's script begins with, as written and as adapted to the run's setup, or null. */
 export const findExperiment = (
-  { protocol, scenario }: Run,
+  { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
   experiments: readonly FreePlayExperiment[],
 ): (AdaptedExperiment & { readonly written: FreePlayExperiment }) | null => {
   if (scenario.freePlay?.experiment === undefined) return null;

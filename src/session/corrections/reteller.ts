@@ -69,11 +69,9 @@ export const createReteller = () => {
         : keepTimes(protocol, story);
     },
 
-    /** Returns whether a story is an edited run. One whose captions are up to date then borrows its steps. */
+    /** Returns whether a story is an edited run. */
     *recognise(protocol: Protocol, story: Scenario): Task<boolean> {
-      const narration = yield* narrationOf(protocol, described.get(story) ?? story);
-      if (!described.has(story)) borrowSteps(story, narration);
-      return isEditedRun(narration, story);
+      return isEditedRun(yield* narrationOf(protocol, described.get(story) ?? story), story);
     },
 
     /** Returns an edited run with a story's captions, brought up to date. It ends just after its last step, unless the story went on beyond its own. */

@@ -4,7 +4,6 @@ import {
   isEditedRun,
   isSameRun,
   type Narration,
-  narrate,
 } from '../../narration/retelling.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -12,6 +11,7 @@ import { findStory } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { runInSlices } from '../moments/slices.ts';
 import type { Session } from '../store.ts';
+import { findNarration } from './find-narration.ts';
 import { isStory, type ShownStop, setStopsIn, stopAt } from './story-state.ts';
 
 type Story = Pick<Run, 'protocol' | 'scenario'>;
@@ -60,11 +60,11 @@ export const keepSteps = ({ script }: Scenario, edited: Scenario): boolean => {
 /** Calls `borrowSteps` for a user's story. Finding the steps replays the run in slices, for as long as it `isWanted`. */
 export const loadSteps = async (story: Story, isWanted = (): boolean => true): Promise<void> => {
   const { protocol, scenario } = story;
-  if (!mayRetell(story) || keepSteps(scenario, scenario)) return;
+  if (scenario.story !== undefined || !mayRetell(story) || keepSteps(scenario, scenario)) return;
   await loadGuide(protocol);
   function* borrow(onEnd: () => void): Task<void> {
     try {
-      const steps = narrate(protocol, scenario);
+      const steps = findNarration(protocol, scenario);
       for (let next = steps.next(); isWanted(); next = steps.next()) {
         if (next.done) return borrowSteps(scenario, next.value);
         yield;

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { listRunStops, loadGuide } from '../../../narration/index.ts';
+import { listCaptions } from '../../../narration/stops/to-story.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { parseScenarioFile } from '../../../scenario/files/file.ts';
 import { readNow } from '../../../session/actions/instant-requests.ts';
@@ -180,6 +181,26 @@ it('asks for no turn that is already recorded', async () => {
   play.settle();
   expect(addressViewer(turn.text, turn, play.session.store.getState())).not.toContain('Your turn');
 });
+
+it.each([
+  ['two-phase-commit', 'Crash the coordinator after the votes'],
+  ['causal-broadcast', 'Let an answer overtake its question'],
+])(
+  'keeps the scene and the answer of an experiment in %s, in other words too',
+  async (id, title) => {
+    const protocol = await loadProtocol(id);
+    const { experiments } = await loadGuide(protocol);
+    const experiment = experiments.find((each) => each.title === title);
+    const { run } = await walkExperiment(protocol, experiment, () => {});
+    const subjects = listCaptions(run()).map(({ stop }) => stop.subject);
+    await edit(run());
+    expect(stopsIn(storyNow()).map(({ subject }) => subject)).toEqual(subjects);
+    const captions = storyNow().captions.map((each) => ({ ...each, text: 'Mine.' }));
+    const scenario = copyOf({ ...storyNow(), captions });
+    await loadSteps({ protocol, scenario });
+    expect(stopsIn(scenario).map(({ subject }) => subject)).toEqual(subjects);
+  },
+);
 
 it('draws the whole story’s diagram from its first stop', async () => {
   await editRequests();
