@@ -1,8 +1,9 @@
 import type { Task } from '../../../narration/index.ts';
-import { buildInSteps } from './build.ts';
+import { buildInSteps, extendInSteps } from './build.ts';
 import { type Limits, USUAL_LIMITS } from './extent.ts';
 import type { RunDiagram } from './model.ts';
 import type { Moment } from './moment.ts';
+import { Tracer } from './tracer.ts';
 
 /** After this many events without a key event, a cluster counts as idle. */
 const IDLE_EVENTS = 1_000;
@@ -39,18 +40,38 @@ const findLaterStart = ({ endEvent, firstEvent, isFull }: RunDiagram, moment: Mo
   return actionEvents.find((event) => event >= start) ?? start;
 };
 
-/** Builds a diagram that reaches a moment. It begins where the last one did, until that is full and drops its first half. */
-export function* buildUpTo(moment: Moment, last?: RunDiagram): Task<RunDiagram> {
-  const { eventCount, startEvent } = moment;
+/** Extends a diagram to a moment. A busy cluster fills it early, so a tracer that has read little gets a trial first. */
+function* extendWithTrial(moment: Moment, tracer: Tracer): Task<RunDiagram> {
+  if (tracer.endEvent <= tracer.firstEvent + TRIAL_LIMITS.events) {
+    const trial = yield* extendInSteps(moment, tracer, TRIAL_LIMITS);
+    if (trial.isFull || trial.endEvent >= moment.eventCount) return trial;
+  }
+  return yield* extendInSteps(moment, tracer);
+}
+
+/** A diagram, and the tracer with which it can be extended. */
+export interface GrowingDiagram {
+  readonly diagram: RunDiagram;
+  readonly tracer: Tracer;
+}
+
+/** Returns the last tracer if the run has only grown since. Otherwise a new one begins at the same event, if that is still in the past. */
+const chooseTracer = (moment: Moment, last: Tracer | undefined): Tracer => {
+  const { eventCount, run, startEvent } = moment;
   const isKept = last && last.firstEvent >= startEvent && last.firstEvent < eventCount;
-  let start = isKept ? last.firstEvent : startEvent;
+  if (!isKept) return new Tracer(run, startEvent);
+  return last.canExtendTo(moment) ? last : new Tracer(run, last.firstEvent);
+};
+
+/** Returns a diagram that reaches a moment. It extends the last one, until that is full and drops its first half. */
+export function* buildUpTo(moment: Moment, last?: Tracer): Task<GrowingDiagram> {
+  let tracer = chooseTracer(moment, last);
   for (;;) {
-    let diagram = yield* buildInSteps(moment, start, TRIAL_LIMITS);
-    if (!diagram.isFull && diagram.endEvent < eventCount)
-      diagram = yield* buildInSteps(moment, start);
-    start = findLaterStart(diagram, moment);
+    const diagram = yield* extendWithTrial(moment, tracer);
+    const start = findLaterStart(diagram, moment);
     // In a very large cluster, the messages that are already in flight fill the diagram.
-    const isStuck = diagram.endEvent <= diagram.firstEvent || start >= eventCount;
-    if (reaches(diagram, moment) || isStuck) return diagram;
+    const isStuck = diagram.endEvent <= diagram.firstEvent || start >= moment.eventCount;
+    if (reaches(diagram, moment) || isStuck) return { diagram, tracer };
+    tracer = new Tracer(moment.run, start);
   }
 }

@@ -1,9 +1,8 @@
 import { originOf } from '../../../kit/figures/columns.ts';
-import { Deliveries, proofOf, type Task } from '../../../narration/index.ts';
-import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
+import type { Task } from '../../../narration/index.ts';
 import { type Classes, classifyMessages, isReceipt, isRedundant } from './classify.ts';
 import type { Notes } from './notes.ts';
-import { BATCH_EVENTS, type Step, type Trace, type TracedMessage } from './trace.ts';
+import type { Step, Trace, TracedMessage } from './trace.ts';
 
 /** The messages to draw and to fold. The footer counts the rest. */
 export interface Selection {
@@ -14,29 +13,10 @@ export interface Selection {
 
 interface Context extends Trace, Classes, Pick<Selection, 'drawn'> {
   readonly notes: Notes;
-  /** By event, the messages of the quorum that it completes. */
-  readonly quorums: ReadonlyMap<number, readonly TracedMessage[]>;
 }
 
 /** Yields messages that the drawn ones make necessary. Each is drawn before the pass continues. */
 type Pass = (context: Context) => Iterable<TracedMessage>;
-
-function* findQuorums({ find, run, steps }: Trace): Task<Context['quorums']> {
-  const deliveries = new Deliveries();
-  const quorums = new Map<number, readonly TracedMessage[]>();
-  for (const { event } of steps) {
-    if (event.index % BATCH_EVENTS === 0) yield;
-    if (event.kind !== 'deliver') continue;
-    deliveries.take(event.message);
-    const proof = proofOf(run.protocol, event, effectsByKind(event.effects).notes, deliveries);
-    if (proof)
-      quorums.set(
-        event.index,
-        proof.messages.flatMap((sent) => find(sent) ?? []),
-      );
-  }
-  return quorums;
-}
 
 /** A message that the user dropped, delayed or duplicated is part of the example. */
 const listTouched = ({ find, steps }: Trace): readonly TracedMessage[] =>
@@ -47,14 +27,15 @@ const listTouched = ({ find, steps }: Trace): readonly TracedMessage[] =>
   );
 
 /** Nothing is drawn without its cause and its quorum, and no retried broadcast is drawn in part. */
-function* causes({ drawn, firstEvent, notes, quorums, repeats, steps }: Context) {
+function* causes({ drawn, firstEvent, notes, repeats, steps }: Context) {
+  const offset = steps[0]?.event.index ?? 0;
   for (const { event, sends, trigger } of steps.toReversed()) {
     if (event.index < firstEvent) return;
     const isSending = sends.some((each) => drawn.has(each));
     if (isSending) yield* sends.filter((each) => repeats.has(each));
     if (!isSending && !notes.get(event.index)?.some(({ node }) => node === event.node)) continue;
     if (trigger) yield trigger;
-    yield* quorums.get(originOf(event)) ?? [];
+    yield* steps[originOf(event) - offset]?.quorum ?? [];
   }
 }
 
@@ -137,7 +118,8 @@ export function* selectMessages(trace: Trace, notes: Notes): Task<Selection> {
   const classes =
     usual.originals.size > 0 ? usual : classifyMessages(trace, first?.sent.message.type);
   const drawn = new Set([...classes.originals, ...listTouched(trace)]);
-  const context = { ...trace, ...classes, drawn, notes, quorums: yield* findQuorums(trace) };
+  const context = { ...trace, ...classes, drawn, notes };
+  yield;
   let count: number;
   do {
     count = drawn.size;

@@ -1,10 +1,13 @@
 import { expect } from 'vitest';
+import { complete } from '../../../../narration/index.ts';
 import { randomRun } from '../../../../protocols/testing/every-folder/folders.ts';
 import { randomSearch } from '../../../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../../protocols/testing/every-folder/shared-runs.ts';
 import { createPick } from '../../../../session/testing/walks.ts';
 import { Run } from '../../../../sim/run/run.ts';
+import { buildInSteps } from '../build.ts';
+import { readMoment } from '../moment.ts';
 import { checkAccounts, checkOrder } from '../testing/properties.ts';
 import { DiagramFollower } from './follower.ts';
 
@@ -31,6 +34,34 @@ export const tests: SharedTests = (protocol) => {
           expect(follower.diagram.endEvent).toBe(run.eventCount);
           expect(checkOrder(run, follower.diagram)).toEqual([]);
           expect(checkAccounts(run, follower.diagram)).toEqual([]);
+        }
+      }
+    },
+  );
+
+  randomSearch(
+    'extends its diagram to equal one built afresh, also after an action in the past',
+    { count: 1, cost: 40 },
+    (seeds) => {
+      for (const seed of seeds) {
+        const pick = createPick(seed);
+        const run = Run.start(protocol, randomRun(protocol, seed));
+        const follower = new DiagramFollower(run, false);
+        const grow = () => run.advanceSome(run.scenario.untilMicros, pick([1, 3, 10, 40, 150]));
+        for (let round = 1; round <= 24; round++) {
+          grow();
+          // Every sixth extension is overtaken half-way, by new events or by a rewritten past.
+          if (round % 6 === 0) {
+            follower.step();
+            if (round % 12 === 0) {
+              run.seekToEvent(Math.max(run.firstEventCount, run.eventCount - pick([5, 50])));
+              run.intervene({ kind: 'heal' });
+            }
+            grow();
+          }
+          while (!follower.step());
+          const { diagram } = follower;
+          expect(diagram).toEqual(complete(buildInSteps(readMoment(run), diagram.firstEvent)));
         }
       }
     },

@@ -1,7 +1,13 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { complete } from '../../../../narration/index.ts';
 import { raft } from '../../../../protocols/raft/index.ts';
 import { storyRun } from '../../../../protocols/testing/scenario-runs.ts';
+import { Run } from '../../../../sim/run/run.ts';
+import { buildRunDiagram } from '../build.ts';
 import { describeRunDiagram } from '../describe.ts';
+import { buildUpTo } from '../latest.ts';
+import { readMoment } from '../moment.ts';
+import { Tracer } from '../tracer.ts';
 import { DiagramFollower } from './follower.ts';
 
 const follow = (story: string) => {
@@ -39,4 +45,26 @@ it('drops the first actions of a long run, and finds them again on the way back'
 
 it('shows the last action among long silences', () => {
   expect(follow('# (ends 140 s)\n1 s c1 put x=1\n70 s c1 put x=2').read()).toContain('x=2');
+});
+
+it('reads each event once as the run grows, also among many heartbeats', () => {
+  const story = '# (ends 9 s)\n1 s c1 put x=1\n2 s crash n3\n3 s restart n3\n8 s c1 put x=2';
+  const run = Run.start(raft, storyRun(raft, story).scenario);
+  const follower = new DiagramFollower(run, true);
+  const extendTo = vi.spyOn(Tracer.prototype, 'extendTo');
+  onTestFinished(() => extendTo.mockRestore());
+  for (let millis = 1_010; millis < 9_000; millis += 190) {
+    run.advanceTo(1_000 * millis);
+    while (!follower.step());
+  }
+  const [tracer, ...others] = new Set(extendTo.mock.contexts);
+  expect(others).toEqual([]);
+  expect(follower.diagram).toEqual(buildRunDiagram(run));
+
+  const { eventCount } = run;
+  run.advanceTo(9_000_000);
+  const moment = readMoment(run);
+  const between = vi.spyOn(run.records, 'between');
+  complete(buildUpTo(moment, tracer));
+  expect(between.mock.calls).toEqual([[eventCount, run.eventCount]]);
 });

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../narration/index.ts';
 import type { Run } from '../../../../sim/run/run.ts';
-import { buildUpTo } from '../latest.ts';
+import { buildUpTo, type GrowingDiagram } from '../latest.ts';
 import type { RunDiagram } from '../model.ts';
 import { readMoment } from '../moment.ts';
 
@@ -10,13 +10,13 @@ interface Position {
   readonly revision: number;
 }
 
-/** Keeps a run's diagram up to date, in steps that are short enough for a frame. */
+/** Extends a run's diagram as the run grows, in steps that are short enough for a frame. */
 export class DiagramFollower {
   readonly #run: Run;
   readonly #keepsFuture: boolean;
-  #built: (Position & { readonly diagram: RunDiagram; readonly isWhole: boolean }) | undefined;
+  #built: (Position & GrowingDiagram & { readonly isWhole: boolean }) | undefined;
   #building:
-    | (Position & { readonly task: Task<RunDiagram>; readonly startEvent: number })
+    | (Position & { readonly task: Task<GrowingDiagram>; readonly startEvent: number })
     | undefined;
 
   /** If it `keepsFuture`, going back keeps the later columns, so that a click can return to them. */
@@ -41,13 +41,13 @@ export class DiagramFollower {
     if (!this.#building || !this.#isValid(this.#building)) {
       const moment = readMoment(this.#run);
       const { eventCount, run, startEvent } = moment;
-      const task = buildUpTo(moment, this.#built?.diagram);
+      const task = buildUpTo(moment, this.#built?.tracer);
       this.#building = { eventCount, revision: run.records.revision, startEvent, task };
     }
     const { startEvent, task, ...position } = this.#building;
     const { done, value } = task.next();
     if (!done) return false;
-    this.#built = { ...position, diagram: value, isWhole: value.firstEvent <= startEvent };
+    this.#built = { ...position, ...value, isWhole: value.diagram.firstEvent <= startEvent };
     this.#building = undefined;
     return this.#isCurrent();
   }

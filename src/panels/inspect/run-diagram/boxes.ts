@@ -1,0 +1,82 @@
+import { formatDuration } from '../../../kit/presentation/words.ts';
+import { descriptionOf } from '../../../narration/cluster.ts';
+import { isServerId } from '../../../sim/data/identifiers.ts';
+import type { NoteEffect, NoteOutcome } from '../../../sim/machine/effect.ts';
+import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
+import type { EventRecord } from '../../../sim/run/record.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import { isPlaced } from '../../../sim/scenario/regions.ts';
+import type { Note } from './model.ts';
+
+/** A box without its position. */
+export type Box = Omit<Note, 'event' | 'node'>;
+
+const SETBACKS: readonly NoteOutcome[] = ['aborted', 'refused', 'blocked', 'diverged', 'suspected'];
+
+const plain = (kind: Note['kind'], text: string): Box => ({ kind, text, colour: 'neutral' });
+
+/** Columns have no time scale, so a run that is about distances says how long each request took. */
+const describeClientStep = (run: Run, { atMicros, effects, index }: EventRecord): Box[] => {
+  const completion = effects.find((each) => each.kind === 'complete');
+  if (completion === undefined) return [];
+  if (completion.answeredBy === null) return [plain('setback', 'gives up')];
+  const request =
+    isPlaced(run.scenario) && run.operations.find((each) => each.completedByEvent === index);
+  return request
+    ? [plain('state', `waited ${formatDuration(atMicros - request.invokedAtMicros)}`)]
+    : [];
+};
+
+/** A box precedes its step's arrows, so it names a message that the step sent first and then counted in its quorum. */
+const nameOwnVote = (protocol: Run['protocol'], event: EventRecord, note: NoteEffect): string => {
+  if (event.kind !== 'deliver' || !note.quorum?.includes(event.message.message.type)) return '';
+  const { label } = protocol.describeMessage(event.message.message);
+  const hasVoted = event.effects
+    .slice(0, event.effects.indexOf(note))
+    .some((each) => each.kind === 'send' && protocol.describeMessage(each.message).label === label);
+  return hasVoted ? `, counting its own ${label}` : '';
+};
+
+/** Returns whether a box has a stored value's words or amount: `n4 suspected` says `n4?`, and `slews −2 ms` says `moved −2 ms`. */
+const says = (text: string, value: string): boolean =>
+  value.includes(text) ||
+  value
+    .replace(/^[a-z]+ (?=[−+]?[\d.]+ \S+$)/, '')
+    .split(/[ ?]/)
+    .every((word) => text.includes(word));
+
+/** Returns a step's outcomes and callouts, a role that a request gives it and, without epochs, a value that it stores. */
+const describeServerStep = ({ protocol }: Run, event: EventRecord): Box[] => {
+  const { after, before, effects, node } = event;
+  if (after === null) return [];
+  const { epoch, leads, role, value } = descriptionOf(protocol, after);
+  const earlier = descriptionOf(protocol, before ?? after);
+  const office = role.toLowerCase() + (epoch === null ? '' : `, ${protocol.epochWord} ${epoch}`);
+  const noted = effectsByKind(effects).notes.flatMap((note): Box[] => {
+    const { callout, important, label, outcome } = note;
+    if (outcome === undefined)
+      return important && callout ? [{ kind: 'state', text: callout, colour: { epoch } }] : [];
+    const words = label ?? (outcome === 'elected' ? office : outcome);
+    const text = words.replace(RegExp(`^${node}:? `), '') + nameOwnVote(protocol, event, note);
+    return [
+      SETBACKS.includes(outcome)
+        ? plain('setback', text)
+        : { kind: 'result', text, colour: { epoch } },
+    ];
+  });
+  const isAsked = event.kind === 'deliver' && !isServerId(event.message.from);
+  const isPromoted = isAsked && leads && !earlier.leads && noted.length === 0;
+  const all = isPromoted ? [plain('state', role.toLowerCase())] : noted;
+  const isStored =
+    epoch === null &&
+    value !== '' &&
+    value !== earlier.value &&
+    all.every(({ text }) => !says(text, value));
+  return isStored ? [...all, plain('state', value)] : all;
+};
+
+/** Lists the boxes that an event could have on its node's lifeline. */
+export const listBoxes = (run: Run, event: EventRecord): readonly Box[] => {
+  if (event.node === null) return [];
+  return (isServerId(event.node) ? describeServerStep : describeClientStep)(run, event);
+};

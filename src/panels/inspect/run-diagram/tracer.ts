@@ -1,0 +1,144 @@
+import { originOf } from '../../../kit/figures/columns.ts';
+import { Deliveries, proofOf, type Task } from '../../../narration/index.ts';
+import type { MessageId } from '../../../sim/data/identifiers.ts';
+import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
+import type { MessageDescription } from '../../../sim/protocol/descriptions.ts';
+import type { WorldView } from '../../../sim/protocol/world-view.ts';
+import { type EventRecord, messageIdOf } from '../../../sim/run/record.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import { listBoxes } from './boxes.ts';
+import { findCutOff, isNamedFault } from './faults.ts';
+import type { CutOff } from './model.ts';
+import type { Moment } from './moment.ts';
+import { endedBy, type Step, type Trace, type TracedMessage } from './trace.ts';
+
+/** A build can pause after this many events. */
+const BATCH_EVENTS = 64;
+/** How far before the first event the causes of later events are sought. */
+const EARLIER_EVENTS = 400;
+const MAX_LABEL_LENGTH = 28;
+
+/** A message whose fate a later event can still decide. */
+type OpenMessage = { -readonly [Key in keyof TracedMessage]: TracedMessage[Key] };
+
+/** A heading has more room than a message on the stage. */
+const withFullLabel = (description: MessageDescription): MessageDescription => {
+  const { label, longLabel = label } = description;
+  return longLabel.length > MAX_LABEL_LENGTH ? description : { ...description, label: longLabel };
+};
+
+/** Links the events and messages of a run. Its trace grows with the run, so each event is read and described once. */
+export class Tracer {
+  readonly firstEvent: number;
+  readonly #run: Run;
+  readonly #steps: Step[] = [];
+  readonly #messages = new Map<MessageId, TracedMessage>();
+  readonly #inFlight = new Map<MessageId, OpenMessage>();
+  /** By event, the message that it delivered. */
+  readonly #delivered = new Map<number, TracedMessage | undefined>();
+  readonly #deliveries = new Deliveries();
+  readonly #cutOffs = new Map<number, CutOff>();
+  #start: WorldView | undefined;
+  #endEvent: number;
+  #revision: number;
+
+  constructor(run: Run, firstEvent: number) {
+    this.firstEvent = firstEvent;
+    this.#run = run;
+    this.#endEvent = Math.max(0, firstEvent - EARLIER_EVENTS);
+    this.#revision = run.records.revision;
+  }
+
+  /** The first event that it has not read. */
+  get endEvent(): number {
+    return this.#endEvent;
+  }
+
+  /** The cluster before the first event. */
+  get start(): WorldView {
+    this.#start ??= this.#run.fork(this.firstEvent);
+    return this.#start;
+  }
+
+  /** Returns whether all that it has read leads to a moment. A later event does not, nor one that an action has replaced. */
+  canExtendTo({ eventCount }: Moment): boolean {
+    const keptEvents = this.#run.records.keptSince(this.#revision);
+    return Math.max(this.#endEvent, this.firstEvent) <= Math.min(eventCount, keptEvents);
+  }
+
+  /** Returns the groups that are cut off after an event that it has read. */
+  cutOffAfter(event: number): CutOff {
+    const cutOff = this.#cutOffs.get(event) ?? findCutOff(this.#run.fork(event + 1));
+    this.#cutOffs.set(event, cutOff);
+    return cutOff;
+  }
+
+  /** Reads on to a moment, or to `maxEvents` after the first event. The trace is valid until the next call. */
+  *extendTo(moment: Moment, maxEvents: number): Task<Trace> {
+    const { records } = this.#run;
+    const endEvent = Math.min(moment.eventCount, this.firstEvent + maxEvents);
+    this.#revision = records.revision;
+    while (this.#endEvent < endEvent) {
+      const batchEnd = Math.min(endEvent, this.#endEvent + BATCH_EVENTS);
+      for (const event of [...records.between(this.#endEvent, batchEnd)]) this.#add(event);
+      this.#endEvent = batchEnd;
+      yield;
+    }
+    // A message to a crashed server counts as lost, but the server may restart before it arrives.
+    for (const message of this.#inFlight.values())
+      message.isLost = message.sent.lossReason !== null || moment.crashed.includes(message.sent.to);
+    return {
+      ...moment,
+      firstEvent: this.firstEvent,
+      steps: this.#steps,
+      messages: [...this.#messages.values()],
+      find: this.#find,
+    };
+  }
+
+  readonly #find: Trace['find'] = (sent) => this.#messages.get(messageIdOf({ ...sent, copy: 0 }));
+
+  #add(event: EventRecord): void {
+    this.#endMessages(event);
+    if (event.kind === 'deliver') {
+      this.#delivered.set(event.index, this.#find(event.message));
+      this.#deliveries.take(event.message);
+    }
+    const isShown = event.index >= this.firstEvent;
+    const sends: TracedMessage[] = [];
+    const step = {
+      event,
+      isFault: isShown && isNamedFault(this.#run, event),
+      trigger: this.#delivered.get(originOf(event)),
+      sends,
+      quorum: this.#findQuorum(event),
+      boxes: isShown ? listBoxes(this.#run, event) : [],
+    };
+    for (const sent of event.sent.filter(({ copy }) => copy === 0)) {
+      const description = withFullLabel(this.#run.protocol.describeMessage(sent.message));
+      const id = messageIdOf(sent);
+      const message = { ...description, id, sent, step, isLost: false, endEvent: Infinity };
+      this.#messages.set(id, message);
+      this.#inFlight.set(id, message);
+      sends.push(message);
+    }
+    this.#steps.push(step);
+  }
+
+  #endMessages(event: EventRecord): void {
+    for (const id of endedBy(event).map(messageIdOf)) {
+      const message = this.#inFlight.get(id);
+      if (message === undefined) continue;
+      message.isLost = event.kind !== 'deliver';
+      message.endEvent = event.index;
+      this.#inFlight.delete(id);
+    }
+  }
+
+  #findQuorum(event: EventRecord): readonly TracedMessage[] {
+    if (event.kind !== 'deliver') return [];
+    const { notes } = effectsByKind(event.effects);
+    const proof = proofOf(this.#run.protocol, event, notes, this.#deliveries);
+    return proof?.messages.flatMap((sent) => this.#find(sent) ?? []) ?? [];
+  }
+}
