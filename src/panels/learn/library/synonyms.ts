@@ -17,6 +17,12 @@ export const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   'pbft/checkpoint-and-catch-up': ['catch-up'],
   'multi-master/first-visit': ['multi-leader', 'active-active', 'optimistic replication'],
   'raft/wrong-side': ['Raft with two leaders', 'two leaders in Raft'],
+  'raft/free-play?try=lose-some-heartbeats': [
+    'message loss',
+    'packet loss',
+    'lossy network',
+    'unreliable network',
+  ],
   'dynamo/first-visit': ['leaderless replication'],
   'dynamo/how-stale': ['PBS', 'probabilistically bounded staleness'],
 };
