@@ -11,6 +11,7 @@ import { startExperiment } from '../free-play/actions.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { applySetup, switchRule } from './apply-setup.ts';
 import { describeChange } from './describe-change.ts';
+import { listResets } from './reset.ts';
 import { shownSetupOf } from './shown-setup.ts';
 
 const open = async (id, system) => {
@@ -39,6 +40,18 @@ const open = async (id, system) => {
 };
 
 describe('a change of setup', () => {
+  it.each([0.2, 0.4, 0.6])(
+    'does not go back to the first election from a loss of %d',
+    async (loss) => {
+      const raft = await loadProtocol('raft');
+      const setup = { nodes: 7, network: { loss } };
+      const { run, session, settle, stop } = await openFreePlay(raft, undefined, setup);
+      applySetup(session, ...listResets(raft, run().scenario));
+      settle();
+      expect(stop().type).toBe('ending');
+    },
+  );
+
   it('stays at the same phase, keeps later actions, and can be undone', async () => {
     const { change, next, run, session, settle, stop } = await open('two-phase-commit');
     writeNow(undefined, session);
