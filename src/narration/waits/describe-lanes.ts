@@ -1,4 +1,5 @@
-import { formatList, formatWithVerb } from '../../kit/presentation/words.ts';
+import { formatList, formatServers, formatWithVerb } from '../../kit/presentation/words.ts';
+import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { RequestWait, WaitElection, WaitOutage } from './request-wait.ts';
 import { formatWait } from './wait-time.ts';
@@ -34,6 +35,35 @@ export const listLaneEvents = (wait: RequestWait): readonly string[] => [
     .map((outage) => describeOutage(wait, outage)),
   ...wait.elections.map((election) => describeElection(wait, election)),
 ];
+
+/** More outages and senders than this are left to the diagram. */
+const MAX_OBSTACLES = 3;
+
+/** Says what stood in the way of a request that got no answer: the servers that it could not reach, and why. */
+export const describeObstacles = (wait: RequestWait): string | null => {
+  const { micros, nodes, request, status } = wait;
+  if (status !== 'gave-up') return null;
+  const endMicros = request.invokedAtMicros + micros;
+  const outages = wait.outages.filter(
+    ({ fromMicros, node }) => fromMicros < endMicros && nodes.some(({ id }) => id === node),
+  );
+  // A crash already explains the loss of the messages to its server.
+  const lost = wait.messages.filter(
+    (each) =>
+      each.status === 'lost' &&
+      each.toMicros <= endMicros &&
+      outages.every(({ node }) => node !== each.to),
+  );
+  const losses = [...new Set(lost.map(({ from }) => from))].map((sender) => {
+    const own = lost.filter(({ from }) => from === sender);
+    const receivers = formatServers(inNodeOrder([...new Set(own.map(({ to }) => to))]));
+    return own.length === 1
+      ? `a message from ${sender} to ${receivers} was lost`
+      : `messages from ${sender} to ${receivers} were lost`;
+  });
+  const facts = [...outages.map((outage) => describeOutage(wait, outage)), ...losses];
+  return facts.length === 0 ? null : `Meanwhile, ${facts.slice(0, MAX_OBSTACLES).join('; ')}.`;
+};
 
 const SKIP_REASONS = { down: 'down', 'cut-off': 'cut off', paused: 'paused' } as const;
 

@@ -2,7 +2,12 @@ import { formatCount, formatList, formatServers } from '../../kit/presentation/w
 import { sum } from '../../sim/data/arithmetic.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { taskText } from '../text/operations.ts';
-import { describeSkips, describeSpread, listLaneEvents } from './describe-lanes.ts';
+import {
+  describeObstacles,
+  describeSkips,
+  describeSpread,
+  listLaneEvents,
+} from './describe-lanes.ts';
 import type {
   RequestWait,
   WaitKind,
@@ -175,6 +180,7 @@ export const describeWait = (wait: RequestWait): WaitDescription => {
       describeRetries(wait, timers),
       describeRedirects(wait),
       wait.origin ? null : causes,
+      describeObstacles(wait),
       describeSkips(wait),
       describeLocalReply(wait),
       describeSpread(wait),

@@ -91,6 +91,21 @@ it('says after how long a client gave up', async () => {
   expect(describeWait(traceWait(run, 'c1#1')).title).toBe('c1 gave up after 500 ms');
 });
 
+it.each([
+  [[at('kill', 'n1')], 'Meanwhile, n1 was down from the start.'],
+  [
+    ['n2', 'n3'].map((to) => ({ kind: 'cut', from: 'n1', to })),
+    'Meanwhile, messages from n1 to n2 and n3 were lost.',
+  ],
+])('says what kept a request from its answer (%#)', async (faults, cause) => {
+  const run = await play(
+    'abd',
+    [...faults, write].map((action) => [0, action]),
+    { nodes: 3 },
+  );
+  expect(describeWait(traceWait(run, 'c1#1')).remarks).toContain(cause);
+});
+
 it('stops counting when the client crashes', async () => {
   const run = await play('abd', [
     [0, write],
