@@ -20,17 +20,23 @@ const nameMessages = (protocol: Protocol, messages: readonly MessageInFlight[]):
   return `${messages.length} messages ${ends}${labels.length <= 2 ? ` (${labels.join(', ')})` : ''}`;
 };
 
-/** Says what the network has done to messages, as a clause: `n4’s message “YES” to n1 was lost`. */
+/** Recalls what the network did to messages, as a clause: `n4’s message “YES” to n1 was delayed`. */
+export const recallMishaps = (protocol: Protocol, messages: readonly MessageInFlight[]): string => {
+  const name = nameMessages(protocol, messages);
+  const verb = messages.length === 1 ? 'was' : 'were';
+  if (messages.every(isLost)) return `${name} ${verb} lost`;
+  return `${name} ${verb} ${messages.some(isLost) ? 'lost or delayed' : 'delayed'}`;
+};
+
+/** Says what the network is doing to messages, as a clause. One that is only late is still on its way, so this gives its time. */
 export const describeMishaps = (
   protocol: Protocol,
   messages: readonly MessageInFlight[],
 ): string => {
-  const name = nameMessages(protocol, messages);
-  const isOne = messages.length === 1;
-  if (messages.every(isLost)) return `${name} ${isOne ? 'was' : 'were'} lost`;
-  if (messages.some(isLost)) return `${name} were lost or delayed`;
+  if (messages.some(isLost)) return recallMishaps(protocol, messages);
   const time = formatDuration(
     Math.max(...messages.map((each) => each.arrivesAtMicros - each.sentAtMicros)),
   );
-  return `${name} ${isOne ? 'takes' : 'take up to'} ${time} to arrive`;
+  const verb = messages.length === 1 ? 'takes' : 'take up to';
+  return `${nameMessages(protocol, messages)} ${verb} ${time} to arrive`;
 };

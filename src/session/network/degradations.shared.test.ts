@@ -1,8 +1,9 @@
 import { expect } from 'vitest';
 import { judgeRun } from '../../check/judge-run.ts';
 import { namedOperationsOf, operationFor, ownLinkSettings } from '../../narration/cluster.ts';
-import { stepOf } from '../../narration/model/stop.ts';
+import type { Mishap } from '../../narration/model/stop.ts';
 import { listDesigns } from '../../narration/pairs.ts';
+import { headlineOf } from '../../narration/results.ts';
 import { changeSetup } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
@@ -50,7 +51,7 @@ const listSteps = (session: Session, seed: number): readonly (() => void)[] => {
 
 /** Checks that each message that a stop blames has been lost by now, or is slower than its link. */
 const checkMishaps = (stop, run: Run): void => {
-  for (const message of stepOf(stop).mishaps ?? []) {
+  for (const message of (stop.ending ?? stop).mishap?.messages ?? []) {
     const { arrivesAtMicros, cause, from, lossReason, sentAtMicros, to } = message;
     const records = [...run.records.between(cause, run.eventCount)];
     const lost = records.filter(({ kind, reason }) => kind === 'lost' && reason === 'loss');
@@ -100,12 +101,20 @@ export const tests: SharedTests = async (protocol) => {
 
   const walk = async (setup, seed: number): Promise<void> => {
     const captions: string[] = [];
+    let told: Mishap | undefined;
     const { follow, look, run, session } = await openFreePlay(
       protocol,
       (stop, shown) => {
         captions.push(stop.text);
         checkStop(stop, shown, checks);
         checkMishaps(stop, shown);
+        told = stop.mishap ?? told;
+        if (stop.ending && told) {
+          // Result shows only the ending, so that must name the same messages.
+          expect(headlineOf(stop)).toContain(told.recollection);
+          expect(told.stepEvent).toBeLessThan(shown.eventCount);
+          told = undefined;
+        }
       },
       setup,
     );
