@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { seriousAxeViolations } from './axe.ts';
-import { nodeOf, openLink, openPaused, shownSeconds, stageOf } from './cluster.ts';
+import { choose, nodeOf, openLink, openPaused, shownSeconds, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { buttonOf, captionOf } from './phases.ts';
 
@@ -155,6 +155,43 @@ test('Setup opens at the clicked section, stays open, and resets all but the act
   expect(await seriousAxeViolations(page)).toEqual([]);
   await loss.press('Escape');
   await expect(line).toBeFocused();
+});
+
+test('beside Whole run, the setup line shows or counts every item, without a gap', async ({
+  page,
+}) => {
+  await openPaused(page, RAFT);
+  const line = buttonOf(page, /^Setup:/);
+  const read = () =>
+    line.evaluate((button) => {
+      const { bottom, right } = button.getBoundingClientRect();
+      const items = [...button.querySelectorAll<HTMLElement>('[data-section]')];
+      const shown = items.filter((each) => each.getBoundingClientRect().bottom <= bottom);
+      const last = shown.at(-1);
+      const counted = Number(last?.dataset['later'] ?? 0);
+      const gap = right - (last?.getBoundingClientRect().right ?? 0);
+      return { all: items.length, shown: shown.length, counted, gap };
+    });
+  await page.setViewportSize({ width: 1366, height: 657 });
+  const { all } = await read();
+  await buttonOf(page, 'Whole run').click();
+  await expect.poll(read).toMatchObject({ all, shown: all, counted: 0 });
+  await choose(page, 'Partition', /^Lossy network/);
+  await expect(page.getByText('30% lost', { exact: true }).first()).toBeVisible();
+  for (const width of [1366, 1280, 1152, 1024]) {
+    await page.setViewportSize({ width, height: 657 });
+    const { counted, gap, shown } = await read();
+    expect(shown + counted, `${width}`).toBe(all);
+    // Only the count stands between the last item and the next button.
+    expect(gap, `${width}`).toBeLessThan(counted > 0 ? 30 : 2);
+  }
+  for (const width of [1024, 900, 780]) {
+    await page.setViewportSize({ width, height: 657 });
+    await regionOf(page, 'Verdicts').getByRole('button').first().click({ trial: true });
+    const verdict = await regionOf(page, 'Verdicts').boundingBox();
+    const column = await regionOf(page, 'Whole run').boundingBox();
+    expect(verdict.x + verdict.width, `${width}`).toBeLessThanOrEqual(column.x);
+  }
 });
 
 test('Setup names its cluster in a pair, and leaves a phone its stage and Undo', async ({
