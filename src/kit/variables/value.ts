@@ -47,4 +47,6 @@ export interface ServerVariables<Server> {
   readonly read: (server: Server) => Readings;
   /** The variables that change in an idle cluster. A change to them alone does not make a step notable. */
   readonly ticking?: readonly string[];
+  /** Lists the states of the machine that no server enters in this one's mode, such as `candidate` without elections. */
+  readonly unusedStates?: (server: Server) => readonly string[];
 }

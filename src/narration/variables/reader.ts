@@ -21,6 +21,8 @@ export interface VariableReader {
   readonly ticking: readonly string[];
   /** Returns a state's variables by name, in the listing's order. */
   readonly read: (state: NodeState) => ReadonlyMap<string, Variable>;
+  /** Lists the states of the machine that the run's mode does not use. */
+  readonly unusedStates: (state: NodeState) => readonly string[];
   /** Returns the state that recovery builds from a server's disk, before any handler runs. Null if the disk is not shown. */
   readonly recover: (node: NodeView) => NodeState | null;
 }
@@ -116,6 +118,8 @@ export const createVariableReader = (protocol: Protocol, declared?: Declared): V
       (state: NodeState) =>
         new Map((state.context === null ? [] : list(state)).map((each) => [each.name, each])),
     ),
+    unusedStates: ({ context }) =>
+      (context !== null && declared?.variables.unusedStates?.(context as never)) || [],
     recover: declared ? diskReader(protocol) : () => null,
   };
 };

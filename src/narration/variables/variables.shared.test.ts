@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { variantOf } from '../../kit/algorithm/listing.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import { recoverState } from '../../kit/node/durability.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
@@ -115,6 +116,7 @@ const checkHastyRun = (loaded, protocol, scenario, pick, rounds) => {
       const { after, before, node } = record;
       if (!before?.context || !after?.context || before === after || !isServerId(node)) continue;
       checkDeclarations(loaded, after);
+      expect(loaded.reader.unusedStates(after)).not.toContain(after.value);
       checkMarks(loaded, run.world.node(node), record);
     }
   };
@@ -159,7 +161,40 @@ const checkHastyRun = (loaded, protocol, scenario, pick, rounds) => {
   }
 };
 
+/** Whether a definition or a handler names a variable. `the local object` counts for `objects`. */
+const isUsedIn = (listing, name) =>
+  listing
+    .filter(({ kind }) => kind !== 'durable' && kind !== 'volatile')
+    .flatMap(({ heading, lines }) => [heading, ...lines])
+    .some(({ text }) => text.includes(name.replace(/s$/, '')));
+
 export const tests: SharedTests = (protocol) => {
+  it('shows no variable that only another mode uses, with up to two modes changed', async () => {
+    const [listing, { reader }] = await Promise.all([loadListing(protocol), load(protocol)]);
+    const withVariants = (scenario) => [
+      scenario,
+      ...variantsOf(protocol, scenario).map(({ changes }) =>
+        changeSetup(protocol, scenario, changes),
+      ),
+    ];
+    const unused = withVariants(freePlayOf(protocol).scenario)
+      .flatMap(withVariants)
+      .flatMap((scenario) => {
+        const variant = variantOf(listing, parametersOf(protocol, scenario));
+        const names = declarationsOf(variant)
+          .map(({ name }) => name)
+          .filter((name) => isUsedIn(listing, name) && !isUsedIn(variant, name));
+        if (names.length === 0) return [];
+        const run = Run.start(protocol, scenario);
+        run.advanceTo(0);
+        const states = run.world.nodeIds.filter(isServerId).map((id) => run.world.node(id).state);
+        return names
+          .filter((name) => states.some((state) => reader.read(state).has(name)))
+          .map((name) => `${name} with ${JSON.stringify(scenario.parameters)}`);
+      });
+    expect(unused).toEqual([]);
+  });
+
   it('shows its declared variables, their changes and its disk in every mode', async () => {
     const loaded = await load(protocol);
     expect(loaded.names).toEqual(expect.arrayContaining(loaded.reader.ticking));

@@ -32,4 +32,11 @@ export const variables: ServerVariables<Host> = {
       ),
     }),
   }),
+  unusedStates: ({ self: { parameters } }) =>
+    ({
+      leases: [],
+      callbacks: ['recovering', 'expiring'],
+      expiry: ['recovering', 'invalidating'],
+      lookAside: ['recovering', 'invalidating', 'expiring'],
+    })[parameters.method],
 };

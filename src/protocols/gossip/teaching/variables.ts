@@ -15,4 +15,5 @@ export const variables: ServerVariables<Site> = {
     cycle: server.cycle,
   }),
   ticking: ['cycle'],
+  unusedStates: ({ self: { parameters } }) => (parameters.rumours === 'none' ? ['removed'] : []),
 };

@@ -7,4 +7,6 @@ export const variables: ServerVariables<Server> = {
     ...show.hidden('The State row shows it.', 'role'),
     leader: server.leader,
   }),
+  unusedStates: ({ self: { parameters } }) =>
+    parameters.algorithm === 'ring' ? ['candidate', 'waiting'] : ['participant'],
 };

@@ -41,4 +41,8 @@ export const variables: ServerVariables<DataCentre> = {
       ),
     ),
   }),
+  unusedStates: ({ self: { parameters } }) =>
+    parameters.withdrawals === 'causal'
+      ? ['barrier', 'preparing', 'accepting', 'retrying', 'blocked']
+      : [],
 };

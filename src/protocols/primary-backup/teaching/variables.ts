@@ -62,4 +62,8 @@ export const variables: ServerVariables<Server> = {
       acked: show.table(server.backups, (_, position) => server.acknowledged[position] ?? 0),
     }),
   }),
+  unusedStates: ({ self: { parameters } }) => [
+    ...(parameters.failover === 'election' ? [] : ['candidate']),
+    ...(parameters.failover === 'controller' ? [] : ['controller']),
+  ],
 };

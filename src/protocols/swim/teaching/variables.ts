@@ -12,4 +12,5 @@ export const variables: ServerVariables<Member> = {
     target: server.awaited?.member ?? null,
   }),
   ticking: ['seq', 'target'],
+  unusedStates: ({ self: { parameters } }) => (parameters.rejoin ? ['expelled'] : []),
 };

@@ -24,4 +24,6 @@ export const variables: ServerVariables<Site> = {
       );
     }),
   }),
+  unusedStates: ({ self: { parameters } }) =>
+    parameters.termination === 'sites' ? ['abortable'] : [],
 };
