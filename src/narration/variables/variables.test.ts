@@ -79,12 +79,23 @@ describe('a step of the paper', () => {
     });
   });
 
+  // Bernstein, Hadzilacos and Goodman, §7.4: the yes record, here `prepare`, is in stable storage and names the write
+  // locks, whose table is in main memory. `voted` is not in the book: it lets this model recognise a client's retry.
   it('logs the Yes vote of a participant in two-phase commit, which locks its key and applies nothing (BHG §7.4)', async () => {
     const story = '# (ends 1 s)\nwith nodes 3, clients 1\n10 ms c1 transaction b=1 c=1 to n1';
     const { view } = await atLastChange('two-phase-commit', story, 'n2', 'voted');
     expect(boxesOf(view())).toEqual({
       disk: { log: '*prepare c1#1 [b=1 locked]*' },
       memory: { store: 'empty', locks: '*b for c1#1*', voted: '*c1#1*' },
+    });
+  });
+
+  it('logs a participant’s commit record on COMMIT, and then executes the commit (BHG §7.4, logging rule 5)', async () => {
+    const story = '# (ends 1 s)\nwith nodes 3, clients 1\n10 ms c1 transaction b=1 c=1 to n1';
+    const { view } = await atLastChange('two-phase-commit', story, 'n2', 'store');
+    expect(boxesOf(view())).toMatchObject({
+      disk: { log: 'prepare c1#1 [b=1 held], *commit c1#1 [b=1 applied]*' },
+      memory: { store: '*[b=1 applied]*', locks: '*b for c1#1 → empty*' },
     });
   });
 
