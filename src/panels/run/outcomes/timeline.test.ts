@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { setUpExperiment } from '../../../narration/experiments/set-up.ts';
 import { loadGuide } from '../../../narration/index.ts';
+import { ALLOWS_NOTHING, lookOf } from '../../../narration/model/report.ts';
 import { outcomesOf, violationsOf } from '../../../narration/outcomes/run-outcomes.ts';
 import { episodeAt } from '../../../narration/stops/guide.ts';
 import { ruleStory } from '../../../protocols/testing/conformance.ts';
@@ -76,6 +77,11 @@ test('a broken guarantee is red, and an anomaly that the protocol allows is ambe
   expect(firstViolationIn(broken)).toEqual(['guarantee violated', 'var(--bad)']);
   const allowed = libraryRun(twoPhaseCommit, 'duplicate-request');
   expect(firstViolationIn(allowed)).toEqual(['allowed anomaly', 'var(--caution)']);
+});
+
+test.each(['refused', 'aborted'])('a request that is %s is grey, like its row', (kind) => {
+  expect(lookOf('unsuccessful', ALLOWS_NOTHING).tone).toBe('neutral');
+  expect(outcomeColour(outcome(kind, 100, 'x=1'), () => 'var(--value-1)')).toBe('var(--soft)');
 });
 
 test('a violation after a broken assumption is amber and expected', () => {
