@@ -15,31 +15,12 @@ const DEVICES = [
 
 const mainButtonOf = (page: Page): Locator => page.locator('[data-main-action]').first();
 
-/** Keeps the workers that owe an answer in `busyWorkers`. Runs in the page. */
-const watchWorkers = (): void => {
-  const busyWorkers = new Set<Worker>();
-  class WatchedWorker extends Worker {
-    override postMessage(message: unknown): void {
-      busyWorkers.add(this);
-      this.addEventListener('message', () => busyWorkers.delete(this), { once: true });
-      super.postMessage(message);
-    }
-
-    override terminate(): void {
-      busyWorkers.delete(this);
-      super.terminate();
-    }
-  }
-  Object.assign(window, { busyWorkers, Worker: WatchedWorker });
-};
-
 for (const { isStill = false, name, slowdown = 1, viewport } of DEVICES)
   test.describe(`with ${name}`, () => {
     test.use({ viewport, contextOptions: { reducedMotion: isStill ? 'reduce' : 'no-preference' } });
     test.describe.configure({ timeout: 600_000 });
 
     test.beforeEach(async ({ context, page }) => {
-      await page.addInitScript(watchWorkers);
       const browser = await context.newCDPSession(page);
       await browser.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
     });
@@ -62,8 +43,6 @@ for (const { isStill = false, name, slowdown = 1, viewport } of DEVICES)
     ): Promise<void> => {
       for (const label of labels) {
         await reach(button, label);
-        // A visitor reads the caption while the searches run. On a busy machine, they outlast any fixed time.
-        await expect.poll(() => button.page().evaluate('busyWorkers.size'), PATIENT).toBe(0);
         await button.click();
       }
     };
@@ -105,7 +84,7 @@ for (const { isStill = false, name, slowdown = 1, viewport } of DEVICES)
       await expect(captionOf(page)).toContainText('n2 and n3 are blocked');
       await main.click();
       await expect(buttonOf(page, isStill ? 'Play' : 'Pause')).toBeVisible();
-      await reach(main, /^(Play without|New run)/);
+      await reach(main, /^Play without “Force the commit record/);
       await expect(captionOf(page)).toContainText('is committed');
     });
   });
