@@ -203,3 +203,22 @@ test('the first Tab on a protocol’s page skips to its content', async ({ page 
   await expect(page.getByRole('link', { name: 'Summary and pseudocode' })).toBeFocused();
   await expect(page).toHaveURL(/page=raft$/);
 });
+
+test('on a phone held sideways, causal broadcast’s page shows the vectors that a caption compares', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 844, height: 340 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#/library?page=causal-broadcast');
+  const expectVectors = async (step: string, ...vectors: readonly string[]): Promise<void> => {
+    await expect(page.getByText(step, { exact: true })).toBeVisible();
+    for (const [index, vector] of vectors.entries())
+      await expect(page.locator(`[data-node="n${index + 1}"]`)).toContainText(vector);
+  };
+  await expectVectors('2 of 9', '[1,0,0]', '[0,0,0]', '[0,0,0]');
+  const next = page.getByRole('button', { name: 'Next', exact: true });
+  await next.click();
+  await expectVectors('3 of 9');
+  await next.click();
+  await expectVectors('4 of 9', '[1,0,0]', '[1,1,0]', '[0,0,0]');
+});

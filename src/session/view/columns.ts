@@ -40,6 +40,8 @@ export interface Column {
 export interface Priorities {
   /** The keys that the stop is about. */
   readonly named: readonly string[];
+  /** The vector timestamps that the stop quotes. */
+  readonly vectors?: readonly string[];
   /** The write that the stop is about. */
   readonly headline?: readonly Copy[];
   /** The log indices that a story points at. */
@@ -216,7 +218,7 @@ export const rankColumns = (
   holders: readonly Holder[],
   priorities: Priorities,
 ): readonly Column[] => {
-  const { evidence = [], headline = [], named, pointed, keys } = priorities;
+  const { evidence = [], headline = [], named, pointed, keys, vectors = [] } = priorities;
   const waiting = candidatesOf(holders, priorities)
     .flatMap(({ place, age, startsConflict, isLastWrite = false }, order) => {
       const framedAt = evidence.flatMap((at) =>
@@ -233,11 +235,13 @@ export const rankColumns = (
       const copies = cells.flatMap((cell) => cell.copies);
       const isNewest = age === 0 && copies.some(({ isVariable }) => !isVariable);
       const hasHeadline = copies.some((copy) => isAmong(copy, headline));
+      const isQuoted = copies.some(({ label }) => vectors.includes(label));
+      const isFixed = hasHeadline || isSubject || isQuoted || isNewest || isLastWrite;
       const rank = [
         framedAt.length > 0,
         isSubject && place.kind === 'index',
         hasHeadline,
-        isSubject,
+        isSubject || isQuoted,
         startsConflict ?? isConflict(cells.map(({ content }) => content)),
         cells.some(({ discarded }) => discarded.length > 0),
         isLastWrite || (isNewest && copies.some(({ key }) => key === keys[0])),
@@ -246,9 +250,7 @@ export const rankColumns = (
         copies.some(({ isVariable }) => isVariable),
         copies.length > 0,
       ].reduce((sum, isTrue) => 2 * sum + Number(isTrue), 0);
-      return cells.length === 0
-        ? []
-        : { column, rank, age, isFixed: hasHeadline || isSubject || isNewest || isLastWrite };
+      return cells.length === 0 ? [] : { column, rank, age, isFixed };
     })
     .sort((a, b) => b.rank - a.rank || a.age - b.age);
   // A further slot is best spent on servers that still look alike.

@@ -2,6 +2,8 @@ import type { Box, Point } from './geometry.ts';
 import type { NodeMetrics } from './node-metrics.ts';
 
 const FLATTEST_ELLIPSE = 1.9;
+/** However low the stage is, an ellipse may be this wide on each side, so that three rows of two chips fit abreast. */
+const MIN_RADIUS_X = 160;
 
 const bulged = (share: number, bulge: number): number =>
   bulge === 1 ? share : Math.sign(share) * Math.abs(share) ** bulge;
@@ -88,7 +90,7 @@ export const placeServers = (
   if (right < left || bottom < top) return null;
   const centre = { x: (left + right) / 2, y: (top + bottom) / 2 };
   const radiusY = (bottom - top) / 2;
-  const radiusX = Math.min((right - left) / 2, Math.max(radiusY, 60) * FLATTEST_ELLIPSE);
+  const radiusX = Math.min((right - left) / 2, Math.max(radiusY * FLATTEST_ELLIPSE, MIN_RADIUS_X));
   if (count === 1) return [centre];
   const counts = ringCounts(count, rings);
   const points: Point[] = [];
