@@ -1,12 +1,13 @@
-import { useMemo } from 'react';
+import { useState } from 'react';
+import { type StoreApi, useStore } from 'zustand';
 import { killOrRestart } from '../../session/actions/node-actions.ts';
 import { useOwnSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { Button } from '../../ui/Button.tsx';
-import { type Box, distanceToBox } from '../layout/geometry.ts';
+import { type Box, distanceToBox, type Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { HALO_PIXELS } from '../nodes/glyph-geometry.ts';
-import { placeButton } from './place-button.ts';
+import { coversMark, placeButton } from './place-button.ts';
 import styles from './StageMenu.module.css';
 
 const BUTTON_PIXELS = { width: 60, height: 24 };
@@ -18,27 +19,35 @@ interface CrashButtonProps {
   /** CSS pixels per stage unit. */
   readonly scale: number;
   readonly obstacles: readonly Box[];
+  /** The boxes of the counts, badges and tags on the stage. */
+  readonly markStore: StoreApi<readonly Box[]>;
 }
 
 /** Crash or Restart, beside the selected server's disc. */
-export const CrashButton = ({ id, layout, scale, obstacles }: CrashButtonProps) => {
+export const CrashButton = ({ id, layout, scale, obstacles, markStore }: CrashButtonProps) => {
   const own = useOwnSession();
   const kind = useSession(({ run }) => run && killOrRestart(run.world, id)?.kind);
   const { metrics, points, size } = layout;
   const centre = points.get(id);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: labels come and go, and must not move it from under the pointer
-  const point = useMemo(
-    () =>
-      centre &&
-      placeButton(
-        centre,
-        metrics.radius + HALO_PIXELS + GAP_PIXELS,
-        { width: BUTTON_PIXELS.width / scale, height: BUTTON_PIXELS.height / scale },
-        size,
-        obstacles.filter((box) => distanceToBox(centre, box) > 0),
-      ),
-    [centre?.x, centre?.y, metrics.radius, scale],
-  );
+  const marks = useStore(markStore);
+  const [isPointedAt, setIsPointedAt] = useState(false);
+  const [placed, setPlaced] = useState<{ readonly seat: string; readonly point: Point }>();
+  if (centre === undefined) return null;
+  const button = { width: BUTTON_PIXELS.width / scale, height: BUTTON_PIXELS.height / scale };
+  const seat = [centre.x, centre.y, metrics.radius, scale].join();
+  // Labels come and go. It moves only to uncover a mark such as “in both”, and never from under the pointer.
+  if (placed?.seat !== seat || (!isPointedAt && coversMark(placed.point, button, marks))) {
+    const point = placeButton(
+      centre,
+      metrics.radius + HALO_PIXELS + GAP_PIXELS,
+      button,
+      size,
+      obstacles.filter((box) => distanceToBox(centre, box) > 0),
+      marks,
+    );
+    if (placed?.seat !== seat || !coversMark(point, button, marks)) setPlaced({ seat, point });
+  }
+  const point = placed?.point;
   if (point === undefined || (kind !== 'kill' && kind !== 'restart')) return null;
   const label = kind === 'kill' ? 'Crash' : 'Restart';
   const perform = (): void => {
@@ -54,6 +63,8 @@ export const CrashButton = ({ id, layout, scale, obstacles }: CrashButtonProps) 
       data-kind={kind}
       data-tip-obstacle=""
       shortcut="K"
+      onPointerEnter={() => setIsPointedAt(true)}
+      onPointerLeave={() => setIsPointedAt(false)}
       // A double click must not crash and restart it at once.
       onClick={({ detail }) => detail < 2 && perform()}
     >

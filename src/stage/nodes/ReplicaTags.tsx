@@ -1,54 +1,76 @@
-import { memo, useMemo } from 'react';
-import { useOwnSession, useSession } from '../../session/store.ts';
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { shallow } from 'zustand/vanilla/shallow';
+import { type SessionState, useOwnSession, useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
-import { textWidth } from '../labels/text-fit.ts';
-import { badgeDirection } from '../layout/docks.ts';
-import type { StageLayout } from '../layout/layout.ts';
-import { useStageView } from '../use-stage.ts';
-import { tagCentre } from './glyph-geometry.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Box } from '../layout/geometry.ts';
+import { centreOf } from '../quorums/place-label.ts';
+import { stageViewOf } from '../use-stage.ts';
 import { laggingReplicas } from './marked-replicas.ts';
+import { placeTags, TAG_SIZE, type TagSurroundings } from './place-tags.ts';
 import styles from './ReplicaTags.module.css';
 
-const PAUSED_BADGE_ROOM = 16;
+const NO_TAGS: ReadonlyMap<NodeId, Box> = new Map();
 
 /** The tag of a replica that lags, centred on the origin. */
 export const BehindTag = () => {
-  const width = textWidth('behind') + 6;
+  const { height, width } = TAG_SIZE;
   return (
     <g className={styles['tag']}>
-      <rect x={-width / 2} y={-8} width={width} height={16} rx={8} />
+      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
       <text y={4.5}>behind</text>
     </g>
   );
 };
 
-/** Tags the upper edge of each replica that is behind, unless that could answer a question. */
-export const ReplicaTags = memo(({ layout }: { readonly layout: StageLayout }) => {
+/** Returns the replicas that are behind. It renders only when they change, although they are compared after every event. */
+const useLaggingReplicas = (): readonly NodeId[] => {
+  const select = useMemo(() => {
+    let known: { readonly inputs: readonly unknown[]; readonly ids: readonly NodeId[] } | undefined;
+    return (state: SessionState): readonly NodeId[] => {
+      const { mode, run } = state;
+      const view = stageViewOf(state);
+      // An update becomes overdue as time passes, even if nothing else on the stage changes.
+      const inputs = [view, mode === 'playing' || run?.nowMicros];
+      if (known === undefined || !shallow(inputs, known.inputs))
+        known = { inputs, ids: run && view ? laggingReplicas(run, view, mode === 'playing') : [] };
+      return known.ids;
+    };
+  }, []);
+  return useSession(useShallow(select));
+};
+
+/** Places the tag of each replica that is behind, unless that could answer a question. */
+export const useTagBoxes = ({
+  boundaries,
+  layout,
+  links,
+  sides,
+  texts,
+}: TagSurroundings): ReadonlyMap<NodeId, Box> => {
   const session = useOwnSession();
-  const view = useStageView((whole) => whole);
-  // An update becomes overdue as time passes, even if nothing else on the stage changes.
-  const pausedMicros = useSession(({ mode, run }) => (mode === 'playing' ? null : run?.nowMicros));
-  const isNearQuestion = useIsNearQuestion();
-  const marked = useMemo(() => {
-    const { run } = session.store.getState();
-    return run && view && !isNearQuestion
-      ? laggingReplicas(run, view, pausedMicros === null)
-      : null;
-  }, [session, view, pausedMicros, isNearQuestion]);
-  // These nodes are too small for a tag.
-  if (layout.metrics.detail === 'tiny' || layout.metrics.detail === 'dot') return null;
-  return marked?.map((id) => {
-    const { x = 0, y = 0 } = layout.points.get(id) ?? {};
-    const aside =
-      view?.nodes.get(id)?.status === 'paused' ? PAUSED_BADGE_ROOM * badgeDirection(layout, id) : 0;
+  const isAtViolation = useSession(({ harm }) => harm?.isStop === true);
+  // A violation's label needs the room, and the smallest nodes have none.
+  const isHidden =
+    useIsNearQuestion() || isAtViolation || ['tiny', 'dot'].includes(layout.metrics.detail);
+  const ids = useLaggingReplicas();
+  const nodes = useSession((state) => (ids.length > 0 ? stageViewOf(state)?.nodes : null));
+  return useMemo(() => {
+    const view = stageViewOf(session.store.getState());
+    return view && nodes && !isHidden
+      ? placeTags(ids, view, { boundaries, layout, links, sides, texts })
+      : NO_TAGS;
+  }, [session, ids, nodes, isHidden, boundaries, layout, links, sides, texts]);
+};
+
+/** Draws the tags of the replicas that are behind. */
+export const ReplicaTags = ({ boxes }: { readonly boxes: ReadonlyMap<NodeId, Box> }) =>
+  [...boxes].map(([id, box]) => {
+    const { x, y } = centreOf(box);
     return (
-      <g
-        key={id}
-        transform={`translate(${x - aside} ${y + tagCentre(layout.metrics)})`}
-        data-tagged={id}
-      >
+      <g key={id} transform={`translate(${x} ${y})`} data-tagged={id}>
         <BehindTag />
       </g>
     );
   });
-});

@@ -1,0 +1,104 @@
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { textWidth } from '../labels/text-fit.ts';
+import { badgeDirection } from '../layout/docks.ts';
+import {
+  type Box,
+  boxAround,
+  distance,
+  distanceToBox,
+  ORIGIN,
+  type Point,
+  type Segment,
+  segmentMeetsBox,
+} from '../layout/geometry.ts';
+import type { StageLayout } from '../layout/layout.ts';
+import { pointAt } from '../quorums/outline.ts';
+import { boxBeyond, centreOf, isFree } from '../quorums/place-label.ts';
+import type { QuorumSurroundings } from '../quorums/place-quorums.ts';
+import type { StageView } from '../stage-view.ts';
+import { tagCentre } from './glyph-geometry.ts';
+
+/** The size of the tag “behind”. */
+export const TAG_SIZE = { width: textWidth('behind') + 6, height: 16 } as const;
+
+/** The gaps between a disc and its tag to try. The last leads past a badge. */
+const GAPS = [2, 0.25, 10];
+/** A leader's ring, and that of a server which has settled, runs this far outside its disc. */
+const OUTER_RING = 6;
+const BADGE_RADIUS = 11;
+const DIRECTIONS = 24;
+/** Above the disc, below it, and then further and further round from the top. */
+const ANGLES = [0, DIRECTIONS / 2]
+  .concat(Array.from({ length: DIRECTIONS / 2 - 1 }, (_, step) => [step + 1, -step - 1]).flat())
+  .map((step) => (2 * Math.PI * step) / DIRECTIONS - Math.PI / 2);
+
+/** What a tag keeps clear of. */
+export type TagSurroundings = Omit<QuorumSurroundings, 'obstacles'>;
+
+/** Returns the boxes of the badges on a disc's edge: suspected, paused and Byzantine. */
+const badgeBoxes = ({ labels, nodes }: StageView, layout: StageLayout, id: NodeId): Box[] => {
+  const centre = layout.points.get(id) ?? ORIGIN;
+  const turn = (badgeDirection(layout, id) * Math.PI) / 4;
+  return [
+    ...(labels.get(id)?.suspicion ? [0] : []),
+    ...(nodes.get(id)?.status === 'paused' ? [turn - Math.PI / 2] : []),
+    ...(nodes.get(id)?.traitor ? [-turn - Math.PI / 2] : []),
+  ].map((angle) =>
+    boxAround(pointAt(centre, layout.metrics.radius, angle), BADGE_RADIUS, BADGE_RADIUS),
+  );
+};
+
+const segmentsOf = (line: readonly Point[]): readonly Segment[] =>
+  line.slice(1).map((to, index) => [line[index] ?? to, to]);
+
+const misses = (segments: readonly Segment[], box: Box): boolean =>
+  !segments.some(([from, to]) => segmentMeetsBox(from, to, box));
+
+/**
+ * Places each server's tag just outside its ring, nearer to it than to any other server, and off the links where
+ * there is room. A server that is hemmed in on every side has its tag on its upper edge.
+ */
+export const placeTags = (
+  ids: readonly NodeId[],
+  view: StageView,
+  { boundaries, layout, links, sides, texts }: TagSurroundings,
+): ReadonlyMap<NodeId, Box> => {
+  const { metrics, points, reserved = [], size } = layout;
+  const borders = boundaries.flatMap(({ line }) => segmentsOf(line));
+  const rings = view.members.servers.map((id) => {
+    const look = view.nodes.get(id);
+    const radius = metrics.radius + (look?.leads || look?.settled ? OUTER_RING : 0);
+    return { id, centre: points.get(id) ?? ORIGIN, radius };
+  });
+  const words = [
+    // The box of a disc is square, and would keep a tag out of its corners.
+    ...texts.filter((box) => rings.every(({ centre }) => distance(centreOf(box), centre) > 1)),
+    ...rings.flatMap(({ id }) => badgeBoxes(view, layout, id)),
+    ...sides.flatMap(({ countLines }) => countLines),
+  ];
+  const placed = new Map<NodeId, Box>();
+  for (const { centre, id, radius } of rings.filter((ring) => ids.includes(ring.id))) {
+    const taken = [...words, ...placed.values()];
+    const free = GAPS.flatMap((gap) =>
+      ANGLES.map((angle) => boxBeyond(pointAt(centre, radius + gap, angle), angle, TAG_SIZE)),
+    ).filter(
+      (box) =>
+        isFree(box, taken, size) &&
+        misses(borders, box) &&
+        rings.every(
+          (ring) =>
+            distanceToBox(ring.centre, box) >= Math.max(ring.radius, distanceToBox(centre, box)),
+        ),
+    );
+    const roomy = free.filter((box) => isFree(box, reserved, size));
+    const edge = { x: centre.x, y: centre.y + tagCentre(metrics) };
+    placed.set(
+      id,
+      roomy.find((box) => misses(links, box)) ??
+        roomy[0] ??
+        free[0] ??
+        boxAround(edge, TAG_SIZE.width / 2, TAG_SIZE.height / 2),
+    );
+  }
+  return placed;
+};
