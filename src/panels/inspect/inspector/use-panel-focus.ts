@@ -1,11 +1,24 @@
 import { type RefObject, useLayoutEffect } from 'react';
 
+/** Returns the node on the stage from which the user has opened a panel, if the panel should take the focus from it. */
+const findOpener = (): SVGElement | null => {
+  const { activeElement, body } = document;
+  if (activeElement instanceof SVGElement)
+    return activeElement.matches(':focus-visible') ? activeElement : null;
+  // On a phone the stage is hidden, and so loses the focus, while the panel's code is still loading.
+  return activeElement === body && navigator.userActivation?.hasBeenActive
+    ? document.querySelector<SVGElement>(
+        '[data-hidden="true"] [data-selected="true"] > [role="button"]',
+      )
+    : null;
+};
+
 /** Gives a panel the focus if a key opened it from the stage, and hands the focus back when it closes. */
 export const usePanelFocus = (panel: RefObject<HTMLElement | null>): void =>
   useLayoutEffect(() => {
     const { current } = panel;
-    const opener = document.activeElement;
-    if (!(opener instanceof SVGElement) || !opener.matches(':focus-visible')) return undefined;
+    const opener = findOpener();
+    if (opener === null) return undefined;
     current?.focus({ preventScroll: true });
     return () => {
       // On a phone, the stage is hidden until this render has finished.
