@@ -16,6 +16,8 @@ export interface TwinOrigin {
   readonly eventCount: number | null;
   /** The branch's own fingerprint at that time, which any action in it changes. */
   readonly fingerprint: string;
+  /** The link of the pair that the user left, if the parent was one of its clusters. */
+  readonly pairHash?: string;
 }
 
 /** A branch of a run as stored in a link. */
@@ -46,6 +48,7 @@ const twinSchema = v.strictObject({
   atMicros: count,
   eventCount: v.nullable(count),
   fingerprint: v.string(),
+  pairHash: v.exactOptional(v.pipe(v.string(), v.startsWith('#/'))),
 });
 
 const treeSchema = v.strictObject({

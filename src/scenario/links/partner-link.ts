@@ -26,6 +26,8 @@ export interface Partner {
   readonly prepared?: PreparedPair | undefined;
   /** Both scenarios as they were prepared, before any change by the user. */
   readonly originals?: readonly Scenario[];
+  /** Set if the pair opens on this cluster's tab. No link holds it. */
+  readonly isInFront?: boolean;
 }
 
 /** Adds a second cluster to the link of a run. */

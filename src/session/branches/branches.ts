@@ -3,7 +3,9 @@ import { MAXIMUM_BRANCH_NAME, MAXIMUM_BRANCHES } from '../../scenario/links/bran
 import type { SharedTree, TwinOrigin } from '../../scenario/links/branch-tree.ts';
 import type { Partner } from '../../scenario/links/partner-link.ts';
 import { sameData } from '../../scenario/schema/same-data.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -36,6 +38,12 @@ export interface Branch {
   /** The second cluster, which takes the same actions. */
   readonly partner?: Partner | undefined;
   readonly twin?: TwinOrigin;
+  /** The pair that the user left for this twin, and the server selected in its first cluster. A link holds only `twin.pairHash`. */
+  readonly pair?: {
+    readonly protocol: Protocol;
+    readonly tree: BranchTree;
+    readonly selected: NodeId;
+  };
 }
 
 /** All branches in creation order, and the ID of the current one. */

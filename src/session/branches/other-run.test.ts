@@ -2,9 +2,11 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { findTwin } from '../../narration/run-twins.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { decodeLink, encodeTreeLink } from '../../scenario/links/link.ts';
+import { linkTo } from '../routing/address.ts';
 import { createSession } from '../store.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { toSharedTree } from './branches.ts';
+import { openForPair } from '../two-clusters/testing/open-pair.ts';
+import { partnerOf, toSharedTree } from './branches.ts';
 import { backToMyRun, canOfferOtherRun, isAsOffered, showOtherRun } from './other-run.ts';
 import { fromSharedTree } from './rebuild-tree.ts';
 import { twinBranchOf } from './twin-branch.ts';
@@ -95,3 +97,46 @@ it('keeps its caption when the other run takes several frames to open', async ()
   settle();
   expect(state().aside).toBeNull();
 });
+
+it.each(['first', 'second'])(
+  'shows the other run of a pair’s %s cluster alone, and returns to the pair',
+  async (side) => {
+    vi.stubGlobal('location', { hash: '', href: 'https://example.org/' });
+    onTestFinished(() => vi.unstubAllGlobals());
+    const pair = await openForPair('raft');
+    const { first, second, settle } = pair;
+    await pair.compare('primary-backup');
+    first.intervene({ kind: 'partition', groups: [['n3', 'n4']] });
+    pair.wait(600);
+    const own = pair[side];
+    own.inspect({ kind: 'node', id: 'n3' });
+    const home = [first, second].map(momentOf);
+    const { protocol } = own.playback.theRun();
+    expect(canOfferOtherRun(own.store.getState(), 'n3')).toBe(true);
+    await showOtherRun(own, findTwin(protocol, { ...own.currentPlace(), observer: 'n3' }), first);
+    settle();
+    const state = first.store.getState();
+    expect([state.run.protocol, state.companion, state.selection.id]).toEqual([
+      protocol,
+      null,
+      'n3',
+    ]);
+    expect(isAsOffered(state, 'n3')).toBe(true);
+    expect(state.aside).toContain('n3 cannot tell this run from yours');
+    const { tree } = decodeLink((await linkTo(first.currentPlace())).hash);
+    expect(tree.branches[tree.current].twin.pairHash).toMatch(/^#\/raft\/.*&with=primary-backup\//);
+
+    first.undo();
+    settle();
+    expect([first, second].map(momentOf)).toEqual(home);
+    first.redo();
+    first.inspect({ kind: 'node', id: 'n3' });
+    first.intervene({ kind: 'kill', node: 'n4' });
+    pair.wait(100);
+    backToMyRun(first);
+    settle();
+    expect([first, second].map(momentOf)).toEqual(home);
+    expect(partnerOf(first.treeNow()).isInFront).toBe(side === 'second');
+    expect(own.store.getState().selection.id).toBe('n3');
+  },
+);

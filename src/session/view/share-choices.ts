@@ -2,13 +2,30 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Session } from '../store.ts';
 
-/** Copies the typed request, the chosen data type, the partition tool and the selected node from one cluster to another, until its result is called. */
-export const shareChoices = (
+/** Selects the counterpart of one cluster's selected node in another. */
+export const shareSelection = (
   source: Session,
   { store }: Session,
   counterpartOf: (id: NodeId) => NodeId,
+): void => {
+  const { isInspecting: isOpen, selection: own } = source.store.getState();
+  const { run, selection: other } = store.getState();
+  if (own?.kind !== 'node' && other?.kind !== 'node') return;
+  const selection = own?.kind === 'node' ? { ...own, id: counterpartOf(own.id) } : null;
+  if (selection !== null && !run?.world.nodeIds.includes(selection.id)) return;
+  const isInspecting = selection !== null && isOpen;
+  if (!isSameValue(selection, other) || isInspecting !== store.getState().isInspecting)
+    store.setState({ selection, isInspecting });
+};
+
+/** Copies the typed request, the chosen data type, the partition tool and the selected node from one cluster to another, until its result is called. */
+export const shareChoices = (
+  source: Session,
+  target: Session,
+  counterpartOf: (id: NodeId) => NodeId,
 ): (() => void) =>
   source.store.subscribe((now, before) => {
+    const { store } = target;
     for (const name of ['typedRequest', 'slicing'] as const)
       if (now[name] !== before[name] && now[name] !== store.getState()[name])
         store.setState({ [name]: now[name] });
@@ -20,13 +37,6 @@ export const shareChoices = (
       now.run?.protocol === store.getState().run?.protocol
     )
       store.setState({ chosenObject: { ...now.chosenObject, opening } });
-    const { run, selection: other } = store.getState();
-    const { selection: own } = now;
-    const isSame = own === before.selection && now.isInspecting === before.isInspecting;
-    if (isSame || (own?.kind !== 'node' && other?.kind !== 'node')) return;
-    const selection = own?.kind === 'node' ? { ...own, id: counterpartOf(own.id) } : null;
-    if (selection !== null && !run?.world.nodeIds.includes(selection.id)) return;
-    const isInspecting = selection !== null && now.isInspecting;
-    if (!isSameValue(selection, other) || isInspecting !== store.getState().isInspecting)
-      store.setState({ selection, isInspecting });
+    if (now.selection !== before.selection || now.isInspecting !== before.isInspecting)
+      shareSelection(source, target, counterpartOf);
   });

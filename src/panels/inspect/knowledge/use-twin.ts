@@ -13,8 +13,9 @@ export const useTwin = (id: NodeId): Twin | null => {
   // The offer reveals the real fault, which a lecturer may be hiding with the stage.
   const hasOnlyColumn = usePageLayout(({ pictures }) => pictures === 'side');
   const isInColumn = useSession(({ inspectorPlace }) => inspectorPlace === 'column');
-  // Only the page's own run has a strip that leads back.
-  const isAllowed = !useIsNearQuestion() && !(isInColumn && hasOnlyColumn) && own === session;
+  // Only the page's own run, or its pair, has a strip that leads back.
+  const isOnPage = useSession(({ companion }) => own === session || companion !== null);
+  const isAllowed = !useIsNearQuestion() && !(isInColumn && hasOnlyColumn) && isOnPage;
   const scenario = useSession(({ run }) => run?.scenario);
   const moment = useSession((state) =>
     isAllowed && canOfferOtherRun(state, id)
