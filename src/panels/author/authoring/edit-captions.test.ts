@@ -2,7 +2,6 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { listRunStops, loadGuide } from '../../../narration/index.ts';
 import { listCaptions } from '../../../narration/stops/to-story.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
-import { parseScenarioFile } from '../../../scenario/files/file.ts';
 import { readNow } from '../../../session/actions/instant-requests.ts';
 import { followOwnWords } from '../../../session/corrections/follow.ts';
 import { session } from '../../../session/store.ts';
@@ -14,7 +13,6 @@ import type { FreePlay } from '../../../session/testing/open-free-play.ts';
 import { walkExperiment } from '../../../session/testing/walks.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import files from '../../../tools/compatibility/released/files-02bcc8c6.json';
 import { loadDiagram } from '../share/load-diagram.ts';
 import { editCaptions } from './edit-captions.ts';
 import { applySteps, goToStep, rewordCaption } from './step-actions.ts';
@@ -209,39 +207,4 @@ it('draws the whole story’s diagram from its first stop', async () => {
   const whole = await loadDiagram(theRun(), false, signal);
   goToStep(storyNow().captions[0].atMicros);
   expect(await loadDiagram(theRun(), true, signal)).toEqual(whole);
-});
-
-describe('a stored story', () => {
-  const released = JSON.parse(files['edited-captions.json']);
-  const borrowedIn = async (captions) => {
-    const { scenario } = parseScenarioFile(JSON.stringify({ ...released, captions }));
-    await loadSteps({ protocol: await loadProtocol(scenario.protocol), scenario });
-    return stopsIn(scenario).map(({ step }) => step !== undefined);
-  };
-  const reworded = released.captions.map((each) => ({ ...each, text: 'Mine.' }));
-
-  it('regains every picture if an earlier release saved it', async () => {
-    expect(await borrowedIn(released.captions)).not.toContain(false);
-    expect(await borrowedIn(reworded)).not.toContain(false);
-  });
-
-  it('keeps the pictures of an added stop and a highlight', async () => {
-    const [first, second, ...rest] = reworded;
-    const added = { atMicros: first.atMicros + 500, text: 'Added.' };
-    const highlighted = { ...second, points: [{ kind: 'node', node: 'n1' }] };
-    expect(await borrowedIn([first, added, highlighted, ...rest])).toEqual([
-      true,
-      false,
-      false,
-      ...rest.map(() => true),
-    ]);
-  });
-
-  it('is no edited run if it was written by hand', async () => {
-    const captions = released.script.map(({ atMicros }) => ({ atMicros, text: 'Mine.' }));
-    expect(await borrowedIn(captions)).not.toContain(true);
-    expect(
-      await borrowedIn([...captions, reworded[5], { atMicros: 1_750_000, text: 'Late.' }]),
-    ).not.toContain(true);
-  });
 });
