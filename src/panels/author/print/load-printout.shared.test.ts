@@ -1,9 +1,14 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { describeFigure } from '../../../figures/describe.ts';
+import { figureInput } from '../../../kit/figures/input.ts';
+import { harmAt } from '../../../narration/violations.ts';
 import { isRegistered } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { session } from '../../../session/store.ts';
 import { shuffled, streamKey } from '../../../sim/data/random.ts';
 import { Run } from '../../../sim/run/run.ts';
+import { describeStage } from '../../../stage/description/describe-stage.ts';
+import { StageViewBuilder } from '../../../stage/stage-view.ts';
 import { loadPrintout } from './load-printout.ts';
 
 export const appliesTo = isRegistered;
@@ -28,6 +33,24 @@ export const tests: SharedTests = (protocol) => {
       replay.seekTo(atMicros);
       expect(sides[0].view.playback.theRun().fingerprint()).toBe(replay.fingerprint());
       expect(sides[0].caption).not.toBe('');
+    }
+  });
+
+  it('shows nothing on a page of the introduction that only a later page knows', async () => {
+    const { scenario } = protocol.scenarios.find(({ id }) => id === 'first-visit');
+    session.open(protocol, scenario, 0, { pausedBy: 'user' });
+    const { pages } = await loadPrintout(new AbortController().signal);
+    const own = await protocol.loadFigure?.();
+    const pictureOf = (run: Run) => ({
+      stage: describeStage(run, new StageViewBuilder().look(run), false),
+      harm: harmAt(run)?.label,
+      figures: own?.figures(figureInput(run)).flatMap(describeFigure),
+    });
+    for (const { atMicros, sides } of pages) {
+      const run = sides[0].view.playback.theRun();
+      const alone = Run.start(protocol, run.scenario);
+      alone.advanceTo(atMicros);
+      expect(pictureOf(run)).toEqual(pictureOf(alone));
     }
   });
 };
