@@ -3,6 +3,7 @@ import { type Claim, firstSentenceOf } from '../model/claim.ts';
 import { harmOf, isLasting, rankClaims } from '../model/harm.ts';
 import type { Stop } from '../model/stop.ts';
 import { HEADLINE_CHARACTERS } from '../model/stop.ts';
+import { formatViolated } from '../outcomes/run-outcomes.ts';
 import type { MomentResult } from './ruler.ts';
 
 /** Words an ending for a held action: its requests, then the gravest lasting harm, and as much else as fits. */
@@ -16,7 +17,8 @@ export const captionAbout = (
   );
   const wholeOf = ({ text, writes = [] }: Claim): readonly string[] => sentencesOf(text, writes);
   const tellsDamage = own.some((claim) => harmOf(claim) === 'damage' && claim.source !== 'plain');
-  const violated = violation && !tellsDamage ? [`This run has violated “${violation.title}”.`] : [];
+  const violated =
+    violation && !tellsDamage ? [formatViolated(`“${violation.title}”`, violation.harmLabel)] : [];
   const chosen = new Set([
     ...own.map(firstSentenceOf),
     ...[...violated, ...others.filter(isLasting).map(firstSentenceOf)].slice(0, 1),
