@@ -9,7 +9,7 @@ import {
 } from '../../sim/clients/operation.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { isQuery } from '../text/operations.ts';
+import { isQuery, refusalWordOf } from '../text/operations.ts';
 import { type CardData, dataOf, formatCardData, NO_VALUE, readsKeys } from './card-data.ts';
 
 /** What a client has asked and been told. It says nothing that the client could not know. */
@@ -67,7 +67,7 @@ const VERBS: Readonly<Partial<Record<OperationKind, Verbs>>> = {
 const statusOf = (
   request: OperationRecord,
   versions: number,
-  isTransactional = false,
+  protocol: Pick<Protocol, 'namedOperations'> = {},
 ): Pick<ClientCard, 'state' | 'status' | 'isDated'> => {
   const { completedAtMicros, operation, outcome, result, tellsBelief } = request;
   const isReading = readsKeys(operation) || isQuery(operation);
@@ -76,14 +76,7 @@ const statusOf = (
     result?.kind === 'value' ? 'answered' : 'done',
   ];
   if (outcome === 'open') return { state: 'waiting', status: isReading ? 'reading…' : waiting };
-  if (outcome === 'fail')
-    return {
-      state: 'refused',
-      status:
-        VERBS[operation.kind] === COMMITTING || (isTransactional && writtenBy(operation).length > 0)
-          ? 'aborted'
-          : 'refused',
-    };
+  if (outcome === 'fail') return { state: 'refused', status: refusalWordOf(protocol, operation) };
   if (outcome === 'unknown')
     return { state: 'unknown', status: isReading ? 'no reply' : 'outcome unknown' };
   if (result?.kind === 'swapped' && !result.swapped)
@@ -156,17 +149,15 @@ const findEarlier = (
 /** Returns the card for the last of one client's requests, which are given oldest first. Null if it has made none. */
 export const clientCardOf = (
   history: readonly OperationRecord[],
-  { namedOperations = [] }: Pick<Protocol, 'namedOperations'>,
+  protocol: Pick<Protocol, 'namedOperations'>,
 ): ClientCard | null => {
   const last = history.at(-1);
   if (last === undefined) return null;
   const before = history.slice(-MAX_REMEMBERED, -1);
   const data = dataOf(last);
-  // A protocol that offers transactions runs a single write as one too.
-  const isTransactional = namedOperations.some(({ kind }) => kind === 'transaction');
   return {
     ...data,
-    ...statusOf(last, data.values.length, isTransactional),
+    ...statusOf(last, data.values.length, protocol),
     differsFrom: findDifference(last, before),
     earlier: findEarlier(last, before.at(-1)),
     reason: last.outcome === 'fail' && last.reason ? formatFailureReason(last.reason) : null,

@@ -8,6 +8,7 @@ import {
   type Operation,
   type OperationResult,
   operationText,
+  writtenBy,
 } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -143,3 +144,13 @@ export const describeResult = (operation: Operation, result: OperationResult): s
   if (operation.kind === 'propose') return `the chosen value is ${resultText(result)}`;
   return `${request} returned ${resultText(result)}`;
 };
+
+/** Returns the word for a request that has failed. A protocol that offers transactions runs a single write as one too. */
+export const refusalWordOf = (
+  { namedOperations = [] }: Pick<Protocol, 'namedOperations'>,
+  operation: Operation,
+): string =>
+  ['transaction', 'commit()'].includes(operation.kind) ||
+  (namedOperations.some(({ kind }) => kind === 'transaction') && writtenBy(operation).length > 0)
+    ? 'aborted'
+    : 'refused';
