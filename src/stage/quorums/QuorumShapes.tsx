@@ -64,8 +64,8 @@ const Count = ({ box, picture, pips, text, title }: HeadingCount) => (
   </g>
 );
 
-/** Draws the quorums' labels, and marks the servers that a pair shares. */
-export const QuorumLabels = ({ badges, counts, labels }: QuorumMarks) => (
+/** Draws the quorums' counts and labels. */
+export const QuorumLabels = ({ counts, labels }: Omit<QuorumMarks, 'badges'>) => (
   <>
     {counts.map((count) => (
       <Count key={count.picture.key} {...count} />
@@ -85,10 +85,13 @@ export const QuorumLabels = ({ badges, counts, labels }: QuorumMarks) => (
         </g>
       </g>
     ))}
-    {badges.map(({ box, id }) => (
-      <g key={id} data-in-both={id} data-tip={`${id} is a member of both quorums.`}>
-        <SharedBadge {...centreOf(box)} />
-      </g>
-    ))}
   </>
 );
+
+/** Marks the servers that a pair of quorums shares. */
+export const SharedBadges = ({ badges }: Pick<QuorumMarks, 'badges'>) =>
+  badges.map(({ box, id }) => (
+    <g key={id} data-in-both={id} data-tip={`${id} is a member of both quorums.`}>
+      <SharedBadge {...centreOf(box)} />
+    </g>
+  ));
