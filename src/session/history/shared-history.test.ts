@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
-import { Run } from './run.ts';
+import { Run } from '../../sim/run/run.ts';
 
 const { scenario } = raft.scenarios.find(({ id }) => id === 'playground');
 
