@@ -26,7 +26,7 @@ const advanceAnimations = (millis: number): void => {
   }
 };
 
-/** Records the README's election, partition and two runs as a GIF. Needs ImageMagick. */
+/** Records the README's election, two servers' panels, a partition and two runs as a GIF. Needs ImageMagick. */
 export const recordAnimation = async (page: Page, file: string): Promise<void> => {
   const magick = ['magick', 'convert'].find((name) => spawnSync(name, ['-version']).status === 0);
   if (magick === undefined) throw new Error('The animation needs ImageMagick. Install it first.');
@@ -80,10 +80,19 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
     }
     await writeFrom(page, client);
   };
+  const lookInside = async (server: string, text: string): Promise<void> => {
+    await page.locator(`[data-node=${server}]`).click({ force: true });
+    await page.mouse.move(0, 0);
+    const panel = page.getByRole('region', { name: `Inside ${server}` });
+    await playUntil(panel.filter({ hasText: text }), { isRecorded: false });
+  };
   try {
     await capture(10 * FRAME_MILLIS);
     await press(page, 'Crash leader');
     await playUntil(/wins term/);
+    await lookInside('n4', 'votedFor');
+    await lookInside('n3', 'lost in the crash');
+    await page.keyboard.press('Escape');
 
     await page.evaluate("location.hash = '#/raft/free-play?t=1.5'");
     await playUntil(/^An elected leader/, { isRecorded: false });

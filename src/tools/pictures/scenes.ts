@@ -67,10 +67,12 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.getByRole('button', { name: /^129 ms: show the wait/ }).dispatchEvent('click');
     await page.getByRole('img', { name: /^c1 waited/ }).waitFor();
     await buttonOf(page, /^Setup:/).blur();
+    await page.mouse.move(0, 0);
   },
   async pair(page) {
     await open(page, '#/pair/who-answers?t=4.2');
     await captionOf(page).filter({ hasText: /stale/ }).waitFor();
+    await page.locator('[data-harm]').getByText('Stale read').first().waitFor();
   },
   async formula(page) {
     await open(page, '#/raft/free-play?tab=algorithm');
@@ -87,6 +89,8 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await page.getByText(/^From \d+ runs/).waitFor();
     await page.getByRole('link', { name: /^Sending COMMIT, reaching no/ }).dispatchEvent('click');
     await step(page, 'Result', /are blocked/);
+    await page.getByText('Kept safe by').first().waitFor();
+    await page.getByText(/Deciding step: \w/).waitFor();
   },
   async compare(page) {
     await open(page, '#/compare/leader-dies/raft,primary-backup:acknowledge=none');
