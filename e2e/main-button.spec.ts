@@ -15,12 +15,31 @@ const DEVICES = [
 
 const mainButtonOf = (page: Page): Locator => page.locator('[data-main-action]').first();
 
+/** Keeps the workers that owe an answer in `busyWorkers`. Runs in the page. */
+const watchWorkers = (): void => {
+  const busyWorkers = new Set<Worker>();
+  class WatchedWorker extends Worker {
+    override postMessage(message: unknown): void {
+      busyWorkers.add(this);
+      this.addEventListener('message', () => busyWorkers.delete(this), { once: true });
+      super.postMessage(message);
+    }
+
+    override terminate(): void {
+      busyWorkers.delete(this);
+      super.terminate();
+    }
+  }
+  Object.assign(window, { busyWorkers, Worker: WatchedWorker });
+};
+
 for (const { isStill = false, name, slowdown = 1, viewport } of DEVICES)
   test.describe(`with ${name}`, () => {
     test.use({ viewport, contextOptions: { reducedMotion: isStill ? 'reduce' : 'no-preference' } });
     test.describe.configure({ timeout: 600_000 });
 
     test.beforeEach(async ({ context, page }) => {
+      await page.addInitScript(watchWorkers);
       const browser = await context.newCDPSession(page);
       await browser.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
     });
@@ -43,6 +62,8 @@ for (const { isStill = false, name, slowdown = 1, viewport } of DEVICES)
     ): Promise<void> => {
       for (const label of labels) {
         await reach(button, label);
+        // A visitor reads the caption while the searches run. On a busy machine, they outlast any fixed time.
+        await expect.poll(() => button.page().evaluate('busyWorkers.size'), PATIENT).toBe(0);
         await button.click();
       }
     };
@@ -75,7 +96,15 @@ for (const { isStill = false, name, slowdown = 1, viewport } of DEVICES)
       const main = mainButtonOf(page);
       await page.goto('./#/two-phase-commit/free-play');
       await expect(main).not.toHaveText('Next');
-      await press(main, 'Crash the coordinator after the votes', 'Do it for me', 'Crash n1 later');
+      // This visitor never waits for a search, and must still be offered the band and the rule.
+      for (const label of [
+        'Crash the coordinator after the votes',
+        'Do it for me',
+        'Crash n1 later',
+      ]) {
+        await reach(main, label);
+        await main.click();
+      }
       await expect(main).toHaveText('Restart n1', PATIENT);
       await expect(page.getByRole('slider', { name: /^Moment of/ })).toHaveAttribute(
         'aria-valuetext',
