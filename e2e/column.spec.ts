@@ -114,7 +114,8 @@ test('the diagram follows the run, and leads to a round by keyboard', async ({ p
   await expect(rounds.last()).toHaveAttribute('data-later', 'true');
   expect(await seriousAxeViolations(page)).toEqual([]);
 
-  await buttonOf(page, 'Close Whole run').click();
+  await buttonOf(page, 'Close Whole run').press('Enter');
+  await expect(buttonOf(page, 'Whole run')).toBeFocused();
   await openLink(page, '#/gossip/free-play?t=0.1');
   await buttonOf(page, 'Whole run').click();
   await expect(selectedTabOf(page)).toHaveText('Space-time');
@@ -212,4 +213,6 @@ test('Setup names its cluster in a pair, and leaves a phone its stage and Undo',
   await expect(nodeOf(page, 'n5')).toHaveCount(0);
   await buttonOf(page, 'Undo').click();
   await nodeOf(page, 'n5').click({ trial: true });
+  await buttonOf(page, 'Close Setup').press('Enter');
+  await expect(buttonOf(page, /^Setup:/)).toBeFocused();
 });

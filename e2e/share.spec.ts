@@ -53,3 +53,20 @@ test('Share begins with the link and Copy for two runs', async ({ page }) => {
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Share' })).toBeVisible();
   await checkShare(page);
 });
+
+test('Tab leaves Share at either end, and returns to its button', async ({ page }) => {
+  await openPaused(page, '#/raft/free-play?t=1.5');
+  const opener = page.getByRole('button', { name: 'Share', exact: true });
+  const share = page.getByRole('dialog', { name: 'Share this run' });
+  const link = share.getByLabel(/^Link /);
+  for (const [control, key] of [
+    [share.getByRole('button', { name: 'Other options' }), 'Tab'],
+    [link, 'Shift+Tab'],
+  ] as const) {
+    await opener.press('Enter');
+    await expect(link).toBeFocused();
+    await control.press(key);
+    await expect(share).toBeHidden();
+    await expect(opener).toBeFocused();
+  }
+});

@@ -80,6 +80,11 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
     own.dismissError();
     pageLayout.closeSetup();
     if (opener instanceof HTMLElement) opener.focus();
+    // On a phone, Setup has taken the place of the line that opened it.
+    if (document.activeElement !== opener)
+      requestAnimationFrame(() =>
+        document.querySelector<HTMLElement>('[data-setup-line]')?.focus(),
+      );
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     // React also passes on the keys of an open list or dialog, whose Escape closes only that.
