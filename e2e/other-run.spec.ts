@@ -63,6 +63,8 @@ const visitOtherRun = async (
   await expect(nodeOf(page, 'n1')).toHaveAttribute('data-status', 'up');
   await expect(page.locator('body')).not.toBeFocused();
   await whileThere?.();
+  // This fails if anything covers the button.
+  await button(stripOf(page), 'Back to my run').click({ trial: true });
   await button(stripOf(page), 'Back to my run').press('Enter');
   await expect(stripOf(page)).toBeHidden();
   await expect(nodeOf(page, 'n1').last()).toHaveAttribute('data-status', 'down');
