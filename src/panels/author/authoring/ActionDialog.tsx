@@ -6,7 +6,7 @@ import type { ScriptEntry } from '../../../sim/scenario/intervention.ts';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import styles from './Authoring.module.css';
 import { EntryForm, surroundingsOf } from './EntryForm.tsx';
-import { applySteps } from './step-actions.ts';
+import { applySteps, goToStep } from './step-actions.ts';
 import { insertStep } from './story-steps.ts';
 
 const close = (): void => setAuthoring(true);
@@ -25,8 +25,12 @@ export const ActionDialog = ({ run, index }: { readonly run: Run; readonly index
         ? withScript(scenario, scenario.script.with(index, edited))
         : insertStep(others, { kind: 'action', atMicros, entry: edited }),
     );
-    if (refusal === '') close();
-    else setError(refusal);
+    if (refusal !== '') {
+      setError(refusal);
+      return;
+    }
+    close();
+    if (atMicros !== entry.atMicros) goToStep(atMicros);
   };
   return (
     <Dialog narrow title="Edit action" onClose={close}>
