@@ -50,7 +50,7 @@ const startHost = async () => {
     },
     /** Gives every hashed script a new name and deletes the old one, as a new build does. */
     redeploy() {
-      const rename = (text) => text.replace(/(-[\w-]{8})\.js\b/g, '$1.v2.js');
+      const rename = (text) => text.replace(/(-[\w-]{7,8})\.js\b/g, '$1.v2.js');
       for (const [name, content] of [...files].filter(([each]) => /\.(js|html)$/.test(each))) {
         files.delete(name);
         files.set(rename(name), rename(String(content)));
