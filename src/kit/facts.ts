@@ -9,6 +9,12 @@ export {
 } from './monitors/coverage.ts';
 /** @deprecated */
 export {
+  honestOnly as amongHonest,
+  type ServerChange as Changed,
+  serverChanges as believedChanges,
+} from './monitors/derived-readings.ts';
+/** @deprecated */
+export {
   agreeByKey as alike,
   type FactWatch,
   monitorsOf,
@@ -26,10 +32,7 @@ export {
   type FactReader,
   type FactReading,
   type FactSources,
-  honestOnly as amongHonest,
   mapFacts as readFrom,
-  type ServerChange as Changed,
-  serverChanges as believedChanges,
   volatileFacts as believed,
   withMemory as remembering,
 } from './monitors/fact-reading.ts';

@@ -3,8 +3,9 @@ import type { AnyEffect } from '../../sim/machine/effect.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import { inFlight, plainEvent } from '../../sim/testing/records.ts';
 import { coverChanges, coverNote } from './coverage.ts';
+import { serverChanges } from './derived-readings.ts';
 import { agreeByKey, monitorsOf, violation } from './fact-monitors.ts';
-import { type FactReader, mapFacts, serverChanges, volatileFacts } from './fact-reading.ts';
+import { type FactReader, mapFacts, volatileFacts } from './fact-reading.ts';
 import { stableFacts } from './stable-facts.ts';
 
 interface Known {

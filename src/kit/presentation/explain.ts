@@ -109,11 +109,6 @@ export const lazyNodeDescription = (
   };
 };
 
-/** Returns a server's `key=value` items with their one-line summary. */
-export const describeItems = (
-  items: readonly string[],
-): Pick<NodeDescription, 'items' | 'value'> => ({ items, value: formatPreview(items) });
-
 /** Returns a store's one-line summary and the content by which replicas are compared. */
 export const describeValues = (
   values: ReadonlyMap<string, string>,
@@ -138,26 +133,6 @@ export const lastCells = <Entry>(
     return { index, ...cellOf(entry, index) };
   });
 };
-
-/** Describes a log whose first `committedLength` entries are committed. */
-export const describeLog = <Entry>(
-  log: Parameters<typeof lastCells<Entry>>[0],
-  cellOf: (entry: Entry) => Omit<LogCell, 'committed' | 'index'>,
-  committedLength = log.length,
-): Pick<NodeDescription, 'committedLength' | 'log' | 'logLength'> => ({
-  log: lastCells(log, (entry, index) =>
-    Object.assign(cellOf(entry), { committed: index <= committedLength }),
-  ),
-  logLength: log.length,
-  committedLength,
-});
-
-/** Returns the content of a cell that its label colours. */
-export const valueCell = (epoch: number, label: string): Omit<LogCell, 'committed' | 'index'> => ({
-  epoch,
-  label,
-  value: label,
-});
 
 /** A message's family and label, followed by the epochs of the log entries that it carries. */
 export type MessageStyle = readonly [family: MessageFamily, label: string, ...cells: number[]];
