@@ -4,6 +4,7 @@ import {
   followsPhases,
   hasAccount,
   hasWorkload,
+  loadedPhases,
   loadGuide,
   type Stop,
   stepOf,
@@ -14,6 +15,7 @@ import {
 import {
   ALLOWS_NOTHING,
   fatesAt,
+  findLosses,
   formatRow,
   harmOf,
   headlineOf,
@@ -25,6 +27,8 @@ import { findOriginalStory } from '../../scenario/stories/original-story.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import type { Micros } from '../../sim/data/time.ts';
+import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
+import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { UsageError } from '../command.ts';
 import { type RunRequest, startRun } from './start-run.ts';
@@ -88,6 +92,14 @@ const retell = (request: RunRequest, written: readonly Caption[]): readonly Capt
   return [...own, ...facts].sort((one, other) => one.atMicros - other.atMicros);
 };
 
+/** Returns the losses of acknowledged writes in a user's protocol. Without an ending, no other stop tells them. */
+const listLosses = (run: Run): readonly Stop[] =>
+  isUserProtocol(run.protocol)
+    ? findLosses(run, loadedPhases(run.protocol) ?? {}, 0).flatMap(({ fates, stop }) =>
+        fates.some(harmOf) ? stop : [],
+      )
+    : [];
+
 function* listCaptions(request: RunRequest): Generator<Caption, void> {
   const { scenario, untilMicros } = request;
   const run = startRun(request);
@@ -110,10 +122,19 @@ function* listCaptions(request: RunRequest): Generator<Caption, void> {
     for (const stop of stopsInOrder(run)) yield toCaption(request, stop);
     return;
   }
+  const toldLosses = new Set<string>();
+  const keyOf = ({ event, text }: Stop): string => `${event} ${text}`;
   // Only the recent outcomes of a long run are kept, so they are collected on the way.
   for (let start = { eventCount: 0, nowMicros: 0 }, isOver = false; !isOver; ) {
     isOver = run.advanceSome(untilMicros, EVENTS_PER_BATCH);
-    yield* stopsSince(run, start).passed.map((stop) => toCaption(request, stop));
+    const losses = listLosses(run).filter((stop) => !toldLosses.has(keyOf(stop)));
+    for (const stop of losses) toldLosses.add(keyOf(stop));
+    const { passed } = stopsSince(run, start);
+    yield* (
+      losses.length === 0
+        ? passed
+        : [...passed, ...losses].sort((one, other) => one.atMicros - other.atMicros)
+    ).map((stop) => toCaption(request, stop));
     start = { eventCount: run.eventCount, nowMicros: run.nowMicros };
   }
   const failure = isChanged(scenario) && !hasAccount(run) ? findFailure(run) : null;

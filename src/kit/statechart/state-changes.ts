@@ -32,11 +32,16 @@ const moveOf = ({ after, before, kind }: EventRecord): string | null => {
   return left.length === 0 ? null : `from ${formatList(left)} to ${formatList(entered)}`;
 };
 
+const triggerOf = (record: EventRecord): string => {
+  if (record.kind === 'deliver') return record.message.message.type;
+  return record.kind === 'timer' ? `timer ${record.timer}` : record.kind;
+};
+
 const read = (record: EventRecord): StateChange | null => {
   const { atMicros, kind, node } = record;
   if (node === null || !isServerId(node) || kind === 'intervention') return null;
   const move = kind === 'start' && atMicros === 0 ? null : moveOf(record);
-  return move === null ? null : { node, record, move };
+  return move === null ? null : { node, record, move, step: `${move} on ${triggerOf(record)}` };
 };
 
 const describeTrigger = (record: EventRecord): string => {
@@ -84,13 +89,13 @@ const createWatch = (format: StateChanges['format']): ReturnType<StateChanges['w
     // The action's own caption tells a restart, at the same instant.
     const change = record.kind === 'start' ? null : read(record);
     if (change === null) return null;
-    const { move, node } = change;
-    const byServer = counts.get(move) ?? new Map<NodeId, number>();
+    const { node, step } = change;
+    const byServer = counts.get(step) ?? new Map<NodeId, number>();
     const isNews =
       !byServer.has(node) &&
       byServer.size < MAX_SERVERS &&
-      (countsBefore.get(move)?.get(node) ?? 0) < MIN_RECURRENCES;
-    counts.set(move, byServer.set(node, (byServer.get(node) ?? 0) + 1));
+      (countsBefore.get(step)?.get(node) ?? 0) < MIN_RECURRENCES;
+    counts.set(step, byServer.set(node, (byServer.get(node) ?? 0) + 1));
     const hasOwnStop = record.effects.some(
       (each) => each.kind === 'note' && (each.outcome || each.important) && each.text,
     );

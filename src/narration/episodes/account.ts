@@ -149,7 +149,7 @@ const describeEnding = (
   );
   const results = [
     ...fatesOf(protocol, phases, cluster).map((fate) => blameRead(fate, violation)),
-    conditionOf(phases, cluster) ?? plainCondition(cluster),
+    conditionOf(phases, cluster) ?? plainCondition(protocol, cluster),
   ];
   const isFinal = violation !== undefined || verdicts.some(harmOf);
   const { claims, text } = wordEnding(isFinal ? verdicts : [...results, ...verdicts]);

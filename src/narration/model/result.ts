@@ -26,6 +26,8 @@ export interface RequestResult {
   readonly isOverwritten?: true;
   /** Set for a lost request whose holders will keep it. */
   readonly keepsCopies?: true;
+  /** Set for a write in a user's protocol that the leader lacks. Only that protocol knows whose data will prevail. */
+  readonly isAtRisk?: true;
 }
 
 /** How good a result is. */
@@ -38,7 +40,7 @@ export const TONES: readonly Tone[] = ['bad', 'caution', 'neutral', 'good'];
 export const hasTakenEffect = ({ effect }: RequestResult): boolean =>
   effect === 'done' || effect === 'superseded';
 
-const findHarm = ({ effect, holders, missing, reply }: RequestResult): Harm | null => {
+const findHarm = ({ effect, holders, isAtRisk, missing, reply }: RequestResult): Harm | null => {
   switch (effect) {
     case 'lost':
     case 'inconsistent':
@@ -51,7 +53,8 @@ const findHarm = ({ effect, holders, missing, reply }: RequestResult): Harm | nu
     case 'superseded':
       return null;
     case 'done':
-      if (holders?.running.length === 0 && holders.crashed.length > 0) return 'at-risk';
+      if (isAtRisk || (holders?.running.length === 0 && holders.crashed.length > 0))
+        return 'at-risk';
       return missing.length > 0 ? 'divergence' : null;
   }
 };
@@ -77,6 +80,7 @@ export type Anomaly =
   | 'lost'
   | 'discarded'
   | 'will-be-lost'
+  | 'at-risk'
   | 'untold'
   | 'not-followed';
 
@@ -106,7 +110,8 @@ const findAnomaly = (result: RequestResult, status: ResultStatus): Anomaly | nul
   if (result.reply === 'open') return null;
   if (status === 'inconsistent') return result.isStale ? 'stale' : status;
   if (result.reply !== 'ok') return hasTakenEffect(result) ? 'untold' : null;
-  return isLoss(status) ? status : null;
+  if (isLoss(status)) return status;
+  return result.isAtRisk ? 'at-risk' : null;
 };
 
 /** Judges a result, or the lack of one. Its `tone` only ranks it: a view takes the colour from `reportOf`. */
@@ -125,6 +130,7 @@ export const judge = (result: RequestResult | undefined): Judgement => {
 export const hasSameStatus = (one: RequestResult, other: RequestResult): boolean =>
   findStatus(one) === findStatus(other) &&
   findHarm(one) === findHarm(other) &&
+  one.isAtRisk === other.isAtRisk &&
   one.isIncomplete === other.isIncomplete;
 
 /** Whether two results are the same, apart from the client's reply and which servers are involved. */

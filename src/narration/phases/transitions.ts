@@ -92,7 +92,7 @@ const groupChanges = (
 const findCycles = (changes: readonly StateChange[], forecast: Forecast) => {
   const { fromEvent, fromMicros, untilMicros } = forecast;
   const lateMicros = untilMicros - (untilMicros - fromMicros) / 3;
-  const cycles = groupBy(changes, ({ move, node }) => `${node} ${move}`).filter(
+  const cycles = groupBy(changes, ({ node, step }) => `${node} ${step}`).filter(
     (all) =>
       all.length >= MIN_RECURRENCES && all.some(({ record }) => record.atMicros > lateMicros),
   );
@@ -109,7 +109,7 @@ const findCycles = (changes: readonly StateChange[], forecast: Forecast) => {
 };
 
 /**
- * Keeps the first time that each server makes a move, and its last change if the captions would otherwise leave it in
+ * Keeps the first time that each server takes a step, and its last change if the captions would otherwise leave it in
  * another state. Of "up to down, down to up, up to down" that is all three, but of two whole rounds only the first.
  */
 const withoutRepetitions = (
@@ -117,7 +117,7 @@ const withoutRepetitions = (
   endless: ReadonlySet<StateChange>,
 ): readonly StateChange[] =>
   groupBy(changes, ({ node }) => node).flatMap((own) => {
-    const firsts = groupBy(own, ({ move }) => move).flatMap((all) => all.slice(0, 1));
+    const firsts = groupBy(own, ({ step }) => step).flatMap((all) => all.slice(0, 1));
     const [lastTold, last] = [firsts, own].map((all) => all.findLast((each) => !endless.has(each)));
     return last === undefined || last.move === lastTold?.move ? firsts : [...firsts, last];
   });
@@ -195,8 +195,11 @@ function* findTransitions(
   const recurs = (group: Group): boolean => group.every((each) => endless.has(each));
   const stops = groups
     .filter((group, index) => {
-      const earlier = groups.slice(0, index).filter(([{ move }]) => move === group[0].move);
-      const isNews = recurs(group) ? !earlier.some(recurs) : earlier.length < MAX_STOPS;
+      const earlier = groups.slice(0, index).filter(([{ step }]) => step === group[0].step);
+      // If n2 and then n1 create a token, both steps are causes, even if each will recur.
+      const mayBeCause = violations.some(({ atEvent }) => atEvent > group[0].record.index);
+      const isNews =
+        recurs(group) && !mayBeCause ? !earlier.some(recurs) : earlier.length < MAX_STOPS;
       return isNews || group.some(isViolating);
     })
     .map((group) => toStop(group, changes, forecast, recurs(group)));

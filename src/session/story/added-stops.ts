@@ -1,3 +1,4 @@
+import { harmLabelOf } from '../../narration/index.ts';
 import { formatViolation } from '../../narration/text.ts';
 import { type StoryStop, stopsOf } from '../../scenario/stories/story-stops.ts';
 import { parseSubject } from '../../scenario/stories/subject.ts';
@@ -98,11 +99,15 @@ export const placeStops = (
 
 const violationStops = new WeakMap<Finding, StoryStop>();
 
-const stopOfViolation = (finding: Finding): StoryStop => {
+const stopOfViolation = (run: Run, finding: Finding): StoryStop => {
   const { atMicros, monitor, violation } = finding;
+  const label = harmLabelOf(run, finding);
   const stop =
     violationStops.get(finding) ??
-    createPause(atMicros, formatViolation(monitor.title, violation.sentence));
+    createPause(
+      atMicros,
+      (label ? `${label}: ` : '') + formatViolation(monitor.title, violation.sentence),
+    );
   violationStops.set(finding, stop);
   return stop;
 };
@@ -129,7 +134,10 @@ export const allowsAddedStop = (
 /** Merges a story's written stops with its commentary and the violations found so far. */
 export const withAddedStops = (run: Run, written: readonly StoryStop[]): readonly StoryStop[] => {
   const findings = selectsViolations(run) ? [] : run.broken;
-  const added = [...(commentaryOf(run)?.stops ?? []), ...findings.map(stopOfViolation)].filter(
+  const added = [
+    ...(commentaryOf(run)?.stops ?? []),
+    ...findings.map((each) => stopOfViolation(run, each)),
+  ].filter(
     ({ atMicros }) =>
       atMicros < run.scenario.untilMicros && allowsAddedStop(run, atMicros, written),
   );
@@ -149,5 +157,5 @@ export const accountStopsOf = (
 /** Says what broke in a story in which a rule is off. Null in other stories, and if nothing did. */
 export const closingOf = (run: Run): string | null => {
   const [first] = run.scenario.rulesOff?.length ? run.broken : [];
-  return commentaryOf(run)?.closing ?? (first ? stopOfViolation(first).text : null);
+  return commentaryOf(run)?.closing ?? (first ? stopOfViolation(run, first).text : null);
 };

@@ -8,6 +8,8 @@ export interface StateChange {
   readonly record: EventRecord;
   /** Identifies the states that it leaves and enters, whatever the server and the event. */
   readonly move: string;
+  /** Identifies the move together with its timer or type of message. Receiving a token and creating one are two steps. */
+  readonly step: string;
 }
 
 /** Reads and words the changes of state of a user's machine. */
@@ -18,6 +20,10 @@ export interface StateChanges {
   /** Creates a reader of consecutive events, which returns a sentence for each change that is news. */
   readonly watch: () => (record: EventRecord) => string | null;
 }
+
+/** Whether a user wrote a protocol, so that Quorate knows nothing of its intentions. A lab's has a student's `submission`. */
+export const isUserProtocol = (protocol: Pick<Protocol, 'builtInId'>): boolean =>
+  !protocol.builtInId && !('submission' in protocol);
 
 /** The key of a protocol's `StateChanges`. They are attached to it so that only a user's bundle loads their code. */
 export const STATE_CHANGES = Symbol.for('quorate.stateChanges');

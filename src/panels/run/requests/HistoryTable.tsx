@@ -6,7 +6,7 @@ import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { epochColour } from '../../../ui/epoch.ts';
-import { ChevronIcon } from '../../../ui/icons.tsx';
+import { ChevronIcon, CrossIcon } from '../../../ui/icons.tsx';
 import { Prose } from '../../common/Prose.tsx';
 import { SafeguardButton } from '../../inspect/verdicts/Safeguard.tsx';
 import { ToolIcon } from '../tools/tool-icons.tsx';
@@ -27,6 +27,7 @@ const ICONS = {
   action: <ToolIcon name="event" />,
   election: <CrownIcon />,
   'failed-election': <NoCrownIcon />,
+  violation: <CrossIcon />,
 };
 
 const EventRow = ({ entry, onStepThrough, servers }: RowProps<EventEntry>) => {
@@ -46,7 +47,7 @@ const EventRow = ({ entry, onStepThrough, servers }: RowProps<EventEntry>) => {
               <Prose text={detail} />
             </span>
           </span>
-          {type !== 'election' && type !== 'failed-election' && (
+          {type !== 'election' && type !== 'failed-election' && type !== 'violation' && (
             <SafeguardButton actionMicros={beganAtMicros} />
           )}
         </div>

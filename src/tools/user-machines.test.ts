@@ -1,0 +1,200 @@
+/** Loads a user's machine as the command line does, and reads its failures as the page does. */
+
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { loadCustomProtocols } from '../cli/custom/load.ts';
+import { quorateCommand } from '../cli/main.ts';
+import { temporaryFolder } from '../cli/testing/temporary-folder.ts';
+import { loadedTags } from '../narration/index.ts';
+import { listMovable } from '../narration/moments/actions.ts';
+import { bandOf } from '../narration/moments/band.ts';
+import { fillRuler } from '../narration/moments/fill-ruler.ts';
+import { beginningOfEnding } from '../narration/results.ts';
+import { protocols } from '../protocols/index.ts';
+import { stepThroughEnding } from '../session/free-play/actions.ts';
+import { openFreePlay } from '../session/testing/open-free-play.ts';
+import { describeScreen, playToRest } from '../session/testing/split-transcript.ts';
+import { pick, split } from '../sim/data/random.ts';
+import { parseStory } from '../story/parse-story.ts';
+import { vocabularyOf } from '../story/vocabulary.ts';
+
+// Test files share the registry.
+const builtInCount = protocols.length;
+const unregister = (): void => void (protocols as unknown[]).splice(builtInCount);
+afterEach(unregister);
+
+/** A backup promotes itself after a silence. Of two primaries, the one with the lower or the higher ID keeps its data. */
+const storeOf = (winner: 'lower' | 'higher'): string => `
+import { assign, defineProtocol, done, found, invariant, isInState, setup } from 'quorate';
+const copy = assign({ values: ({ event }) => event.values });
+const machine = setup({ delays: { silence: ({ context }) => 200 * Number(context.node.id.slice(1)) } }).createMachine({
+  context: ({ input }) => ({ node: input.node, values: {} }),
+  initial: 'booting',
+  states: {
+    booting: { always: [{ guard: ({ context }) => context.node.id === 'n1', target: 'primary' }, 'backup'] },
+    backup: {
+      after: { silence: 'primary' },
+      on: {
+        sync: { target: 'backup', reenter: true, actions: copy },
+        request: { actions: ({ context: { node }, event }) => node.redirect(event.request, node.peers) },
+      },
+    },
+    primary: {
+      entry: ({ context: { node, values } }) => node.broadcast({ type: 'sync', values }),
+      after: { 100: { target: 'primary', reenter: true } },
+      on: {
+        sync: { guard: ({ context, event }) => event.from ${winner === 'lower' ? '<' : '>'} context.node.id, target: 'backup', actions: copy },
+        request: [
+          { guard: ({ event }) => event.operation.kind === 'put', actions: [
+            assign({ values: ({ context, event: { operation } }) => ({ ...context.values, [operation.key]: operation.value }) }),
+            ({ context, event }) => context.node.reply(event.request, done),
+          ] },
+          { actions: ({ context, event }) => context.node.reply(event.request, found(context.values[event.operation.key])) },
+        ],
+      },
+    },
+  },
+});
+export default defineProtocol({
+  id: 'mine', machine, durable: ['values'], replicas: { fields: ['values'] },
+  invariants: [invariant('one-primary', (nodes) => nodes.filter(({ state, up }) => up && isInState(state, 'primary')).length <= 1, { label: 'Two primaries' })],
+  stories: \`# split: Split (ends 2 s)
+    with nodes 3, clients 1
+    150 ms partition n1 c1 | n2 n3
+    200 ms c1 put x=1 to n1
+    1200 ms heal\`,
+});`;
+
+/** A server that has not seen the token for a while creates one. */
+const RING = `
+import { defineProtocol, invariant, isInState, setup } from 'quorate';
+const numberOf = ({ id }) => Number(id.slice(1));
+const machine = setup({ delays: { patience: ({ context }) => 600 + 150 * numberOf(context.node) } }).createMachine({
+  context: ({ input }) => ({ node: input.node }),
+  initial: 'booting',
+  states: {
+    booting: { always: [{ guard: ({ context }) => context.node.id === 'n1', target: 'holding' }, 'waiting'] },
+    waiting: { on: { token: 'holding' }, after: { patience: { target: 'holding', description: 'creates a token' } } },
+    holding: { after: { 100: { target: 'waiting', actions: ({ context: { node } }) => node.send('n' + (numberOf(node) % 3 + 1), { type: 'token' }) } } },
+  },
+});
+export default defineProtocol({
+  id: 'mine', machine,
+  invariants: [invariant('exclusion', (nodes) => nodes.filter(({ state }) => isInState(state, 'holding')).length <= 1, { label: 'Two holders' })],
+});`;
+
+const fileOf = (source: string): string => join(temporaryFolder({ 'mine.ts': source }), 'mine.ts');
+
+/** Opens free play just after the last of some actions. */
+const open = async (source: string, actions: string, seed = 1) => {
+  unregister();
+  const [protocol] = (await loadCustomProtocols([fileOf(source)])).protocols;
+  const text = `# Trial (ends 60 s)\nwith free-play, nodes 3, clients 2, seed ${seed}\n${actions}`;
+  const { scenario } = parseStory(text, vocabularyOf(protocol)).story;
+  const atMicros = scenario.script.at(-1).atMicros;
+  return { ...(await openFreePlay(protocol, undefined, scenario, atMicros)), protocol, scenario };
+};
+
+const SPLIT_WRITE = '1 s partition n1 c1 | n2 n3 c2\n3 s c1 put x=1 to n1';
+
+describe('a write that a user’s new primary lacks', () => {
+  it.each(['lower', 'higher'])('is only at risk before the %s ID prevails', async (winner) => {
+    const { follow, run, session } = await open(storeOf(winner), SPLIT_WRITE);
+    expect(follow().at(-1)).toContain(
+      'x=1 was acknowledged, but is at risk: only n1 stores it, and n2 and n3 go on without it.',
+    );
+    expect([...loadedTags(run(), run().operations).values()]).toMatchObject([{ label: 'at risk' }]);
+    expect(describeScreen(run()).at(-1)).toMatch(/^row: x=1: At risk/);
+    session.intervene({ kind: 'heal' });
+    const told = [follow().at(-1), ...describeScreen(run())].join('\n');
+    expect(told).not.toMatch(/risk/);
+    if (winner === 'lower') expect(told).not.toMatch(/lost/i);
+    else expect(told).toContain('is lost: only n1 stored it, and n2 led without it.');
+  });
+
+  it.each([1, 2, 3, 4, 5, 6])('is never called lost and then kept, with seed %i', async (seed) => {
+    const choose = (salt: number, items: readonly string[]) => pick(split(seed, salt), items);
+    const [fault, repair] = choose(1, [
+      'partition n1 c1 | n2 n3 c2/heal',
+      'crash n1/restart n1',
+    ]).split('/');
+    const actions = `1 s c1 put x=1 to n1\n${choose(2, ['1020', '1040', '1300'])} ms ${fault}`;
+    const before = await open(storeOf(seed % 3 ? 'lower' : 'higher'), actions, seed);
+    const told = [...before.follow(), ...describeScreen(before.run())].join('\n');
+    expect(told).not.toMatch(/(is|will be) lost|: Lost/i);
+    const after = await open(storeOf('lower'), `${actions}\n4 s ${repair}`, seed);
+    expect([after.follow().at(-1), ...describeScreen(after.run())].join()).not.toMatch(
+      /lost|risk/i,
+    );
+  });
+
+  it('is named beside the violation in the partition’s band', async () => {
+    const actions = '1 s c1 put x=1 to n1\n1500 ms partition n1 c1 | n2 n3 c2';
+    const { protocol, scenario } = await open(storeOf('lower'), actions);
+    const actionIndex = listMovable(protocol, scenario).at(-1).index;
+    const band = bandOf(await fillRuler(protocol, { scenario, actionIndex }));
+    expect(band.map(({ detail, label }) => [label, detail])).toEqual([
+      ['Two primaries', 'write at risk'],
+      ['Two primaries', ''],
+    ]);
+  });
+
+  it.each([
+    ['higher', 1],
+    ['lower', 0],
+  ])('has a caption in a story only if it is erased (%s ID)', async (winner, count) => {
+    const out: string[] = [];
+    const write = (text: string): void => void out.push(text);
+    const command = ['sim', 'mine/split', '--protocol', fileOf(storeOf(winner)), '--captions'];
+    await quorateCommand(command, { write, writeError: write });
+    expect(out.join('')).toContain('The network heals');
+    expect(out.filter((line) => /x=1 was acknowledged, but is lost/.test(line))).toHaveLength(
+      count,
+    );
+  });
+});
+
+describe('a violation in a user’s protocol', () => {
+  it('has a row from its moment on, and is recalled after the repair', async () => {
+    const { follow, run, session } = await open(RING, '400 ms pause n1');
+    expect(describeScreen(run())).toEqual(['row: n1 paused']);
+    follow();
+    expect(describeScreen(run()).at(-1)).toBe('row: Two holders, violates “Exclusion”');
+    session.intervene({ kind: 'resume', node: 'n1' });
+    expect(follow().at(-1)).toMatch(/Two holders at [\d.]+ m?s: this run has violated “Exclusion”/);
+  });
+
+  it('follows a stop for each server that creates a token', async () => {
+    const { follow } = await open(RING, '400 ms isolate n1');
+    const creators = follow().filter((text) => text.includes('creates a token'));
+    expect(creators.map((text) => text.slice(0, 2))).toEqual(['n2', 'n1']);
+  });
+
+  it('begins Play’s caption with its label', async () => {
+    const captions = playToRest(await open(RING, '400 ms pause n1'));
+    expect(captions).toContainEqual(expect.stringMatching(/^Two holders: “Exclusion” is violated/));
+    expect(captions.at(-1)).toMatch(/^Two holders at .* has violated/);
+  });
+});
+
+describe('a partition in a user’s protocol', () => {
+  it('has a row and steps even at time zero', async () => {
+    const { follow, run, session, stop } = await open(
+      storeOf('lower'),
+      '0 s partition n1 | n2 n3 c1 c2',
+    );
+    const captions = follow();
+    expect(describeScreen(run())).toEqual([
+      'row: Partition, cut off n1',
+      'row: Two primaries, violates “One primary”',
+    ]);
+    expect(beginningOfEnding(run(), stop())).toBe(0);
+    stepThroughEnding(session);
+    expect(follow()).toEqual(captions);
+  });
+
+  it('is told by its sides', async () => {
+    const { follow } = await open(RING, '400 ms isolate n1');
+    expect(follow().at(-1)).toContain('A partition separates n1 from n2 and n3.');
+  });
+});
