@@ -22,5 +22,5 @@ export {
 export type { RequestWait, WaitKind, WaitMessage } from './waits/request-wait.ts';
 export { type RoundedStep, roundSteps } from './waits/round-steps.ts';
 export { listRounds } from './waits/rounds.ts';
-export { timerName } from './waits/timer-names.ts';
+export { timerName, timerWords } from './waits/timer-names.ts';
 export { traceWait } from './waits/trace-wait.ts';

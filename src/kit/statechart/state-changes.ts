@@ -7,6 +7,7 @@ import {
   type StateChange,
   type StateChanges,
 } from '../../sim/protocol/state-changes.ts';
+import { STEP_WORDS, type StepWords } from '../../sim/protocol/step-words.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { formatList, formatServers, toSentence } from '../presentation/words.ts';
 import { lazy } from '../protocol/lazy.ts';
@@ -21,15 +22,21 @@ const MAX_SERVERS = 4;
 const namesIn = (value: StateValue): readonly string[] =>
   activePaths(value).map((path) => `“${path.join('.')}”`);
 
+const enteredIn = ({ after, before }: EventRecord): readonly string[] => {
+  if (after === null || before === null) return [];
+  const from = namesIn(stateValueOf(before));
+  return namesIn(stateValueOf(after)).filter((name) => !from.includes(name));
+};
+
 /** Names the states that differ, and so leaves out a parallel region that stays as it is. */
-const moveOf = ({ after, before, kind }: EventRecord): string | null => {
+const moveOf = (record: EventRecord): string | null => {
+  const { after, before, kind } = record;
   if (after === null) return null;
   if (kind === 'start') return `in ${formatList(namesIn(stateValueOf(after)))}`;
   if (before === null || stateValueOf(before) === stateValueOf(after)) return null;
   const [from, to] = [namesIn(stateValueOf(before)), namesIn(stateValueOf(after))];
   const left = from.filter((name) => !to.includes(name));
-  const entered = to.filter((name) => !from.includes(name));
-  return left.length === 0 ? null : `from ${formatList(left)} to ${formatList(entered)}`;
+  return left.length === 0 ? null : `from ${formatList(left)} to ${formatList(enteredIn(record))}`;
 };
 
 const triggerOf = (record: EventRecord): string => {
@@ -64,8 +71,15 @@ const formatDescriptions = (descriptions: readonly string[]): string =>
 const notedClauses = ({ effects, kind }: EventRecord): readonly string[] =>
   kind === 'start' ? [] : effects.flatMap((each) => (each.kind === 'note' && each.text) || []);
 
-const createFormatter = (machine: Protocol['machine']): StateChanges['format'] => {
+const createStepWords = (machine: Protocol['machine']): StepWords => {
   const tracer = lazy(() => createTracer(machine));
+  return {
+    entered: enteredIn,
+    descriptions: (record) => formatDescriptions(tracer()(null, record)?.causes ?? []),
+  };
+};
+
+const createFormatter = ({ descriptions }: StepWords): StateChanges['format'] => {
   return ({ move, node, record }, nodes = [node]) => {
     const [noted] = notedClauses(record);
     if (noted !== undefined) {
@@ -74,8 +88,7 @@ const createFormatter = (machine: Protocol['machine']): StateChanges['format'] =
       return toSentence(`${node} ${noted}`) + likewise;
     }
     if (record.kind === 'start') return `${formatServers(nodes, 'starts', 'start')} ${move}.`;
-    const descriptions = formatDescriptions(tracer()(null, record)?.causes ?? []);
-    return `${formatServers(nodes, 'goes', 'go')} ${move}${describeTrigger(record)}${descriptions}.`;
+    return `${formatServers(nodes, 'goes', 'go')} ${move}${describeTrigger(record)}${descriptions(record)}.`;
   };
 };
 
@@ -103,12 +116,14 @@ const createWatch = (format: StateChanges['format']): ReturnType<StateChanges['w
   };
 };
 
-/** Lets the captions tell a protocol's changes of state, if its servers run a machine with several states. */
+/** Lets a server's panel word the steps of a machine, and the captions tell its changes if it has several states. */
 export const withStateChanges = <Defined extends Protocol>(protocol: Defined): Defined => {
   const root = statechartOf(protocol.machine)?.root;
-  if (!root || statesIn(root).every(({ states }) => Object.keys(states).length < 2))
-    return protocol;
-  const format = createFormatter(protocol.machine);
+  if (!root) return protocol;
+  const words = createStepWords(protocol.machine);
+  Object.assign(protocol, { [STEP_WORDS]: words });
+  if (statesIn(root).every(({ states }) => Object.keys(states).length < 2)) return protocol;
+  const format = createFormatter(words);
   const changes: StateChanges = { read, format, watch: () => createWatch(format) };
   return Object.assign(protocol, { [STATE_CHANGES]: changes });
 };

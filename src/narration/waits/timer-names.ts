@@ -29,6 +29,10 @@ const SERVER_TIMERS: Readonly<Record<string, readonly string[]>> = {
   'work time': ['thinkDone', 'workDone', 'processed'],
 };
 
+/** Spells out a timer's name in the code. An XState `after` without a named delay, such as `after80`, is `80 ms`. */
+export const timerWords = (timer: string): string =>
+  wordsOf(timer).replace(/\bafter(\d+)$/, '$1 ms');
+
 /** Names a node's timer for a learner: `election timeout`, `retransmission timer`. */
 export const timerName = ({
   node,
@@ -40,6 +44,6 @@ export const timerName = ({
   const known = isServerId(node)
     ? Object.entries(SERVER_TIMERS).find(([, timers]) => timers.includes(timer))?.[0]
     : CLIENT_TIMERS[timer];
-  const words = wordsOf(timer).replace(/ due$/, '');
+  const words = timerWords(timer).replace(/ due$/, '');
   return known ?? (/\btime(out|r)\b/.test(words) ? words : `${words} timer`);
 };

@@ -19,7 +19,10 @@ export const StateRow = ({
   const isPair = useSession(({ companion }) => companion !== null);
   const list = useRef<HTMLUListElement>(null);
   const [fits, setFits] = useState(true);
+  // A nested state's name has its path, so the row's length can change while its box does not.
+  const names = states.map(({ name }) => name).join();
   useLayoutEffect(() => {
+    void names;
     const { current } = list;
     if (current === null) return undefined;
     const measure = (): void => {
@@ -29,7 +32,7 @@ export const StateRow = ({
     const observer = new ResizeObserver(measure);
     observer.observe(current);
     return () => observer.disconnect();
-  }, []);
+  }, [names]);
   const shown = states.filter(({ isCurrent }) => fits || isCurrent);
   return (
     <div className={styles['row']}>
