@@ -14,6 +14,8 @@ export interface MenuItem {
   readonly isHeading?: boolean;
   /** Makes it one of its group's radio buttons, which leave the menu open. */
   readonly isChecked?: boolean;
+  /** The keyboard still reaches it, so that its `detail` can give the reason. */
+  readonly isDisabled?: boolean;
   readonly onSelect: () => void;
 }
 
@@ -90,10 +92,20 @@ export const Menu = ({ groups, anchor, side, onClose }: MenuProps) => {
                   aria-label={items[0]?.isHeading ? items[0].label : undefined}
                 >
                   {items.map(
-                    ({ label, detail, isChecked, isCurrent, isHeading, shortcut, onSelect }) => (
+                    ({
+                      label,
+                      detail,
+                      isChecked,
+                      isCurrent,
+                      isDisabled = false,
+                      isHeading,
+                      shortcut,
+                      onSelect,
+                    }) => (
                       <Base.Item
                         key={label}
                         className={styles['item']}
+                        disabled={isDisabled}
                         aria-current={isCurrent || undefined}
                         data-heads={isHeading || undefined}
                         {...(isChecked !== undefined && {

@@ -28,9 +28,12 @@ export interface MovableAction extends ScriptAction {
 
 const FAULTS: readonly Intervention['kind'][] = ['kill', 'partition', 'cut', 'pause'];
 
-const kindOf = ({ kind }: Intervention): ScriptAction['kind'] => {
-  if (kind === 'operation') return 'request';
-  return FAULTS.includes(kind) ? 'fault' : 'other';
+/** Returns whether an intervention is a fault of a kind that can be moved. */
+export const isMovableFault = ({ kind }: Intervention): boolean => FAULTS.includes(kind);
+
+const kindOf = (intervention: Intervention): ScriptAction['kind'] => {
+  if (intervention.kind === 'operation') return 'request';
+  return isMovableFault(intervention) ? 'fault' : 'other';
 };
 
 const nameAction = (

@@ -146,6 +146,7 @@ describe('nothing can be moved', () => {
     expect(state().movable.actions).toHaveLength(1);
     enter(session);
     expect(state().movable).toBeNull();
+    expect(state().immovableReason).toMatch(/labs and homework|one cluster alone/);
   });
 
   it('after 10,000 events', async () => {

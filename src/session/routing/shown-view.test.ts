@@ -83,6 +83,7 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
     'mainOffer',
     'isSeekingRule',
     'movable',
+    'immovableReason',
     'revision',
     'opening',
     'subject',

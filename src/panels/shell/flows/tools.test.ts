@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { formatRequest } from '../../../session/actions/parse-request.ts';
+import { followMovable } from '../../../session/moments/follow.ts';
 import { session } from '../../../session/store.ts';
+import { createQueue } from '../../../workers/queue.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
 const actions = () =>
@@ -71,4 +73,27 @@ it('offers Crash first in a failure detector, and no verdict until then', async 
   await page.user.click(all('button', undefined, await find('toolbar', 'Tools'))[0]);
   expect(actions()).toMatchObject([{ kind: 'kill' }]);
   await expectText('region', 'Verdicts').toMatch(/Available/);
+});
+
+it('says why a fault cannot be moved, until there is a request before one', async () => {
+  const page = await openPage('#/raft/free-play?t=1');
+  const idleWorker = { call: () => new Promise(() => {}), stop: () => {} };
+  onTestFinished(
+    followMovable(
+      session,
+      createQueue(() => idleWorker),
+    ),
+  );
+  session.intervene({ kind: 'kill', node: 'n1' });
+  await page.press('More');
+  const item = await find('menuitem', /^Move an action\s+Send a request before the fault/);
+  expect(item.getAttribute('aria-disabled')).toBe('true');
+  await page.user.click(item);
+  expect([item.isConnected, session.store.getState().held]).toEqual([true, null]);
+  await page.keys('{Escape}');
+  await type(page, 'tea{Enter}');
+  session.intervene({ kind: 'kill', node: 'n2' });
+  await page.press('More');
+  const enabled = await find('menuitem', /^Move an action\s+earlier or later/);
+  expect(enabled.getAttribute('aria-disabled')).not.toBe('true');
 });
