@@ -3,6 +3,7 @@ import { linesOf } from '../../kit/algorithm/listing.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import { notesEmittedIn } from '../../kit/diagnosis/listing.ts';
 import { figureInput } from '../../kit/figures/input.ts';
+import { wrongExpectation } from '../../scenario/stories/expectations.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { effectsByKind } from '../../sim/machine/effects-by-kind.ts';
@@ -48,11 +49,15 @@ const play = (request: RunRequest): Run => {
 const expectationProblems = (request: RunRequest): readonly string[] => {
   const { asExpected, stopped, verdicts } = runAndReport(request);
   if (stopped !== null) return [stopped];
+  if (asExpected) return [];
+  // A malformed expectation comes first, since it may be why the verdicts after it are unexpected.
+  const mistake = wrongExpectation(request.protocol, request.scenario);
   const failed = verdicts
     .filter(({ fails }) => fails)
     .map(({ id, sentence, status }) => `${id} (${status}): ${sentence}`);
-  return asExpected || failed.length > 0
-    ? failed
+  const problems = mistake === null ? failed : [mistake, ...failed];
+  return problems.length > 0
+    ? problems
     : ['An expectation or answer is wrong. "quorate sim" shows which.'];
 };
 
@@ -115,6 +120,13 @@ export const checksOf = (protocol: Protocol): readonly ProtocolCheck[] => [
     },
   })),
 ];
+
+/** Lists the expectations that check nothing because they name no property. A story that fails reports its own. */
+export const expectationWarnings = (protocol: Protocol): readonly string[] =>
+  protocol.scenarios.flatMap(({ id, scenario }) => {
+    const mistake = wrongExpectation(protocol, scenario);
+    return mistake === null ? [] : `${protocol.id}/${id}: ${mistake}`;
+  });
 
 /** Lists the rules, notes and lines of pseudocode that the stories do not connect. Call it once the checks pass. */
 export const coverageWarnings = async (protocol: Protocol): Promise<readonly string[]> => {

@@ -106,3 +106,29 @@ it.each([
     out: expect.stringMatching(warning),
   });
 });
+
+const withExpectation = (line: string, holds: boolean): string => `
+  import { defineProtocol, invariant } from 'quorate';
+  export default defineProtocol({
+    id: 'mine', initialState: () => ({}), states: { running: {} },
+    invariants: [invariant('all-up', (nodes) => ${holds} || nodes.every(({ state }) => state.role === 'other'))],
+    stories: '# trial: Trial (ends 1 s)\\nA trial.\\n${line}',
+  });`;
+
+it.each([
+  ['test --seeds 0', 1],
+  ['sim mine/trial', 2],
+])('%s names a word that is no property, and suggests "expect not"', async (line, status) => {
+  const result = await run(line, withExpectation('expect violates mine/all-up', false));
+  expect(result).toEqual({
+    status,
+    out: expect.stringMatching(/names violates, which is not a .*"expect not mine\/all-up"/),
+  });
+});
+
+it('warns of a misspelt property in a story that passes', async () => {
+  expect(await run('test --seeds 0', withExpectation('expect mine/all-upp', true))).toEqual({
+    status: 0,
+    out: expect.stringMatching(/mine\/trial: .*names mine\/all-upp.*Did you mean "mine\/all-up"/),
+  });
+});

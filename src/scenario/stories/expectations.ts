@@ -7,6 +7,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
+import { closestName } from '../../story/names.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
 
 /** A verdict and the scenario's expectation of it. */
@@ -32,9 +33,15 @@ export const wrongExpectation = (
 ): string | null => {
   const known = [...protocol.monitors.map(({ id }) => id), ...COMMON_PROPERTIES, 'safe'];
   const index = expectations.findIndex(({ verdict }) => !known.includes(verdict));
-  return index < 0
-    ? null
-    : `Expectation ${index + 1} names ${expectations[index]?.verdict}, which is not a property of ${protocol.title}. Run without expectations to list its properties.`;
+  const unknown = expectations[index]?.verdict;
+  if (unknown === undefined) return null;
+  const closest = closestName(unknown, known);
+  // The line `expect violates linearizable` is read as two expectations, of which the second names the property.
+  const next = known.find((id) => id === expectations[index + 1]?.verdict);
+  const advice = closest
+    ? `Did you mean "${closest}"?`
+    : `To expect a violation, write "expect not ${next ?? 'PROPERTY'}". Run without expectations to list the properties.`;
+  return `Expectation ${index + 1} names ${unknown}, which is not a property of ${protocol.title}. ${advice}`;
 };
 
 /** Compares a run's verdicts with its scenario's expectations. */
