@@ -146,7 +146,7 @@ const describeCards = (run: Run, view: StageView, hidesTags: boolean): readonly 
         whole.slice(0, MAX_CARD_CHARACTERS).join('') +
         (whole.length > MAX_CARD_CHARACTERS ? '…' : '');
       const tag = hidesTags ? undefined : shownTags(run, view).get(screen.last.id);
-      return `${id} shows ${text}.${tag ? ` This is ${tag.label}.` : ''}`;
+      return `${id} shows ${text}.${tag ? ` This ${tag.predicate}.` : ''}`;
     }),
     'clients',
   );

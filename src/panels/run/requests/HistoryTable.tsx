@@ -42,7 +42,8 @@ const EventRow = ({ entry, onStepThrough, servers }: RowProps<EventEntry>) => {
         <div className={styles['line']}>
           <span className={styles['mark']}>{ICONS[type]}</span>
           <span className={styles['words']}>
-            <b>{title}</b>{' '}
+            <b>{title}</b>
+            {detail && ': '}
             <span>
               <Prose text={detail} />
             </span>
