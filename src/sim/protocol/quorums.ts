@@ -38,7 +38,7 @@ export interface QuorumProgress {
 export interface QuorumPair {
   readonly later: string;
   readonly earlier: string;
-  /** The earlier quorum is the last of a lower epoch, or of a request that completed before the later one began. */
+  /** The earlier quorum is the last of a lower epoch, or the last that was complete when the later request began. */
   readonly order: 'epoch' | 'request';
 }
 

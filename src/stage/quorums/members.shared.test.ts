@@ -103,20 +103,28 @@ const checkMembers = (
   );
 };
 
-const checkPair = ({ operations }: Run, later: PastQuorum, earlier: PastQuorum): void => {
+const checkPair = (
+  { operations }: Run,
+  past: readonly PastQuorum[],
+  later: PastQuorum,
+  earlier: PastQuorum,
+): void => {
   if (later.request === undefined) expect(earlier.epoch).toBeLessThan(later.epoch);
   else {
     const read = operations.find(({ id }) => id === later.request);
-    const writes = operations.filter(
-      ({ completedByEvent, operation: { key, kind }, outcome }) =>
-        kind !== 'get' &&
-        key === read.operation.key &&
-        outcome === 'ok' &&
-        completedByEvent < read.invokedByEvent,
-    );
-    expect(earlier.request).toBe(
-      writes.sort((a, b) => a.completedByEvent - b.completedByEvent).at(-1).id,
-    );
+    const quorums = operations
+      .filter(({ operation: { key, kind } }) => kind !== 'get' && key === read.operation.key)
+      .flatMap(({ completedByEvent, id, outcome }) =>
+        past.filter(
+          ({ event, phase, request, status }) =>
+            request === id &&
+            phase === 'write' &&
+            status === 'complete' &&
+            event < read.invokedByEvent &&
+            (outcome !== 'ok' || event < completedByEvent),
+        ),
+      );
+    expect(earlier.event).toBe(Math.max(...quorums.map(({ event }) => event)));
   }
 };
 
@@ -128,7 +136,7 @@ const checkRun = (run: Run): number => {
   for (const quorum of counted) {
     checkMembers(run, records, quorum);
     const earlier = earlierQuorum(run, past, quorum);
-    if (earlier) checkPair(run, quorum, earlier);
+    if (earlier) checkPair(run, past, quorum, earlier);
   }
   return counted.length;
 };
