@@ -5,13 +5,9 @@ import type { Monitor } from '../../sim/protocol/monitor.ts';
 import type { Citation } from '../../sim/protocol/paper.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { type Statement, statementsOf } from '../protocol/statements.ts';
+import type { ServerChange } from './derived-readings.ts';
 import { monitorsOf, type Property, stateless } from './fact-monitors.ts';
-import {
-  type FactReader,
-  type FactReading,
-  type ServerChange,
-  statelessReading,
-} from './fact-reading.ts';
+import { type FactReader, type FactReading, statelessReading } from './fact-reading.ts';
 
 type Note = Extract<AnyEffect, { readonly kind: 'note' }>;
 type Completion = Extract<AnyEffect, { readonly kind: 'complete' }>;
