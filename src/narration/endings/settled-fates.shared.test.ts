@@ -8,6 +8,7 @@ import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
+import { createRunJudge } from '../forecast/durability.ts';
 import { currentView } from './current-view.ts';
 import { fatesOf } from './fates.ts';
 import { resultsOf } from './result-history.ts';
@@ -26,7 +27,7 @@ export const tests: SharedTests = async (protocol) => {
 
   const check = (run) => {
     const requested = new Set(run.operations.map(({ id }) => id));
-    const cluster = currentView(run, requested);
+    const cluster = currentView(run, requested, { judgeDurability: createRunJudge(run) });
     const fresh = cluster ? fatesOf(protocol, phases, cluster, cluster.requests) : [];
     expect([...resultsOf(run, phases).values()].map(({ fate }) => fate).map(describe)).toEqual(
       fresh.map(describe),
