@@ -1,8 +1,9 @@
 // @vitest-environment happy-dom
-import { expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { writeNow } from '../../../session/actions/instant-requests.ts';
 import { session } from '../../../session/store.ts';
 import { createPick } from '../../../session/testing/walks.ts';
+import { stubWorkers } from '../../testing/mount.tsx';
 import { eventually, find, openPage } from '../../testing/open-page.tsx';
 
 const OPENERS = '[aria-haspopup], [aria-expanded], [aria-pressed], [role="tab"]';
@@ -15,6 +16,9 @@ const select = (selector) =>
   [...document.querySelectorAll(selector)].filter(
     (each) => !each.matches(':disabled') && !each.closest('[hidden], [inert]'),
   );
+
+// A server's panel searches for another run after a fault.
+beforeEach(() => void stubWorkers({ findTwin: () => null }));
 
 it.each([
   ['raft', 'playing', 1],
