@@ -89,8 +89,12 @@ test('the leader on the smaller side takes a write that is overwritten once it i
   await page.keyboard.press('w');
   for (let events = 0; events < 12; events++) await page.keyboard.press('.');
   await expect.poll(async () => (await logOf(page, 'n3')).join(' ')).toContain('1 x=100');
-  await expect(page.getByRole('note', { name: /Why has n3 not committed x=100/ })).toContainText(
-    /all three links are cut/,
+  await page
+    .locator('button[data-tip*="Why is it not committed?"]', { hasText: 'x=100' })
+    .first()
+    .click();
+  await expect(page.getByRole('region', { name: 'Story' })).toContainText(
+    /Why has n3 not committed x=100.*all three links are cut/,
   );
 
   const second = stageOf(page).getByRole('button', { name: /^n[125], leader, term [2-9], up/ });
