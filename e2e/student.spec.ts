@@ -179,7 +179,7 @@ test('what happened stands still under the pointer while the run plays', async (
 });
 
 test('scrub back and find the same picture', async ({ page }) => {
-  await openLink(page, '#/raft/wrong-side?t=1.284');
+  await openLink(page, '#/raft/wrong-side?t=1.284&open=space-time');
   const before = await visibleState(page);
   const { fingerprint } = await shared(page);
   const moment = page.getByRole('slider', { name: 'Moment shown' });

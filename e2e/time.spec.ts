@@ -82,8 +82,12 @@ test('dragging the message delivery plays the run again with it delivered then',
 }) => {
   await open(page, '#/raft/wrong-side?t=1.284');
   const next = page.getByRole('button', { name: /Next message;/ });
-  for (let press = 0; press < 4; press++) await next.click();
   const handle = page.getByRole('slider', { name: /^Arrival of/ });
+  // A message on a cut link has no handle.
+  await expect(async () => {
+    await next.click();
+    await expect(handle).toBeVisible({ timeout: 2_000 });
+  }).toPass();
   const before = Number(await handle.getAttribute('aria-valuenow'));
   await drag(page, handle, 30);
   await expect(current(page)).toHaveText(/arrives at/);
