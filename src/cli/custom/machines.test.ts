@@ -22,7 +22,7 @@ afterEach(unregister);
 
 const IS_PRIMARY = "isInState(state, 'primary')";
 
-/** A backup promotes itself after a silence, and the primary replies before it replicates. The lamp blinks for ever. */
+/** A backup promotes itself after a silence, and the primary replies before it replicates. The lamp blinks forever. */
 const FAILOVER = `
 import { assign, defineProtocol, done, found, invariant, isInState, matchesState, setup } from 'quorate';
 const machine = setup({
