@@ -19,7 +19,10 @@ export const ActionLabel = ({ colour, mark: { labelX, outcome }, onPickUp }: Act
     <button
       type="button"
       className={`${styles['label']} ${styles['movable']}`}
-      style={{ left: labelX ?? 0, color: outcome.isInvited ? undefined : colour }}
+      style={{
+        translate: `${Math.round(labelX ?? 0)}px`,
+        color: outcome.isInvited ? undefined : colour,
+      }}
       data-invited={outcome.isInvited}
       aria-label={`Move ${outcome.label}`}
       {...tipAttributes({ tip: 'Move this action to another moment' })}
