@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { lostWritesOf } from '../check/run-lost-writes.ts';
 import { loadCustomProtocols } from '../cli/custom/load.ts';
 import { quorateCommand } from '../cli/main.ts';
 import { temporaryFolder } from '../cli/testing/temporary-folder.ts';
@@ -10,6 +11,9 @@ import { listMovable } from '../narration/moments/actions.ts';
 import { bandOf } from '../narration/moments/band.ts';
 import { fillRuler } from '../narration/moments/fill-ruler.ts';
 import { beginningOfEnding } from '../narration/results.ts';
+import { fillTable } from '../narration/what-if/fill-table.ts';
+import { DEFAULT_QUESTION } from '../narration/what-if/question.ts';
+import { cellsOf, tableRequestOf } from '../narration/what-if/table.ts';
 import { protocols } from '../protocols/index.ts';
 import { stepThroughEnding } from '../session/free-play/actions.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
@@ -101,13 +105,15 @@ describe('a write that a user’s new primary lacks', () => {
   it.each(['lower', 'higher'])('is only at risk before the %s ID prevails', async (winner) => {
     const { follow, run, session } = await open(storeOf(winner), SPLIT_WRITE);
     expect(follow().at(-1)).toContain(
-      'x=1 was acknowledged, but is at risk: only n1 stores it, and n2 and n3 go on without it.',
+      'x=1 was acknowledged, but is at risk: only n1 stores it, and n2 and n3 go on without it. While that lasts, Durability is violated.',
     );
+    expect(lostWritesOf(run()).verdict.kind).toBe('violated');
     expect([...loadedTags(run(), run().operations).values()]).toMatchObject([{ label: 'at risk' }]);
     expect(describeScreen(run()).at(-1)).toMatch(/^row: x=1: At risk/);
     session.intervene({ kind: 'heal' });
     const told = [follow().at(-1), ...describeScreen(run())].join('\n');
     expect(told).not.toMatch(/risk/);
+    expect(lostWritesOf(run()).verdict.kind).toBe(winner === 'lower' ? 'holds' : 'violated');
     if (winner === 'lower') expect(told).not.toMatch(/lost/i);
     else expect(told).toContain('is lost: only n1 stored it, and n2 led without it.');
   });
@@ -162,6 +168,19 @@ describe('a violation in a user’s protocol', () => {
     expect(describeScreen(run()).at(-1)).toBe('row: Two holders, violates “Exclusion”');
     session.intervene({ kind: 'resume', node: 'n1' });
     expect(follow().at(-1)).toMatch(/Two holders at [\d.]+ m?s: this run has violated “Exclusion”/);
+  });
+
+  it('names the cells of What if that end in it', async () => {
+    // What if needs a request that reaches a second server.
+    const source = storeOf('lower').replace(
+      'context.node.reply(event.request, done),',
+      "$& ({ context: { node, values } }) => node.broadcast({ type: 'sync', values }),",
+    );
+    const { protocol, scenario } = await open(source, '1 s c1 put x=1 to n1');
+    const question = { ...DEFAULT_QUESTION, fault: 'isolate' };
+    const table = await fillTable(protocol, tableRequestOf(protocol, scenario, question));
+    const labels = cellsOf(table).map(({ results }) => results[0].label);
+    expect(new Set(labels)).toEqual(new Set(['Two primaries']));
   });
 
   it('follows a stop for each server that creates a token', async () => {
