@@ -69,7 +69,10 @@ export const fate: FateReader<Server> = (request, cluster) => {
     outcome === 'ok' || cluster.servers.some(({ state }) => nodes.length >= quorumSize(state));
   // A write that nobody holds is replaced even if only crashed servers have its successor.
   const witnesses = [...cluster.running, ...(holders.length === 0 ? cluster.servers : [])];
-  const successor = witnesses.some(({ id }) => holders.includes(id))
+  // A replica that was down while the others replaced the write does not revive it by restarting.
+  const successor = witnesses.some(
+    ({ id, incarnation }) => incarnation === 0 && holders.includes(id),
+  )
     ? undefined
     : witnesses
         .map(({ state }) => copyAt(state))

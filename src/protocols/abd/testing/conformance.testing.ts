@@ -4,7 +4,7 @@ import { libraryRun, storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { results: [754_155_097, 9_100_049], waits: [4] },
+  regressionSeeds: { agreement: [887_563_409], results: [754_155_097, 9_100_049], waits: [4] },
   violations: {
     'abd/never-back restarts lost-writes': (protocol) => libraryRun(protocol, 'disks-emptied'),
   },
