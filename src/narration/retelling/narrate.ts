@@ -109,7 +109,10 @@ export function* narrate(protocol: Protocol, scenario: Scenario): Task<Narration
       action: actions.findLast(({ atMicros }) => atMicros <= (actedMicros ?? -1)),
       stop,
       eventMicros: run.events.atMicrosOf(stop.event) ?? 0,
-      nextAction: run.interventions.find(({ index }) => index > stop.event),
+      // A violation's stop comes a microsecond after its event, and so after an action that was taken at that event.
+      nextAction: run.interventions.find(
+        ({ atMicros, index }) => index > stop.event && atMicros >= stop.atMicros,
+      ),
     };
   });
   return { scenario, actions, steps };
