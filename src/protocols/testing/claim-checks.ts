@@ -14,6 +14,8 @@ export interface ShownClaim<Server> {
   /** The request of a fate. */
   readonly request: OperationRecord | undefined;
   readonly run: Run;
+  /** How many times longer the run's timeouts are than usual. `later` applies it. */
+  readonly scale: number;
   /** All servers, and those that are running. */
   readonly servers: readonly NodeId[];
   readonly running: readonly NodeId[];

@@ -9,6 +9,7 @@ import type { ClaimChecks, ShownClaim } from '../../protocols/testing/claim-chec
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Conclusion } from '../../sim/protocol/phases.ts';
+import { withoutUnsavedSteps } from '../../sim/protocol/unsaved-steps.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
 import { checkClaim, checkProof } from './check-claims.ts';
@@ -22,11 +23,23 @@ const PATIENCE_WITH_CHANCE = 5;
 /** Presents a claim to a protocol's checks, with the run at its stop. */
 export const shownClaim = (
   run: Run,
-  { kind, nodes = [], request, text, value = null }: Conclusion & Pick<Claim, 'request'>,
+  {
+    kind,
+    nodes = [],
+    request,
+    source,
+    text,
+    value = null,
+  }: Conclusion & Partial<Pick<Claim, 'request' | 'source'>>,
+  expiresAtMicros = Number.POSITIVE_INFINITY,
 ): ShownClaim<unknown> => {
   const { eventCount, interventions, records, world } = run;
   const servers = world.nodeIds.filter(isServerId);
-  const state = (id: NodeId): unknown => world.node(id).state.context;
+  // A write that a crash kept from a replica's disk is missing there, although its last state has it.
+  const state = (id: NodeId): unknown =>
+    (source === 'fate' ? withoutUnsavedSteps(world.node(id)) : world.node(id)).state.context;
+  // The checks' times are for the usual timeouts.
+  const scale = isPlaced(run.scenario) ? timeoutScaleOf(run.protocol, run.scenario) : 1;
   const actedAt =
     interventions.findLast(({ atMicros, index }) => atMicros > 0 && index < eventCount)?.index ?? 0;
   return {
@@ -35,6 +48,7 @@ export const shownClaim = (
     value,
     request,
     run,
+    scale,
     servers,
     running: servers.filter((id) => world.node(id).status === 'up'),
     state,
@@ -54,10 +68,8 @@ export const shownClaim = (
     holders: (key, stored) => holdersOf(run, key, stored),
     later(id, micros) {
       const future = run.fork(eventCount);
-      // The checks' times are for the usual timeouts.
-      const scale = isPlaced(run.scenario) ? timeoutScaleOf(run.protocol, run.scenario) : 1;
       const patience = kind === 'unstable' && world.degradation ? PATIENCE_WITH_CHANCE : 1;
-      future.advanceTo(run.nowMicros + patience * scale * micros);
+      future.advanceTo(Math.min(run.nowMicros + patience * scale * micros, expiresAtMicros));
       return future.node(id).state.context;
     },
   };
@@ -90,8 +102,15 @@ export const checkStop = (
   checkRecoveryStop(run, stepOf(stop));
   checkRetry(run, stepOf(stop));
   if (proof) checkProof(run, proof);
-  const verify = (table: ClaimChecks<unknown>['stops'] | undefined, each: Conclusion): void =>
-    expect(table?.[each.kind]?.(shownClaim(run, each)) ?? 'no check', each.kind).toBe(true);
+  const verify = (table: ClaimChecks<unknown>['stops'] | undefined, each: Claim): void => {
+    const check = table?.[each.kind];
+    // On a lossy or slow network, a condition need last only for as long as the page shows its ending.
+    const isForNow = run.world.degradation !== undefined && each.source === 'condition';
+    const holds =
+      check?.(shownClaim(run, each)) ||
+      (isForNow && check?.(shownClaim(run, each, ending?.expiresAtMicros)));
+    expect(check ? holds : 'no check', each.kind).toBe(true);
+  };
   const hasFacts = checks !== undefined && 'steps' in checks;
   if (phase && claim) {
     const records = (phase.step.notes as readonly RecordedNote[]).map(({ record }) => record);

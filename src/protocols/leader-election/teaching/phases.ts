@@ -50,7 +50,16 @@ const fate = (
 /** Says which server leads, and whether the elections ever end. */
 export const condition = (cluster: ClusterView<Server>): Condition | null => {
   if (cluster.running.length === 0) return null;
-  if (cluster.recurring.some((id) => id === 'send-election' || id === 'send-own-id'))
+  const recurs = cluster.recurring.some((id) => id === 'send-election' || id === 'send-own-id');
+  // On a lossy or slow network, a leader can also be lucky for minutes.
+  if (recurs && cluster.world.degradation)
+    return {
+      kind: 'disrupted',
+      label: 'Unstable',
+      harm: 'blocked',
+      text: 'An election can begin at any time, because lost or late heartbeats make the leader look crashed.',
+    };
+  if (recurs)
     return {
       kind: 'unstable',
       label: 'Unstable',

@@ -28,14 +28,27 @@ export const checks: ClaimChecks<Server> = {
     leader: (claim) => leadersOf(claim) === claim.value,
     'split-brain': (claim) => leadersOf(claim) === claim.nodes.join(),
     leaderless: (claim) => leadersOf(claim) === '',
-    unstable: ({ run }) => {
+    disrupted: ({ run, scale }) => {
+      const world = run.fork((run.interventions.at(-1)?.index ?? 0) + 1);
+      let starts = 0;
+      world.recordTo(({ kind, sent }) => {
+        if (
+          kind === 'timer' &&
+          sent.some(({ message }) => ['election', 'candidate'].includes(message.type))
+        )
+          starts++;
+      });
+      world.advanceTo(run.nowMicros + scale * seconds(6));
+      return starts > 1;
+    },
+    unstable: ({ run, scale }) => {
       const future = run.fork(run.eventCount);
       const types = new Set<string>();
-      future.advanceTo(run.nowMicros + seconds(8));
+      future.advanceTo(run.nowMicros + scale * seconds(8));
       future.recordTo(({ sent }) => {
         for (const { message } of sent) types.add(message.type);
       });
-      future.advanceTo(run.nowMicros + seconds(11));
+      future.advanceTo(run.nowMicros + scale * seconds(11));
       return types.has('election') || types.has('candidate');
     },
   },

@@ -7,10 +7,10 @@ import type { Peer } from '../algorithm/peer.ts';
 
 type Claim = ShownClaim<Peer>;
 
-const haveMessage = ({ each, value }: Claim): boolean =>
-  each(({ delivered }) =>
-    [...delivered].some(({ id }) => `${id.origin} ${id.generation} ${id.number}` === value),
-  );
+const hasMessage = ({ delivered }: Peer, subject: Claim['value']): boolean =>
+  [...delivered].some(({ id }) => `${id.origin} ${id.generation} ${id.number}` === subject);
+
+const haveMessage = ({ each, value }: Claim): boolean => each((peer) => hasMessage(peer, value));
 
 const lacks = ({ delivered }: Peer, claim: Claim): boolean => {
   const own = [...broadcasterOf(claim, 'broadcast').delivered].at(-1);
@@ -22,9 +22,12 @@ export const checks: ClaimChecks<Peer> = {
     broadcast: haveMessage,
     deliver: haveMessage,
     pruned: (claim) => haveMessage(claim) && haveSent('prune')(claim),
-    announced: (claim) =>
-      claim.each((_, id) => claim.received(id, 'iHave').length > 0) &&
-      haveMessage(claim) === claim.text.includes('already has'),
+    // Two nodes can get an announcement in the same microsecond, and the caption names one.
+    announced: ({ each, nodes, received, state, text, value }) =>
+      each((_, id) => received(id, 'iHave').length > 0) &&
+      nodes.some((id) =>
+        text.includes(`${id} ${hasMessage(state(id), value) ? 'already has' : 'lacks'}`),
+      ),
     grafted: haveSent('graft'),
     'answer-graft': ({ each, received, sent }) =>
       each((_, id) => received(id, 'graft').length > 0 && sent(id, 'gossip')),

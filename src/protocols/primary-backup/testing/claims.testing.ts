@@ -242,6 +242,12 @@ export const checks: SentenceChecks<Server, Message> = {
           .log.store(claim.state(id).stable)
           .sessions.has(claimedRequest(claim).client),
       ),
+    disrupted({ later, run, running }) {
+      const atAction = run.fork(run.interventions.at(-1)?.index ?? 0);
+      const epochAtAction = (id: NodeId): number =>
+        (atAction.node(id).state.context as Server).epoch;
+      return running.some((id) => later(id, seconds(12)).epoch >= epochAtAction(id) + 2);
+    },
     unstable: ({ later, running, state }) =>
       running.some((id) => later(id, seconds(3)).epoch > state(id).epoch),
     'no-primary': (claim) => primaries(claim) === '',
