@@ -3,6 +3,7 @@ import { variantOf } from '../../kit/algorithm/listing.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import { recoverState } from '../../kit/node/durability.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { createPick, drawSetup } from '../../session/testing/walks.ts';
@@ -154,6 +155,8 @@ const checkHastyRun = (loaded, protocol, scenario, pick, rounds) => {
     step(pick([0, 5, 40]));
     run.intervene({ kind: 'restart', node: id });
     step(pick([5, 40]));
+    // The start waits behind the other events of its instant, such as a paused server's backlog.
+    while (run.world.node(id).status === 'down') step(1);
     if (run.world.cutLinks().length > 0 && (round === rounds - 1 || pick([true, false]))) {
       run.intervene({ kind: 'heal' });
       step(pick([5, 40]));
@@ -205,7 +208,7 @@ export const tests: SharedTests = (protocol) => {
 
   randomSearch(
     'shows them in hasty runs of other sizes, also with a rule off',
-    { count: 3, cost: 3 },
+    { count: 3, cost: 3, regressions: regressionSeedsOf(protocol, 'variables') },
     async (seeds) => {
       const loaded = await load(protocol);
       for (const seed of seeds) {

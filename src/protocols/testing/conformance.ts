@@ -31,7 +31,10 @@ export type SeededSearch =
   | 'agreement'
   | 'placements'
   | 'systemWalks'
-  | 'setups';
+  | 'setups'
+  | 'safeguards'
+  | 'editedRuns'
+  | 'variables';
 
 /** A protocol's adjustments to the shared tests. Its optional `conformance.testing.ts` exports them as `conformance`. */
 export interface Conformance {

@@ -4,6 +4,7 @@ import { compareSafeguard } from '../../hunt/safeguards/compare.ts';
 import type { Safeguard } from '../../hunt/safeguards/safeguard.ts';
 import { listSafeguards } from '../../hunt/safeguards/search.ts';
 import { loadGuide } from '../../narration/index.ts';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { comparisonLink } from '../../scenario/links/comparison-link.ts';
@@ -73,7 +74,7 @@ const checkFinding = async ({ protocol, scenario }: Run, found: Safeguard): Prom
 export const tests: SharedTests = (protocol) => {
   randomSearch(
     'names only rules whose link shows the same past, and then the harm',
-    { count: 2, cost: 20 },
+    { count: 2, cost: 20, regressions: regressionSeedsOf(protocol, 'safeguards') },
     async (seeds) => {
       const { experiments } = await loadGuide(protocol);
       for (const seed of seeds) {

@@ -2,6 +2,7 @@ import { expect, onTestFinished, vi } from 'vitest';
 import { complete, momentOf } from '../../../narration/index.ts';
 import { playToEnding } from '../../../narration/retelling.ts';
 import { listCaptions } from '../../../narration/stops/to-story.ts';
+import { regressionSeedsOf } from '../../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { parseScenario } from '../../../scenario/schema/schema.ts';
@@ -76,7 +77,7 @@ const stepThrough = () => {
 export const tests: SharedTests = (protocol) => {
   randomSearch(
     'keeps every picture after Edit captions, and when it is reopened with all captions reworded',
-    { count: 1, cost: 30 },
+    { count: 1, cost: 30, regressions: regressionSeedsOf(protocol, 'editedRuns') },
     async (seeds) => {
       vi.stubGlobal('location', new URL('https://example.org/'));
       vi.stubGlobal('matchMedia', () => ({ matches: true }));

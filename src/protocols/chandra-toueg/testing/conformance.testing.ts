@@ -6,7 +6,7 @@ import type { ChandraToueg } from '../algorithm/state.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { copies: [277_769_386], drawnWalks: [914_374_279] },
+  regressionSeeds: { badNetworks: [887_563_405], copies: [277_769_386], drawnWalks: [914_374_279] },
   // Linearizability is unjudged for a history that mixes proposals with reads and writes.
   checkableOperations: ['put', 'get'],
   witnesses: {

@@ -6,7 +6,11 @@ import type { GeneralizedPaxos } from '../algorithm/state.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { movedRuns: [47_784_895], settledFates: [315_355_608] },
+  regressionSeeds: {
+    badNetworks: [887_563_420],
+    movedRuns: [47_784_895],
+    settledFates: [315_355_608],
+  },
   witnesses: {
     'generalized-paxos/checkpoint-agreement': (protocol) =>
       storyRun(

@@ -4,10 +4,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: {
-    guarantees: [770_158],
-    hastyWalks: [9],
-  },
+  regressionSeeds: { variables: [887_563_458], guarantees: [770_158], hastyWalks: [9] },
   witnesses: {
     'multi-master/somebody-can-be-served': (protocol) =>
       storyRun(

@@ -25,7 +25,7 @@ const serversNeverVote = (protocol: Protocol): Run =>
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { usualWalks: [103] },
+  regressionSeeds: { badNetworks: [5_550_001, 5_550_004], usualWalks: [103] },
   witnesses: {
     'multi-raft/election-safety': followersPromoteThemselves,
     'multi-raft/liveness': serversNeverVote,

@@ -14,10 +14,7 @@ export const conformance: Conformance = {
       writesByShard(writesOf(operation) ?? [], configuration.managers).has(self.parameters.refuses),
     );
   },
-  regressionSeeds: {
-    guarantees: [880_516],
-    drawnWalks: [7_421_009],
-  },
+  regressionSeeds: { badNetworks: [887_563_420], guarantees: [880_516], drawnWalks: [7_421_009] },
   violations: {
     'paxos-commit/consistency lost-writes crashes': (protocol) =>
       runOf(protocol, withEmptyDisks(ruleStory(protocol, 'paxos-commit/force-accepted'))),

@@ -8,6 +8,7 @@ import type { Pbft } from '../algorithm/replica.ts';
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
+    safeguards: [887_563_406],
     physics: [47_784_927],
     setups: [47_784_896],
     moments: [324_263_245],

@@ -6,7 +6,12 @@ import { ABSTAIN, type Randomised } from '../algorithm/state.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { drawnWalks: [8_290_046], hastyWalks: [9_970_002], must: [754_155_098] },
+  regressionSeeds: {
+    badNetworks: [5_550_055],
+    drawnWalks: [8_290_046],
+    hastyWalks: [9_970_002],
+    must: [754_155_098],
+  },
   witnesses: {
     // Every server but n1 mistakes the proposals that it receives for abstentions.
     'randomised-consensus/one-more-round': (protocol) =>

@@ -4,7 +4,12 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { agreement: [16], drawnWalks: [3_310_002], hastyWalks: [470_347_627] },
+  regressionSeeds: {
+    placedWalks: [887_563_406],
+    agreement: [16],
+    drawnWalks: [3_310_002, 887_563_406],
+    hastyWalks: [470_347_627],
+  },
   violations: {
     'send-to-all/determinism crashes cuts loss': (protocol) =>
       storyRun(

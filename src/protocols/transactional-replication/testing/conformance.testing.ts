@@ -2,7 +2,7 @@ import type { Conformance } from '../../testing/conformance.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { drawnWalks: [8_290_049] },
+  regressionSeeds: { badNetworks: [7_770_007], drawnWalks: [8_290_049] },
   checkableOperations: ['put', 'get'],
   rareLines: [
     `# A replica drops the locks of a crashed coordinator (ends 1 s)

@@ -4,6 +4,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
+  regressionSeeds: { hastyWalks: [887_563_410] },
   sideProbe: { notes: ['receive'] },
   storesNoWrites: true,
   answersWithoutProgress: true,

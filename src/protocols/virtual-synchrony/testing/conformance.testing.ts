@@ -6,6 +6,7 @@ import { libraryRun, storyRun } from '../../testing/scenario-runs.ts';
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
+    badNetworks: [5_550_008],
     physics: [324_263_256],
     results: [7_400],
     drawnWalks: [7_420_004],

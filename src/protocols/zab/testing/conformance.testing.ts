@@ -3,6 +3,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
+  regressionSeeds: { badNetworks: [5_550_011, 5_550_004] },
   // The lost-write checker cannot judge histories that mix all of Zab's operations.
   checkableOperations: ['put', 'get'],
   witnesses: {
