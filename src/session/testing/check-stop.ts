@@ -6,6 +6,7 @@ import type { Claim } from '../../narration/model/claim.ts';
 import { type Stop, stepOf } from '../../narration/model/stop.ts';
 import { timeoutScaleOf } from '../../narration/setup.ts';
 import type { ClaimChecks, ShownClaim } from '../../protocols/testing/claim-checks.ts';
+import { capitalised } from '../../scenario/wording.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Conclusion } from '../../sim/protocol/phases.ts';
@@ -87,6 +88,12 @@ const checkSubject = (run: Run, stop: Stop): void => {
   ).toEqual([]);
 };
 
+/** A protocol's checks know its own sentence, without the “For now” that a bad network puts before it. */
+const inOwnWords = (claim: Claim): Claim => ({
+  ...claim,
+  text: claim.text.replace(/^For now, ([a-z](?!\d))?/, (_, letter = '') => capitalised(letter)),
+});
+
 /** Checks a stop's wording, and each of its claims against the run. */
 export const checkStop = (
   stop: Stop,
@@ -117,7 +124,7 @@ export const checkStop = (
     if (hasFacts) checkStepFacts(checks, phase, records, shownClaim(run, claim));
     else verify(checks?.stops, claim);
   }
-  for (const each of ending?.claims ?? []) {
+  for (const each of ending?.claims.map(inOwnWords) ?? []) {
     if (each.request)
       expect(operationsAfter(run.operations, run.eventCount)).toContainEqual(each.request);
     if (each.kind === NOT_DURABLE) {
