@@ -143,16 +143,16 @@ export class EventHistory implements Records {
   }
 
   between(from: number, to: number): Iterable<EventRecord> {
-    const past = this;
-    return {
-      *[Symbol.iterator]() {
-        for (let index = Math.max(0, from); index < to; index++) {
-          const record = past.at(index);
-          if (record === undefined) return;
-          yield record;
-        }
-      },
-    };
+    // Every frame calls this, and creating a generator function is slow.
+    return { [Symbol.iterator]: () => this.#iterate(from, to) };
+  }
+
+  *#iterate(from: number, to: number): Iterator<EventRecord> {
+    for (let index = Math.max(0, from); index < to; index++) {
+      const record = this.at(index);
+      if (record === undefined) return;
+      yield record;
+    }
   }
 
   [Symbol.iterator](): Iterator<EventRecord> {

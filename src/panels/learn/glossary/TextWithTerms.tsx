@@ -6,9 +6,11 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { onPlainClick } from '../../../ui/plain-click.ts';
 import { renderSpans, type Span } from '../../common/spans.tsx';
 import { useHold } from '../../common/use-hold.ts';
-import { findTerms, indexTerms } from './find-terms.ts';
+import { findTerms } from './find-terms.ts';
 import styles from './Glossary.module.css';
-import { listTermsFor } from './protocol-terms.ts';
+import { termIndexOf } from './protocol-terms.ts';
+
+const NO_PROTOCOL = { id: '' } as const;
 
 const TermPopover = lazyComponent(async () => (await import('./TermPopover.tsx')).TermPopover);
 
@@ -53,8 +55,8 @@ export interface MarkedText {
 
 /** Text in which the current protocol's glossary terms are underlined and open their definitions. */
 export const TextWithTerms = ({ text, spans = [] }: MarkedText) => {
-  const protocol = useSession((state) => state.run?.protocol.id ?? '');
-  const terms = useMemo(() => indexTerms(listTermsFor(protocol)), [protocol]);
+  const protocol = useSession((state) => state.run?.protocol ?? NO_PROTOCOL);
+  const terms = useMemo(() => termIndexOf(protocol), [protocol]);
   const segments = useMemo(() => findTerms(text, terms), [text, terms]);
   const termSpans = segments.flatMap(({ entry, start, text: part }): Span[] =>
     entry === null

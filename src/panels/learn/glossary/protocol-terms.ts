@@ -2,6 +2,8 @@ import { glossaryIndex } from 'virtual:glossary-index';
 import { readCustomSite } from '../../../custom/site.ts';
 import type { IndexedTerm } from '../../../protocols/catalogue-entry.ts';
 import { indexGlossary } from '../../../scenario/glossary-entries.ts';
+import { memoizeLast } from '../../../sim/data/memoize.ts';
+import { indexTerms } from './find-terms.ts';
 
 const custom = indexGlossary(readCustomSite()?.catalogue ?? []);
 
@@ -14,3 +16,8 @@ export const listTermsFor = (protocolId: string): readonly IndexedTerm[] =>
   [protocolId, ...(indexOf(protocolId).buildsOn[protocolId] ?? []), null].flatMap((id) =>
     indexOf(id).terms.filter(({ protocol }) => protocol === id),
   );
+
+/** Returns the index of a protocol's terms, which its captions and rows share. */
+export const termIndexOf = memoizeLast(({ id }: { readonly id: string }) =>
+  indexTerms(listTermsFor(id)),
+);
