@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { parseActions } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
@@ -187,6 +188,26 @@ it.each(['raft', 'multi-paxos', 'viewstamped-replication'])(
     ]);
   },
 );
+
+it('keeps the note of a compared entry inside a phone’s stage, also in late terms', async () => {
+  const play = await open('raft', {}, 1_500_000);
+  play.session.interveneAll(parseActions(play.run(), 'link servers extra-delay 300 ms'));
+  const spans = [];
+  for (let atMicros = 5_000_000; atMicros < 9_000_000; atMicros += 100_000) {
+    play.session.seekTo(atMicros);
+    play.settle();
+    for (const height of [270, 346]) {
+      const { layout } = compose(stateOf(play), { ...WINDOWS[5], pixels: { width: 390, height } });
+      for (const [id, { entry }] of placedVotesOf(stateOf(play), layout, false).marks) {
+        if (!entry?.note) continue;
+        const middle = layout.points.get(id).x + entry.note.x;
+        spans.push(Math.min(middle, layout.size.width - middle) - entry.note.width / 2);
+      }
+    }
+  }
+  expect(spans.length).toBeGreaterThan(10);
+  expect(Math.min(...spans)).toBeGreaterThanOrEqual(0);
+});
 
 it('keeps the region of a candidate or voter inside the stage, at every height', async () => {
   const { scenario } = await loadPreset(
