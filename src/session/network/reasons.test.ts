@@ -74,7 +74,13 @@ it.each([
     'a fault that nothing has met yet',
     'two-phase-commit',
     '1 s link n2>* *>n2 loss 30%',
-    'Nothing changes until a message uses n2’s lossy links.',
+    'So far, no new message has used n2’s lossy links.',
+  ],
+  [
+    'what an idle cluster waits for, said once',
+    'two-phase-commit',
+    '1 s link servers extra-delay 150 ms',
+    'Nothing changes until a client writes. So far, no new message has used the slow network.',
   ],
   [
     'a flapping member',
