@@ -143,10 +143,15 @@ const logCandidates = (
   let fork = Math.min(...differing.filter((index) => isConflict(contentsAt(index))));
   const earliest = Math.max(1, fork - MAX_CONFLICT_LENGTH);
   while (fork > earliest && isConflict(contentsAt(fork - 1))) fork--;
+  // After a fork, a row leaves out the other branch's indices, so a short log needs its own end.
+  const ends = Number.isFinite(fork)
+    ? holders.flatMap(({ holdings }) => logOf(holdings, name)?.length ?? [])
+    : [];
   const indices = new Set([
     ...Array.from({ length: MAX_SLOTS }, (_, age) => last - age),
     ...(last < PADDED_LENGTH ? [last + 1, 2] : []),
     ...differing,
+    ...ends,
     ...pointed,
     ...indicesOf(evidence),
     ...indicesOf(all.filter((copy) => isAmong(copy, headline))),

@@ -4,6 +4,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
+    moments: [61_159_129],
     movedRuns: [47_784_897],
     drawnWalks: [851_619_302, 8_290_005, 8_290_039, 8_290_049],
   },
