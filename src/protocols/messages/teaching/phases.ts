@@ -4,6 +4,7 @@ import {
   type EmittedNote,
   formatServers,
   type NodeId,
+  type PhaseStep,
   seconds,
   type TypedPhases,
 } from '../../../kit/internal.ts';
@@ -15,16 +16,23 @@ const subject = ({ data, node }: Note): string => `${node} ${data.name}`;
 
 const describeReceipt = ({
   before: { latest, self },
+  cluster,
   data,
   node,
-}: Note<{ sent: Stamp }>): string => {
+}: PhaseStep<Server, Stamp & { sent: Stamp }>): string => {
   const base =
     self.rules['messages/advance-on-receipt'] === false
       ? latest.lamport
       : `max(${latest.lamport}, ${data.sent.lamport})`;
   const merged =
     self.rules['messages/merge-vectors'] === false ? 'only the sender’s entry of ' : '';
-  return `${node} receives ${data.sent.name}. Its Lamport clock becomes ${base} + 1 = ${data.lamport}. It merges ${merged}${formatVector(data.sent.vector)} into its vector and counts the receipt: ${formatVector(data.vector)}.`;
+  // A slow link delivers its backlog in one microsecond, and the stop shows the state after all of it.
+  const shown = cluster.servers.find(({ id }) => id === node)?.state.latest ?? data;
+  const later =
+    shown.name === data.name
+      ? ''
+      : ` Its later events have already raised that to ${formatVector(shown.vector)}.`;
+  return `${node} receives ${data.sent.name}. Its Lamport clock becomes ${base} + 1 = ${data.lamport}. It merges ${merged}${formatVector(data.sent.vector)} into its vector and counts the receipt: ${formatVector(data.vector)}.${later}`;
 };
 
 const condition = (cluster: ClusterView<Server>): Condition | null => {

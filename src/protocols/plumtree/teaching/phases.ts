@@ -6,12 +6,22 @@ import {
   seconds,
   type TypedPhases,
 } from '../../../kit/internal.ts';
-import { eagerPeers, type Peer } from '../algorithm/peer.ts';
+import { eagerPeers, findDelivery, type Peer } from '../algorithm/peer.ts';
 import { charts, subject } from './charts.ts';
 import { condition, fate } from './endings.ts';
 import type { Broadcast, Link } from './notes.ts';
 
 const once = { subject, gapMicros: 0, maxStops: 1 };
+
+const describeAnnouncement = ({ cluster, data, id, node }: PhaseStep<Peer, Link>): string => {
+  const sent = `Lazy push: ${data.peer} has sent ${node} only the ID, as IHAVE ${data.number}.`;
+  if (id !== 'await-payload')
+    return `${sent} ${node} already has that message, so a redundant payload was saved.`;
+  // With fixed latencies, the payload can arrive in the same microsecond, and the stop shows both.
+  return cluster.where((peer) => findDelivery(peer, data) !== null).includes(node)
+    ? `${sent} The payload has arrived just behind it, so ${node} already has that message.`
+    : `${sent} ${node} lacks that message, so it starts a timer and waits for the tree to deliver it.`;
+};
 
 /** How a broadcast spreads, prunes the overlay to a tree and repairs it. */
 export const phases: TypedPhases<Peer> = {
@@ -42,8 +52,7 @@ export const phases: TypedPhases<Peer> = {
     announced: {
       ...once,
       notes: ['await-payload', 'ignore-announcement'],
-      text: ({ data, id, node }: PhaseStep<Peer, Link>) =>
-        `Lazy push: ${data.peer} has sent ${node} only the ID, as IHAVE ${data.number}. ${id === 'await-payload' ? `${node} lacks that message, so it starts a timer and waits for the tree to deliver it.` : `${node} already has that message, so a redundant payload was saved.`}`,
+      text: describeAnnouncement,
     },
     grafted: {
       ...once,

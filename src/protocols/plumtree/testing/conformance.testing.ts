@@ -6,7 +6,11 @@ import type { Types } from '../algorithm/peer.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { badNetworks: [887_563_406, 5_550_013], hastyWalks: [6640001] },
+  regressionSeeds: {
+    badNetworks: [887_563_406, 5_550_013],
+    hastyWalks: [6640001],
+    placedWalks: [61_159_123],
+  },
   witnesses: {
     'plumtree/integrity': (protocol) =>
       storyRun(
