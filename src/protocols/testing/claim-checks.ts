@@ -1,5 +1,6 @@
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Truths } from './check-sentence.ts';
@@ -14,6 +15,8 @@ export interface ShownClaim<Server> {
   /** The request of a fate. */
   readonly request: OperationRecord | undefined;
   readonly run: Run;
+  /** The time of the claim's stop. During Play, the run may have moved on. */
+  readonly toldAtMicros: Micros;
   /** How many times longer the run's timeouts are than usual. `later` applies it. */
   readonly scale: number;
   /** All servers, and those that are running. */

@@ -48,6 +48,7 @@ export const shownClaim = (
     value,
     request,
     run,
+    toldAtMicros: run.nowMicros,
     scale,
     servers,
     running: servers.filter((id) => world.node(id).status === 'up'),

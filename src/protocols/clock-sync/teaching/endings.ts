@@ -27,6 +27,8 @@ export const condition = (cluster: Cluster): Condition | null => {
   // The ending waits until drift is plainly more than the error of a measurement.
   const value = skewMicros > 2 * first.state.self.parameters.maxDelay ? 'apart' : 'close';
   const skew = `The running clocks differ by up to ${formatMillis(skewMicros)}`;
+  // Play can go on showing this sentence while the skew grows.
+  const reached = `The skew between the running clocks has reached ${formatMillis(skewMicros)}.`;
   const nodes = cluster.where(
     ({ self, silentIntervals }) => self.id !== SOURCE && silentIntervals >= SILENT_INTERVALS,
   );
@@ -38,7 +40,7 @@ export const condition = (cluster: Cluster): Condition | null => {
       harm: 'divergence',
       nodes,
       value,
-      text: `${formatServers(nodes, 'has', 'have')} had no usable reply to the last polls, and a clock drifts until one arrives. ${skew} so far.`,
+      text: `${formatServers(nodes, 'has', 'have')} had no usable reply to the last polls, and a clock drifts until one arrives. ${reached}`,
     };
   if (nodes.length > 0)
     return {
@@ -47,7 +49,7 @@ export const condition = (cluster: Cluster): Condition | null => {
       harm: 'divergence',
       nodes,
       value,
-      text: `${formatServers(nodes, 'gets', 'get')} no corrections, so nothing limits the drift. ${skew} so far.`,
+      text: `${formatServers(nodes, 'gets', 'get')} no corrections, so nothing limits the drift. ${reached}`,
     };
   // The skew changes at every instant, whereas its bound stays true.
   const boundMicros = 2 * accuracyOf(first.state.self.parameters);

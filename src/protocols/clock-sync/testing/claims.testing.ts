@@ -6,18 +6,21 @@ import { TrueClocks } from '../properties/true-clocks.ts';
 
 type Claim = ShownClaim<Server>;
 
-const statesTrueSkew = ({ run, running, text }: Claim): boolean => {
+const statesTrueSkew = ({ run, running, text, toldAtMicros }: Claim): boolean => {
+  const reached = /has reached (\S+) ms/.exec(text);
+  const atMicros = reached ? toldAtMicros : run.nowMicros;
   const clocks = new TrueClocks();
-  for (const record of run.records.between(0, run.eventCount)) clocks.observe(record);
+  for (const record of run.records.between(0, run.eventCount))
+    if (record.atMicros <= atMicros) clocks.observe(record);
   const errors = clocks
-    .readAll(run.nowMicros)
+    .readAll(atMicros)
     .filter(({ id }) => running.includes(id))
     .map(({ errorMicros }) => errorMicros / 1000);
   const skewMillis = Math.max(...errors) - Math.min(...errors);
   const bound = /2D = (\S+) ms/.exec(text);
   return bound
     ? skewMillis <= Number(bound[1])
-    : Math.abs(skewMillis - Number(/up to (\S+) ms/.exec(text)?.[1])) < 0.1;
+    : Math.abs(skewMillis - Number((reached ?? /up to (\S+) ms/.exec(text))?.[1])) < 0.1;
 };
 const hasCorrected = ({ each, value }: Claim): boolean =>
   each(({ clock, skewMicros }) => (clock.offsetMicros - skewMicros) / Number(value) > 0);
