@@ -113,8 +113,15 @@ export const tests: SharedTests = async (protocol) => {
           ...draw(),
           { kind: 'heal', resetsLinks: true },
         ]);
-        expect(play.look()).toMatch(
-          /^The network heals\.( All servers are running and connected\.)?( \d+ messages? (was|were) lost in a brief cut\.)?$/,
+        // Heal leaves a loss that the setup has.
+        const loss = play.run().scenario.network?.loss;
+        const opening = loss
+          ? `Any cut links heal, but not the lossy network (${100 * loss}% lost).`
+          : 'The network heals.';
+        const text = play.look();
+        expect(text.slice(0, opening.length)).toBe(opening);
+        expect(text.slice(opening.length)).toMatch(
+          /^( All servers are running and connected\.)?( \d+ messages? (was|were) lost in a brief cut\.)?$/,
         );
       }
     },

@@ -1,8 +1,9 @@
 import { expect } from 'vitest';
-import { currentLeader, membersOf } from '../../narration/cluster.ts';
+import { currentLeader, membersOf, namedOperationsOf } from '../../narration/cluster.ts';
 import { captionOf, episodeAt } from '../../narration/index.ts';
 import { firstSentenceOf } from '../../narration/model/claim.ts';
 import { harmOf } from '../../narration/results.ts';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -56,7 +57,18 @@ const walk = async (protocol, settings, axis, scope) => {
     );
     expect(run().world.badNetwork.extraDelayMicros).toBeGreaterThan(0);
   }
-  const { claims } = take(requestStep(run()));
+  let { claims, mishap } = take(requestStep(run()));
+  const hasFailed = () => run().operations.at(-1).outcome !== 'ok';
+  // Heal leaves the setup's own loss, which can take any request. The caption then names the lost message.
+  const isLostAgain = () => run().scenario.network?.loss && mishap?.kind === 'messages';
+  for (let press = 0; press < MAX_PRESSES && hasFailed() && isLostAgain(); press++)
+    ({ claims, mishap } = take(requestStep(run())));
+  // Nor does it reopen an aborted transaction, so the user follows the caption.
+  if (told.at(-1).includes('so begin a new transaction')) {
+    const begin = namedOperationsOf(protocol).find(({ kind }) => kind === 'begin()');
+    take(requestStep(run(), null, begin));
+    ({ claims } = take(requestStep(run())));
+  }
   const last = run().operations.at(-1);
   const fate = claims.find(({ request }) => request?.id === last.id);
   const isServed = last.outcome === 'ok' && !(fate && harmOf(fate) === 'damage');
@@ -74,7 +86,7 @@ export const tests: SharedTests = (protocol) => {
     for (const isPlaced of protocol.regionsParameter ? [false] : [false, true])
       randomSearch(
         `serves a request after the remedy for the first ${axis === 'loss' ? axis : 'delay'}${isPlaced ? ', with regions' : ''}`,
-        { count: 1, cost: 20 },
+        { count: 1, cost: 20, regressions: regressionSeedsOf(protocol, 'remedies') },
         async (seeds) => {
           // Seed 1 turns the whole network's dial, 2 the leader's, and 3 one link's.
           for (const seed of seeds)

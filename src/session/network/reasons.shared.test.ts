@@ -3,6 +3,7 @@ import { namedOperationsOf, operationFor } from '../../narration/cluster.ts';
 import { parseActions } from '../../narration/experiments/experiment.ts';
 import { episodeAt, listRunStops, loadGuide, stopsOf } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -62,7 +63,7 @@ export const tests: SharedTests = (protocol) => {
 
   randomSearch(
     'gives the same reason for a loss, however it was entered',
-    { count: 1, cost: 30 },
+    { count: 1, cost: 30, regressions: regressionSeedsOf(protocol, 'lossReasons') },
     async (seeds) => {
       for (const seed of seeds) {
         const loss = createPick(streamKey(seed, protocol.id))([0.1, 0.3, 0.5]);
@@ -73,17 +74,20 @@ export const tests: SharedTests = (protocol) => {
           const run = await play({ seed, ...withLoss(setupLoss) }, actions, 0);
           return {
             ...reasonOf(run),
-            isEarly: [...run.records.between(0, run.firstEventCount)].some(
-              ({ sent }) => sent.length > 0,
-            ),
+            isEarlyLoss: [
+              ...run.records.between(
+                0,
+                run.interventions.findLast(({ atMicros }) => atMicros === 0).index,
+              ),
+            ].some(({ sent }) => sent.some(({ lossReason }) => lossReason)),
           };
         };
         const whole = await reasonAfter(`link servers loss ${loss}`);
         const links = servers.map((id) => `${id}>*`).join(' ');
         expect(await reasonAfter(`link ${links} loss ${loss}, ${spare}`)).toEqual(whole);
         const ofSetup = await reasonAfter(spare, loss);
-        // Only Setup can lose a message that a server sends as it starts, which makes another run.
-        if (!whole.isEarly) expect(ofSetup).toEqual(whole);
+        // Only Setup can lose a message that a server sends before the first action, which makes another run.
+        if (!ofSetup.isEarlyLoss) expect(ofSetup).toEqual(whole);
       }
     },
   );

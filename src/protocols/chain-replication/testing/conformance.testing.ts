@@ -6,7 +6,11 @@ import type { ChainReplication } from '../algorithm/state.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { usualWalks: [209], drawnWalks: [3_310_007, 7_420_003] },
+  regressionSeeds: {
+    lossReasons: [61_159_119],
+    usualWalks: [209],
+    drawnWalks: [3_310_007, 7_420_003],
+  },
   witnesses: {
     'chain-replication/one-head': (protocol) =>
       storyRun(

@@ -24,7 +24,7 @@ const playing = (text: string) => (protocol: Protocol) => storyRun(protocol, tex
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { copies: [277_769_379], identity: [55_021] },
+  regressionSeeds: { copies: [277_769_379], identity: [55_021], remedies: [61_159_127] },
   violations: {
     'concurrency-control/no-read-skew': playing(story('none', ...READ_SKEW)),
     'concurrency-control/no-lost-updates': playing(story('read-committed', ...LOST_UPDATE)),
