@@ -248,8 +248,8 @@ test('a section is found by search, and its lesson runs a widget and leads to a 
   await navigateTo(page, 'Library');
   await page.getByRole('searchbox').fill('CAP');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: 'The CAP theorem' })).toBeFocused();
-  await expect(page).toHaveURL(/#\/chapter\/consistency/);
+  await expect(page).toHaveURL(/#\/chapter\/consistency\?section=the-cap-theorem&part=/);
+  await expect(page.locator(':focus')).toHaveText(/^CAP theorem \(Gilbert and Lynch/);
   await page.goto('./#/lesson/cap');
   await expect(page.getByText('✗ not linearizable')).toBeVisible();
   await page.getByLabel('waits for the other replica').check();
