@@ -102,7 +102,7 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   },
   async design(page) {
     await open(page, '#/design/orders');
-    await page.getByText('meets 2 of 4').waitFor();
+    await page.getByText('meets 2 of 4').first().waitFor();
   },
   async lab(page) {
     await open(page, '#/labs/unique-ids');
