@@ -3,7 +3,7 @@ import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright';
-import { captionOf, choose, fieldOf, open, press, writeFrom } from './controls.ts';
+import { buttonOf, captionOf, choose, fieldOf, open, press, writeFrom } from './controls.ts';
 
 const FRAME_MILLIS = 100;
 const READING_MILLIS = 3_000;
@@ -26,7 +26,7 @@ const advanceAnimations = (millis: number): void => {
   }
 };
 
-/** Records the README's election, two servers' panels, a partition and two runs as a GIF. Needs ImageMagick. */
+/** Records the README's three things to try and the dial as a GIF. Needs ImageMagick. */
 export const recordAnimation = async (page: Page, file: string): Promise<void> => {
   const magick = ['magick', 'convert'].find((name) => spawnSync(name, ['-version']).status === 0);
   if (magick === undefined) throw new Error('The animation needs ImageMagick. Install it first.');
@@ -80,26 +80,23 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
     }
     await writeFrom(page, client);
   };
-  const lookInside = async (server: string, text: string): Promise<void> => {
-    await page.locator(`[data-node=${server}]`).click({ force: true });
-    await page.mouse.move(0, 0);
-    const panel = page.getByRole('region', { name: `Inside ${server}` });
-    await playUntil(panel.filter({ hasText: text }), { isRecorded: false });
+  const goTo = async (hash: string, goal: RegExp | Locator): Promise<void> => {
+    await page.evaluate(`location.hash = '${hash}'`);
+    await playUntil(goal, { isRecorded: false });
+  };
+  const chooseFault = async (name: RegExp): Promise<void> => {
+    await press(page, /^Partition/);
+    await capture(FRAME_MILLIS);
+    await capture(10 * FRAME_MILLIS);
+    await choose(page, name);
   };
   try {
     await capture(10 * FRAME_MILLIS);
     await press(page, 'Crash leader');
     await playUntil(/wins term/);
-    await lookInside('n4', 'votedFor');
-    await lookInside('n3', 'lost in the crash');
-    await page.keyboard.press('Escape');
 
-    await page.evaluate("location.hash = '#/raft/free-play?t=1.5'");
-    await playUntil(/^An elected leader/, { isRecorded: false });
-    await press(page, /^Partition/);
-    await capture(FRAME_MILLIS);
-    await capture(10 * FRAME_MILLIS);
-    await choose(page, /^Put the leader in a minority/);
+    await goTo('#/raft/free-play?t=1.5', /^An elected leader/);
+    await chooseFault(/^Put the leader in a minority/);
     await playUntil(/^A partition separates/);
     // One election is enough to watch.
     await playUntil(/wins term/, { isRecorded: false });
@@ -107,16 +104,18 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
     await playUntil(/is committed|succeeds/);
     await write('c2', 'milk');
     await playUntil(/diverged|conflict/);
-    await playUntil(page.getByText('Kept safe by Majority quorums').first(), { isRecorded: false });
-    await press(page, 'Play without it');
-    const heal = page.getByRole('dialog').getByRole('button', { name: 'Heal the network' });
-    await playUntil(heal, { isRecorded: false });
-    await heal.dispatchEvent('click');
-    await playUntil(
-      page
-        .getByRole('group', { name: 'Without it' })
-        .filter({ hasText: 'the cluster has lost it' }),
-    );
+    await playUntil(page.locator('[data-node=c2]').getByText('gave up'), { isRecorded: false });
+    await press(page, 'Heal');
+    await playUntil(/discard/);
+
+    await goTo('#/raft/free-play?t=1.5', /^An elected leader/);
+    await chooseFault(/^Slow network/);
+    await playUntil(page.locator('[role=slider][aria-valuetext*=sample]'), { isRecorded: false });
+    await playUntil(/round trip can take/, { isRecorded: false });
+
+    await goTo('#/raft/be-a-server?decision=2', buttonOf(page, 'Vote for n3'));
+    await press(page, 'Vote for n3');
+    await playUntil(page.locator('[data-harm]').getByText('Two leaders in one term').first());
     await capture(READING_MILLIS);
     writePart();
     convert(...parts, '-loop', '0', file);
