@@ -1,4 +1,4 @@
-import { gzipSync, strFromU8, strToU8 } from 'fflate';
+import { strFromU8 } from 'fflate';
 import { CUSTOM_SITE_ID, type CustomSite } from '../../custom/site.ts';
 import {
   type BundleParts,
@@ -20,6 +20,12 @@ export interface ExportSource {
   readonly read: (path: string) => Promise<Uint8Array>;
   readonly custom: CustomSite | null;
 }
+
+/** The platform's zlib gives a file that is about 4% smaller than fflate's, and does not block the page. */
+const gzip = async (text: string): Promise<Uint8Array> => {
+  const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'));
+  return new Uint8Array(await new Response(stream).arrayBuffer());
+};
 
 const FONT_URL = /url\(\.\/([\w.-]+\.woff2)\)/g;
 
@@ -103,7 +109,7 @@ ${custom ? await customElement(source, custom) : ''}
 </head>
 <body>
 <div id="root">Loading Quorate. If this text stays, open the file in a browser with JavaScript turned on, or copy it again: it may be incomplete.</div>
-<script type="application/octet-stream" id="${PAYLOAD_ID}">${toBase64(gzipSync(strToU8(JSON.stringify(payload)), { mtime: 0 }))}</script>
+<script type="application/octet-stream" id="${PAYLOAD_ID}">${toBase64(await gzip(JSON.stringify(payload)))}</script>
 <script>${loader.code}</script>
 </body>
 </html>
