@@ -4,9 +4,9 @@ import type { Box } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import styles from './FaultyLinks.module.css';
 import { listFaultyLinks } from './faulty-links.ts';
+import { faultyLaneOf, faultyPathsOf } from './faulty-paths.ts';
 import { findFaultyServers, placeServerLabel } from './faulty-servers.ts';
 import { LinkLabel, placeLinkLabel } from './LinkLabel.tsx';
-import { laneBetween, lanePath, lineBetween } from './lanes.ts';
 
 /** More labels than this would hide the messages. */
 const MAX_LABELS = 6;
@@ -22,23 +22,19 @@ export const FaultyLinks = ({ layout, obstacles }: FaultyLinksProps) => {
   const run = useSession((state) => state.run);
   const faulty = run ? listFaultyLinks(run) : [];
   const servers = findFaultyServers(faulty, [...layout.points.keys()]);
-  const links = faulty
-    .filter(({ from, to }) => layout.points.has(from) && layout.points.has(to))
-    .map(({ amounts, from, isBothWays, isLossy, to }) => ({
-      isLossy,
-      hasLabel: ![from, to].some((id) => servers.get(id) === amounts),
-      key: linkKey(from, to),
-      lane: (isBothWays ? lineBetween : laneBetween)(layout, from, to),
-      text: isBothWays ? amounts : `${amounts} to ${to}`,
-    }));
-  const labelled = links.filter(({ hasLabel }) => hasLabel);
+  const links = faulty.filter(({ from, to }) => layout.points.has(from) && layout.points.has(to));
+  const paths = faultyPathsOf(layout, links);
+  const labelled = links.filter(({ amounts, from, to }) =>
+    [from, to].every((id) => servers.get(id) !== amounts),
+  );
   const taken = [...obstacles];
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it takes the focus
     <g className={styles['links']} aria-hidden="true">
-      {links.map(({ isLossy, key, lane }) => (
-        <path key={key} d={lanePath(lane)} data-faulty-link={key} data-lossy={isLossy} />
-      ))}
+      {links.map(({ from, isLossy, to }, index) => {
+        const key = linkKey(from, to);
+        return <path key={key} d={paths[index]} data-faulty-link={key} data-lossy={isLossy} />;
+      })}
       {[...servers].map(([id, amounts]) => {
         const box = placeServerLabel(layout, id, amounts, taken);
         if (!box) return null;
@@ -46,11 +42,13 @@ export const FaultyLinks = ({ layout, obstacles }: FaultyLinksProps) => {
         return <LinkLabel key={id} box={box} text={amounts} />;
       })}
       {labelled.length <= MAX_LABELS &&
-        labelled.map(({ key, lane, text }) => {
-          const box = placeLinkLabel(lane, text, taken);
+        labelled.map((link) => {
+          const { amounts, from, isBothWays, to } = link;
+          const text = isBothWays ? amounts : `${amounts} to ${to}`;
+          const box = placeLinkLabel(faultyLaneOf(layout, link), text, taken);
           if (!box) return null;
           taken.push(box);
-          return <LinkLabel key={key} box={box} text={text} />;
+          return <LinkLabel key={linkKey(from, to)} box={box} text={text} />;
         })}
     </g>
   );
