@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { loadGuide } from '../../narration/index.ts';
+import { formatHarm } from '../../narration/violations/marked-harm.ts';
 import { harmAt } from '../../narration/violations.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -102,18 +103,20 @@ export const tests: SharedTests = async (protocol, runs) => {
     },
   );
 
-  it('has no red callout while every rule is on', () => {
+  it('has a red callout with every rule on only where the run breaks an assumption', () => {
     const red = counterexamples.flatMap(({ rule, scenario }) => {
       try {
         // A red mark lasts until the end of its run.
         const harm = harmAt(runs.of({ ...scenario, rulesOff: [] }));
-        return harm?.isMild === false ? `${rule}: ${harm.label}` : [];
+        return harm?.isMild === false ? `${rule}: ${formatHarm(harm)}` : [];
       } catch (error) {
         // The script names a message that only the broken run sends.
         if (error instanceof ScenarioError) return [];
         throw error;
       }
     });
-    expect(red).toEqual([]);
+    // These runs pause a holder beyond its lease. Fencing protects the data, but cannot prevent two holders.
+    const fences = protocol.id === 'leases' ? ['fencing', 'fence-on-read', 'persist-fence'] : [];
+    expect(red).toEqual(fences.map((rule) => `leases/${rule}: Both hold the lease (expected)`));
   });
 };
