@@ -10,6 +10,7 @@ import { closeDial } from '../../session/network/open-dial.ts';
 import { controls } from '../../session/page/controls.ts';
 import { usePageLayout } from '../../session/page/layout.ts';
 import { useShortcuts } from '../../session/page/shortcuts.ts';
+import { DEFAULT_SPEED } from '../../session/playback/player.ts';
 import { useOpenedRolePlay } from '../../session/role-play/opened.ts';
 import { usePublicSite } from '../../session/routing/public-site.ts';
 import { useDeviceStorage } from '../../session/storage/device.ts';
@@ -39,6 +40,8 @@ afterAll(async () => {
   await vi.dynamicImportSettled();
   for (const cache of [guides, accountSources, commentaries, loadedVotes]) cache.clear();
   closeDial();
+  // The player owns the speed, and would copy it into the store again.
+  session.setSpeed(DEFAULT_SPEED);
   reset(session.store);
   reset(controls);
   reset(useAuthoring);
