@@ -48,14 +48,15 @@ test('move a node, and the link keeps where it stands', async ({ page }) => {
     .toBe(Math.round(moved?.x ?? -1));
 });
 
-for (const [width, height] of [
-  [1440, 900],
-  [1024, 768],
-  [390, 664],
+for (const [width, height, beside] of [
+  [1440, 900, '&open=space-time'],
+  [1024, 768, '&open=space-time'],
+  // A phone would show that diagram in place of the cluster.
+  [390, 664, ''],
 ] as const) {
   test(`nothing is cut off or scrolls sideways at ${width} × ${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    await openLink(page, '#/raft/wrong-side?t=1.284&open=space-time');
+    await openLink(page, `#/raft/wrong-side?t=1.284${beside}`);
     const overflow = await page.evaluate(() => ({
       sideways: document.documentElement.scrollWidth - window.innerWidth,
       down: document.documentElement.scrollHeight - window.innerHeight,

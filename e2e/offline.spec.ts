@@ -56,7 +56,8 @@ test('the offline copy reports a failure, resumes, and is checked on later visit
   host.server.close();
   await page.goto(`${host.url}?offline#/raft/be-a-server?decision=2`);
   await button(page, 'Vote for n3').click();
-  await expect(page.locator('.Stage-scene')).toContainText('Two leaders in one term');
+  // The stage wraps a callout into lines, with no space between them.
+  await expect(page.locator('.Stage-scene')).toContainText(/Two ?leaders ?in ?one ?term/);
   await page.goto(`${host.url}?offline#/zab/playground?t=1`);
   await expect(stageOf(page)).toBeVisible();
   await button(page, 'Share').click();
