@@ -104,8 +104,11 @@ it.each([
   while (run.eventCount < events) wait();
   drawn.session.animate();
   drawn.session.play();
+  // A seek that took several frames would compute the results on the way.
+  const stoppedClock = vi.spyOn(performance, 'now').mockReturnValue(0);
   drawn.session.open(run.protocol, run.scenario, run.nowMicros, { isPausePressed: true });
   drawn.settle();
+  stoppedClock.mockRestore();
   expect(awaitsResults(drawn.run())).toBe(true);
   drawn.session.play();
   while (awaitsResults(drawn.run())) drawn.session.frame(16);
