@@ -2,6 +2,7 @@
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
 import type { StoreApi } from 'zustand';
 import { accountSources, guides } from '../../narration/stops/guide.ts';
+import { protocols } from '../../protocols/index.ts';
 import { useChosenLine } from '../../session/algorithm/chosen-line.ts';
 import { useFormulaDrafts } from '../../session/algorithm/formula-drafts.ts';
 import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
@@ -24,6 +25,8 @@ import { backgroundQueue } from '../../workers/queue.ts';
 const reset = <State>(store: StoreApi<State>): void =>
   store.setState(store.getInitialState(), true);
 
+const protocolsAtStart = [...protocols];
+
 // Without local storage, answers stay in memory and would reach the next test.
 beforeEach(() => {
   reset(useWorkStorage);
@@ -39,6 +42,8 @@ afterAll(async () => {
   // Opening a run starts imports, and one that its file's end cuts off fails in later files.
   await vi.dynamicImportSettled();
   for (const cache of [guides, accountSources, commentaries, loadedVotes]) cache.clear();
+  // A command with `--protocol` adds to the registry, which offers users no way to remove an entry.
+  Object.assign(protocols, protocolsAtStart, { length: protocolsAtStart.length });
   closeDial();
   // The player owns the speed, and would copy it into the store again.
   session.setSpeed(DEFAULT_SPEED);
