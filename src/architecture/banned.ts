@@ -92,3 +92,21 @@ export const OWNING_CALLS: ReadonlySet<string> = new Set([
   'open',
   'lazyComponent',
 ]);
+
+/** The layers that run in the page and may read real time. */
+export const PAGE_LAYERS: ReadonlySet<string> = new Set([
+  'main',
+  'workers',
+  'session',
+  'ui',
+  'figures',
+  'stage',
+  'panels',
+]);
+
+/** Matches a reading of the browser's clock, and a test that replaces it. */
+export const BROWSER_CLOCK = /\bperformance\.now\b|\bspyOn\(performance\b/;
+
+/** The alternative to `BROWSER_CLOCK`. */
+export const INSTEAD_OF_BROWSER_CLOCK =
+  'Call readClock from src/runtime/clock.ts. It stands still in unit tests, which move it with src/runtime/testing/test-clock.ts.';

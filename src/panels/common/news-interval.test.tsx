@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
+
 import { act } from '@testing-library/react';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
+import { fakeTimersAndClock } from '../../runtime/testing/test-clock.ts';
 import { toggleCrash } from '../../session/actions/commands.ts';
 import { SessionProvider } from '../../session/store.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
@@ -29,8 +31,7 @@ it.each(['raft', 'viewstamped-replication', 'multi-paxos'])(
         <Leader />
       </SessionProvider>,
     );
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
+    fakeTimersAndClock();
     while (leaderOf(run()) === undefined)
       act(() => {
         vi.advanceTimersByTime(FRAME_MILLIS);

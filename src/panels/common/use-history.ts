@@ -1,4 +1,5 @@
 import { useEffect, useReducer, useRef } from 'react';
+import { readClock } from '../../runtime/clock.ts';
 import { readVisibleFirst, visibleHistoryOf } from '../../session/history/recent-history.ts';
 import type { RunHistory } from '../../session/history/run-history.ts';
 import { type Observer, readerOf } from '../../session/history/run-reader.ts';
@@ -29,13 +30,13 @@ export const useIncrementalRead = (
     store.getState().pendingSeek === null ? readWithinBudget(takeIn, budgetMillis) : takeIn(0);
   useEffect(() => {
     if (isComplete) return;
-    const renderedAt = performance.now();
+    const renderedAt = readClock();
     // A hidden page gets no frames, which pauses the work.
     let frame = 0;
     const goOn = () => {
       const isSimulating = store.getState().pendingSeek !== null;
       const knowsAll = !isSimulating && readWithinBudget(latest.current, budgetMillis);
-      const isDue = !isSimulating && performance.now() >= renderedAt + MILLIS_BETWEEN_RENDERS;
+      const isDue = !isSimulating && readClock() >= renderedAt + MILLIS_BETWEEN_RENDERS;
       if (knowsAll || isDue) renderAgain();
       else frame = requestAnimationFrame(goOn);
     };

@@ -1,8 +1,10 @@
 /* Test files share modules for speed. This setup file keeps a file's state from reaching the next one. */
+
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
 import type { StoreApi } from 'zustand';
 import { accountSources, guides } from '../../narration/stops/guide.ts';
 import { protocols } from '../../protocols/index.ts';
+import { stopClock } from '../../runtime/testing/test-clock.ts';
 import { useChosenLine } from '../../session/algorithm/chosen-line.ts';
 import { useFormulaDrafts } from '../../session/algorithm/formula-drafts.ts';
 import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
@@ -26,6 +28,10 @@ const reset = <State>(store: StoreApi<State>): void =>
   store.setState(store.getInitialState(), true);
 
 const protocolsAtStart = [...protocols];
+
+// Once for the file's own code and `beforeAll`, and again after each test that may have moved it.
+stopClock(0);
+afterEach(() => stopClock(0));
 
 // Without local storage, answers stay in memory and would reach the next test.
 beforeEach(() => {

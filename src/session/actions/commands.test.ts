@@ -9,6 +9,7 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { gossip } from '../../protocols/gossip/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { twoPhaseCommit } from '../../protocols/two-phase-commit/index.ts';
+import { tickClock } from '../../runtime/testing/test-clock.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { operationText } from '../../sim/clients/operation.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -68,8 +69,6 @@ const nextWords = (): string => {
 };
 
 beforeEach(() => {
-  // A frozen clock: no budget ever runs out, however slow the machine.
-  vi.spyOn(performance, 'now').mockReturnValue(0);
   open();
   expect(currentLeader(run())?.id).toBe('n3');
 });
@@ -367,11 +366,7 @@ it('involves every participant in a transaction of free play', () => {
 it('adds a client however slow the computer is, up to a number of events', () => {
   open();
   later(1_000_000);
-  let nowMillis = 0;
-  vi.spyOn(performance, 'now').mockImplementation(() => {
-    nowMillis += 5_000;
-    return nowMillis;
-  });
+  tickClock(5_000);
   expect(withOneMoreClient(run(), 'n1', session)?.nowMicros).toBe(run().nowMicros);
   vi.spyOn(run(), 'eventCount', 'get').mockReturnValue(100_001);
   expect(withOneMoreClient(run(), 'n1', session)).toBeNull();

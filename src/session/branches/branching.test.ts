@@ -1,6 +1,7 @@
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
+import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { MAXIMUM_BRANCHES } from '../../scenario/links/branch-limits.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -44,13 +45,7 @@ const playedAfresh = (of: Scenario, micros: number): string => {
 };
 
 beforeEach(() => {
-  // A frozen clock: no budget ever runs out, however slow the machine.
-  vi.spyOn(performance, 'now').mockReturnValue(0);
   session.open(raft, scenario, 0, { isPausePressed: true });
-});
-
-afterEach(() => {
-  vi.restoreAllMocks();
 });
 
 describe('intervening', () => {
@@ -244,8 +239,7 @@ describe('editing the script', () => {
     session.open(raft, { ...scenario, script: [fired, ...scenario.script] }, 0, {
       isPausePressed: true,
     });
-    let now = 0;
-    vi.spyOn(performance, 'now').mockImplementation(() => (now += 1_000));
+    tickClock(1_000);
     const killed = { atMicros: 50_000, intervention: kill };
     expect(session.edit(addEntry(session.scriptNow(), killed))).toBe(true);
     expect(session.scriptNow().off).toEqual([fired]);
@@ -401,16 +395,14 @@ describe('a run location', () => {
 });
 
 it('does not fork after a search that looked ahead over several frames', () => {
-  let millis = 0;
-  const clock = () => (millis += 1_000);
-  vi.spyOn(performance, 'now').mockImplementation(clock);
+  tickClock(1_000);
   const lookAhead = function* () {
     run().advanceTo(1_000_000);
     yield;
     yield;
   };
   session.playback.search(lookAhead(), () => ({ atMicros: 500_000, eventCount: null }));
-  while (state().pendingSeek !== null) session.playback.advanceFrame(16, clock);
+  while (state().pendingSeek !== null) session.frame(16);
   expect(run().nowMicros).toBe(500_000);
   session.intervene(kill);
   expect(names()).toHaveLength(1);

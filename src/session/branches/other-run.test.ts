@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { findTwin } from '../../narration/run-twins.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { decodeLink, encodeTreeLink } from '../../scenario/links/link.ts';
 import { linkTo } from '../routing/address.ts';
 import { createSession } from '../store.ts';
@@ -86,9 +87,7 @@ it('keeps its caption when the other run takes several frames to open', async ()
   session.store.subscribe((now, before) => {
     if (now.pendingSeek !== before.pendingSeek) session.store.setState({ hover: null });
   });
-  let millis = 0;
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => 1_000 * millis++);
-  onTestFinished(() => clock.mockRestore());
+  tickClock(1_000);
   showOtherRun(session, twin);
   expect(state().pendingSeek).not.toBeNull();
   settle();

@@ -1,6 +1,7 @@
 import { COURSE_HOME } from '../../course/built-in-address.ts';
 import { loadSavedItems } from '../../course/load-course.ts';
 import { type ScormApi, startScormSession } from '../../course/platforms/scorm.ts';
+import { readClock } from '../../runtime/clock.ts';
 import { replaceAddress } from '../routing/browser-history.ts';
 import { saveWhenHidden } from '../storage/page-hidden.ts';
 import { enterCourse, loadCourseAt } from './enter.ts';
@@ -40,7 +41,7 @@ export const connectScorm = async (): Promise<void> => {
     saveWhenHidden(resend);
     window.addEventListener('pagehide', ({ persisted }) => {
       resend();
-      if (!persisted) scorm.finish(performance.now());
+      if (!persisted) scorm.finish(readClock());
     });
   }
   enterCourse(course, COURSE_HOME);

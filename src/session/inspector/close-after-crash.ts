@@ -1,3 +1,4 @@
+import { readClock } from '../../runtime/clock.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Session } from '../store.ts';
@@ -26,11 +27,11 @@ export const closeAfterCrash = (
     if (!isDown()) crash = null;
     // A changed script means that the user has just acted. Playing past an earlier crash closes nothing.
     else if (!wasDown && run === before.run && run.scenario.script !== script)
-      crash = { atMicros: run.nowMicros, realMillis: performance.now() };
+      crash = { atMicros: run.nowMicros, realMillis: readClock() };
     wasDown = isDown();
     script = run.scenario.script;
     if (crash === null || run.nowMicros <= crash.atMicros) return;
-    const hasLingered = mode !== 'playing' || performance.now() - crash.realMillis > LINGER_MILLIS;
+    const hasLingered = mode !== 'playing' || readClock() - crash.realMillis > LINGER_MILLIS;
     if (hasLingered && !isInUse()) closeInspector();
   });
 };

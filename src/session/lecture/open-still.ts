@@ -1,3 +1,4 @@
+import { readClock } from '../../runtime/clock.ts';
 import type { View } from '../../scenario/links/view.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -21,7 +22,7 @@ const seekInSlices = async (run: Run, moment: Moment, signal: AbortSignal): Prom
   do {
     await new Promise((resolve) => setTimeout(resolve));
     signal.throwIfAborted();
-  } while (!seekWithinBudget(run, moment, () => performance.now(), SLICE_MILLIS));
+  } while (!seekWithinBudget(run, moment, readClock, SLICE_MILLIS));
 };
 
 const openSession = (

@@ -1,4 +1,5 @@
 import { type Ruler, suggestCell } from '../../narration/moments.ts';
+import { readClock } from '../../runtime/clock.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
 
 /** The handle rests until the eye has found the band, and then takes the same time for any distance. */
@@ -27,11 +28,11 @@ export const startGlide = (
   const cell = suggestCell(ruler);
   if (cell === null) return null;
   const toIndex = cell.firstIndex + Math.floor((cell.notches.length - 1) / 2);
-  const startMillis = performance.now();
+  const startMillis = readClock();
   const step = (lastIndex: number): void => {
     const index = prefersReducedMotion()
       ? toIndex
-      : glideIndexAt(ruler.ownIndex, toIndex, performance.now() - startMillis);
+      : glideIndexAt(ruler.ownIndex, toIndex, readClock() - startMillis);
     if (index === toIndex) {
       onArrive(index);
       return;

@@ -40,7 +40,6 @@ let told: HostReport[] = [];
 let unsubscribe = () => {};
 
 beforeEach(() => {
-  vi.spyOn(performance, 'now').mockReturnValue(0);
   told = [];
   unsubscribe = session.store.subscribe((now, before) => told.push(...reportsOf(now, before)));
   session.open(raft, scenario, 0, { isPausePressed: true });

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { session } from '../store.ts';
 import { actionOfKey, keyActions, keyNameOf, type PressedKey } from './keys.ts';
@@ -22,18 +22,12 @@ const press = (key: string): void => {
 const state = () => session.store.getState();
 
 beforeEach(() => {
-  // A frozen clock: no budget ever runs out, however slow the machine.
-  vi.spyOn(performance, 'now').mockReturnValue(0);
   session.open(
     raft,
     { protocol: 'raft', seed: 3, nodes: 3, clients: [{}], script: [], untilMicros: 5_000_000 },
     1_000_000,
     { isPausePressed: true },
   );
-});
-
-afterEach(() => {
-  vi.restoreAllMocks();
 });
 
 describe('the shortcut table', () => {

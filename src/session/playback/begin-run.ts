@@ -1,3 +1,4 @@
+import { readClock } from '../../runtime/clock.ts';
 import { runOptions } from '../../scenario/run-options.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -22,12 +23,12 @@ export const beginRun = async (
   scenario: Scenario,
   atMicros: Micros = 0,
 ): Promise<Run> => {
-  const deadline = performance.now() + LONGEST_MILLIS;
+  const deadline = readClock() + LONGEST_MILLIS;
   await yieldToEventLoop();
   const run = Run.start(protocol, scenario, runOptions);
   const goal = { atMicros: Math.min(atMicros, scenario.untilMicros), eventCount: null };
   do await yieldToEventLoop();
-  while (!seekOnOpen(run, goal, SLICE_MILLIS) && performance.now() < deadline);
+  while (!seekOnOpen(run, goal, SLICE_MILLIS) && readClock() < deadline);
   await yieldToEventLoop();
   return run;
 };

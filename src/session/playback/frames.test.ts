@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   awaitsResults,
   episodeAt,
@@ -6,6 +6,7 @@ import {
   shownEpisode,
 } from '../../narration/stops/guide.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { writeNow } from '../actions/instant-requests.ts';
@@ -68,8 +69,7 @@ describe.each(['raft', 'two-phase-commit'])(
       drawn.session.animate();
       drawn.session.open(protocol, scenario, nowMicros, { isPausePressed: true });
       while (drawn.session.isBusy()) drawn.session.frame(16);
-      let millis = 0;
-      vi.spyOn(performance, 'now').mockImplementation(() => millis++);
+      tickClock(1);
       for (const { session } of [drawn, plain]) session.previousMoment();
       expect(drawn.session.store.getState().pendingSeek?.kind).toBe('searching');
       for (const { session } of [drawn, plain]) session.previousMoment();
@@ -104,11 +104,8 @@ it.each([
   while (run.eventCount < events) wait();
   drawn.session.animate();
   drawn.session.play();
-  // A seek that took several frames would compute the results on the way.
-  const stoppedClock = vi.spyOn(performance, 'now').mockReturnValue(0);
   drawn.session.open(run.protocol, run.scenario, run.nowMicros, { isPausePressed: true });
   drawn.settle();
-  stoppedClock.mockRestore();
   expect(awaitsResults(drawn.run())).toBe(true);
   drawn.session.play();
   while (awaitsResults(drawn.run())) drawn.session.frame(16);

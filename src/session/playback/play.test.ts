@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { copiesInFlight, holdingsAt } from '../../narration/cluster.ts';
 import {
   isForecasting,
@@ -9,6 +9,7 @@ import {
 import { headlineOf, shortenHistory } from '../../narration/results.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { sendOperation, toggleCrash } from '../actions/commands.ts';
@@ -163,9 +164,7 @@ it('says that a request is queued', async () => {
 
 it('moves on during a slow forecast, and then tells the ending that it has passed', async () => {
   const { run, session } = await open('raft');
-  let millis = 0;
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => millis++);
-  onTestFinished(() => clock.mockRestore());
+  tickClock(1);
   session.animate();
   session.onFrame(() => {});
   session.play();
@@ -183,9 +182,7 @@ it('moves on during a slow forecast, and then tells the ending that it has passe
 
 it('misses no step of an election that starts during a slow forecast', async () => {
   const { session } = await open('raft');
-  let millis = 0;
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => millis++);
-  onTestFinished(() => clock.mockRestore());
+  tickClock(1);
   session.animate();
   session.onFrame(() => {});
   session.play();

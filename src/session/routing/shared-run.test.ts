@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { toggleCrash } from '../actions/commands.ts';
 import { writeNow } from '../actions/instant-requests.ts';
@@ -58,8 +58,6 @@ it('begins at the first action, and leaves the reader’s actions to Undo', asyn
   const { run, session } = await openShared('raft', 1);
   toggleCrash(session);
   const { script } = run().scenario;
-  // With the clock stopped, a seek arrives in one call on any machine.
-  vi.spyOn(performance, 'now').mockReturnValue(0);
   watchSharedRun(session);
   expect(run().nowMicros).toBe(script[0]!.atMicros);
   session.undo();

@@ -1,6 +1,7 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { setParameters } from '../../narration/setup/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { tickClock } from '../../runtime/testing/test-clock.ts';
 import { writeNow } from '../actions/instant-requests.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { applySetup, switchRule } from './apply-setup.ts';
@@ -8,8 +9,7 @@ import { wantedScenarioOf } from './wanted-scenario.ts';
 
 const open = async (id, isAnimated) => {
   // Each reading of the clock takes time, so no machine finishes a replay in one frame.
-  let millis = 0;
-  vi.spyOn(performance, 'now').mockImplementation(() => (millis += 10));
+  tickClock(10);
   const play = await openFreePlay(await loadProtocol(id));
   writeNow(undefined, play.session);
   play.follow();

@@ -1,4 +1,4 @@
-import { beforeEach, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { judgeRun } from '../../check/judge-run.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { counterexampleOf } from '../../scenario/stories/counterexample.ts';
@@ -12,11 +12,6 @@ import { lastStopUpTo, storyPositionOf } from './story-state.ts';
 
 const { player, theRun } = session.playback;
 const timesOf = (stops) => stops.map(({ atMicros }) => atMicros);
-
-beforeEach(() => {
-  // A frozen clock: no budget ever runs out, however slow the machine.
-  vi.spyOn(performance, 'now').mockReturnValue(0);
-});
 
 it('holds Play at every stop that Next shows, and pauses it at the violation', async () => {
   const zab = await loadProtocol('zab');

@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { isRegistered, storiesUnderTest } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { readingMillis, stopsOf } from '../../scenario/stories/story-stops.ts';
@@ -14,8 +14,6 @@ export const appliesTo = isRegistered;
 
 export const tests: SharedTests = (protocol) => {
   it('gives every stop enough reading time during playback', async () => {
-    // A frozen clock: no budget ever runs out, however slow the machine.
-    vi.spyOn(performance, 'now').mockReturnValue(0);
     for (const entry of storiesUnderTest(protocol).filter(({ scenario }) => isStory(scenario))) {
       // A copy shares no cached commentary with other tests.
       const scenario = { ...entry.scenario };

@@ -1,14 +1,7 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { session } from '../store.ts';
 import { claimsOf } from '../testing/story-claims.ts';
-
-beforeEach(() => {
-  vi.spyOn(performance, 'now').mockReturnValue(0);
-});
-afterEach(() => {
-  vi.restoreAllMocks();
-});
 
 describe('checking claims', () => {
   const claims = (text: string): readonly (string | null)[] => {

@@ -1,4 +1,4 @@
-import { beforeEach, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { lazy } from '../../kit/protocol/lazy.ts';
 import { isRegistered, storiesUnderTest } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
@@ -12,11 +12,6 @@ export const appliesTo = isRegistered;
 export const tests: SharedTests = (protocol) => {
   const stories = storiesUnderTest(protocol).filter(({ scenario }) => isStory(scenario));
   const walks = lazy(() => stories.map((entry) => walkStory(protocol, entry)));
-
-  beforeEach(() => {
-    // A frozen clock: no budget ever runs out, however slow the machine.
-    vi.spyOn(performance, 'now').mockReturnValue(0);
-  });
 
   it('has stories', () => {
     expect(stories.length).toBeGreaterThan(0);

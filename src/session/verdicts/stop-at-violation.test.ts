@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { session } from '../store.ts';
@@ -22,13 +22,6 @@ const theRun = (): Run => {
 const playOut = (): void => {
   for (let count = 0; count < 200 && state().mode === 'playing'; count++) session.frame(100);
 };
-
-beforeEach(() => {
-  vi.spyOn(performance, 'now').mockReturnValue(0);
-});
-afterEach(() => {
-  vi.restoreAllMocks();
-});
 
 it('the player stops at the violating step regardless of frame length', () => {
   session.open(raft, { ...figure8(), rulesOff }, 0, { play: true });

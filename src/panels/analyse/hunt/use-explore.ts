@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { ExploreProgress } from '../../../hunt/explore/explore.ts';
 import type { ExploreApi, ExploreResult } from '../../../hunt/explore/request.ts';
+import { readClock } from '../../../runtime/clock.ts';
 import { forProtocol } from '../../../session/labs/workers.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -37,9 +38,9 @@ const explore: Work<Search, Progress, ExploreResult> = (
   { report, startWorker },
 ) => {
   const worker = forProtocol(protocol, startWorker<ExploreApi>());
-  const startMillis = performance.now();
+  const startMillis = readClock();
   return worker.call('explore', exploreRequestOf(scenario, form), (explored) => {
-    const seconds = (performance.now() - startMillis) / 1_000;
+    const seconds = (readClock() - startMillis) / 1_000;
     report({ explored, statesASecond: Math.round(explored.states / seconds) });
   });
 };

@@ -3,6 +3,7 @@ import { NO_COVERAGE } from '../../../hunt/coverage.ts';
 import { seedOf } from '../../../hunt/handler.ts';
 import { type HuntProgress, type HuntResult, hunt } from '../../../hunt/hunt.ts';
 import type { HuntApi } from '../../../hunt/messages.ts';
+import { readClock } from '../../../runtime/clock.ts';
 import { forProtocol } from '../../../session/labs/workers.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -41,7 +42,7 @@ const search: Work<Search, Progress, HuntResult> = (
   { report, signal, startWorkers },
 ) => {
   const begin = huntedScenario(scenario, form.withScript);
-  const startMillis = performance.now();
+  const startMillis = readClock();
   return hunt({
     scenario: { ...begin, seed: seedOf(begin, tried) },
     target: form.target,
@@ -50,7 +51,7 @@ const search: Work<Search, Progress, HuntResult> = (
     workers: startWorkers<HuntApi>().map((worker) => forProtocol(protocol, worker)),
     signal,
     onProgress: (progress) => {
-      const seconds = (performance.now() - startMillis) / 1_000;
+      const seconds = (readClock() - startMillis) / 1_000;
       report({ progress, runsPerSecond: Math.round(progress.runs / seconds) });
     },
   });

@@ -57,8 +57,6 @@ const crashLeaderAt = async (atMicros: number): Promise<void> => {
 };
 
 beforeEach(() => {
-  // With the clock stopped, a seek arrives in one call on any machine.
-  vi.spyOn(performance, 'now').mockReturnValue(0);
   onTestFinished(followOwnWords(session));
   onTestFinished(() => setAuthoring(false));
 });

@@ -88,7 +88,6 @@ export const tests: SharedTests = (protocol) => {
   const pick = (name: string, list) => shuffled(streamKey(1, `${protocol.id} ${name}`), list)[0];
 
   beforeEach(async () => {
-    vi.spyOn(performance, 'now').mockReturnValue(0);
     vi.stubGlobal('location', new URL('https://example.org/'));
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
     await loadGuide(protocol);

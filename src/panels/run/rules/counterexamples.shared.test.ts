@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { judgeRun } from '../../../check/judge-run.ts';
 import { formatViolation } from '../../../narration/text.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
@@ -41,8 +41,6 @@ export const tests: SharedTests = (protocol) => {
   it.each(entries)(
     'tells the deciding step without $rule, and then what breaks, once',
     async (entry) => {
-      // A frozen clock: no budget ever runs out, however slow the machine.
-      vi.spyOn(performance, 'now').mockReturnValue(0);
       seeRuleBreak(protocol, entry);
       await story.loadCommentary();
       if (look().isAtStop) expect(session.playback.player.getSnapshot().value).toBe('waiting');

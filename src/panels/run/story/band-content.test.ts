@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { session } from '../../../session/store.ts';
@@ -38,10 +38,7 @@ describe('the band above the stage', () => {
     if (visit === undefined) throw new Error('Raft has a story for a first visit.');
     session.open(raft, visit.scenario, 600_000, { isPausePressed: true });
     expect(text()).toContain('Crash the leader');
-    // A frozen clock, so that no frame budget runs out.
-    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
     session.seekTo(1_385_000);
-    clock.mockRestore();
     expect(text()).toBe(
       'n5 times out and starts an election for term 2. The story is waiting for your action at an earlier step.',
     );
@@ -55,14 +52,12 @@ describe('the band above the stage', () => {
       play: true,
       isPausePressed: true,
     });
-    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
     for (let frames = 0; frames < 2_000 && run()?.broken.length === 0; frames++) {
       if (session.store.getState().mode !== 'playing') story.next();
       session.frame(100);
     }
     expect(text()).toMatch(/^Paused: .* is violated\. /);
     session.seekTo(shown.scenario.untilMicros);
-    clock.mockRestore();
     expect(text()).toContain(run().broken[0].violation.sentence);
   });
 

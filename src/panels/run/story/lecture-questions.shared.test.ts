@@ -44,7 +44,6 @@ const walk = async (direction) => {
 
 export const tests: SharedTests = (protocol) => {
   beforeEach(() => {
-    vi.spyOn(performance, 'now').mockReturnValue(0);
     vi.stubGlobal('location', new URL('https://example.org/'));
     usePageLayout.setState({ isPresenting: true });
   });

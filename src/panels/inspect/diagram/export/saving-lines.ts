@@ -1,3 +1,4 @@
+import { readClock } from '../../../../runtime/clock.ts';
 import { FRAME_BUDGET_MILLIS } from '../../../../session/playback/advance.ts';
 
 /** The approximate chunk size in characters, which bounds the text held in memory. */
@@ -24,13 +25,7 @@ const systemFrame = (): Promise<void> =>
 /** Joins terminated lines into a file, yielding between batches. Rejects if producing a line throws. */
 export const fileOfLines = async (
   lines: Iterable<string>,
-  {
-    type,
-    signal,
-    onProgress,
-    clock = () => performance.now(),
-    nextFrame = systemFrame,
-  }: LinesOptions,
+  { type, signal, onProgress, clock = readClock, nextFrame = systemFrame }: LinesOptions,
 ): Promise<Blob> => {
   const parts: Blob[] = [];
   let texts: string[] = [];
