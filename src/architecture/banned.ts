@@ -110,3 +110,10 @@ export const BROWSER_CLOCK = /\bperformance\.now\b|\bspyOn\(performance\b/;
 /** The alternative to `BROWSER_CLOCK`. */
 export const INSTEAD_OF_BROWSER_CLOCK =
   'Call readClock from src/runtime/clock.ts. It stands still in unit tests, which move it with src/runtime/testing/test-clock.ts.';
+
+/** Matches the functions that create a zustand store: zustand's own, a session's and a job's. */
+export const STORE_FACTORY = /^create(Store|Session|\w*Job)?$/;
+
+/** The alternative to calling a `STORE_FACTORY` as a module loads. */
+export const INSTEAD_OF_STORE_FACTORY =
+  'Its state would reach the next test file: use createGlobalStore from src/runtime/stores.ts, or pass a session or a job to registerGlobal.';

@@ -30,6 +30,8 @@ export type SourceFacts = {
   readonly mathMembers: readonly NameFact[];
   /** The `await`s and the names called in components and hooks, except in work that one of `OWNING_CALLS` owns. */
   readonly unowned: readonly NameFact[];
+  /** The functions called as the module loads, except in the argument of `registerGlobal`. */
+  readonly unregistered: readonly NameFact[];
 };
 
 /**
@@ -62,6 +64,8 @@ export function readFacts(file: string, text: string): SourceFacts {
 
   const components: ESTree.Span[] = [];
   const owned: ESTree.Span[] = [];
+  const functions: ESTree.Span[] = [];
+  const registered: ESTree.Span[] = [];
   const calls: { readonly name: string; readonly start: number }[] = [];
   const noteFunction = (id: ESTree.Node | null, body: ESTree.Span) => {
     if (id?.type === 'Identifier' && /^([A-Z][a-z]|use[A-Z])/.test(id.name)) components.push(body);
@@ -74,6 +78,7 @@ export function readFacts(file: string, text: string): SourceFacts {
     if (called.type !== 'Identifier') return;
     calls.push(called);
     if (first && OWNING_CALLS.has(called.name)) owned.push(first);
+    if (first && called.name === 'registerGlobal') registered.push(first);
   };
 
   new Visitor({
@@ -81,7 +86,12 @@ export function readFacts(file: string, text: string): SourceFacts {
       const isMemo = init?.type === 'CallExpression' && text.startsWith('memo', init.start);
       if (isMemo || init?.type === 'ArrowFunctionExpression') noteFunction(id, init);
     },
-    FunctionDeclaration: (node) => noteFunction(node.id, node),
+    FunctionDeclaration: (node) => {
+      functions.push(node);
+      noteFunction(node.id, node);
+    },
+    FunctionExpression: (node) => void functions.push(node),
+    ArrowFunctionExpression: (node) => void functions.push(node),
     CallExpression: noteCall,
     NewExpression: noteCall,
     AwaitExpression: ({ start }) => {
@@ -178,6 +188,9 @@ export function readFacts(file: string, text: string): SourceFacts {
     mathMembers,
     unowned: calls
       .filter(({ start }) => covers(components, start) && !covers(owned, start))
+      .map(({ name, start }) => ({ name, line: lineOf(start) })),
+    unregistered: calls
+      .filter(({ start }) => !covers(functions, start) && !covers(registered, start))
       .map(({ name, start }) => ({ name, line: lineOf(start) })),
   };
 }

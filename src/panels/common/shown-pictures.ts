@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { createStore } from 'zustand';
+import { createGlobalStore } from '../../runtime/stores.ts';
 
 /** A picture that Share can save. */
 export interface SavablePicture {
@@ -9,7 +9,7 @@ export interface SavablePicture {
 }
 
 /** The pictures of the views on screen. */
-export const shownPictures = createStore<readonly SavablePicture[]>(() => []);
+export const shownPictures = createGlobalStore<readonly SavablePicture[]>(() => []);
 
 /** Lists a view's picture in Share's menu, while the view is mounted and has one. */
 export const useOfferPicture = (name: string, save: SavablePicture['save'] | null): void => {

@@ -1,4 +1,4 @@
-import { create } from 'zustand';
+import { createGlobalStore } from '../../runtime/stores.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
@@ -13,7 +13,7 @@ export interface ChosenLine {
 const NO_LINE: ChosenLine = { lineId: null, message: '', elsewhere: null };
 
 /** The page's chosen line. */
-export const useChosenLine = create<ChosenLine>(() => NO_LINE);
+export const useChosenLine = createGlobalStore<ChosenLine>(() => NO_LINE);
 
 /** Chooses a line without moving the run. Null clears the choice. */
 export const chooseLine = (lineId: string | null): void =>

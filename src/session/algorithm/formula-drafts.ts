@@ -1,4 +1,4 @@
-import { create } from 'zustand';
+import { createGlobalStore } from '../../runtime/stores.ts';
 import type { Blank } from '../../sim/changes/blank.ts';
 
 interface FormulaDrafts {
@@ -10,7 +10,7 @@ interface FormulaDrafts {
 }
 
 /** The page's editor of blanks. */
-export const useFormulaDrafts = create<FormulaDrafts>(() => ({
+export const useFormulaDrafts = createGlobalStore<FormulaDrafts>(() => ({
   blank: null,
   isOpen: false,
   texts: new Map(),

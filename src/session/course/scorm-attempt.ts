@@ -1,4 +1,3 @@
-import { create } from 'zustand';
 import type { Item } from '../../course/items/item.ts';
 import type { LoadedCourse } from '../../course/load-course.ts';
 import { decodeState, encodeState } from '../../course/platforms/saved-state.ts';
@@ -8,6 +7,7 @@ import {
   type ScormSession,
 } from '../../course/platforms/scorm.ts';
 import { formatPoints } from '../../course/progress.ts';
+import { createGlobalStore } from '../../runtime/stores.ts';
 import { measureReport, reportChanges, SCORE_ROUNDING } from './platform.ts';
 import { closeAttempt, markAttemptUsed } from './recovery.ts';
 import { readTable, useWorkStorage, writeRow } from './storage.ts';
@@ -27,7 +27,9 @@ export interface Attempt {
 }
 
 /** The attempt is null unless a platform records this visit. */
-export const useAttempt = create<{ readonly attempt: Attempt | null }>(() => ({ attempt: null }));
+export const useAttempt = createGlobalStore<{ readonly attempt: Attempt | null }>(() => ({
+  attempt: null,
+}));
 
 const NOT_SAVED =
   'The learning platform did not save your last answer. Keep this page open: it is sent again every few seconds.';

@@ -1,4 +1,4 @@
-import { createStore } from 'zustand';
+import { createGlobalStore } from '../../runtime/stores.ts';
 import { pageLayout, usePageLayout } from './layout.ts';
 
 /** The two main buttons of a presenter's remote. */
@@ -47,7 +47,7 @@ interface Controls {
 }
 
 /** The receivers of keys other than the page's run. */
-export const controls = createStore<Controls>()(() => ({
+export const controls = createGlobalStore<Controls>(() => ({
   view: null,
   deck: null,
   table: null,

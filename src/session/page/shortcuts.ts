@@ -1,10 +1,12 @@
-import { create } from 'zustand';
+import { createGlobalStore } from '../../runtime/stores.ts';
 import { readStored, writeStored } from '../storage/local.ts';
 
 const STORAGE_KEY = 'quorate.shortcuts';
 
 /** Whether letters, digits, punctuation and Space are shortcuts. Dictation and stray keys would change the run. */
-export const useShortcuts = create(() => ({ hasCharacterKeys: readStored(STORAGE_KEY) !== 'off' }));
+export const useShortcuts = createGlobalStore(() => ({
+  hasCharacterKeys: readStored(STORAGE_KEY) !== 'off',
+}));
 
 /** Switches the single-key shortcuts on or off, and stores the choice on the device. */
 export const setCharacterKeys = (hasCharacterKeys: boolean): void => {

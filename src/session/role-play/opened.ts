@@ -1,4 +1,4 @@
-import { create } from 'zustand';
+import { createGlobalStore } from '../../runtime/stores.ts';
 import type { RolePlayer } from './player.ts';
 
 /** A role play, and the way back to the run or page from which it was opened. */
@@ -8,4 +8,4 @@ export interface OpenedRolePlay {
 }
 
 /** The role play that the route `role-play` shows. Its player has a session, so a session's route cannot hold it. */
-export const useOpenedRolePlay = create<OpenedRolePlay | null>(() => null);
+export const useOpenedRolePlay = createGlobalStore<OpenedRolePlay | null>(() => null);

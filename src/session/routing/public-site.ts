@@ -1,4 +1,4 @@
-import { create } from 'zustand';
+import { createGlobalStore } from '../../runtime/stores.ts';
 import { wholePageAddress } from '../page/layout.ts';
 import { readStored, writeStored } from '../storage/local.ts';
 
@@ -39,7 +39,7 @@ export const parseSite = (typed: string): string | null => {
 };
 
 /** The public copy of Quorate that links from a local one lead to. */
-export const usePublicSite = create<{ readonly site: string | null }>(() => ({
+export const usePublicSite = createGlobalStore<{ readonly site: string | null }>(() => ({
   site: parseSite(readStored(STORAGE_KEY) ?? ''),
 }));
 

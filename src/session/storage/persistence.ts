@@ -1,7 +1,9 @@
-import { create } from 'zustand';
+import { createGlobalStore } from '../../runtime/stores.ts';
 
 /** Whether the browser has agreed to keep this site's storage until the user deletes it. */
-export const usePersistence = create<'unasked' | 'asking' | 'granted' | 'refused'>(() => 'unasked');
+export const usePersistence = createGlobalStore<'unasked' | 'asking' | 'granted' | 'refused'>(
+  () => 'unasked',
+);
 
 /** Asks for persistent storage, once per visit. Firefox prompts the user, so ask only when there is progress to keep. */
 export const requestPersistence = async (): Promise<void> => {

@@ -24,7 +24,7 @@ export interface Commentary {
 }
 
 /** Each scenario's commentary, or its pending computation. */
-export const commentaries = new LoadCache<Scenario, Commentary | Promise<void>>();
+const commentaries = new LoadCache<Scenario, Commentary | Promise<void>>();
 
 /** Computes a scenario's commentary once. If that fails, the story still has its captions and its monitors. */
 export const cacheCommentary = async (

@@ -1,5 +1,5 @@
-import { create } from 'zustand';
 import type { CriterionVerdict } from '../../check/verdict.ts';
+import { createGlobalStore } from '../../runtime/stores.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Judged } from './messages.ts';
 
@@ -15,7 +15,7 @@ export interface VerdictState {
   readonly failure: string | null;
 }
 
-export const useVerdicts = create<VerdictState>()(() => ({
+export const useVerdicts = createGlobalStore<VerdictState>(() => ({
   run: null,
   judged: null,
   convergence: null,

@@ -4,6 +4,7 @@ import { type ComparisonView, comparisonHash } from '../../../compare/table/addr
 import { listShownSources } from '../../../compare/table/claims.ts';
 import type { Comparison, ComparisonSpec } from '../../../compare/table/comparison.ts';
 import { legend } from '../../../compare/table/format.ts';
+import { registerGlobal } from '../../../runtime/stores.ts';
 import { sweepsAddress } from '../../../session/routing/page-links.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -17,8 +18,8 @@ import { ComparisonTable } from './ComparisonTable.tsx';
 import styles from './MeasuredTable.module.css';
 import { tableFile } from './table-files.ts';
 
-const measuring = createMeasuringJob<ComparisonSpec, Comparison>((order, services) =>
-  compare(order, services),
+const measuring = registerGlobal(
+  createMeasuringJob<ComparisonSpec, Comparison>((order, services) => compare(order, services)),
 );
 
 interface MeasuredTableProps {

@@ -1,10 +1,12 @@
-import { create } from 'zustand';
+import { createGlobalStore } from '../../../runtime/stores.ts';
 
 /** The editor's address, without a diagram. */
 const DIAGRAM_ADDRESS = '#/course/diagram';
 
 /** The text of a dropped file, until the editor has taken it. */
-export const useDroppedDiagram = create<{ readonly text: string | null }>(() => ({ text: null }));
+export const useDroppedDiagram = createGlobalStore<{ readonly text: string | null }>(() => ({
+  text: null,
+}));
 
 /** Opens a text in the diagram editor, which shows any mistake beside it. */
 export const openDiagramText = (text: string): void => {

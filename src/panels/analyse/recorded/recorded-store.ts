@@ -1,5 +1,5 @@
-import { create } from 'zustand';
 import type { Verdicts } from '../../../check/judge.ts';
+import { createGlobalStore } from '../../../runtime/stores.ts';
 import { startWebWorker } from '../../../workers/web-workers.ts';
 import type { Recorded } from './judge-recorded.ts';
 
@@ -13,7 +13,7 @@ export type OpenedHistory = { readonly name: string; readonly text: string } & (
 );
 
 /** The recorded history that is shown over the page, if any. */
-export const useRecorded = create<{ readonly opened: OpenedHistory | null }>()(() => ({
+export const useRecorded = createGlobalStore<{ readonly opened: OpenedHistory | null }>(() => ({
   opened: null,
 }));
 

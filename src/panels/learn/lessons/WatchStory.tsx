@@ -1,13 +1,13 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { create } from 'zustand';
 import { compileStory } from '../../../course/lessons/compile-story.ts';
+import { createGlobalStore } from '../../../runtime/stores.ts';
 import { firstStopMicros } from '../../../session/story/story-state.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { openRun } from '../../common/open-run.ts';
 import { useAction } from '../../common/use-async.ts';
 
 /** The label of the button through which the student left the lesson. */
-const useDeparture = create<string | null>(() => null);
+const useDeparture = createGlobalStore<string | null>(() => null);
 
 interface WatchStoryProps {
   readonly story: string;

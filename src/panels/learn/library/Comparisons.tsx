@@ -1,4 +1,4 @@
-import { createStore, useStore } from 'zustand';
+import { useStore } from 'zustand';
 import { storyList } from '../../../compare/runs/story.ts';
 import {
   type ComparisonView,
@@ -8,6 +8,7 @@ import {
 } from '../../../compare/table/address.ts';
 import type { ComparisonSpec } from '../../../compare/table/comparison.ts';
 import { replicationTour } from '../../../compare/table/replication.ts';
+import { createGlobalStore } from '../../../runtime/stores.ts';
 import { findPairAddress } from '../../../scenario/pairable.ts';
 import { PREPARED_PAIRS, pairAddress } from '../../../scenario/prepared-pairs.ts';
 import { goTo } from '../../../session/routing/opening.ts';
@@ -24,7 +25,7 @@ const protocols = catalogue
 const stories = storyList().map(({ id, title }) => ({ value: id, label: title }));
 
 /** The choice outlives the page, so that Back from a run returns to its table. */
-const choice = createStore<ComparisonView>(() =>
+const choice = createGlobalStore<ComparisonView>(() =>
   defaultComparison('leader-cut-off', [{ protocol: 'raft' }, { protocol: 'dynamo' }]),
 );
 

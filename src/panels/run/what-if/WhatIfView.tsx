@@ -8,6 +8,7 @@ import {
   type Question,
   questionOf,
 } from '../../../narration/what-if.ts';
+import { registerGlobal } from '../../../runtime/stores.ts';
 import { playCase } from '../../../session/free-play/play-case.ts';
 import { pageLayout } from '../../../session/page/layout.ts';
 import { revealedCells } from '../../../session/routing/shown-view.ts';
@@ -19,7 +20,7 @@ import { Cases } from './Cases.tsx';
 import { TableControls } from './TableControls.tsx';
 import { createTableJob } from './table-job.ts';
 
-const job = createTableJob();
+const job = registerGlobal(createTableJob());
 const REGION_FAILS = failureQuestion('region');
 
 /** The side view's table of cases. It opens with the question of the run, if that is a case, or else with a placed store's failures. */

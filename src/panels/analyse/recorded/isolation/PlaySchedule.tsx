@@ -1,6 +1,6 @@
-import { create } from 'zustand';
 import type { Schedule } from '../../../../check/schedules/schedule.ts';
 import type { Method } from '../../../../protocols/concurrency-control/index.ts';
+import { createGlobalStore } from '../../../../runtime/stores.ts';
 import {
   clientNumbers,
   isPlayable,
@@ -20,7 +20,10 @@ const AGES = [
 ] as const;
 
 /** Kept outside the component, so that the choice survives a visit to the stage. */
-const useMethod = create<{ readonly method: Method; readonly ages?: 'number' | 'arrival' }>(() => ({
+const useMethod = createGlobalStore<{
+  readonly method: Method;
+  readonly ages?: 'number' | 'arrival';
+}>(() => ({
   method: 'none',
 }));
 

@@ -1,7 +1,7 @@
-import { create } from 'zustand';
 import { type Example, examples } from '../../../../course/lessons/consistency/examples.ts';
 import type { ModelId } from '../../../../course/lessons/consistency/findings.ts';
 import type { Bar } from '../../../../course/lessons/consistency/timeline.ts';
+import { createGlobalStore } from '../../../../runtime/stores.ts';
 
 /** The history being edited. */
 export interface EditorState {
@@ -22,7 +22,10 @@ const opening = (example: Example) => ({
 });
 
 /** Kept outside the widget, so that edits survive a visit to a story. */
-export const useEditor = create<EditorState>(() => ({ ...opening(examples[0]), previous: null }));
+export const useEditor = createGlobalStore<EditorState>(() => ({
+  ...opening(examples[0]),
+  previous: null,
+}));
 
 /** The editor's actions. */
 export const editor = {

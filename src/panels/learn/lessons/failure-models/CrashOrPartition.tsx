@@ -1,11 +1,11 @@
 import { useCallback } from 'react';
-import { create } from 'zustand';
 import {
   compareLocalViews,
   describeViews,
   type LocalEvent,
   type LocalViews,
 } from '../../../../course/lessons/failure-models/local-views.ts';
+import { createGlobalStore } from '../../../../runtime/stores.ts';
 import { CheckMark } from '../../../../ui/CheckMark.tsx';
 import { Stale } from '../../../../ui/Stale.tsx';
 import { Status } from '../../../../ui/Status.tsx';
@@ -14,7 +14,7 @@ import { Choices } from '../Controls.tsx';
 import styles from '../Table.module.css';
 import { WatchStory } from '../WatchStory.tsx';
 
-const useSettings = create(() => ({ observer: 'n2', heals: false }));
+const useSettings = createGlobalStore(() => ({ observer: 'n2', heals: false }));
 
 const EventCell = ({ event }: { readonly event: LocalEvent | undefined }) => (
   <td>

@@ -1,12 +1,12 @@
-import { create } from 'zustand';
 import {
   type FaultStory,
   faultStories,
 } from '../../../../course/lessons/failure-models/fault-stories.ts';
+import { createGlobalStore } from '../../../../runtime/stores.ts';
 import { Choices } from '../Controls.tsx';
 import { StoryQuiz } from '../StoryQuiz.tsx';
 
-const useFault = create<FaultStory>(() => faultStories[0]);
+const useFault = createGlobalStore<FaultStory>(() => faultStories[0]);
 
 /** A prediction and a run for each kind of fault. */
 export const FaultQuiz = () => {

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef } from 'react';
-import { create } from 'zustand';
 import type { FlpApi } from '../../../../course/lessons/flp/position.ts';
+import { createGlobalStore } from '../../../../runtime/stores.ts';
 import type { PoolWorker } from '../../../../workers/pool.ts';
 import { startWebWorker } from '../../../../workers/web-workers.ts';
 import { useAsync } from '../../../common/use-async.ts';
@@ -11,7 +11,7 @@ interface Choices {
 }
 
 /** Kept outside the widget, so that the game survives a visit to the stage. */
-const useChoices = create<Choices>(() => ({ schedule: [], showsMarks: true }));
+const useChoices = createGlobalStore<Choices>(() => ({ schedule: [], showsMarks: true }));
 
 /** Holds the student's schedule and has a worker analyse it. */
 export const useGame = () => {

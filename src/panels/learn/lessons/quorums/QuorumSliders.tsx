@@ -1,5 +1,4 @@
 import { useCallback, useId } from 'react';
-import { create } from 'zustand';
 import {
   type Cluster,
   clampCluster,
@@ -7,6 +6,7 @@ import {
   MAX_SERVERS,
   worstCase,
 } from '../../../../course/lessons/quorums/fault-models.ts';
+import { createGlobalStore } from '../../../../runtime/stores.ts';
 import { CheckMark } from '../../../../ui/CheckMark.tsx';
 import { Slider } from '../../../../ui/Slider.tsx';
 import { Stale } from '../../../../ui/Stale.tsx';
@@ -18,7 +18,7 @@ import { WatchStory } from '../WatchStory.tsx';
 import styles from './Quorums.module.css';
 
 /** Kept outside the widget, so that the settings survive a visit to the stage. */
-const useCluster = create<Cluster>(() => ({ model: 'crash', n: 5, f: 2 }));
+const useCluster = createGlobalStore<Cluster>(() => ({ model: 'crash', n: 5, f: 2 }));
 const change = (changes: Partial<Cluster>): void =>
   useCluster.setState((cluster) => clampCluster({ ...cluster, ...changes }));
 

@@ -1,11 +1,11 @@
 import { useCallback } from 'react';
-import { create } from 'zustand';
 import {
   measureScaling,
   type Workload,
   workloads,
 } from '../../../../course/lessons/sharding/read-scaling.ts';
 import { formatCount } from '../../../../kit/presentation/words.ts';
+import { createGlobalStore } from '../../../../runtime/stores.ts';
 import { Stale } from '../../../../ui/Stale.tsx';
 import { useAsync } from '../../../common/use-async.ts';
 import { Choices } from '../Controls.tsx';
@@ -16,7 +16,7 @@ import styles from './Sharding.module.css';
 /** All workloads share one axis, so that their bars can be compared. */
 const AXIS_REQUESTS_PER_SECOND = 700;
 
-const useWorkload = create<Workload>(() => workloads[0]);
+const useWorkload = createGlobalStore<Workload>(() => workloads[0]);
 
 /** Measured throughput by number of replicas. */
 export const ReadScaling = () => {

@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
-import { create } from 'zustand';
 import { type Replication, runFailover } from '../../../../course/lessons/sharding/failover.ts';
 import { formatCount } from '../../../../kit/presentation/words.ts';
+import { createGlobalStore } from '../../../../runtime/stores.ts';
 import { Stale } from '../../../../ui/Stale.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import { useAsync } from '../../../common/use-async.ts';
@@ -10,7 +10,10 @@ import layout from '../Layout.module.css';
 import { WatchStory } from '../WatchStory.tsx';
 import styles from './Sharding.module.css';
 
-const useReplication = create<Replication>(() => ({ isSynchronous: false, delayMillis: 80 }));
+const useReplication = createGlobalStore<Replication>(() => ({
+  isSynchronous: false,
+  delayMillis: 80,
+}));
 
 /** The acknowledged writes that a failover to another region loses. */
 export const RegionFailover = () => {

@@ -1,10 +1,10 @@
 import { useCallback } from 'react';
-import { create } from 'zustand';
 import {
   type Placement,
   placements,
   runOutages,
 } from '../../../../course/lessons/sharding/placement.ts';
+import { createGlobalStore } from '../../../../runtime/stores.ts';
 import { CheckMark } from '../../../../ui/CheckMark.tsx';
 import { Stale } from '../../../../ui/Stale.tsx';
 import { Status } from '../../../../ui/Status.tsx';
@@ -14,7 +14,7 @@ import layout from '../Layout.module.css';
 import { WatchStory } from '../WatchStory.tsx';
 import styles from './Sharding.module.css';
 
-const usePlacement = create<Placement>(() => placements[1]);
+const usePlacement = createGlobalStore<Placement>(() => placements[1]);
 
 /** The write latency of a placement, and the regions whose loss it survives. */
 export const ReplicaPlacement = () => {
