@@ -4,7 +4,14 @@ import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import type { Locator, Page } from '@playwright/test';
 import { protocols } from '../src/protocols/index.ts';
-import { COMPARISONS, CUSTOM, type Manifest, SLIDE_BLOCKS } from '../src/standalone/format.ts';
+import { ROLE_PLAYS } from '../src/protocols/role-plays.ts';
+import {
+  COMPARISONS,
+  CUSTOM,
+  type Manifest,
+  rolePlayPart,
+  SLIDE_BLOCKS,
+} from '../src/standalone/format.ts';
 import { createLinker, toClassicScript, withoutPreloads } from '../src/standalone/link-modules.ts';
 import { root } from '../src/tools/tooling/process.mjs';
 import { seriousAxeViolations } from './axe.ts';
@@ -139,7 +146,9 @@ test('every protocol’s file has all the modules that they import, without cycl
       ...protocols.map((each) => each.id),
       CUSTOM,
       COMPARISONS,
-      ...(entry === manifest.page.entry ? [SLIDE_BLOCKS] : []),
+      ...(entry === manifest.page.entry
+        ? [SLIDE_BLOCKS, ...ROLE_PLAYS.map(({ protocol }) => rolePlayPart(protocol))]
+        : []),
     ]) {
       expect(parts[id], id).not.toHaveLength(0);
       const names = [...shared, ...parts[id]].filter((name) => name.endsWith('.js'));

@@ -10,7 +10,7 @@ export const PAYLOAD_ID = 'payload';
 export interface BundleParts {
   readonly entry: string;
   readonly shared: readonly string[];
-  /** The further files of each built-in protocol, `CUSTOM`, `COMPARISONS` and `SLIDE_BLOCKS`. */
+  /** The further files of each built-in protocol, `CUSTOM`, `COMPARISONS`, `SLIDE_BLOCKS` and `rolePlayPart`. */
   readonly protocols: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -22,6 +22,9 @@ export const COMPARISONS = ':compare';
 
 /** Stands for the code that draws slide blocks. */
 export const SLIDE_BLOCKS = ':slides';
+
+/** Stands for a protocol's role play, with the page that plays it. */
+export const rolePlayPart = (protocol: string): string => `:role-play/${protocol}`;
 
 /** The contents of `MANIFEST_PATH`. */
 export interface Manifest {

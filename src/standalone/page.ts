@@ -20,6 +20,8 @@ export interface Opening {
   /** The IDs of the protocols that the file holds. */
   readonly protocols: readonly string[];
   readonly hasComparisons?: boolean;
+  /** The IDs of the protocols whose role plays it holds. */
+  readonly rolePlays?: readonly string[];
   readonly run?: {
     readonly scenario: Scenario;
     readonly opensAtMicros: number;
@@ -47,7 +49,11 @@ declare global {
 /** Defined if this page is an exported HTML file, which has the simulator with only the protocols that it needs. */
 export const standalone = globalThis.quorateStandalone;
 
-/** Returns whether this page can open an address. An exported file opens only runs and comparisons. */
+/** Returns false in an exported file that does not hold this protocol's role play. */
+export const hasRolePlayCode = (protocol: string): boolean =>
+  standalone === undefined || standalone.rolePlays?.includes(protocol) === true;
+
+/** Returns whether this page can open an address. An exported file opens only runs, role plays and comparisons. */
 export const canOpen = (hash: string): boolean =>
   standalone === undefined ||
   ['s', 'b', 'pair', standalone.hasComparisons && 'compare', ...standalone.protocols].includes(

@@ -45,13 +45,18 @@ export const openingOfLecture = (course: LoadedCourse): Opening => {
   const { figureProtocols, items, title } = course;
   const included = items.filter(fitsInFile);
   if (!hasFileContent(course))
-    throw new CourseError(`“${title}” has no run, table or comparison to put in an HTML file.`);
+    throw new CourseError(
+      `“${title}” has no run, table, role play or comparison to put in an HTML file.`,
+    );
   return {
     title,
     protocols: [
       ...new Set([...included.flatMap(({ protocols = [] }) => protocols), ...figureProtocols]),
     ],
     hasComparisons: included.some(({ kind }) => kind === 'comparison'),
+    rolePlays: included.flatMap(({ kind, protocols = [] }) =>
+      kind === 'role-play' ? protocols : [],
+    ),
     slides: mergeSlides(
       items.map((item) => (fitsInFile(item) ? slideOf(item) : undefined)),
       textSlidesOf(course),

@@ -8,6 +8,7 @@ import {
   type Manifest,
   PAYLOAD_ID,
   type Payload,
+  rolePlayPart,
   SLIDE_BLOCKS,
 } from '../../standalone/format.ts';
 import { withoutPreloads } from '../../standalone/link-modules.ts';
@@ -71,11 +72,12 @@ export const exportHtml = async (source: ExportSource, opening: Opening): Promis
   const { loader, page, worker }: Manifest = JSON.parse(
     strFromU8(await source.read(MANIFEST_PATH)),
   );
-  const { hasComparisons, protocols, slides, title } = opening;
+  const { hasComparisons, protocols, rolePlays = [], slides, title } = opening;
   const ids = [
     ...protocols.map((id) =>
       source.custom?.catalogue.some((each) => each.id === id) ? CUSTOM : id,
     ),
+    ...rolePlays.map(rolePlayPart),
     ...(hasComparisons ? [COMPARISONS] : []),
     ...(slides?.some(({ markdown }) => markdown !== undefined) ? [SLIDE_BLOCKS] : []),
   ];

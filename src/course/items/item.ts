@@ -98,7 +98,7 @@ export interface Item {
   readonly story?: ItemStory;
   /** Set for a saved view of a run without questions. A course can have several of the same run. */
   readonly isView?: true;
-  /** The IDs of the protocols of a run or a comparison. */
+  /** The IDs of the protocols of a run, a role play or a comparison. */
   readonly protocols?: readonly string[];
   /** A lab with the assignment's scheme of points. */
   readonly lab?: { readonly source: LabSource; readonly lab: Lab; readonly isPartial: boolean };

@@ -67,9 +67,12 @@ export const loadRolePlayItem = async (link: string, title: string): Promise<Ite
   const { readRolePlayLink } = await import('../../scenario/links/role-play-link.ts');
   const read = await readRolePlayLink(link, loadProtocol);
   if (typeof read === 'string') throw new CourseError(read);
-  if (read?.notices[0]) throw new CourseError(read.notices[0]);
-  return (
-    read &&
-    unmarkedItem('role-play', link, title || `Be a server: ${read.title}`, read.protocol.title)
-  );
+  if (read === null) return null;
+  const { index, lastIndex, notices, protocol } = read;
+  if (notices[0]) throw new CourseError(notices[0]);
+  const name = `Be a server: ${read.title}${lastIndex === index ? `, decision ${index + 1}` : ''}`;
+  return {
+    ...unmarkedItem('role-play', link, title || name, protocol.title),
+    protocols: [protocol.id],
+  };
 };

@@ -65,6 +65,8 @@ const PARTS = {
   Table: 'section[aria-label="What happened"] tr',
   Cases: '[aria-label="What if"] tbody th',
   Reason: '[aria-label="Reason"] p',
+  Dial: '[aria-label="Bad network"] [data-held="true"]',
+  Choice: '[aria-label="Your choice"] [aria-pressed="true"]',
 };
 
 /** Describes the screen in one line. */
@@ -138,6 +140,7 @@ export const presentLecture = async (address: string): Promise<void> => {
     findDecidingStep: (request) => findDecidingStep(protocol(), request),
     planComparison: (request) => planComparison(protocol(), request),
     judgeDesign: (request) => judgeRequest(request, () => {}),
+    fillDial: () => new Promise(() => {}),
     judge: () => new Promise(() => {}),
   });
   const page = await openPage(address, {}, () => <StageText />);

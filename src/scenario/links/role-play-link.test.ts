@@ -36,3 +36,16 @@ it('gives no role play to a user’s protocol that replaces a built-in one', asy
     /^My lock has no role play/,
   );
 });
+
+it.each([
+  ['decision=3&last=2', 'lastIndex', /can end at decisions 3 to \d, but the link asks for “?"?2/],
+  ['last=99', 'lastIndex', /can end at decisions 1 to/],
+  ['decision=2&choice=0', 'choiceIndex', /Decision 2 has options 1 to/],
+  ['choice=first', 'choiceIndex', /Decision 1 has options 1 to/],
+  ['last=1&show=9', 'showIndex', /Decision 1 has options 1 to/],
+])('ignores the number out of range in %s, and says why', async (query, name, notice) => {
+  expect(await readRolePlayLink(`${RAFT}?${query}`, loadProtocol)).toMatchObject({
+    [name]: undefined,
+    notices: [expect.stringMatching(notice)],
+  });
+});

@@ -6,6 +6,7 @@ import type { Item, PrintedQuestion } from '../../course/items/item.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { hasPartner, isComparisonLink } from '../../scenario/links/view.ts';
 import { findPreparedPair } from '../../scenario/prepared-pairs.ts';
+import type { PrintedDecision } from '../role-play/print.ts';
 import { type LastClusters, loadLastBranches, loadLastPair } from './last-clusters.ts';
 import { type LastRun, loadLastRun } from './last-run.ts';
 
@@ -15,6 +16,7 @@ export type LastPicture =
   | LastClusters
   | { readonly kind: 'comparison'; readonly spec: ComparisonSpec }
   | { readonly kind: 'design'; readonly linked: LinkedProblem }
+  | { readonly kind: 'role-play'; readonly decisions: readonly PrintedDecision[] }
   | { readonly kind: 'exercise'; readonly questions: readonly PrintedQuestion[] };
 
 const orThrow = <Value>(read: Value | string): Value => {
@@ -38,6 +40,10 @@ export const loadLastPicture = async (
     }
     case 'design':
       return { kind, linked: orThrow(readDesignAddress(address)) };
+    case 'role-play': {
+      const { loadPrintedDecisions } = await import('../role-play/print.ts');
+      return { kind, decisions: await loadPrintedDecisions(address, signal) };
+    }
     case 'exercise':
       return { kind, questions: (await print?.()) ?? [] };
     default:

@@ -1,10 +1,10 @@
 import { isCustomProtocol } from '../../custom/site.ts';
 import { hasRolePlay, ROLE_PLAYS } from '../../protocols/role-plays.ts';
-import { standalone } from '../../standalone/page.ts';
+import { hasRolePlayCode } from '../../standalone/page.ts';
 
-/** Returns whether this page links to a protocol's role play. An exported file has none, nor has a user's protocol. */
+/** Returns whether this page links to a protocol's role play. An exported file has only its own, and a user's protocol has none. */
 export const offersRolePlay = (protocol: string): boolean =>
-  hasRolePlay(protocol) && !standalone && !isCustomProtocol(protocol);
+  hasRolePlay(protocol) && hasRolePlayCode(protocol) && !isCustomProtocol(protocol);
 
 /** Lists the role plays that this page links to, in their order. */
 export const listRolePlays = (): readonly (typeof ROLE_PLAYS)[number][] =>

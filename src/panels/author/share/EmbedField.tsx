@@ -9,6 +9,8 @@ import { StartChoice } from './StartChoice.tsx';
 export interface SharedLink {
   readonly hash: string;
   readonly embeds?: EmbedLinks | undefined;
+  /** Embedded in place of `hash`, where there is no choice. */
+  readonly embeddedHash?: string;
   readonly label: string;
   /** Ends the sentence "The link opens". */
   readonly opens: string;
@@ -26,9 +28,10 @@ const REMOTE_EFFECTS = {
 } as const;
 
 /** The code that embeds a link in a slide or a web page. */
-export const EmbedField = ({ embeds, hash, isStale = false, title }: SharedLink) => {
+export const EmbedField = (link: SharedLink) => {
+  const { embeds, hash, embeddedHash = hash, isStale = false, title } = link;
   const [start, setStart] = useState<keyof EmbedLinks>('play');
-  const url = shareUrl(embeds?.[start] ?? hash, usePublicSite().site);
+  const url = shareUrl(embeds?.[start] ?? embeddedHash, usePublicSite().site);
   return (
     <>
       <CopyField label="Embed code" text={embedCode(url, title)} isStale={isStale}>

@@ -27,7 +27,7 @@ const read = async (path: string): Promise<Uint8Array> => {
 };
 
 /** Downloads one HTML file made from this site's own files, and returns a sentence that says so. */
-const download = async (opening: Opening): Promise<string> => {
+export const download = async (opening: Opening): Promise<string> => {
   const html = await exportHtml({ read, custom: readCustomSite() }, opening);
   const name = `${fileNameOf(opening.title)}.html`;
   saveFile(name, new Blob([html], { type: 'text/html' }));

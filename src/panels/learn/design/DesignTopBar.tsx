@@ -6,6 +6,7 @@ import { introduce } from '../../../session/design/goal-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
 import { Menu } from '../../../ui/Menu.tsx';
 import type { SharedPage } from '../../author/share/SharePage.tsx';
+import { SharePageButton } from '../../author/share/SharePageButton.tsx';
 import { ActivityTopBar } from '../../shell/top-bar/ActivityTopBar.tsx';
 import { TitleButton } from '../../shell/top-bar/TitleButton.tsx';
 
@@ -27,7 +28,10 @@ export const DesignTopBar = ({
   const { problem } = draft;
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
   return (
-    <ActivityTopBar helpPage="course/design-problems" pageNow={pageNow}>
+    <ActivityTopBar
+      helpPage="course/design-problems"
+      share={<SharePageButton pageNow={pageNow} keepsAddress />}
+    >
       <TitleButton
         context={introduce(problem).context}
         title={problem.title}

@@ -16,6 +16,9 @@ const ComparisonStill = lazyComponent(
   async () => (await import('./ComparisonStill.tsx')).ComparisonStill,
 );
 const DesignStill = lazyComponent(async () => (await import('./DesignStill.tsx')).DesignStill);
+const RolePlayStill = lazyComponent(
+  async () => (await import('./RolePlayStill.tsx')).RolePlayStill,
+);
 
 const INVITATIONS: Readonly<Record<Item['kind'], string>> = {
   story: 'Open this in the simulator',
@@ -73,6 +76,8 @@ const Picture = ({
           <DesignStill {...last.linked} />
         </>
       );
+    case 'role-play':
+      return <RolePlayStill heading={heading} decisions={last.decisions} />;
     case 'exercise':
       return (
         <>

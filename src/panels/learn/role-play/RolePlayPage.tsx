@@ -2,10 +2,11 @@ import { type ReactNode, useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Direction } from '../../../session/page/controls.ts';
 import { viewExit } from '../../../session/page/step-key.ts';
-import type { OpenedRolePlay } from '../../../session/role-play/opened.ts';
+import { noteAtDecision, type OpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { captionOf, MARKS, resultOf, shortenEvents } from '../../../session/role-play/page-text.ts';
 import type { RolePlayer, RolePlayState } from '../../../session/role-play/player.ts';
 import { SessionProvider } from '../../../session/store.ts';
+import { directionOf } from '../../../text/direction.ts';
 import { whenIdle } from '../../../ui/when-idle.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { useArrangement } from '../../common/use-arrangement.ts';
@@ -58,7 +59,7 @@ interface RolePlayPageProps extends OpenedRolePlay {
 }
 
 /** A role play: the user takes a server's decisions, and the cluster shows what comes of them. */
-export const RolePlayPage = ({ leave, mode, player, stage, wayOut }: RolePlayPageProps) => {
+export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RolePlayPageProps) => {
   const state = useStore(player.store);
   const { index, isOver, knowledge, question, shown } = state;
   const arrangement = useArrangement();
@@ -77,10 +78,17 @@ export const RolePlayPage = ({ leave, mode, player, stage, wayOut }: RolePlayPag
   useEffect(() => {
     document.title = `${title} · Quorate`;
   }, [title]);
+  const words = noteAtDecision(note, state);
   const exit = mode !== 'full' && <div className={styles['exit']}>{wayOut}</div>;
   return (
     <div className={styles['page']}>
       {mode === 'full' && <RolePlayTopBar {...{ leave, player, title }} />}
+      {words && (
+        <p className={styles['note']} data-spoken>
+          <small>From the person who shared this decision</small>{' '}
+          <q dir={directionOf(words) ?? 'ltr'}>{words}</q>
+        </p>
+      )}
       <SessionProvider value={player.session}>
         <main
           key={title}

@@ -191,12 +191,6 @@ it.each([
   expect((await find('link', name)).getAttribute('href')).toBe(RAFT);
 });
 
-it('shares the decision on screen, without the choice', async () => {
-  const page = await openRolePlay();
-  await page.press('Vote for n1', 'Next', 'Vote for n3', 'Share');
-  expect((await find('textbox')).value).toMatch(/#\/raft\/be-a-server\?decision=2$/);
-});
-
 it('says so when a protocol has no role play', async () => {
   await openPage('#/zab/be-a-server');
   await expectText('main').toContain('has no role play');

@@ -1,0 +1,42 @@
+import { CourseError } from '../../course/course.ts';
+import { isCorrect } from '../../hunt/role-play/judge.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { readRolePlayLink } from '../../scenario/links/role-play-link.ts';
+import { optionLetter, type PrintedQuestion } from '../story/printed-story.ts';
+import type { Knowledge } from './knowledge.ts';
+import { loadPlayer } from './open.ts';
+import { decisionSpanOf } from './slide.ts';
+
+/** A decision on paper. */
+export interface PrintedDecision extends PrintedQuestion {
+  readonly recap: string;
+  readonly knowledge: Knowledge;
+}
+
+/** Lists the decisions that a slide asks, with their answers. Throws a `CourseError` if the address names no role play. */
+export const loadPrintedDecisions = async (
+  address: string,
+  signal: AbortSignal,
+): Promise<readonly PrintedDecision[]> => {
+  const linked = (await readRolePlayLink(address, loadProtocol)) ?? 'This link names no role play.';
+  if (typeof linked === 'string') throw new CourseError(linked);
+  const player = await loadPlayer(linked);
+  const printed: PrintedDecision[] = [];
+  for (let index = linked.index; index <= decisionSpanOf(linked, true).lastIndex; index++) {
+    await new Promise((resolve) => setTimeout(resolve));
+    signal.throwIfAborted();
+    player.ask(index);
+    const { knowledge, question } = player.store.getState();
+    const { options, reason, recap, scene } = question.decision;
+    const correct = options.findIndex((option) => isCorrect(question, option));
+    printed.push({
+      ...{ knowledge, recap },
+      number: index + 1,
+      question: scene,
+      options: options.map(({ label }) => label),
+      answer: `${optionLetter(correct)}. ${options[correct]?.label}`,
+      explanation: reason,
+    });
+  }
+  return printed;
+};

@@ -1,0 +1,32 @@
+import { type RolePlayView, rolePlayAddress } from '../../scenario/links/role-play-address.ts';
+import type { RolePlayer } from './player.ts';
+
+/** The addresses with which a role play on screen can be shared. A slide or an embed always names its last decision. */
+export interface RolePlayLinks {
+  /** The decision on screen, and the result if one is shown. */
+  readonly moment: string;
+  readonly start: string;
+  readonly embeddedMoment: string;
+  readonly wholeSlide: string;
+  readonly restSlide: string;
+  /** Asks the decision on screen, and plays the choice on screen before the correct one. */
+  readonly singleSlide: string;
+}
+
+/** Returns the addresses of what a player shows. The list of first choices is the user's own, and is shared as the start. */
+export const rolePlayLinksOf = (player: RolePlayer, note?: string): RolePlayLinks => {
+  const { index: shownIndex, isOver, question, shown } = player.store.getState();
+  const index = isOver ? 0 : shownIndex;
+  const choiceIndex =
+    shown && !isOver ? question.decision.options.indexOf(shown.option) : undefined;
+  const lastIndex = player.decisions.length - 1;
+  const here = (view: RolePlayView): string => rolePlayAddress(player.protocol.id, index, view);
+  return {
+    moment: here({ choiceIndex, note }),
+    start: rolePlayAddress(player.protocol.id),
+    embeddedMoment: here({ lastIndex, choiceIndex, note }),
+    wholeSlide: rolePlayAddress(player.protocol.id, 0, { lastIndex }),
+    restSlide: here({ lastIndex }),
+    singleSlide: here({ lastIndex: index, showIndex: choiceIndex }),
+  };
+};
