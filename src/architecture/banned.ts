@@ -105,7 +105,7 @@ export const PAGE_LAYERS: ReadonlySet<string> = new Set([
 ]);
 
 /** Matches a reading of the browser's clock, and a test that replaces it. */
-export const BROWSER_CLOCK = /\bperformance\.now\b|\bspyOn\(performance\b/;
+export const BROWSER_CLOCK = /\bperformance\.now\b|\bspyOn\(performance, 'now'/;
 
 /** The alternative to `BROWSER_CLOCK`. */
 export const INSTEAD_OF_BROWSER_CLOCK =

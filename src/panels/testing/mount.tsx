@@ -1,13 +1,14 @@
 /* Helpers for tests of mounted components. Such a test file selects Vitest's happy-dom environment in its first line. */
+
 import { cleanup, configure, render } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { type ReactNode, StrictMode } from 'react';
 import { expect, onTestFinished, vi } from 'vitest';
+import { WAIT_MILLIS } from '../../runtime/testing/wait-millis.ts';
 import { exposeHandlers } from '../../workers/connection.ts';
 import type { Handlers } from '../../workers/pool.ts';
 
-// Generous, so that a busy machine does not fail tests.
-configure({ asyncUtilTimeout: 60_000 });
+configure({ asyncUtilTimeout: WAIT_MILLIS });
 
 /**
  * Mounts a component until the test ends, and returns Testing Library's queries with a user. The test fails if

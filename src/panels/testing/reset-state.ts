@@ -3,6 +3,7 @@ import { afterAll, afterEach, beforeEach, vi } from 'vitest';
 import { protocols } from '../../protocols/index.ts';
 import { resetGlobalStores } from '../../runtime/stores.ts';
 import { stopClock } from '../../runtime/testing/test-clock.ts';
+import '../../runtime/testing/long-waits.ts';
 import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
 import { useWorkStorage } from '../../session/course/storage.ts';
 import { closeDial } from '../../session/network/open-dial.ts';

@@ -179,7 +179,5 @@ it('warns when a stored script gets past a cut', async () => {
     { kind: 'addNode', node: 'n6' },
   ].map((intervention) => ({ atMicros: 1_000, intervention }));
   session.open(gossip, { ...run.scenario, script }, 0, { isPausePressed: true });
-  await expect
-    .poll(() => session.store.getState().notices.join(), { timeout: 10_000 })
-    .toContain('adds n6');
+  await expect.poll(() => session.store.getState().notices.join()).toContain('adds n6');
 });

@@ -12,10 +12,7 @@ const open = async (link: string) => {
   session.store.setState({ run: null, route: { kind: 'loading' } });
   fakeBrowser(link);
   onTestFinished(startRouter({ loadProtocol, home: { protocol: 'raft', scenario: 'playground' } }));
-  await vi.waitUntil(() => session.store.getState().route.kind !== 'loading', {
-    interval: 2,
-    timeout: 30_000,
-  });
+  await vi.waitUntil(() => session.store.getState().route.kind !== 'loading', { interval: 2 });
   return session.store.getState();
 };
 

@@ -9,7 +9,7 @@ import { followMovable } from './follow.ts';
 
 const crash = ({ session }: FreePlay) => session.intervene({ kind: 'kill', node: 'n1' });
 const restart = ({ session }: FreePlay) => session.intervene({ kind: 'restart', node: 'n1' });
-const until = (test: () => unknown) => vi.waitUntil(test, { timeout: 20_000, interval: 5 });
+const until = (test: () => unknown) => vi.waitUntil(test, { interval: 5 });
 
 const open = async (actions = [crash], prepare = (_: FreePlay) => {}) => {
   const play = await playAfterRequest('three-phase-commit', actions);

@@ -81,7 +81,7 @@ export const tests: SharedTests = (protocol) => {
         for (const cell of bandOf(ruler)) {
           const notch = pick(cell.notches);
           held().moveTo(ruler.notches.indexOf(notch));
-          await vi.waitUntil(() => held().shown?.notch === notch, { timeout: 60_000, interval: 5 });
+          await vi.waitUntil(() => held().shown?.notch === notch, { interval: 5 });
           checkCell(run(), cell, notch);
           expect(later.filter(({ atMicros }) => atMicros <= notch.atMicros)).toEqual([]);
           if (notch.omitted.length === 0)

@@ -6,7 +6,7 @@ import { followOwnWords } from '../corrections/follow.ts';
 import { useAuthoring } from '../story/authoring.ts';
 import type { FreePlay } from './open-free-play.ts';
 
-const PATIENCE = { timeout: 60_000, interval: 5 };
+const OFTEN = { interval: 5 };
 
 /** Turns free play into a story that is being authored, with some of its captions changed. */
 export const authorStory = async (
@@ -25,7 +25,7 @@ export const authorStory = async (
   };
   onTestFinished(finish);
   const state = session.store.getState;
-  await vi.waitUntil(() => state().ownWords?.editor, PATIENCE);
+  await vi.waitUntil(() => state().ownWords?.editor, OFTEN);
   return {
     finish,
     /** Returns what free play says about the story's run. */
@@ -33,7 +33,7 @@ export const authorStory = async (
     /** Returns the story's captions, once they are up to date. */
     async captions(): Promise<readonly Caption[]> {
       settle();
-      await vi.waitUntil(() => !state().ownWords?.isOutdated, PATIENCE);
+      await vi.waitUntil(() => !state().ownWords?.isOutdated, OFTEN);
       return run().scenario.captions ?? [];
     },
   };

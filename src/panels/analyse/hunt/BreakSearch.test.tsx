@@ -17,9 +17,7 @@ const openWith = async (changes: Readonly<Record<string, string>>): Promise<void
   act(() => session.open(protocol, scenario, 0, { isPausePressed: true }));
 };
 
-it('keeps a result while its run plays, and drops it with its change', {
-  timeout: 120_000,
-}, async () => {
+it('keeps a result while its run plays, and drops it with its change', async () => {
   stubWorkers(createDesignHandlers(loadProtocol));
   await openWith({ 'restart-in-doubt': 'abort' });
   const own = session.playback.theRun().scenario;

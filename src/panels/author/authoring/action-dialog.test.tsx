@@ -19,7 +19,7 @@ const settle = (): Promise<unknown> =>
       while (getState().pendingSeek !== null) session.frame(100);
       return getState().ownWords?.editor && !getState().ownWords.isOutdated;
     },
-    { timeout: 60_000, interval: 5 },
+    { interval: 5 },
   );
 
 it.each([

@@ -36,7 +36,7 @@ const settle = (): Promise<unknown> =>
       while (getState().pendingSeek !== null) session.frame(100);
       return getState().ownWords?.editor && !getState().ownWords.isOutdated;
     },
-    { timeout: 60_000, interval: 5 },
+    { interval: 5 },
   );
 
 const edit = async ({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>): Promise<void> => {

@@ -28,7 +28,7 @@ it('speaks every row at an ending, after its headline', async () => {
       .parts.map(({ text }) => text)
       .join(' ');
   await expect
-    .poll(spoken, { timeout: 10_000 })
+    .poll(spoken)
     .toMatch(
       /is aborted.* b=1 c=1 d=1: Committed; reply ok; held by n2 and n3; held by n4 before crashing\. b=2 c=2 d=2: Aborted; reply refused\./,
     );
@@ -39,7 +39,7 @@ it('tells a screen reader of a message’s fate, a chip’s server and a row’s
   const spoken = () => readPage(session.store.getState()).parts.map(({ text }) => text);
   const page = await openPage('#/raft/free-play?t=1');
   await page.press(/^Write/, /^Next/);
-  await expect.poll(() => spoken().join(), { timeout: 60_000 }).toContain('appends x=1');
+  await expect.poll(() => spoken().join()).toContain('appends x=1');
   const [id = ''] = session.store.getState().run?.world.messages().map(messageIdOf).slice(-1) ?? [];
   session.select({ kind: 'message', id });
   await find('button', 'Drop', await find('group', /^Selected message: AppendEntries x=1 from n3/));

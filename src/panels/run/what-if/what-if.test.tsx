@@ -14,7 +14,6 @@ import { InterruptPopover } from '../tools/InterruptPopover.tsx';
 import { WhatIfView } from './WhatIfView.tsx';
 
 const protocol = await loadProtocol('two-phase-commit');
-const patiently = { timeout: 30_000 };
 
 const View = () => (
   <WhatIfView protocol={protocol} scenario={useSession(({ run }) => run.scenario)} />
@@ -32,7 +31,7 @@ const openTable = async () => {
       <View />
     </SessionProvider>,
   );
-  await page.findByText(/From \d+ runs with seeds/, {}, patiently);
+  await page.findByText(/From \d+ runs with seeds/);
   return { fill, page, ...play };
 };
 
@@ -59,7 +58,7 @@ describe('What if', () => {
     writeNow(undefined, session);
     next();
     session.intervene({ kind: 'kill', node: 'n1' });
-    const link = await page.findByRole('link', { current: true }, patiently);
+    const link = await page.findByRole('link', { current: true });
     expect(link.getAttribute('aria-label')).toBe('Sending PREPARE, reaching all: Blocked, must');
   });
 
@@ -110,13 +109,13 @@ describe('What if', () => {
     const { page } = await openTable();
     await page.user.click(page.getByRole('button', { name: 'crashes' }));
     await page.user.click(
-      await page.findByRole('menuitem', { name: 'What if the network partitions?' }, patiently),
+      await page.findByRole('menuitem', { name: 'What if the network partitions?' }),
     );
     const name = 'Before YES arrives, After it heals: Aborted, must';
-    await page.user.click(await page.findByRole('link', { name }, patiently));
+    await page.user.click(await page.findByRole('link', { name }));
     expect(page.getByRole('link', { current: true }).getAttribute('aria-label')).toBe(name);
     await expect
-      .poll(() => page.getByRole('note', { name: 'Reason' }).textContent, patiently)
+      .poll(() => page.getByRole('note', { name: 'Reason' }).textContent)
       .toMatch(/It must end this way.*Deciding step: .*n1/);
   });
 
@@ -126,15 +125,14 @@ describe('What if', () => {
     applySetup(session, { parameters: { cooperativeTermination: false } });
     run().seekTo(run().scenario.script.at(-1).atMicros);
     expect(endingKinds(run())).toContain('blocked');
-    await page.findByRole(
-      'link',
-      { name: 'Sending COMMIT, reaching one server: Blocked, must', current: true },
-      patiently,
-    );
+    await page.findByRole('link', {
+      name: 'Sending COMMIT, reaching one server: Blocked, must',
+      current: true,
+    });
     await page.user.click(page.getByRole('button', { name: 'the coordinator' }));
-    await page.user.click(await page.findByRole('menuitem', { name: 'a participant' }, patiently));
+    await page.user.click(await page.findByRole('menuitem', { name: 'a participant' }));
     expect(
-      await page.findByRole('link', { name: 'Before PREPARE arrives: Aborted' }, patiently),
+      await page.findByRole('link', { name: 'Before PREPARE arrives: Aborted' }),
     ).toBeDefined();
   });
 });

@@ -204,9 +204,7 @@ describe('the step', () => {
     const { panelOf, run } = await request('raft');
     while (run.eventCount < 6_000) run.advanceTo(run.nowMicros + 1_000_000);
     const { container } = mount(panelOf('n3'));
-    await expect
-      .poll(() => container.textContent, { timeout: 20_000 })
-      .toContain('x=1: stored → committed');
+    await expect.poll(() => container.textContent).toContain('x=1: stored → committed');
   });
 
   it('can be a reply that is only counted', async () => {
