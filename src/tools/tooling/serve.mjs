@@ -1,6 +1,6 @@
 /**
  * Serves the build for the end-to-end tests on the given port. It uses a nested path, to show that
- * the page works in any folder of any host, and only gzip, in which the load budgets are stated.
+ * the page works in any folder of any host, and only gzip, in which the manual states its sizes.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
