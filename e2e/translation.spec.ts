@@ -74,15 +74,19 @@ for (const protocol of ['raft', 'dynamo'])
 test('a value is marked in a message’s card, the panels, a tooltip, Share and Why?', async ({
   page,
 }) => {
-  const press = (name) => page.getByRole('button', { name }).first().click();
+  const press = async (name) => {
+    await page.getByRole('button', { name }).first().click();
+    await waitUntilSettled(page);
+  };
   const expectMarked = async (place) => {
     await expect(place.getByText(/oolong/).first()).toBeAttached();
-    const unmarked = await page
-      .getByText(/oolong/)
-      .evaluateAll((all) =>
-        all.flatMap((each) => (each.closest('[translate="no"]') ? [] : each.outerHTML)),
-      );
-    expect(unmarked).toEqual([]);
+    const listUnmarked = () =>
+      page
+        .getByText(/oolong/)
+        .evaluateAll((all) =>
+          all.flatMap((each) => (each.closest('[translate="no"]') ? [] : each.outerHTML)),
+        );
+    await expect.poll(listUnmarked).toEqual([]);
   };
   await openPaused(page, '#/raft/free-play?t=1');
   await page.getByLabel('Data to send').fill('oolong');
@@ -96,12 +100,15 @@ test('a value is marked in a message’s card, the panels, a tooltip, Share and 
   await expectMarked(page.locator('body'));
   await page.keyboard.press('Escape');
   await press(/^Result/);
-  await page.locator('svg [data-tip*="oolong"]').first().hover({ force: true });
+  // Until the result is drawn, other marks match and then move, which can leave the pointer on none.
+  const label = page.locator('svg [data-tip^="Incomplete quorum"][data-tip*="y=oolong"]');
+  await expect(label).toBeVisible();
+  await waitUntilSettled(page);
+  await label.hover();
   await expectMarked(page.locator('.TooltipLayer-tip'));
   await press(/^Explain y=oolong/);
   for (const names of [[/^Why\?/], [/^Share/, /^Diagram$/]]) {
     for (const name of names) await press(name);
-    await waitUntilSettled(page);
     await expectMarked(page.getByRole('dialog').last());
     for (const _ of names) await page.keyboard.press('Escape');
   }
