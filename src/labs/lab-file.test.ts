@@ -32,6 +32,14 @@ describe('the lab file in the manual', () => {
   });
 
   it.each([
+    ['many spaces', `Keeps${' '.repeat(15_000)}a value`, `Keeps${' '.repeat(15_000)}a value`],
+    ['brackets', 'Keeps (x) a value', 'Keeps'],
+  ])('reads a check’s heading that has %s', (_, heading, title) => {
+    const { checks } = readLab(markdown.replace('Keeps a value across a restart', heading));
+    expect(checks.map((each) => each.title)).toEqual([title]);
+  });
+
+  it.each([
     markdown.replace('# Lab:', '# Lab 2 –'),
     `---\ntitle: Week 2\n---\n<!-- draft -->\n${markdown}`,
     `\`\`\`\`markdown\n${markdown}\`\`\`\``,

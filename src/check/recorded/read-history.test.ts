@@ -586,3 +586,13 @@ describe('model inference', () => {
     });
   });
 });
+
+test.each([
+  (time) =>
+    `{:process 0, :type :invoke, :f :read, :time 1}\n{:process 0, :type :ok, :f :read, :time ${time}}`,
+  (time) =>
+    `{"process":0,"type":"invoke","f":"read","time":1}\n{"process":0,"type":"ok","f":"read","time":${time}}`,
+])('refuses a time that is too large for a number: %#', (history) => {
+  for (const time of ['1'.padEnd(400, '0'), '-1e400'])
+    expect(problemIn(history(time))).toBe('2: :time is too large; give it in nanoseconds');
+});
