@@ -1,7 +1,8 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { raft } from '../../../protocols/raft/index.ts';
 import { session } from '../../../session/store.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { World } from '../../../sim/world/world.ts';
 import { findTextErrors, playText, readText, textOfScenario } from './story-text.ts';
 
 const scenario: Scenario = {
@@ -37,4 +38,14 @@ it('reports the faulty lines and keeps the open scenario', async () => {
   expect(impossible).toMatchObject([{ line: place + 1 }]);
   expect(impossible[0]?.sentence).toContain('n9');
   expect(shown()?.script).toEqual(scenario.script);
+});
+
+it('finds errors without simulating, although opening a story without a revision does', async () => {
+  const story =
+    '# Busy caches (ends 1 s)\non cache-consistency\nwith nodes 3, c1 c2 get put on x every 20 ms to 40 ms\nexpect safe\n';
+  const step = vi.spyOn(World.prototype, 'step');
+  expect(await findTextErrors(story)).toEqual([]);
+  expect(step).not.toHaveBeenCalled();
+  await readText(story);
+  expect(step).toHaveBeenCalled();
 });

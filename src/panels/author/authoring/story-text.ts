@@ -9,6 +9,7 @@ import {
   lineText,
   readRunnableFile,
   type StoryDetails,
+  validateFile,
 } from '../../../scenario/files/read-file.ts';
 import { session } from '../../../session/store.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -45,9 +46,9 @@ const errorsOf = (read: ReadText): readonly StoryProblem[] => {
   return mistakes ?? [{ line, sentence }];
 };
 
-/** Returns all errors in a story's text, sorted by line. */
+/** Returns all errors in a story's text, sorted by line. It runs after every edit, so it never simulates. */
 export const findTextErrors = async (text: string): Promise<readonly StoryProblem[]> =>
-  errorsOf(await readText(text));
+  errorsOf(await validateFile(text, loadProtocol, 'draft'));
 
 /** Replaces the open scenario with a story from `readText`. Returns the errors that prevent this. */
 export const playText = (read: ReadText): readonly StoryProblem[] => {
