@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { countSinceFault } from './count-mishaps.ts';
+
+const sent = [
+  ['PREPARE', 10_000],
+  ['COMMIT', 30_000],
+  ['COMMIT', null],
+].map(([type, diesAtMicros]) => ({
+  from: 'n1',
+  to: 'n2',
+  message: { type },
+  sentAtMicros: 0,
+  arrivesAtMicros: 40_000,
+  diesAtMicros,
+  lossReason: diesAtMicros && 'loss',
+}));
+const forecast = {
+  records: [{ atMicros: 0, sent }],
+  untilMicros: 50_000,
+  world: { scenario: { nodes: 2 } },
+  log: { protocol: { describeMessage: ({ type }) => ({ label: type }) } },
+};
+const lossy = { isEverywhere: true, links: [], loss: 0.5, extraDelayMicros: 0 };
+
+it.each([
+  [9_999, 'So far, the cluster copes with the lossy network.'],
+  [10_000, 'Meanwhile, the lossy network lost 1 of 3 messages (“PREPARE”).'],
+  [30_000, 'Meanwhile, the lossy network lost 2 of 3 messages.'],
+])('counts only the messages that have been lost by %i µs', (endMicros, sentence) => {
+  expect(countSinceFault(forecast, lossy, { endMicros, isUnharmed: true })).toBe(sentence);
+});
