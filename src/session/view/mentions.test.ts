@@ -26,6 +26,15 @@ it('ignores nodes that do not exist, and an epoch word without its number', () =
   expect(found('n12 and n3 start a term 1.5 s later, in a new term.')).toEqual([]);
 });
 
+it('finds the chip of a written number that a verdict spells out, unless two keys have it', () => {
+  const writes = ['x=1', 'x=2', 'x=3', 'y=3'].map((text) => ({ key: text[0], value: text[2] }));
+  const caption = 'A read of x = 1 follows a write of 2 and a write of 3, with W = 2 and x = 1.5.';
+  expect(findMentions(caption, { ...known, writes })).toMatchObject([
+    { text: 'x = 1', chip: 'x=1' },
+    { text: '2', chip: 'x=2' },
+  ]);
+});
+
 it('finds the whole of a typed value, and no name inside it', () => {
   const script = ['hello', 'hello n1', 'hello n1 again!', '🍵'].map((value) => ({
     intervention: { kind: 'operation', operation: { kind: 'put', key: 'x', value } },

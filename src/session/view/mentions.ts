@@ -6,7 +6,8 @@ import { segmentsOf } from '../../text/prose.ts';
 /** A node, value or epoch that a caption names. `start` is an index into the caption. */
 export type Mention = { readonly start: number; readonly text: string } & (
   | { readonly kind: 'node' }
-  | { readonly kind: 'value' }
+  /** `chip` is the value as the stage writes it, if the caption words it differently. */
+  | { readonly kind: 'value'; readonly chip?: string }
   /** A written value without its key. It names no one chip, and may be an ordinary word such as `new`. */
   | { readonly kind: 'verbatim' }
   | { readonly kind: 'epoch'; readonly epoch: number }
@@ -42,6 +43,20 @@ const findTokens = (caption: string, known: KnownNames): readonly Mention[] =>
       : [{ kind: 'epoch', start, text: text + number, epoch: Number(number) }];
   });
 
+/** A checker's verdict spells a written number as `x = 1` or `the write of 1`. */
+const SPELLED_NUMBER = /(?:(?<=\bwrite of )|\b(\w+) = )(\d+)(?![.,]?\w)/g;
+
+const findSpelledWrites = (caption: string, { writes = [] }: KnownNames): readonly Mention[] =>
+  [...caption.matchAll(SPELLED_NUMBER)].flatMap(({ 0: text, 1: key, 2: value, index: start }) => {
+    const matching = writes.filter(
+      (each) => each.value === value && (key ?? each.key) === each.key,
+    );
+    const [chip, other] = new Set(matching.map((each) => `${each.key}=${each.value}`));
+    return chip === undefined || chip.startsWith('=') || other !== undefined
+      ? []
+      : { kind: 'value' as const, start, text, chip };
+  });
+
 const overlaps = (one: Mention, other: Mention): boolean =>
   one.start < other.start + other.text.length && other.start < one.start + one.text.length;
 
@@ -65,8 +80,12 @@ export const findMentions = (caption: string, known: KnownNames): readonly Menti
         !overlaps(token, value) || (token.start <= value.start && endOf(token) >= endOf(value)),
     ),
   );
-  return [
+  const named = [
     ...whole,
     ...written.filter((value) => !whole.some((token) => overlaps(token, value))),
-  ].sort((one, other) => one.start - other.start);
+  ];
+  const spelled = findSpelledWrites(caption, known).filter(
+    (value) => !named.some((each) => overlaps(each, value)),
+  );
+  return [...named, ...spelled].sort((one, other) => one.start - other.start);
 };

@@ -22,7 +22,9 @@ interface NameProps {
   readonly children: ReactNode;
 }
 
-const Name = ({ mention: { kind, text, colour }, isFirst, children }: NameProps) => {
+const Name = ({ mention, isFirst, children }: NameProps) => {
+  const { kind, colour } = mention;
+  const text = (kind === 'value' && mention.chip) || mention.text;
   const session = useOwnSession();
   const name = kind === 'epoch' ? text.toLowerCase() : text;
   const isHighlighted = useSession(({ hover, hoveredText }) =>

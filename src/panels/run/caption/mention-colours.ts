@@ -39,7 +39,7 @@ export const colourMentions = (state: ShownRun, text: string): readonly Coloured
     if (mention.kind === 'verbatim') return null;
     if (mention.kind === 'epoch') return epochColour(mention.epoch);
     if (mention.kind === 'value') {
-      const colour = colourOfValue(summary, mention.text);
+      const colour = colourOfValue(summary, mention.chip ?? mention.text);
       return colour && cssColour(colour, palette);
     }
     const server = summary.servers.find(({ id }) => id === mention.text);
