@@ -125,11 +125,13 @@ test('a chapter leads to its own unit, and a released link to a unit keeps its m
   page,
 }) => {
   const openUnit = page.locator('details[open] > summary');
-  await page.goto('./#/course?unit=9');
-  await expect(openUnit).toContainText('Atomic commitment');
   await page.goto('./#/chapter/transactions');
   await page.getByRole('link', { name: 'Practise unit 9' }).click();
   await expect(openUnit).toContainText('Transactions and isolation');
+  await page.goto('./#/chapter/transactions');
+  await expect(page.getByRole('link', { name: /^Continue: Two-phase locking/ })).toBeAttached();
+  await page.goto('./#/course?unit=9');
+  await expect(openUnit).toContainText('Atomic commitment');
 });
 
 test('Continue returns from the home page to the section being read, until the chapter’s end', async ({

@@ -128,11 +128,13 @@ test('only predictions earn practice points, and progress survives export, reset
   await navigateTo(page, 'Course');
   const progress = page.locator('a[data-status]', { hasText: 'Story · ABD' });
   const file = await download(page, () => button(page, 'Export progress').click());
-  await expect(progress).toContainText('1 of 3 points');
+  await expect(progress).toContainText('Done');
+  const { answers: exported } = JSON.parse(String(file.buffer)).work['abd/first-visit'];
+  expect(exported.filter(({ status }) => status === 'predicted')).toHaveLength(1);
   await button(page, 'Reset').click();
   await expect(progress).toHaveAttribute('data-status', 'new');
   await upload(page, 'Import progress', file);
-  await expect(progress).toContainText('1 of 3 points');
+  await expect(progress).toContainText('Done');
   expect(await seriousAxeViolations(page)).toEqual([]);
 
   for (const name of ['Teach', 'Mark homework']) await link(page, name).click();
@@ -333,7 +335,7 @@ test('a lecturer’s own challenge is updated, gives no answers away and is mark
   await page.keyboard.press('1');
   await link(page, 'Next item').click();
   await crashInChallenge(page, 'n3');
-  await link(page, 'Challenges').click();
+  await choose(page, 'Menu', 'Challenges');
   for (const name of ['Return to item 2', 'Finish']) await link(page, name).click();
   await expect(page.getByText('2 of 2 done · 2 of 2 points')).toBeVisible();
   await page.getByLabel('Your name').fill('Student A');

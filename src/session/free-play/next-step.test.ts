@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { builtInChallenges } from '../../course/challenges/entries.ts';
 import { textIds } from '../../course/chapters/library.ts';
+import { chapterOf } from '../../course/chapters/protocols.ts';
 import { episodeAt, loadedExperiments } from '../../narration/stops/guide.ts';
 import { abd } from '../../protocols/abd/index.ts';
 import { protocols } from '../../protocols/index.ts';
@@ -10,7 +11,6 @@ import { raft } from '../../protocols/raft/index.ts';
 import { writeNow } from '../actions/instant-requests.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { clearActions, startExperiment } from './actions.ts';
-import { chapterOf } from './chapters.ts';
 import { nextStepOf, pressNext } from './next-step.ts';
 import { sequelOf } from './sequel.ts';
 

@@ -1,5 +1,5 @@
+import { chapterOf } from '../../course/chapters/protocols.ts';
 import { pairAddress, preparedPairsOf } from '../../scenario/prepared-pairs.ts';
-import { chapterOf } from './chapters.ts';
 import type { NextStep } from './step.ts';
 
 /** The first challenge of each protocol that has no prepared pair. Their own list is too large for the first load. */

@@ -4,7 +4,7 @@ import { rememberAssignment } from '../../../session/course/last-assignment.ts';
 import { itemAddress, screenKey } from '../../../session/course/position.ts';
 import { useSession } from '../../../session/store.ts';
 import { CrossIcon } from '../../../ui/icons.tsx';
-import styles from './CourseBar.module.css';
+import styles from './CourseStrip.module.css';
 
 /** Warns that an assigned item is open outside its assignment, as in a new tab. */
 export const AssignmentReminder = ({ path }: { readonly path: Path }) => {
@@ -17,8 +17,8 @@ export const AssignmentReminder = ({ path }: { readonly path: Path }) => {
     setDismissed(true);
   };
   return (
-    <nav className={styles['bar']} aria-label="Course">
-      <a className={styles['back']} href={itemAddress(path.address, index)}>
+    <nav className={styles['strip']} aria-label="Course">
+      <a href={itemAddress(path.address, index)}>
         Answers here do not count. Open this in {path.title}
       </a>
       <button type="button" aria-label="Dismiss" onClick={dismiss}>

@@ -3,19 +3,19 @@ import { lastAssignment } from '../../../session/course/last-assignment.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 
-const CourseBar = lazyComponent(
-  async () => (await import('../../learn/course/CourseBar.tsx')).CourseBar,
+const CourseFollower = lazyComponent(
+  async () => (await import('../../learn/course/CourseFollower.tsx')).CourseFollower,
 );
 
 const AssignmentReminder = lazyComponent(
   async () => (await import('../../learn/course/AssignmentReminder.tsx')).AssignmentReminder,
 );
 
-/** Loads the course bar once a course or lesson has been opened. It must directly precede the shell. */
-export const CourseBarSlot = () => {
+/** Loads the code that follows a course or lesson once one has been opened. It must directly precede the shell. */
+export const CourseSlot = () => {
   const isInCourse = useCourseContext(({ course, lesson }) => (course ?? lesson) !== null);
   if (standalone) return null;
-  if (isInCourse) return <CourseBar />;
+  if (isInCourse) return <CourseFollower />;
   const path = lastAssignment();
   return path && <AssignmentReminder path={path} />;
 };

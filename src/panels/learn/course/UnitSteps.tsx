@@ -1,0 +1,90 @@
+import type { ReactNode } from 'react';
+import type { UnitPath } from '../../../course/unit-path.ts';
+import type { Step } from '../../../course/unit-progress.ts';
+import { stepAddress } from '../../../session/course/position.ts';
+import { ChevronIcon } from '../../../ui/icons.tsx';
+import { ItemLink, StepLink } from './ItemLink.tsx';
+import { standingOfExercises, standingOnPath } from './standing.ts';
+import styles from './Units.module.css';
+import type { CourseView } from './use-course.ts';
+
+interface StepsProps {
+  readonly steps: readonly Step[];
+  readonly view: CourseView;
+}
+
+/** A link to each of some steps. */
+export const StepLinks = ({ steps, view }: StepsProps) =>
+  steps.map((step) => <StepLink key={step.item.key} step={step} view={view} />);
+
+/** One row for the exercises that the quiz asks, with a link to each. */
+const Exercises = ({ steps, view }: StepsProps) => {
+  const first = steps.find(({ status }) => status !== 'done') ?? steps[0];
+  return (
+    <>
+      <ItemLink
+        kind="exercise"
+        title="Practise for the quiz"
+        href={first ? stepAddress(view.address, first) : view.address}
+        details={[`${steps.length} exercises, one for each kind of question`]}
+        {...standingOfExercises(steps)}
+        isFocused={steps.some((step) => step === view.focused)}
+      />
+      <p className={styles['exercises']}>
+        {steps.map((step) => {
+          const { standing, status } = standingOnPath(step);
+          const href = stepAddress(view.address, step);
+          return (
+            <a key={href} href={href} data-status={status}>
+              {step.item.title}
+              {status !== 'new' && <span className="unseen">: {standing}</span>}
+            </a>
+          );
+        })}
+      </p>
+    </>
+  );
+};
+
+/** The steps of a built-in unit, followed by its labs. */
+export const UnitSteps = ({
+  path,
+  view,
+}: Pick<StepsProps, 'view'> & { readonly path: UnitPath<Step> }) => (
+  <>
+    <ol className={styles['path']}>
+      {path.steps.map(({ kind, members }) => (
+        <li key={kind}>
+          {kind === 'exercise' ? (
+            <Exercises steps={members} view={view} />
+          ) : (
+            <StepLinks steps={members} view={view} />
+          )}
+        </li>
+      ))}
+    </ol>
+    {path.labs.length > 0 && (
+      <div className={styles['labs']}>
+        <StepLinks steps={path.labs} view={view} />
+      </div>
+    )}
+  </>
+);
+
+interface FoldProps {
+  readonly title: string;
+  readonly note?: string;
+  readonly isOpen?: boolean;
+  readonly children: ReactNode;
+}
+
+/** A folded part of a unit. */
+export const Fold = ({ children, isOpen, note, title }: FoldProps) => (
+  <details open={isOpen}>
+    <summary>
+      <ChevronIcon />
+      {title} <span>{note}</span>
+    </summary>
+    {children}
+  </details>
+);

@@ -1,0 +1,47 @@
+import { formatScore } from '../../../course/checks/score.ts';
+import { formatPoints, type ItemProgress } from '../../../course/progress.ts';
+import type { Step } from '../../../course/unit-progress.ts';
+import { formatCount } from '../../../kit/presentation/words.ts';
+
+/** How a link shows a student's work. `tried` is finished, but has not earned a tick. */
+export interface Standing {
+  readonly status: ItemProgress['status'] | 'tried';
+  /** Shown unless the status is `new`. */
+  readonly standing: string;
+}
+
+const describeWork = ({ item: { kind, questionCount }, points, status }: Step): string => {
+  if (kind === 'check')
+    return `${status === 'done' ? 'Passed' : 'Not passed yet'}. Best attempt: ${formatScore(points)}`;
+  if (kind === 'chapter' && status === 'done') return 'Read';
+  if (questionCount === 0) return status === 'done' ? 'Opened' : 'Opened in part';
+  if (questionCount === 1 && points === 1) return 'Done';
+  return `${status === 'done' ? 'Done' : 'Started'}: ${formatPoints(points)} of ${formatCount(questionCount, 'point')}`;
+};
+
+/** Describes the work on a step, with its points. */
+export const standingWithPoints = (step: Step): Standing => ({
+  status: step.status,
+  standing: describeWork(step),
+});
+
+const hadMistakes = ({ item, points, status }: Step): boolean =>
+  item.kind === 'exercise' && status === 'done' && points < item.questionCount;
+
+/** Describes the work on a step of a built-in unit. Only quizzes count there, so practice shows no points. */
+export const standingOnPath = (step: Step): Standing => {
+  const { item, status } = step;
+  if (hadMistakes(step)) return { status: 'tried', standing: 'Tried, with mistakes' };
+  const isPractice = item.kind === 'role-play' || (item.kind !== 'check' && item.questionCount > 0);
+  if (!isPractice) return standingWithPoints(step);
+  return { status, standing: status === 'done' ? 'Done' : 'Started' };
+};
+
+/** Describes the work on a path's exercises together. */
+export const standingOfExercises = (steps: readonly Step[]): Standing => {
+  const done = steps.filter(({ status }) => status === 'done').length;
+  const missed = steps.filter(hadMistakes).length;
+  const standing = `${done} of ${steps.length} done${missed > 0 ? `, ${missed} with mistakes` : ''}`;
+  if (done < steps.length) return { status: done > 0 ? 'started' : 'new', standing };
+  return missed > 0 ? { status: 'tried', standing } : { status: 'done', standing: 'Done' };
+};
