@@ -169,6 +169,7 @@ test('a lab speaks its verdict without the running count, and each run says why 
   await expect.poll(heard, { timeout: 60_000 }).toMatch(/Not passed: \d+ checks? failed\./);
   await expect.poll(heard).toContain('n3 delivered “answer”');
   expect(await heard()).not.toContain('so far');
+  await page.getByRole('tab', { name: 'Checks' }).click();
   await expect(button(page, 'Showing')).toHaveAccessibleDescription(
     /^Failed: Holds back a reply.* n3 delivered “answer”/,
   );

@@ -6,7 +6,7 @@ import { createScormPackage, parsePassMark } from '../src/course/export/scorm-pa
 import { loadCourse } from '../src/course/load-course.ts';
 import { labAddress } from '../src/labs/link.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
-import { nodeOf, stageOf } from './cluster.ts';
+import { choose, nodeOf, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { test as hosted } from './host.ts';
 import { dragOver } from './settled.ts';
@@ -26,7 +26,8 @@ export default defineProtocol<{ state: { count: number }; message: never }>({
 
 const editorOf = (page: Page) => page.getByRole('textbox', { name: 'Your code' });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const checksOf = (page: Page) => page.getByRole('region', { name: 'Checks' });
+const checksOf = (page: Page) => page.locator('section[aria-label="Checks"]');
+const tabOf = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 const stepOf = (page: Page) => page.getByRole('tabpanel', { name: 'This step' });
 
 const write = async (page: Page, source: string): Promise<void> => {
@@ -41,12 +42,15 @@ test('a failed check opens its run beside the line, and an edit tries that run f
   await page.getByRole('link', { name: /Your own protocol/ }).click();
   await write(page, counting('node.state.count = 7; console.log("seven");'));
   await page.keyboard.press('ControlOrMeta+Enter');
-  await expect(button(page, 'Showing')).toBeVisible();
-  await expect(checksOf(page)).toContainText('small');
+  await expect(page.getByRole('heading', { name: /^Failed/ })).toBeVisible();
   await expect(page.locator('[data-harm]')).toContainText(/small/i);
   await expect(stepOf(page)).toContainText(/count 0 → 7.*> seven/);
   await expect(page.locator('.line-ran')).toContainText('count = 7');
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await tabOf(page, 'Checks').click();
+  await expect(checksOf(page)).toContainText('small');
+  await button(page, 'Showing').press('Enter');
+  await expect(tabOf(page, 'Run')).toBeFocused();
 
   await write(page, counting('node.state.count = 1; node.setTimer("tick", ms(5));'));
   await button(page, 'Check').click();
@@ -80,7 +84,8 @@ export default defineProtocol<any>({
   await expect(checksOf(page)).toContainText('Not passed');
   await expect(stepOf(page)).toContainText('count 0 → 7');
   await expect(page.locator('.line-ran')).toContainText('count = 7');
-  await expect(checksOf(page)).toContainText('set the timer "far" to fire in about 12 days');
+  for (const part of [checksOf(page), stepOf(page)])
+    await expect(part).toContainText('set the timer "far" to fire in about 12 days');
   await expect(stageOf(page)).toContainText('votedFor=n1');
 
   // The shrunk run replaces the first one, and with it the selection.
@@ -109,13 +114,13 @@ test('an endless loop and an exception stop the run, and the draft survives a re
   await expect(page.locator('.line-threw')).toContainText('oops');
   await page.reload();
   await expect(editorOf(page)).toContainText('oops');
-  await button(page, 'Reset').click();
+  await choose(page, 'Menu', 'Reset to the starter code');
   await button(page, 'Reset my code').click();
   await expect(editorOf(page)).toContainText('gossip');
   await editorOf(page).press('ControlOrMeta+z');
   await expect(editorOf(page)).toContainText('oops');
   await editorOf(page).press('Tab');
-  await expect(button(page, 'Check')).toBeFocused();
+  await expect(page.getByRole('tab', { selected: true }).first()).toBeFocused();
 });
 
 test('a link shows its code, runs it only when asked and keeps the draft', async ({ page }) => {
@@ -194,7 +199,7 @@ hosted('a lab is checked and played inside a SCORM package', async ({ page, host
   const frame = page.frameLocator('iframe');
   await frame.getByRole('link', { name: /^Start/ }).click();
   await frame.getByRole('button', { name: 'Check', exact: true }).click();
-  await expect(frame.getByRole('button', { name: 'Showing' })).toBeVisible();
+  await expect(frame.getByRole('heading', { name: /^Failed: / })).toBeVisible();
   await expect(frame.getByRole('tabpanel', { name: 'This step' })).toContainText(
     'receives request',
   );
@@ -234,7 +239,7 @@ hosted.describe('with the service worker', () => {
   );
 });
 
-test('a missed deadline names its check and the terms, blames no line and holds back the other checks', async ({
+test('a missed deadline names its check and the terms, blames no step and holds back the other checks', async ({
   page,
 }) => {
   await page.goto('./#/labs/raft-election');
@@ -252,7 +257,57 @@ export default defineProtocol<any>({
   await expect(checksOf(page)).toContainText(/1 check failed.*6 terms in 2 s/);
   await expect(page.getByText('Failed: Elects a leader')).toBeVisible();
   await expect(stepOf(page)).toContainText('no single step failed');
-  await expect(page.locator('.line-ran')).toHaveCount(0);
+  await expect(page.locator('.line-ran', { hasText: 'currentTerm++' })).toBeVisible();
+  await tabOf(page, 'Checks').click();
   await button(page, 'Run the other checks').click();
   await expect(checksOf(page)).toContainText(/\d+ checks failed/);
+});
+
+/** Counts the rows of code that the editor has room for. */
+const countRows = (page: Page): Promise<number> =>
+  page
+    .locator('.cm-scroller')
+    .evaluate((each) => each.clientHeight / Number.parseFloat(getComputedStyle(each).lineHeight));
+
+for (const language of ['TypeScript', 'Python'])
+  for (const lab of ['vector-clocks', 'abd', 'two-phase-commit', 'raft-election', 'paxos'])
+    test(`a laptop shows ${lab} in ${language} beside its failing run`, async ({ page }) => {
+      test.slow();
+      await page.setViewportSize({ width: 1366, height: 657 });
+      await page.goto(`./#/labs/${lab}`);
+      await page.getByRole('combobox', { name: 'Language' }).click();
+      await page.getByRole('option', { name: language }).click();
+      const corner = async () => {
+        const { x, y, width } = (await page.locator('.cm-editor').boundingBox())!;
+        return { x, y, width };
+      };
+      const before = await corner();
+      await button(page, 'Check').click();
+      const name = page.getByRole('heading', { name: /^Failed: ./ });
+      await expect(name).toBeInViewport({ ratio: 0.99, timeout: 180_000 });
+      expect(await name.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
+      await expect(stageOf(page)).toBeInViewport({ ratio: 0.99 });
+      await expect(page.locator('.line-ran, .line-threw').first()).toBeAttached();
+      await expect(page.locator('[data-node][data-light="faded"]')).toHaveCount(0);
+      await expect(button(page, 'More')).toBeHidden();
+      expect(await corner()).toEqual(before);
+      expect(await countRows(page)).toBeGreaterThanOrEqual(20);
+    });
+
+test('a phone has the code in a tab, to which an error leads', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#/labs/blank');
+  await tabOf(page, 'Code').click();
+  await write(page, counting('node.state.count = ;'));
+  await button(page, 'Check').click();
+  await button(page, 'Go to line 7').click();
+  await expect(editorOf(page)).toBeFocused();
+  await write(page, counting('node.state.count = 7;'));
+  await button(page, 'Check').click();
+  await expect(page.getByRole('heading', { name: /^Failed/ })).toBeInViewport();
+  await expect(tabOf(page, 'Run')).toBeFocused();
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await tabOf(page, 'Code').click();
+  await expect(page.locator('.line-ran')).toBeInViewport();
+  await expect(stepOf(page)).toContainText('count 0 → 7');
 });

@@ -78,7 +78,7 @@ test('the offline copy reports a failure, resumes, and is checked on later visit
   );
 
   await page.goto(`${host.url}?offline#/labs/unique-ids`);
-  await expect(button(page, 'Reset').first()).toBeVisible();
+  await expect(button(page, 'Check')).toBeVisible();
   await expect(page.getByRole('combobox', { name: 'Language' })).toBeHidden();
 });
 

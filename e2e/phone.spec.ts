@@ -46,7 +46,7 @@ const PAGE_KINDS: Readonly<Record<string, PageKind>> = {
     link: '#/compare/leader-cut-off/raft,primary-backup?seeds=1..1',
     scrolls: true,
   },
-  'a lab': { link: '#/labs/vector-clocks', opener: 'Check', scrolls: true },
+  'a lab': { link: '#/labs/vector-clocks', opener: 'Check' },
   'a protocol’s page': { link: '#/library?page=raft', players: 'figure', scrolls: true },
   'a chapter': { link: '#/chapter/raft', players: 'article > div > figure', scrolls: true },
 };
@@ -67,7 +67,7 @@ const expectTogether = async (player: Locator, scrolls = false): Promise<void> =
   const parts = partsOf(player);
   await expect(parts.picture).toBeVisible({ timeout: 90_000 });
   await waitUntilSettled(player.page());
-  // A lab's checks can still grow above its run.
+  // A page that scrolls can still grow above its player.
   await expect(async () => {
     for (const part of scrolls ? Object.values(parts) : [])
       await part.evaluate((element) => element.scrollIntoView({ block: 'nearest' }));

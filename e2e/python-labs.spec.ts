@@ -119,7 +119,7 @@ hosted.describe('with the service worker', () => {
     await page.reload();
     await write(page, SOLUTIONS['unique-ids'].replace('{node.id}-', ''));
     await button(page, 'Check').click();
-    await expect(page.getByRole('region', { name: 'Checks' })).toContainText(
+    await expect(page.getByRole('region', { name: 'Story' })).toContainText(
       'both handed out the ID “1”',
       STARTING,
     );

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
+import { failedCheckOf } from '../session/labs/protocol.ts';
 import { type SessionState, useOwnSession, useSession } from '../session/store.ts';
 import { causalHighlightOf } from '../session/view/causal-highlight.ts';
 import { clusterSummaryOf } from '../session/view/cluster-summary.ts';
@@ -45,6 +46,12 @@ interface Lighting {
 /** The last highlight of each run. */
 const lightings = new WeakMap<Run, Lighting>();
 
+/** The evidence of a lab's failed check is often concurrent with the step that is blamed, so it must not fade. */
+const showsBlamedStep = ({ run, selection, stoppedAt }: SessionState): boolean =>
+  selection?.kind === 'event' &&
+  stoppedAt?.eventCount === run?.eventCount &&
+  failedCheckOf(run) !== undefined;
+
 /** Returns the current highlight, or null if there is none. */
 export const stageHighlightOf = (state: SessionState): StageHighlight | null => {
   const { run, selection } = state;
@@ -52,7 +59,7 @@ export const stageHighlightOf = (state: SessionState): StageHighlight | null => 
   const last = lightings.get(run);
   if (last?.state === state) return last.light;
   const watcher = last?.watcher ?? new HighlightTracker();
-  const events = causalHighlightOf(state);
+  const events = showsBlamedStep(state) ? null : causalHighlightOf(state);
   const message = selection?.kind === 'message' ? selection.id : null;
   const light = events === null ? null : watcher.look(run, events, message);
   lightings.set(run, { watcher, state, light });

@@ -108,7 +108,8 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await open(page, '#/labs/unique-ids');
     await buttonOf(page, 'Check').click();
     await page.mouse.move(0, 0);
-    await buttonOf(page, 'Showing').waitFor();
+    await page.getByRole('heading', { name: /^Failed/ }).waitFor();
+    await buttonOf(page, 'Check').waitFor();
   },
   async present(page) {
     await open(page, '?present#/raft/figure-8?t=0.43');

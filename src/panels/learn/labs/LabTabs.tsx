@@ -1,0 +1,73 @@
+import { type ReactNode, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import type { LabSession, LabView } from '../../../session/labs/lab-session.ts';
+import { TabList, tabId } from '../../../ui/TabList.tsx';
+import { Checks } from './Checks.tsx';
+import { gradeLabel } from './grade-text.ts';
+import { Instructions } from './Instructions.tsx';
+import styles from './LabPage.module.css';
+import { listTabs, type Workspace } from './views.ts';
+
+const PANEL_ID = 'lab-view';
+const TEXTS = ['task', 'reference', 'hints'] as const;
+
+const GradeLabel = ({ own }: { readonly own: LabSession }) => {
+  const graded = useStore(own.store, (state) => state.graded);
+  const isOutdated = useStore(own.store, (state) => state.source !== state.graded?.source);
+  return (
+    graded && (
+      <b className={styles['standing']} data-outcome={isOutdated ? null : graded.grade.outcome}>
+        {gradeLabel(graded.grade, isOutdated)}
+      </b>
+    )
+  );
+};
+
+interface LabTabsProps extends Workspace {
+  readonly own: LabSession;
+  readonly view: LabView;
+  readonly simulator: ReactNode;
+  readonly onLine: (line: number) => void;
+}
+
+/** A lab's row of tabs, and their views. Every view stays mounted, and so keeps its scroll position and its layout. */
+export const LabTabs = ({ onLine, own, simulator, view, ...workspace }: LabTabsProps) => {
+  useLayoutEffect(() => {
+    // The focus would be lost with the view that has just been hidden.
+    if (document.activeElement?.closest('[inert]'))
+      document.getElementById(tabId(PANEL_ID, view))?.focus();
+  }, [view]);
+  return (
+    <>
+      <div className={styles['tabs']}>
+        <TabList
+          label="Lab"
+          panelId={PANEL_ID}
+          tabs={listTabs(own.lab, workspace)}
+          active={view}
+          onChange={own.chooseView}
+        />
+        {workspace.isSplit && <GradeLabel own={own} />}
+      </div>
+      <div
+        id={PANEL_ID}
+        role="tabpanel"
+        aria-labelledby={tabId(PANEL_ID, view)}
+        className={styles['views']}
+        inert={view === 'code'}
+      >
+        {TEXTS.map((part) => (
+          <div key={part} inert={view !== part}>
+            <Instructions own={own} part={part} />
+          </div>
+        ))}
+        <div inert={view !== 'checks'}>
+          <Checks own={own} onLine={onLine} />
+        </div>
+        <section aria-label="Run" inert={view !== 'run'}>
+          {workspace.hasRun && simulator}
+        </section>
+      </div>
+    </>
+  );
+};

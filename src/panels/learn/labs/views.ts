@@ -1,0 +1,30 @@
+import type { Lab } from '../../../labs/lab.ts';
+import type { LabView } from '../../../session/labs/lab-session.ts';
+import type { Tab } from '../../../ui/TabList.tsx';
+
+/** The state of the page that decides which tabs a lab has. */
+export interface Workspace {
+  readonly hasRun: boolean;
+  /** Whether the editor stands beside the tabs. */
+  readonly isSplit: boolean;
+}
+
+const TABS: readonly Tab<LabView>[] = [
+  { id: 'task', label: 'Task' },
+  { id: 'reference', label: 'Reference' },
+  { id: 'hints', label: 'Hints' },
+  { id: 'code', label: 'Code' },
+  { id: 'checks', label: 'Checks' },
+  { id: 'run', label: 'Run' },
+];
+
+const isOffered = (view: LabView, { hasRun, isSplit }: Workspace): boolean =>
+  (view !== 'code' || !isSplit) && (view !== 'run' || hasRun);
+
+/** Lists a lab's tabs. */
+export const listTabs = ({ hints }: Lab, workspace: Workspace): readonly Tab<LabView>[] =>
+  TABS.filter(({ id }) => isOffered(id, workspace) && (id !== 'hints' || hints.length > 0));
+
+/** Returns the open tab, or the task if that tab has gone. */
+export const shownView = (view: LabView, workspace: Workspace): LabView =>
+  isOffered(view, workspace) ? view : 'task';
