@@ -16,6 +16,7 @@ import { measureDrawing } from './bench/drawing.ts';
 import { figureTable } from './bench/figure-table.ts';
 import { measureFirstLoads, type Site } from './bench/first-load.ts';
 import { measureHourPage } from './bench/hour-page.ts';
+import { measurePresented } from './bench/presented.ts';
 import { measureRendering } from './bench/rendering.ts';
 import { measureResponse } from './bench/response.ts';
 import { isNodeSection, type NodeSection, nodeSections, pageSections } from './bench/sections.ts';
@@ -49,8 +50,8 @@ Sections: ${sectionNames.join(', ')}; all of them unless named.
   --site=FOLDER      Measure this built site instead of a new build, in the sections
                      ${pageSections.join(', ')}. Repeatable.
   --only=node|page   Measure only in Node or only in the browser. The hour runs in both.
-  --case=TEXT        In Node, measure only the cases whose name starts with TEXT,
-                     such as "5 nodes" or "raft".
+  --case=TEXT        In Node and in presented, measure only the cases whose name starts
+                     with TEXT, such as "5 nodes", "raft" or "slowed election".
 `;
 
 const print = (text: string): void => {
@@ -84,7 +85,11 @@ const measureInNode = (
     }
   });
 
-const measureSites = async (asked: readonly string[], sites: readonly Site[]): Promise<void> => {
+const measureSites = async (
+  asked: readonly string[],
+  sites: readonly Site[],
+  prefix: string,
+): Promise<void> => {
   if (asked.includes('size')) print(firstLoadTable(await measureFirstLoads(sites)));
   const printEach = async (measure: (folder: string) => Promise<string>): Promise<void> => {
     for (const { name, folder } of sites) {
@@ -96,6 +101,7 @@ const measureSites = async (asked: readonly string[], sites: readonly Site[]): P
     await printEach(async (folder) => hourTable(await measureHourPage(folder)));
   if (asked.includes('drawing'))
     await printEach(async (folder) => drawingTable(await measureDrawing(folder)));
+  if (asked.includes('presented')) await measurePresented(sites, prefix, print);
   if (asked.includes('diagram'))
     await printEach(async (folder) => diagramTable(await measureDiagram(folder)));
   if (asked.includes('response')) {
@@ -159,8 +165,8 @@ await runMain(async () => {
   if (inNode.length > 0) await measureInNode(inNode, commits, values.case);
   if (inPage.length === 0) return;
   const earlier = commits.map((commit) => ({ name: commit.name, folder: buildCommitSite(commit) }));
-  if (sites.length > 0) return measureSites(inPage, [...sites, ...earlier]);
+  if (sites.length > 0) return measureSites(inPage, [...sites, ...earlier], values.case);
   await withBuiltPage((folder) =>
-    measureSites(inPage, [{ name: THIS_CHECKOUT, folder }, ...earlier]),
+    measureSites(inPage, [{ name: THIS_CHECKOUT, folder }, ...earlier], values.case),
   );
 });

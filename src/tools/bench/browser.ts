@@ -2,6 +2,7 @@ import { type Browser, chromium, type Page } from 'playwright';
 import { type Distribution, distributionOf } from '../../check/metrics/distribution.ts';
 import { serveFolder } from '../../cli/site/static-server.mjs';
 import { browserFlags, findBrowser } from '../tooling/browser.mjs';
+import { countPresented, type Placement, type Presented, START_MARK } from './presented-frames.ts';
 import { scriptPerFrame, type TraceEvent } from './trace.ts';
 
 /** Serves builds and opens a browser for the duration of `use`, which gets the URL of each build. */
@@ -51,15 +52,16 @@ export const slowCpu = async (page: Page, factor: number): Promise<void> => {
   await session.send('Emulation.setCPUThrottlingRate', { rate: factor });
 };
 
+const TIMELINE = 'disabled-by-default-devtools.timeline';
+
 /** Returns a page's trace while `meanwhile` runs, and its result. */
 export const traceWhile = async <Found>(
   browser: Browser,
   page: Page,
   meanwhile: () => Promise<Found>,
+  categories = ['devtools.timeline', TIMELINE],
 ): Promise<{ readonly traceEvents: readonly TraceEvent[]; readonly found: Found }> => {
-  await browser.startTracing(page, {
-    categories: ['devtools.timeline', 'disabled-by-default-devtools.timeline'],
-  });
+  await browser.startTracing(page, { categories });
   const found = await meanwhile();
   const trace = await browser.stopTracing();
   // Chromium's own format: an object with the events under this key.
@@ -79,6 +81,24 @@ export const traceScript = async <Found>(
   const script = distributionOf(scriptPerFrame(traceEvents));
   if (script === null) throw new Error('The page drew no frames while it was traced.');
   return { script, found };
+};
+
+/** Returns what a page presents in the time after it starts a script. `finish` returns the log of its messages' marks. */
+export const tracePresented = async (
+  browser: Browser,
+  page: Page,
+  millis: number,
+  script = 'null',
+  finish = async (): Promise<readonly Placement[]> => [],
+): Promise<Presented> => {
+  const run = async (): Promise<readonly Placement[]> => {
+    await page.evaluate(`performance.mark('${START_MARK}'),
+      Promise.all([new Promise((resolve) => setTimeout(resolve, ${millis})), ${script}])`);
+    return finish();
+  };
+  const categories = [TIMELINE, `${TIMELINE}.frame`, 'blink.user_timing'];
+  const { found, traceEvents } = await traceWhile(browser, page, run, categories);
+  return countPresented(traceEvents, millis, found);
 };
 
 /** A page's frame rate and late frames. */
@@ -117,7 +137,7 @@ const endCounting = `(() => {
   };
 })()`;
 
-/** Counts a page's animation frames during an action. */
+/** Counts a page's animation frames during an action in which only scripts move anything. */
 export const countFrames = async (
   page: Page,
   meanwhile: () => Promise<void>,

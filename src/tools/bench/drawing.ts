@@ -10,10 +10,9 @@ import { withoutStoryId } from '../../sim/scenario/origin.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import {
   CPU_SLOWDOWNS,
-  countFrames,
-  type FrameRate,
   openPage,
   slowCpu,
+  tracePresented,
   traceScript,
   withBrowser,
 } from './browser.ts';
@@ -65,7 +64,9 @@ export const crowdScenario = ({ nodes, inFlight }: Crowd): Scenario => {
 };
 
 /** The cost of drawing one cluster. */
-export interface DrawingCost extends FrameRate {
+export interface DrawingCost {
+  /** The frames that reach the screen. */
+  readonly framesPerSecond: number;
   readonly name: string;
   /** The factor by which the CPU was slowed. */
   readonly slowdown: number;
@@ -119,11 +120,12 @@ const measurePage = async (
   const page = await openPlaying(browser, url);
   await page.waitForTimeout(WARM_UP_MILLISECONDS);
   await slowCpu(page, slowdown);
-  const { script, found: rate } = await traceScript(browser, page, () =>
-    countFrames(page, () => page.waitForTimeout(TRACED_MILLISECONDS)),
+  const { framesPerSecond } = await tracePresented(browser, page, TRACED_MILLISECONDS);
+  const { script } = await traceScript(browser, page, () =>
+    page.waitForTimeout(TRACED_MILLISECONDS),
   );
   await page.close();
-  return { slowdown, ...rate, script };
+  return { slowdown, framesPerSecond, script };
 };
 
 /**

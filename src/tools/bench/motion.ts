@@ -1,5 +1,5 @@
 import type { Browser } from 'playwright';
-import { keepPaused, openPage, slowCpu } from './browser.ts';
+import { keepPaused, openPage, slowCpu, tracePresented } from './browser.ts';
 import { openPlaying } from './drawing.ts';
 
 /** An animation frame: how long it took, and the simulated time that it showed. */
@@ -43,7 +43,7 @@ const recordFrames = `(async () => {
   return frames;
 })()`;
 
-/** Returns the frame rate of a link that plays. */
+/** Returns the frames that a playing link presents in a second. */
 export const measurePlay = async (
   browser: Browser,
   url: string,
@@ -51,7 +51,8 @@ export const measurePlay = async (
 ): Promise<number> => {
   const page = await openPlaying(browser, url);
   await slowCpu(page, slowdown);
-  return movingFrameRate(await page.evaluate<Frame[]>(recordFrames).finally(() => page.close()));
+  return (await tracePresented(browser, page, PLAYED_MILLIS).finally(() => page.close()))
+    .framesPerSecond;
 };
 
 /** Returns the frame rate of Next through a Raft election with States open, or null if the site has no such tab. */

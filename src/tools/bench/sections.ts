@@ -21,6 +21,7 @@ export const pageSections = [
   'hour',
   'size',
   'drawing',
+  'presented',
   'diagram',
   'response',
   'drag',

@@ -9,7 +9,10 @@ export interface TraceEvent {
   readonly tdur?: number;
   readonly pid: number;
   readonly tid: number;
-  readonly args?: { readonly elementCount?: number };
+  readonly args?: {
+    readonly elementCount?: number;
+    readonly data?: { readonly startTime?: number };
+  };
 }
 
 /** The events that run script on the main thread. They can nest, and only the outermost count. */
