@@ -4,16 +4,24 @@ import { createStore } from 'zustand';
 import { createPart } from './part.ts';
 import { createRelay } from './relay.ts';
 
-const setUp = () => {
+const setUp = (isPaused = false) => {
   vi.useFakeTimers();
-  const relay = createRelay();
-  relay.setRenderer({ flush: (change) => change(), track: () => {} });
+  const heard: string[] = [];
+  /** What had been heard at the end of each render. */
+  const flushes: string[][] = [];
+  const relay = createRelay(() => isPaused);
+  relay.setRenderer({
+    flush: (change) => {
+      change();
+      flushes.push([...heard]);
+    },
+    track: () => {},
+  });
   onTestFinished(() => {
     relay.setRenderer(null);
     vi.useRealTimers();
   });
   const store = createStore(() => ({ count: 0 }));
-  const heard: string[] = [];
   const parts = { panel: createPart(), marks: createPart(), stage: relay.urgent };
   const removePanel = relay.defer(parts.panel, false);
   relay.defer(parts.marks, true);
@@ -30,7 +38,7 @@ const setUp = () => {
     }
     await Promise.resolve();
   };
-  return { act, change, heard, relay, removePanel };
+  return { act, change, flushes, heard, relay, removePanel };
 };
 
 it('tells the stage once before the paint, and then its marks and the panels', async () => {
@@ -69,4 +77,22 @@ it('does not leave a part held when it stops following', async () => {
   await act();
   removePanel();
   expect(heard).toContain('panel 0→2');
+});
+
+it('renders the caption and the panels of a paused page together', async () => {
+  const { act, flushes } = setUp(true);
+  await act();
+  vi.advanceTimersByTime(50);
+  expect(flushes).toEqual([['stage 0→2', 'marks 0→2', 'panel 0→2']]);
+});
+
+it('renders nothing before the halt of the marks is painted, and then the whole page at once', async () => {
+  const { change, flushes, heard, relay } = setUp();
+  relay.beginStop();
+  relay.beginAction();
+  change();
+  await Promise.resolve();
+  expect(heard).toEqual([]);
+  vi.advanceTimersByTime(50);
+  expect(flushes).toEqual([['stage 0→1', 'marks 0→1', 'panel 0→1']]);
 });

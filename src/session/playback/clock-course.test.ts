@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { Helm, STANDING } from './clock-course.ts';
+
+const courseAt = (atMillis, rate = 10, untilMicros = 1e9) => ({
+  atMillis,
+  micros: 10 * atMillis,
+  rate,
+  untilMicros,
+});
+
+const steer = (...courses) => {
+  const helm = new Helm();
+  for (const course of courses) helm.steer(course);
+  return helm;
+};
+
+it('keeps a course while the clock follows it, and replaces it at another pace or end', () => {
+  const first = courseAt(0);
+  expect(steer(first, courseAt(16), courseAt(32, 10.1)).course).toBe(first);
+  for (const next of [courseAt(16, 12), courseAt(16, 10, 5_000)])
+    expect(steer(first, next).course).toBe(next);
+});
+
+it('owes a late frame what the course has promised, for a second at most', () => {
+  const helm = steer(courseAt(0));
+  expect([300, 60_000].map((millis) => helm.dueAt(millis).micros)).toEqual([3_000, 10_000]);
+  expect(steer(courseAt(0, 10, 2_000)).dueAt(300).micros).toBe(2_000);
+});
+
+it('prepares flights only after a late frame, and forgets that frame', () => {
+  const helm = steer(courseAt(0), courseAt(16));
+  expect(helm.leadMicros).toBeNull();
+  helm.steer(courseAt(216));
+  expect(helm.leadMicros).toBe(10 * (216 + 300));
+  for (let millis = 232; millis < 10_000; millis += 16) helm.steer(courseAt(millis));
+  expect(helm.leadMicros).toBeNull();
+});
+
+it('remembers how far the marks have gone after the course has slowed or stood', () => {
+  const helm = steer(courseAt(0, 100));
+  const reached = helm.reachMicros(16);
+  helm.steer(courseAt(16, 1));
+  expect(helm.reachMicros(16)).toBeGreaterThanOrEqual(reached);
+  helm.stand(16);
+  expect(helm.course).toBe(STANDING);
+  expect(helm.reachMicros(900)).toBeGreaterThanOrEqual(reached);
+  helm.reset(null);
+  expect(helm.reachMicros(900)).toBe(0);
+});

@@ -1,0 +1,86 @@
+import type { Micros } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { SessionState } from '../state.ts';
+import {
+  activityOf,
+  CONSTANT_SPEED_FROM,
+  isHurried,
+  nextPace,
+  ROUTINE_FACTOR,
+  raceFactor,
+  readingFactor,
+  targetPace,
+  waitFactor,
+} from './pace.ts';
+import { SpeedLimit } from './speed-limit.ts';
+
+/** How fast Play goes at one moment. */
+export interface Pace {
+  /** The multiple of the chosen speed. */
+  readonly factor: number;
+  /** The multiple that can be promised beyond this frame. A pace that is easing down is promised only at its goal. */
+  readonly lastingFactor: number;
+  /** Whether Play is hurrying through a wait for the next stop. */
+  readonly isInWait: boolean;
+  /** Whether the messages now in flight need a lower pace. Null if they set no limit. */
+  readonly mustBrake: (() => boolean) | null;
+}
+
+/** What the pace depends on, besides the session's state. */
+export interface PaceInput {
+  readonly isDriven: boolean;
+  readonly unreadMillis: () => number;
+  /** The moment at which Play stops by itself. */
+  readonly planned: { readonly atMicros: Micros; readonly awaitsCaption: boolean } | null;
+}
+
+/** Returns the runs of which the slowest sets the pace. */
+export const pacesettersOf = (run: Run, { companion }: SessionState): readonly Run[] =>
+  companion?.clock?.pacesetters() ?? [run];
+
+/** Eases Play's pace from frame to frame, within the limits of `pace.ts` and `speed-limit.ts`. */
+export class Pacer {
+  #factor = 1;
+  #limits = [new SpeedLimit(), new SpeedLimit()] as const;
+
+  /** Makes every message count as new. */
+  forgetMessages(): void {
+    this.#limits = [new SpeedLimit(), new SpeedLimit()];
+  }
+
+  /** Returns the pace after some real time. */
+  adjust(run: Run, state: SessionState, input: PaceInput, millis: number): Pace {
+    const { hasConstantSpeed, speed } = state;
+    const { isDriven, planned, unreadMillis } = input;
+    const isSteady = hasConstantSpeed || speed >= CONSTANT_SPEED_FROM;
+    const isLimited = !isSteady && !isDriven && isHurried(run);
+    const pacesetters = pacesettersOf(run, state);
+    const slowest = (factorOf: (run: Run) => number): number =>
+      Math.min(...pacesetters.map(factorOf));
+    const limit = (): number =>
+      slowest((each) => this.#limits[each === run ? 0 : 1].factorOf(each));
+    const wantedBy = (each: Run): number =>
+      Math.max(
+        targetPace(activityOf(each), speed) / speed,
+        isLimited ? waitFactor(each, planned?.atMicros) : 1,
+      );
+    const wanted = isSteady ? 1 : slowest(wantedBy);
+    const eased = isSteady ? 1 : nextPace(this.#factor, wanted, millis);
+    const pauseMicros = planned?.awaitsCaption ? planned.atMicros : undefined;
+    const factor = isLimited
+      ? Math.min(
+          eased,
+          limit(),
+          slowest(raceFactor),
+          readingFactor(run, unreadMillis(), pauseMicros),
+        )
+      : eased;
+    this.#factor = factor;
+    return {
+      factor,
+      lastingFactor: Math.min(factor, wanted),
+      isInWait: isLimited && factor === eased && eased > ROUTINE_FACTOR,
+      mustBrake: isLimited ? () => limit() < factor : null,
+    };
+  }
+}
