@@ -2,9 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { expect } from '@playwright/test';
 import { openingOfRun } from '../src/course/export/openings.ts';
 import { exportHtml } from '../src/course/export/standalone-html.ts';
 import { loadProtocol } from '../src/protocols/index.ts';
+import { followMessages } from './follow-messages.ts';
 import { buildFolder, test } from './host.ts';
 import { drivers, withBrowser } from './system-browsers.ts';
 import { sendTwoWords, typeWhileStarting } from './typing.ts';
@@ -54,4 +56,23 @@ for (const [name, driver] of Object.entries(drivers))
   test(`${name} sends exactly what is typed while the application starts`, ({ host }, info) =>
     withBrowser(driver, info.outputPath('profile'), (tab) => typeWhileStarting(tab, host), {
       pageLoadStrategy: 'none',
+    }));
+
+for (const [name, driver] of Object.entries(drivers))
+  test(`${name} moves messages along their links, and glides to a partition`, ({ baseURL }, info) =>
+    withBrowser(driver, info.outputPath('profile'), async (tab) => {
+      await tab.goto(`${baseURL}#/raft/free-play?t=1`);
+      await tab.press('Write');
+      expect(await tab.evaluate(`(${followMessages})(3)`)).toEqual({
+        isAnimated: true,
+        faults: [],
+      });
+      await tab.press('Partition');
+      await tab.type('\n');
+      await tab.shows(/majority/i);
+      await expect.poll(() => tab.evaluate('document.querySelector("[data-gliding]")')).toBeNull();
+      expect(await tab.evaluate(`(${followMessages})(3)`)).toEqual({
+        isAnimated: true,
+        faults: [],
+      });
     }));

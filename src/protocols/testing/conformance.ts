@@ -30,6 +30,7 @@ export type SeededSearch =
   | 'physics'
   | 'moments'
   | 'movedRuns'
+  | 'motion'
   | 'restarts'
   | 'agreement'
   | 'placements'

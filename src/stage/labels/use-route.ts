@@ -4,7 +4,7 @@ import type { Hop } from '../../sim/protocol/topology.ts';
 import type { Box, Point } from '../layout/geometry.ts';
 import { laneBetween } from '../links/lanes.ts';
 import { laneUpTo } from '../links/partial-lanes.ts';
-import type { MessageRoutes } from '../messages/message-pool.ts';
+import type { MessageRoutes } from '../messages/message-track.ts';
 import type { Boundary } from '../partitions/boundaries.ts';
 import type { StageView } from '../stage-view.ts';
 import { stageViewOf } from '../use-stage.ts';

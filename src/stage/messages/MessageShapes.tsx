@@ -91,10 +91,12 @@ export const MessageShapes = memo(({ ref }: { readonly ref: RefObject<SVGDefsEle
       <g key={shape} className={styles['message']} data-shape={shape}>
         {/* The inner group has the colour, which keeps the outer one cheap to update on every
             frame. */}
-        <g data-part="ink">
-          <circle className={styles['target']} r={14} />
-          <path className={styles['tail']} data-part="tail" />
-          {messageBodies[shape]}
+        <g>
+          <g data-part="ink">
+            <circle className={styles['target']} r={14} />
+            <path className={styles['tail']} data-part="tail" />
+            {messageBodies[shape]}
+          </g>
         </g>
       </g>
     ))}

@@ -6,7 +6,8 @@ import type { StageLayout } from '../layout/layout.ts';
 import { nodeMetrics } from '../layout/node-metrics.ts';
 import { laneBetween, laneX, laneY } from '../links/lanes.ts';
 import type { Loss } from '../stage-view.ts';
-import { MessagePool, type MessageRoutes } from './message-pool.ts';
+import { MessagePool } from './message-pool.ts';
+import type { MessageRoutes } from './message-track.ts';
 
 /** A stub with the element members that the pool uses, since there is no DOM here. */
 class Mark {
@@ -25,6 +26,11 @@ class Mark {
 
   append(child: Mark): void {
     this.children.push(child);
+  }
+
+  appendChild(child: Mark): Mark {
+    this.append(child);
+    return child;
   }
 
   querySelector(selector: string): Mark {
@@ -71,7 +77,11 @@ let pool: MessagePool;
 beforeEach(() => {
   layer = new Mark('layer');
   // The pool uses only what the stubs provide.
-  pool = new MessagePool(layer as unknown as SVGGElement, new Mark('') as unknown as ParentNode);
+  pool = new MessagePool(
+    layer as unknown as SVGGElement,
+    new Mark('') as unknown as ParentNode,
+    () => 0,
+  );
 });
 
 const show = (messages: readonly MessageInFlight[], losses: readonly Loss[] = []): void =>

@@ -1,0 +1,64 @@
+import { fractionTravelled, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
+import { laneBetween } from '../links/lanes.ts';
+import { translate } from '../motion/track.ts';
+import type { Loss } from '../stage-view.ts';
+import { type MessageRoutes, pointOn } from './message-track.ts';
+import { lossOpacity } from './progress.ts';
+
+interface Cross {
+  readonly element: SVGElement;
+  loss: Loss | null;
+  ways: MessageRoutes | null;
+}
+
+/** Draws the crosses of lost messages with pooled elements. */
+export class LossCrosses {
+  readonly #makeElement: () => SVGElement;
+  readonly #crosses: Cross[] = [];
+
+  /** `makeElement` adds a cross to the stage. */
+  constructor(makeElement: () => SVGElement) {
+    this.#makeElement = makeElement;
+  }
+
+  /** Places a cross for each loss, and hides the others. */
+  show(
+    losses: readonly Loss[],
+    ways: MessageRoutes,
+    isFaded: (message: MessageInFlight) => boolean,
+  ): void {
+    while (this.#crosses.length < losses.length)
+      this.#crosses.push({ element: this.#makeElement(), loss: null, ways: null });
+    for (const [index, cross] of this.#crosses.entries()) {
+      const loss = losses[index] ?? null;
+      if (loss) cross.element.toggleAttribute('data-faded', isFaded(loss.message));
+      if (loss === cross.loss && ways === cross.ways) continue;
+      Object.assign(cross, { loss, ways });
+      cross.element.style.display = loss ? '' : 'none';
+      if (loss) place(cross.element, loss, ways);
+    }
+  }
+
+  /** Fades the crosses to their strength at a time. */
+  draw(micros: number): void {
+    for (const { element, loss } of this.#crosses)
+      if (loss)
+        element.style.strokeOpacity = String(
+          Math.round(lossOpacity(loss.atMicros, micros) * 50) / 50,
+        );
+  }
+}
+
+const place = (
+  element: SVGElement,
+  loss: Loss,
+  { cutShare, glide, layout }: MessageRoutes,
+): void => {
+  const { message, atMicros, atCut } = loss;
+  const { from, to } = message;
+  const share = atCut ? cutShare(from, to) : fractionTravelled(message, atMicros);
+  const { x, y } = pointOn(laneBetween(layout, from, to), share);
+  element.setAttribute('data-loss', messageIdOf(message));
+  element.style.transform = translate(x, y);
+  glide?.shift(element, (each) => pointOn(laneBetween(each, from, to), share), translate(x, y));
+};

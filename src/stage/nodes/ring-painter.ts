@@ -1,0 +1,95 @@
+import type { TimerView } from '../../sim/protocol/world-view.ts';
+import { remainingFraction } from '../messages/progress.ts';
+import { type Bearing, Mover } from '../motion/mover.ts';
+import { type Track, VANISHED } from '../motion/track.ts';
+
+/** On a ring this many units long, a dash of one unit is invisible. */
+export const EMPTY_RING_LENGTH = 100_000;
+
+/** A slower ring moves a few pixels in a late frame, which nobody sees as a stutter. */
+const SLOWEST_TURN_MILLIS = 10_000;
+
+type Timer = Pick<TimerView, 'setAtMicros' | 'firesAtMicros'>;
+
+/** Returns the turn by which the right half (0) or the left half (1) of a ring leaves its window. */
+export const halfTrackOf = (timer: Timer, half: number): Track => {
+  const stepMicros = (timer.firesAtMicros - timer.setAtMicros) / 2;
+  const endMicros = timer.firesAtMicros - half * stepMicros;
+  return {
+    startMicros: timer.setAtMicros,
+    endMicros,
+    stepMicros,
+    vanishes: true,
+    transformAt(micros) {
+      const degrees = 360 * remainingFraction(timer, micros) - 180 * (half + 1);
+      return micros > endMicros ? VANISHED : `rotate(${Math.min(0, degrees).toFixed(2)}deg)`;
+    },
+  };
+};
+
+/**
+ * Shows a timer's remaining time on a ring. The compositor cannot shorten an arc, so while a ring runs down quickly,
+ * two half rings that turn out of their windows take its place.
+ */
+export class RingPainter {
+  readonly #arc: SVGElement;
+  readonly #halves: SVGElement;
+  readonly #movers: readonly Mover[];
+  #share: number | null = null;
+  #turning: (Timer & { readonly tracks: readonly Track[] }) | null = null;
+
+  constructor(arc: SVGElement, halves: SVGElement) {
+    this.#arc = arc;
+    this.#halves = halves;
+    this.#movers = [...halves.querySelectorAll('path')].map((path) => new Mover(path));
+  }
+
+  get isTurning(): boolean {
+    return this.#turning !== null;
+  }
+
+  /** Leaves a quick ring to the compositor. Returns false, and does nothing, for any other. */
+  turn({ firesAtMicros, setAtMicros }: Timer, micros: number, bearing: Bearing): boolean {
+    const rate = bearing.course?.rate;
+    // While the clock stands, a turning ring must not go back to its position.
+    const isQuick =
+      rate === 0
+        ? this.isTurning
+        : (rate ?? 0) * SLOWEST_TURN_MILLIS >= firesAtMicros - setAtMicros;
+    if (!isQuick || micros >= firesAtMicros) return false;
+    if (!this.isTurning) this.#halves.removeAttribute('display');
+    if (
+      this.#turning?.setAtMicros !== setAtMicros ||
+      this.#turning.firesAtMicros !== firesAtMicros
+    ) {
+      const timer = { firesAtMicros, setAtMicros };
+      this.#turning = { ...timer, tracks: this.#movers.map((_, half) => halfTrackOf(timer, half)) };
+    }
+    for (const [half, track] of this.#turning.tracks.entries())
+      this.#movers[half]?.draw(track, micros, bearing);
+    this.#drawShare(0);
+    return true;
+  }
+
+  /** Draws the exact arc, to half a pixel of a ring of this radius. */
+  draw(timer: Timer | undefined, micros: number, radius: number): void {
+    this.stop();
+    const steps = Math.round(4 * Math.PI * radius);
+    this.#drawShare(timer ? Math.round(remainingFraction(timer, micros) * steps) / steps : 0);
+  }
+
+  /** Ends the turn of the halves, and hides them. */
+  stop(): void {
+    if (!this.isTurning) return;
+    for (const mover of this.#movers) mover.stop();
+    this.#turning = null;
+    this.#halves.setAttribute('display', 'none');
+  }
+
+  #drawShare(share: number): void {
+    if (share === this.#share) return;
+    this.#share = share;
+    // The dash stays one unit long. Changing the dash instead would recompute the ring's style.
+    this.#arc.setAttribute('pathLength', String(Math.min(1 / share, EMPTY_RING_LENGTH)));
+  }
+}
