@@ -124,6 +124,15 @@ describe('a server’s accessible name', () => {
     );
   });
 
+  it('says that a running server has a slow disk', () => {
+    const slow = { ...view, disk: { ...view.disk, latencyMicros: [0, 2_000_000] } };
+    const look = nodeAppearance(slow, description, protocol, '');
+    expect(look.slowDiskMicros).toBe(2_000_000);
+    expect(nodeAccessibleName(look, 'term')).toContain('up, slow disk');
+    for (const other of [view, { ...slow, status: 'down' }])
+      expect(nodeAppearance(other, description, protocol, '').slowDiskMicros).toBeUndefined();
+  });
+
   it('gives only the status of a crashed node', () => {
     const down = nodeAppearance({ ...view, status: 'down' }, description, protocol, '');
     expect(nodeAccessibleName(down, 'term')).toBe('n1, down');

@@ -18,6 +18,8 @@ export interface Claim
   readonly position?: number;
   /** In an ending, set for a request that timed out before any server accepted it. */
   readonly isUnaccepted?: true;
+  /** Set for a fate that leaves out the steps that slow disks are still writing. */
+  readonly isFromDisks?: true;
   /** Its text without the remark on the client's reply, which the request's row shows. */
   readonly brief?: string;
   /** Set for a condition that is claimed only “for now”, and so may expire. It is the sentence without those words. */

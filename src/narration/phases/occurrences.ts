@@ -22,7 +22,7 @@ export interface Occurrence {
   last: RecordedNote;
   /** When one of its servers takes another step about the same subject, which may undo this one. */
   readonly overtakenAtMicros?: Micros;
-  /** Set after a lossy or slow network: from this time on, the stage would contradict the step's caption. */
+  /** Set after a lossy or slow network, or in a placed cluster: from this time on, the stage would contradict the step's caption. */
   readonly outdatedAtMicros?: Micros | undefined;
 }
 

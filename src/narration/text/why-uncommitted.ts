@@ -3,6 +3,8 @@ import { formatList } from '../../kit/presentation/words.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { LogCell, Wait } from '../../sim/protocol/descriptions.ts';
+import { withoutSlowWrites } from '../../sim/protocol/slow-disks.ts';
+import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { surroundingsOf, waitsOf, withoutStop } from './why-not.ts';
@@ -29,23 +31,24 @@ export const explainUncommitted = (
   index: number,
 ): Wait | null => {
   const { protocol, world } = run;
-  const entryOf = (server: NodeId): LogCell | undefined =>
-    protocol.describeNode(world.node(server).state).log.find((each) => each.index === index);
+  const entryIn = ({ state }: NodeView): LogCell | undefined =>
+    protocol.describeNode(state).log.find((each) => each.index === index);
+  const entryOf = (server: NodeId): LogCell | undefined => entryIn(world.node(server));
   const entry = entryOf(id);
   if (protocol.logs === 'own' || entry === undefined || entry.committed) return null;
   const isSame = (other: LogCell | undefined): boolean =>
     other?.epoch === entry.epoch && other.label === entry.label;
-  const holders = world.nodeIds.filter((server) => {
+  const inMemory = world.nodeIds.filter((server) => {
     const { kind, status } = world.node(server);
     return kind === 'server' && (status === 'up' || status === 'paused') && isSame(entryOf(server));
   });
+  const holders = inMemory.filter((each) => isSame(entryIn(withoutSlowWrites(world.node(each)))));
   const waits = waitsOf(run, id);
   const own = waits.find((each) => each.index === index);
   const question = own?.question ?? `Why is ${entry.label} not committed at ${id}?`;
-  const held =
-    holders.length === 0
-      ? 'no running server holds the entry'
-      : `the entry is on ${formatList(holders)}`;
+  const nowhere =
+    inMemory.length > 0 ? 'the entry is still being written' : 'no running server holds the entry';
+  const held = holders.length === 0 ? nowhere : `the entry is on ${formatList(holders)}`;
   const explain = (...reasons: readonly string[]): Wait => explainWait(question, held, ...reasons);
   const { status } = world.node(id);
   if (status !== 'up') return explain(`${id} is ${status}`);

@@ -9,6 +9,7 @@ import type { ClaimChecks, ShownClaim } from '../../protocols/testing/claim-chec
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Conclusion } from '../../sim/protocol/phases.ts';
+import { withoutSlowWrites } from '../../sim/protocol/slow-disks.ts';
 import { withoutUnsavedSteps } from '../../sim/protocol/unsaved-steps.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
@@ -24,20 +25,23 @@ const PATIENCE_WITH_CHANCE = 5;
 export const shownClaim = (
   run: Run,
   {
+    isFromDisks,
     kind,
     nodes = [],
     request,
     source,
     text,
     value = null,
-  }: Conclusion & Partial<Pick<Claim, 'request' | 'source'>>,
+  }: Conclusion & Partial<Pick<Claim, 'isFromDisks' | 'request' | 'source'>>,
   expiresAtMicros = Number.POSITIVE_INFINITY,
 ): ShownClaim<unknown> => {
   const { eventCount, interventions, records, world } = run;
   const servers = world.nodeIds.filter(isServerId);
   // A write that a crash kept from a replica's disk is missing there, although its last state has it.
-  const state = (id: NodeId): unknown =>
-    (source === 'fate' ? withoutUnsavedSteps(world.node(id)) : world.node(id)).state.context;
+  const state = (id: NodeId): unknown => {
+    const node = isFromDisks ? withoutSlowWrites(world.node(id)) : world.node(id);
+    return (source === 'fate' ? withoutUnsavedSteps(node) : node).state.context;
+  };
   // The checks' times are for the usual timeouts.
   const scale = isPlaced(run.scenario) ? timeoutScaleOf(run.protocol, run.scenario) : 1;
   const actedAt =
@@ -127,7 +131,9 @@ export const checkStop = (
   for (const each of ending?.claims.map(inOwnWords) ?? []) {
     if (each.request)
       expect(operationsAfter(run.operations, run.eventCount)).toContainEqual(each.request);
-    if (each.kind === NOT_DURABLE) {
+    // The Durability verdict also finds a write that a merge has discarded, before its protocol names any server.
+    const isMergedAway = each.kind === 'discarded' && each.request?.outcome === 'ok' && !each.nodes;
+    if (each.kind === NOT_DURABLE || isMergedAway) {
       expect(lostWritesOf(run).ids).toContain(each.request?.id);
       continue;
     }

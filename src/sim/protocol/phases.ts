@@ -247,6 +247,11 @@ export interface Phases<Server = unknown> {
    * A `skip` is left to Next.
    */
   readonly play?: Readonly<Record<string, 'brief' | 'whole' | 'rounds' | 'skip'>>;
+  /**
+   * The phases whose first sentence tells only what a server has decided or found out, and neither stored data nor a
+   * message. While a slow disk holds up a step, such a sentence is kept, and any other gives way to one about the disk.
+   */
+  readonly decisions?: readonly string[];
   /** A note with an `outcome` that no phase lists has a stop with its own sentence, unless it is listed here. */
   readonly skippedNotes?: readonly string[];
   /** By default `waiting`, `lost`, `diverged` and `discarded`. */

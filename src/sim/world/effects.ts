@@ -94,6 +94,7 @@ const beginWrite = (
   const took = randomInRange(draw(node.diskKey, count), latencyMicros);
   const startMicros = cpuReadyMicros(world, node);
   const write: DiskWrite = {
+    startMicros,
     dueMicros: queue
       ? Math.max(earliest, startMicros) + took
       : Math.max(earliest, startMicros + took),

@@ -65,11 +65,15 @@ const describeFailures = ({ labels, nodes }: StageView): readonly string[] => {
       status === 'up' ? '' : status === 'paused' ? 'Paused' : 'Down',
     ]),
   );
+  const slow = [...nodes.values()].map(
+    ({ id, slowDiskMicros }) => [id, slowDiskMicros ? 'Slow disk' : ''] as const,
+  );
   const suspicions = [...labels].flatMap(([id, { suspicion }]) =>
     suspicion === '' ? [] : `${id} is ${suspicion}.`,
   );
   return [
     ...(stopped.length === 0 ? ['No server is down.'] : stopped),
+    ...listByLabel(slow),
     ...limited(suspicions, 'suspected servers'),
   ];
 };

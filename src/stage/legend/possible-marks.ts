@@ -18,6 +18,7 @@ const when = (condition: unknown, ...kinds: readonly MarkKind[]): readonly MarkK
 export const listDeclaredMarks = (protocol: Protocol): readonly MarkKind[] => [
   'crashed',
   'paused',
+  'slowDisk',
   'selected',
   'label',
   'group',

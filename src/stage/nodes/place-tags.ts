@@ -35,12 +35,13 @@ const ANGLES = [0, DIRECTIONS / 2]
 /** What a tag keeps clear of. */
 export type TagSurroundings = Omit<QuorumSurroundings, 'obstacles'>;
 
-/** Returns the boxes of the badges on a disc's edge: suspected, paused and Byzantine. */
+/** Returns the boxes of the badges on a disc's edge: suspected, slow disk, paused and Byzantine. */
 const badgeBoxes = ({ labels, nodes }: StageView, layout: StageLayout, id: NodeId): Box[] => {
   const centre = layout.points.get(id) ?? ORIGIN;
   const turn = (badgeDirection(layout, id) * Math.PI) / 4;
   return [
     ...(labels.get(id)?.suspicion ? [0] : []),
+    ...(nodes.get(id)?.slowDiskMicros ? [Math.PI] : []),
     ...(nodes.get(id)?.status === 'paused' ? [turn - Math.PI / 2] : []),
     ...(nodes.get(id)?.traitor ? [-turn - Math.PI / 2] : []),
   ].map((angle) =>

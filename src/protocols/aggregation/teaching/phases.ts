@@ -19,6 +19,7 @@ const formatEstimates = ({ running }: ClusterView<Aggregator>): string =>
 
 /** How an input reaches every estimate. Push-sum has no state chart. */
 export const phases: TypedPhases<Aggregator> = {
+  decisions: ['restart', 'mix', 'halfway'],
   charts: [],
   fate,
   condition,

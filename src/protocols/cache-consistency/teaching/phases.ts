@@ -48,6 +48,7 @@ const describeCommit = ({ data, node, server }: Step<Commit>): string => {
 
 /** The stops of a read, of a write and of the server's recovery. A stop at expiry would leave the user no copy to hit. */
 export const phases: TypedPhases<Host> = {
+  decisions: ['miss', 'recover', 'reject-fill'],
   charts,
   commonStops: ['lost'],
   play: { commit: 'brief', invalidate: 'brief', hit: 'brief' },

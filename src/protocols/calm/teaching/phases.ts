@@ -35,6 +35,7 @@ const describeAnswer = ({
 
 /** How inputs spread, and which queries wait for them. The theorem has no state chart. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['manifest'],
   charts: [],
   fate,
   condition,

@@ -29,6 +29,7 @@ const isFetched = ({ before, data }: EmittedNote<Validator, AboutBlock>): boolea
 
 /** A checkpoint's way to finality, and what happens when votes are missing or conflict. */
 export const phases: TypedPhases<Validator> = {
+  decisions: ['finality-stalls', 'justified', 'find-evidence'],
   charts,
   fate,
   condition,

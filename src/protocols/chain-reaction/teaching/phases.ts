@@ -18,6 +18,7 @@ type Step<Data> = PhaseStep<Server, Data>;
 
 /** The phases of a write on its way down a chain, and of a read from the chain's prefix. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['hold', 'check-blocked'],
   charts,
   fate,
   condition,

@@ -21,6 +21,7 @@ const byConfiguration = ({ server }: EmittedNote<Server>): number => server.word
 
 /** The phases of an update, a read and a repair of the chain. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['remove', 'become-head', 'become-tail', 'add'],
   charts,
   fate,
   condition,

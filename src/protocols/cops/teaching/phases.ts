@@ -1,5 +1,6 @@
 import {
   type EmittedNote,
+  formatAtOnce,
   formatList,
   formatServers,
   formatTruncatedList,
@@ -30,6 +31,7 @@ const formatVersions = (versions: readonly WriteVersion[]): string =>
 
 /** The phases of a write's replication, and of a get transaction. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['hold', 'check-blocked', 'conflict'],
   charts,
   fate,
   condition,
@@ -43,8 +45,8 @@ export const phases: TypedPhases<Server> = {
     },
     'commit-local': {
       subject: writeSubject,
-      text: ({ data: { centre, write }, node }: Step<Committed>) =>
-        `${node} commits ${formatWrite(write)} in ${formatCentre(centre)} as version ${formatStamp(write)}, and replies at once. PUT_AFTER replicates it with ${write.nearest.length === 0 ? 'no dependencies' : `its dependency on ${formatVersions(write.nearest)}`}.`,
+      text: ({ cluster, data: { centre, write }, node }: Step<Committed>) =>
+        `${node} commits ${formatWrite(write)} in ${formatCentre(centre)} as version ${formatStamp(write)}, and replies ${formatAtOnce({ cluster, node })}. PUT_AFTER replicates it with ${write.nearest.length === 0 ? 'no dependencies' : `its dependency on ${formatVersions(write.nearest)}`}.`,
     },
     hold: {
       notes: ['waited'],

@@ -1,6 +1,7 @@
 import {
   alike,
   type EmittedNote,
+  formatAtOnce,
   operationText,
   phaseBuilder,
   type Sentence,
@@ -56,7 +57,7 @@ export const phases: TypedPhases<Replica> = {
       subject,
       when: (each) => each.data.update.replica === each.node && !isDuplicate(each),
       sentence: (step) =>
-        say`${{ node: step.node }} applies ${quote(step)} to its own copy and replies at once. ${step.server.self.parameters.propagation === 'state' ? 'Its next periodic STATE message will carry the change' : 'It broadcasts the operation as OP'}.`,
+        say`${{ node: step.node }} applies ${quote(step)} to its own copy and replies ${formatAtOnce(step)}. ${step.server.self.parameters.propagation === 'state' ? 'Its next periodic STATE message will carry the change' : 'It broadcasts the operation as OP'}.`,
     }),
     deliver: phase(['apply'], {
       subject,

@@ -83,6 +83,7 @@ const keptInstead = ({ data: { item, key }, server }: Arrival): string | null =>
 
 /** The phases of a request, and the three ways in which replicas catch up. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['fallback', 'abandon'],
   charts,
   fate,
   condition,

@@ -8,7 +8,11 @@ const runWith = (settings: string) => (protocol: Protocol) =>
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { editedRuns: [887_563_405], badNetworks: [887_563_404] },
+  regressionSeeds: {
+    placedWalks: [171_000_008],
+    editedRuns: [887_563_405],
+    badNetworks: [887_563_404],
+  },
   violations: {
     'failure-detectors/eventual-accuracy': runWith('nodes 10'),
     'failure-detectors/fixed-eventual-accuracy': runWith('nodes 3, suspectAfter 60 ms'),

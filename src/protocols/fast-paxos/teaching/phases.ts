@@ -30,6 +30,7 @@ const formatReports = ({ votes }: Reports): string =>
 
 /** The fast round, collision recovery and classic rounds. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['learned'],
   charts,
   fate,
   condition,

@@ -37,6 +37,7 @@ const formatVotes = ({ nodes, notes }: Step): string => {
 
 /** Fast votes, collision recovery and classic ballots. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['collision', 'learned'],
   charts,
   fate,
   condition,

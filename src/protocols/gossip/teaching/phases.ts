@@ -1,4 +1,5 @@
 import {
+  formatAtOnce,
   formatTruncatedList,
   inNodeOrder,
   type NoteOf,
@@ -51,6 +52,7 @@ const describeUpdates = ({ before, data: { entries } }: Receipt): Sentence => {
 
 /** The life of a rumour. The node machine is already the paper's chart. */
 export const phases: TypedPhases<Site> = {
+  decisions: ['lose-interest', 'overwrite'],
   fate,
   condition,
   commonStops: [],
@@ -59,8 +61,8 @@ export const phases: TypedPhases<Site> = {
   stops: {
     write: phase(['write', 'write-certificate'], {
       subject: ({ data }) => data.entry.timestamp,
-      sentence: ({ data, node }) =>
-        say`${{ node }} stores ${{ update: formatEntry(data.entry) }} with a timestamp and replies at once. It is now infective: it will pass the update to the partners that it meets.`,
+      sentence: ({ cluster, data, node }) =>
+        say`${{ node }} stores ${{ update: formatEntry(data.entry) }} with a timestamp and replies ${formatAtOnce({ cluster, node })}. It is now infective: it will pass the update to the partners that it meets.`,
     }),
     'catch-up': phase(['receive-rumour', 'receive-by-anti-entropy'], {
       when: ({ before }) => before.self.incarnation > 0 && before.changes.length === 0,

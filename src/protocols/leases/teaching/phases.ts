@@ -19,6 +19,7 @@ const perLease = { subject: ({ data }: Note): number => data.token, maxStops: 2 
 
 /** The phases of one job under a lease. The node's own states are its chart. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['queue', 'expired'],
   fate,
   condition,
   horizonMicros: seconds(10),

@@ -1,5 +1,6 @@
 import {
   type EmittedNote,
+  formatAtOnce,
   formatList,
   formatServers,
   type PhaseStep,
@@ -29,13 +30,14 @@ const describePrepare = ({
 
 /** The stops of a causal and of a strong operation. */
 export const phases: TypedPhases<DataCentre> = {
+  decisions: ['preempted'],
   charts: [chart],
   commonStops: ['waiting', 'lost'],
   play: { local: 'whole', barrier: 'whole' },
   stops: {
     local: {
-      text: ({ notes }: Step) =>
-        `${formatList(notes.map(({ data, node }) => `${node} stores ${formatUpdate(data)}`))}. A causal operation is answered at once, without waiting for another data centre.`,
+      text: ({ cluster, node, notes }: Step) =>
+        `${formatList(notes.map(({ data, node }) => `${node} stores ${formatUpdate(data)}`))}. A causal operation is answered ${formatAtOnce({ cluster, node })}, without waiting for another data centre.`,
     },
     attach: {
       subject: ({ data }: EmittedNote<DataCentre, RequestId>) => data.client,

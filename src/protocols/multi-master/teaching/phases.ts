@@ -1,5 +1,6 @@
 import {
   type EmittedNote,
+  formatAtOnce,
   formatServers,
   isSameValue,
   type NodeId,
@@ -23,6 +24,7 @@ const byPair = ({ data }: EmittedNote<Server, Conflict>): string =>
 
 /** The phases of a write and of a conflict. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['resolve-conflict'],
   charts: [],
   fate,
   condition,
@@ -33,7 +35,7 @@ export const phases: TypedPhases<Server> = {
     accept: {
       subject,
       text: (step: Step<Written>) =>
-        `The master ${step.node} stores ${subject(step)}, replies at once and sends UPDATE to the others. It does not check for a write at another master.`,
+        `The master ${step.node} stores ${subject(step)}, replies ${formatAtOnce(step)} and sends UPDATE to the others. It does not check for a write at another master.`,
     },
     apply: {
       subject,

@@ -61,6 +61,7 @@ const isRetry = ({ log }: Server, { command, slot }: Pvalue): boolean =>
 
 /** Phase 1 of a ballot, phase 2 of a slot, and catching up. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['choose', 'step-down', 'elected'],
   charts,
   fate,
   condition,

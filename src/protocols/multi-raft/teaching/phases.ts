@@ -28,6 +28,7 @@ const peersOf = ({ data, node, server }: Step): string =>
 
 /** A request's way to its group, and the groups' elections. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['route'],
   charts,
   fate,
   condition,

@@ -78,6 +78,7 @@ const subject = ({ data }: EmittedNote<Miner, AboutBlock>): string => data.block
 
 /** A write's way into the chain, and the resolution of forks. The paper has no state chart. */
 export const phases: TypedPhases<Miner> = {
+  decisions: ['fork', 'reorganised'],
   charts: [],
   fate,
   condition,

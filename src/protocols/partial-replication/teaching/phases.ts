@@ -1,5 +1,6 @@
 import {
   type EmittedNote,
+  formatAtOnce,
   formatServers,
   type NodeId,
   operationIdOf,
@@ -22,6 +23,7 @@ const byRead = ({ data }: EmittedNote<Server, Read>): string => operationIdOf(da
 
 /** The phases of a write and of a remote read. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['read-held'],
   charts,
   fate,
   condition,
@@ -31,8 +33,8 @@ export const phases: TypedPhases<Server> = {
   stops: {
     accept: {
       subject: writeSubject,
-      text: ({ data: { replicas, write }, node }: Step<Accepted>) =>
-        `${node} accepts ${formatWrite(write)} and replies at once. Only ${formatServers(replicas, 'stores', 'store')} ${write.key}, so UPDATE goes to no other site. It carries a matrix clock.`,
+      text: ({ cluster, data: { replicas, write }, node }: Step<Accepted>) =>
+        `${node} accepts ${formatWrite(write)} and replies ${formatAtOnce({ cluster, node })}. Only ${formatServers(replicas, 'stores', 'store')} ${write.key}, so UPDATE goes to no other site. It carries a matrix clock.`,
     },
     'update-held': {
       subject: writeSubject,

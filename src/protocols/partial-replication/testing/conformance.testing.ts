@@ -10,6 +10,7 @@ const concurrentWrites = `# (ends 2 s)
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
+    placedWalks: [171_000_009],
     splits: [324_263_247],
     hastyWalks: [470_347_626],
     results: [7_428],

@@ -30,6 +30,7 @@ const subject = ({ data }: EmittedNote<Server, About>): string => data.transacti
 
 /** Ballot 0 of a transaction, and the ballots of later leaders. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['abandon-ballot', 'taken-over'],
   charts,
   fate,
   condition,

@@ -37,6 +37,7 @@ const ofRequest = {
 
 /** The three phases of a request, the view change and state transfer. */
 export const phases: TypedPhases<PbftNode> = {
+  decisions: ['new-view'],
   charts,
   fate,
   condition,

@@ -2,6 +2,7 @@ import {
   alike,
   type ClusterView,
   type EmittedNote,
+  formatAtOnce,
   formatServers,
   phaseBuilder,
   say,
@@ -77,6 +78,7 @@ const explainVote = ({ majority, needed, self }: Server, choice: string): string
 
 /** The phases of a write, of a failover and of a server's return. The node's own machine is the chart of roles. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['step-down', 'take-over'],
   fate,
   condition,
   horizonMicros: storeHorizonMicros,
@@ -90,8 +92,8 @@ export const phases: TypedPhases<Server> = {
     }),
     'execute-and-reply': phase(['execute-and-reply'], {
       subject,
-      sentence: ({ data, node }) =>
-        say`The primary ${{ node }} executes ${{ writes: formatWrites(data) }} and acknowledges it at once. No backup has it yet, so a failover now could lose it.`,
+      sentence: ({ cluster, data, node }) =>
+        say`The primary ${{ node }} executes ${{ writes: formatWrites(data) }} and acknowledges it ${formatAtOnce({ cluster, node })}. No backup has it yet, so a failover now could lose it.`,
     }),
     store: phase(['store'], {
       subject,

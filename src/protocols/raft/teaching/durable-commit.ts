@@ -3,12 +3,16 @@ import { isStoredByOthers, noteCommit } from '../algorithm/commit.ts';
 import { startOf, termAt } from '../algorithm/compacted-log.ts';
 import type { Durable, Node, Server } from '../algorithm/state.ts';
 
+/** Returns how much of a server's log is on its disk. It is unlimited while nothing is being written. */
+const storedLengthOf = ({ durable, isWriting }: DiskMoment): number =>
+  (isWriting ? (durable as Partial<Durable> | null)?.log?.length : undefined) ??
+  Number.POSITIVE_INFINITY;
+
 /** Returns a leader's highest committed index that a quorum has on disk, or the start of its log if none is known. */
-const durableCommitIndex = ({ durable, isWriting, state }: DiskMoment): number => {
-  const server = state.context as Server;
+const durableCommitIndex = (moment: DiskMoment): number => {
+  const server = moment.state.context as Server;
   const { commitIndex, currentTerm, log, self } = server;
-  const length = (durable as Partial<Durable> | null)?.log?.length;
-  if (!isWriting || length === undefined) return commitIndex;
+  const length = storedLengthOf(moment);
   const leader = { id: self.id, readonlyState: server };
   let index = commitIndex;
   while (index > length && !isStoredByOthers(leader, index)) index--;
@@ -24,11 +28,13 @@ export const reviseNotes: NonNullable<Protocol['reviseNotes']> = (effects, befor
   const [old, server] = [before.state.context as Server, after.state.context as Server];
   if (server.role !== 'leader') return effects;
   const [from, to] = [durableCommitIndex(before), durableCommitIndex(after)];
-  if (from === old.commitIndex && to === server.commitIndex) return effects;
+  const isOnOwnDisk = to <= storedLengthOf(after);
+  if (from === old.commitIndex && to === server.commitIndex && isOnOwnDisk) return effects;
   const revised: AnyEffect[] = effects.filter(
     (effect) => effect.kind !== 'note' || !effect.id?.startsWith('commit'),
   );
   const note: Node['note'] = (text, options) => void revised.push(new Note(text, options));
-  if (to > from) noteCommit({ id: server.self.id, readonlyState: server, note }, to, from);
+  if (to > from)
+    noteCommit({ id: server.self.id, readonlyState: server, note }, to, from, isOnOwnDisk);
   return revised;
 };

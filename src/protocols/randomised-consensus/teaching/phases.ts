@@ -32,6 +32,7 @@ const formatBits = ({ notes }: Pick<Step, 'notes'>, one: string, several: string
 
 /** The steps of a round. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['begin', 'decided', 'tossed'],
   charts,
   fate,
   condition,

@@ -1,5 +1,6 @@
 import {
   type EmittedNote,
+  formatAtOnce,
   formatServers,
   type PhaseStep,
   seconds,
@@ -40,10 +41,10 @@ export const phases: TypedPhases<Server> = {
     },
     decide: {
       subject: byAttempt,
-      text: ({ data, node, server }: Step) =>
+      text: ({ cluster, data, node, server }: Step) =>
         server.transactions.has(data.id)
           ? `${node} logs commit timestamp ${data.timestamp}, which may still be in the future. Commit wait: it tells no one until TT.now().earliest has passed ${data.timestamp}.`
-          : `${node} logs commit timestamp ${data.timestamp} and announces it at once${server.self.rules['spanner/commit-wait'] === false ? ', without checking that this time has passed' : ', because TT.now().earliest has already passed it'}.`,
+          : `${node} logs commit timestamp ${data.timestamp} and announces it ${formatAtOnce({ cluster, node })}${server.self.rules['spanner/commit-wait'] === false ? ', without checking that this time has passed' : ', because TT.now().earliest has already passed it'}.`,
     },
     commit: {
       subject: byAttempt,

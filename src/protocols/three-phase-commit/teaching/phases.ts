@@ -27,6 +27,7 @@ const sitesAre = ({ states }: Pick<Round, 'states'>, state: SiteState): Sentence
 
 /** The three phases, the termination protocol and recovery. */
 export const phases: TypedPhases<Site> = {
+  decisions: ['taken-over', 'all-uncertain'],
   charts,
   fate,
   condition,

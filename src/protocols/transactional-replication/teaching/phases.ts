@@ -20,6 +20,7 @@ const subject = ({ data }: EmittedNote<Server, About>): string => operationIdOf(
 
 /** The phases of a transaction: locking, then two-phase commit. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['conflict', 'time-out', 'abort'],
   charts,
   fate,
   condition,

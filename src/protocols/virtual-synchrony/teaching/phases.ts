@@ -33,6 +33,7 @@ const describeProposal = ({ data: { next }, node }: Step<{ next: View }>): strin
 
 /** The phases of a multicast and of a view change. The member's own states are its chart. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['suspect', 'lose-majority'],
   fate,
   condition,
   horizonMicros: seconds(4),

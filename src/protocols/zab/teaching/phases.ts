@@ -46,6 +46,7 @@ const explainWin = ({ cluster, node, server }: Step): string => {
 
 /** Election, discovery, synchronisation and broadcast. */
 export const phases: TypedPhases<Server> = {
+  decisions: ['lose-quorum', 'find-leader'],
   charts,
   fate,
   condition,

@@ -1,0 +1,80 @@
+/** A protocol reads a request's fate from its servers' memory. Behind a slow disk, that is ahead of what they store. */
+
+import { formatServers } from '../../kit/presentation/words.ts';
+import { formatUserWrite } from '../../protocols/families/stores/fates.ts';
+import { isRead } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { ClusterView } from '../../sim/protocol/phases.ts';
+import { withoutSlowWrites } from '../../sim/protocol/slow-disks.ts';
+import { isUpdate } from '../cluster/updates.ts';
+import { savedWorldOf } from '../forecast/saved-world.ts';
+import type { FateClaim } from '../model/claim.ts';
+import { isDropped, type RequestResult } from '../model/result.ts';
+
+/** Returns the cluster without the steps that slow disks are still writing, or null if there are none. */
+export const viewOfDisks = (cluster: ClusterView<never>): ClusterView<never> | null => {
+  if (!cluster.servers.some(({ slowWrites }) => slowWrites)) return null;
+  const world = savedWorldOf(cluster.world, withoutSlowWrites);
+  const servers = cluster.servers.map((each) =>
+    each.slowWrites ? { ...each, state: world.node(each.id).state.context as never } : each,
+  );
+  const running = servers.filter(({ status }) => status === 'up');
+  const where: ClusterView<never>['where'] = (test) =>
+    running.filter(({ state }) => test(state)).map(({ id }) => id);
+  return { ...cluster, world, servers, running, where };
+};
+
+const holdersOf = ({ result: { holders } }: FateClaim): readonly NodeId[] =>
+  holders ? [...holders.running, ...holders.crashed] : [];
+
+const withoutHolders = (result: RequestResult, ids: readonly NodeId[]): RequestResult => ({
+  ...result,
+  holders: result.holders && {
+    ...result.holders,
+    running: result.holders.running.filter((id) => !ids.includes(id)),
+  },
+});
+
+const describeWriters = (writers: readonly NodeId[]): string =>
+  `${formatServers(writers, 'is', 'are')} still writing it to disk`;
+
+/** Words an unanswered request that the protocol would take for discarded without the copies in memory. */
+const toBeingWritten = (fate: FateClaim, writers: readonly NodeId[]): FateClaim => {
+  const { request, result, writes } = fate;
+  const label = 'Being written';
+  const subject = isUpdate(request) ? formatUserWrite(request) : 'Your request';
+  const holders = holdersOf(fate).filter((id) => !writers.includes(id));
+  const stored =
+    holders.length > 0 ? `stored on ${formatServers(holders)}, and` : 'not stored yet:';
+  const reply = request.outcome === 'unknown' ? ` ${request.client} has given up waiting.` : '';
+  return {
+    source: 'plain',
+    kind: 'being-written',
+    label,
+    value: request.id,
+    request,
+    ...(writes && { writes }),
+    text: `${subject} is ${stored} ${describeWriters(writers)}.${reply}`,
+    result: { ...withoutHolders(result, writers), effect: 'pending', label, missing: [] },
+  };
+};
+
+/**
+ * Corrects a fate so that only disks count as holders, and only what they have as done. A dropped request keeps its
+ * holders, which serve it from memory until they learn that.
+ *
+ * @param stored the same request's fate in `viewOfDisks`
+ */
+export const withoutPendingWrites = (fate: FateClaim, stored: FateClaim): FateClaim => {
+  const { request, result } = fate;
+  if (isRead(request.operation.kind) || isDropped(result)) return fate;
+  const writers = holdersOf(fate).filter((id) => !holdersOf(stored).includes(id));
+  const isUnanswered = request.outcome === 'open' || request.outcome === 'unknown';
+  const isSame = stored.result.effect === result.effect;
+  // An acknowledgement is final, whatever a lagging disk says.
+  const isUndecided = !isSame && isUnanswered && stored.result.effect === 'pending';
+  if (writers.length === 0) return isUndecided ? { ...stored, isFromDisks: true } : fate;
+  if ((isSame || isUndecided) && holdersOf(stored).length > 0)
+    return { ...stored, isFromDisks: true, text: `${stored.text} ${describeWriters(writers)}.` };
+  return isUnanswered ? toBeingWritten(fate, writers) : fate;
+};

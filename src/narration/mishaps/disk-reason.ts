@@ -1,0 +1,205 @@
+/**
+ * Finds out whether a slow disk is an ending's reason. A reply's chain of causes shows the writes that it waited for.
+ * A timeout has no chain to what it awaited, so it is put down to the writes that then held back a message to or from
+ * its server, or one of its request.
+ */
+
+import { formatDuration, formatServers } from '../../kit/presentation/words.ts';
+import { lazy } from '../../kit/protocol/lazy.ts';
+import { inNodeOrder } from '../../kit/replica/quorum.ts';
+import { listTimeoutNeeds, type TimeoutNeed } from '../../scenario/timeout-notices.ts';
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Phases } from '../../sim/protocol/phases.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { clientSettingsOf } from '../../sim/world/nodes.ts';
+import { delayLimitOf } from '../dial/limit.ts';
+import { causesOf } from '../forecast/causes.ts';
+import type { Forecast } from '../forecast/forecast.ts';
+import type { Claim } from '../model/claim.ts';
+import { isGrave, selectResult } from '../model/harm.ts';
+import type { NetworkReason } from '../model/stop.ts';
+import { createClassifier } from '../phases/occurrences.ts';
+import { manualValuesOf } from '../setup/timeouts.ts';
+import { listSlowWrites, type SlowWrite } from './slow-writes.ts';
+
+/** An ending that may need a reason. */
+interface DiskReasonInput {
+  readonly phases: Phases<never>;
+  readonly claims: readonly Claim[];
+  readonly eventCount: number;
+  /** A sentence about the other faults in force, or an empty string. */
+  readonly faults: string;
+}
+
+interface Timeout {
+  readonly label: string;
+  readonly micros: Micros;
+}
+
+/** A timeout that expires while slow writes hold back what it waits for. */
+interface Expiry extends Timeout {
+  readonly writes: readonly SlowWrite[];
+  /** Set if its server then gives up on something, and does not merely send a message again. */
+  readonly hasOutcome?: boolean;
+}
+
+type EventAt = (index: number) => EventRecord | undefined;
+
+const longestOf = (writes: readonly SlowWrite[]): Micros =>
+  Math.max(...writes.map(({ dueMicros, startMicros }) => dueMicros - startMicros));
+
+const nameDisks = (writes: readonly SlowWrite[]): string =>
+  formatServers(inNodeOrder([...new Set(writes.map(({ node }) => node))]));
+
+/** Keeps the writes whose messages cannot have arrived by an event. */
+const unfinishedAt = (writes: readonly SlowWrite[], { atMicros }: EventRecord, { log }: Forecast) =>
+  writes.filter(
+    ({ dueMicros, startMicros }) =>
+      startMicros < atMicros && atMicros < dueMicros + log.delayMicros,
+  );
+
+/** Returns the settings that may be behind a server's timer, because they have its length. */
+const settingsOf = (
+  record: EventRecord,
+  { log: { protocol }, world: { scenario } }: Forecast,
+  eventAt: EventAt,
+): readonly TimeoutNeed[] => {
+  const start = eventAt(record.cause)?.effects.findLast(
+    (each) => each.kind === 'setTimer' && record.kind === 'timer' && each.timer === record.timer,
+  );
+  if (start?.kind !== 'setTimer') return [];
+  return listTimeoutNeeds(protocol, scenario).filter(
+    ({ micros }) => micros === (Array.isArray(start.after) ? start.after[0] : start.after),
+  );
+};
+
+/** Lists the servers' timeouts that have a step of their own, up to an event. */
+const listServerExpiries = (
+  forecast: Forecast,
+  { eventCount, phases }: DiskReasonInput,
+  all: readonly SlowWrite[],
+  eventAt: EventAt,
+): readonly Expiry[] => {
+  const classify = createClassifier(phases);
+  const { protocol } = forecast.log;
+  const timeouts = manualValuesOf(protocol);
+  const limit = delayLimitOf(protocol, forecast.world.scenario);
+  return forecast.notes.flatMap((note) => {
+    const { effect, node, record } = note;
+    if (record.kind !== 'timer' || record.index < forecast.fromEvent || record.index >= eventCount)
+      return [];
+    const step = classify(note);
+    const writes = unfinishedAt(all, record, forecast).filter(
+      (write) => write.node === node || write.recipients.includes(node),
+    );
+    if (writes.length === 0 || !(step || effect.outcome)) return [];
+    const isSuspicion = step?.phase?.election === 'start' || effect.outcome === 'suspected';
+    const hasOutcome = isSuspicion || effect.outcome !== undefined;
+    const settings = settingsOf(record, forecast, eventAt);
+    // The timeout behind a suspicion may be random or doubled, or be enforced by a periodic check.
+    const timeout =
+      settings.find(({ name }) => name === record.timer && name in timeouts) ??
+      (isSuspicion && limit?.isClients === false ? limit : undefined) ??
+      settings.find(({ name }) => name in timeouts) ??
+      (hasOutcome ? settings[0] : undefined);
+    return timeout ? { label: timeout.label, micros: timeout.micros, writes, hasOutcome } : [];
+  });
+};
+
+const listClientExpiries = (
+  forecast: Forecast,
+  { client, completedByEvent, id, invokedByEvent }: OperationRecord,
+  all: readonly SlowWrite[],
+): readonly Expiry[] => {
+  const { log, records, world } = forecast;
+  const { timeoutMicros: micros } = clientSettingsOf(log.protocol, world.scenario);
+  return records.flatMap((record) => {
+    const isOwn =
+      record.kind === 'timer' &&
+      record.node === client &&
+      record.timer === 'requestTimeout' &&
+      record.index > invokedByEvent &&
+      record.index <= (completedByEvent ?? record.index);
+    const writes = all.filter(
+      ({ requests, startMicros }) => isOwn && startMicros < record.atMicros && requests.includes(id),
+    );
+    return writes.length > 0 ? { label: 'Client timeout', micros, writes } : [];
+  });
+};
+
+const isOutlasted = ({ micros, writes }: Expiry): boolean => longestOf(writes) >= micros;
+
+const describeExpiry = (expiry: Expiry, all: readonly Expiry[]): string => {
+  const writes = all.flatMap((each) => (each.label === expiry.label ? each.writes : []));
+  const write = `a disk write on ${nameDisks(writes)}`;
+  const time = formatDuration(longestOf(writes));
+  const setting = `“${expiry.label}” is ${formatDuration(expiry.micros)}`;
+  return isOutlasted(expiry)
+    ? `${setting}, but ${write} can take ${time}.`
+    : `${setting}, and includes the wait for ${write}, which can take ${time}.`;
+};
+
+/** Returns how long a reply took, if it waited for slow writes. */
+const describeDelay = (
+  forecast: Forecast,
+  { completedAtMicros, completedByEvent, invokedAtMicros }: OperationRecord,
+  all: readonly SlowWrite[],
+): string | undefined => {
+  const chain = causesOf(completedByEvent ?? -1, forecast);
+  const writes = all.filter(({ done }) => done && chain.includes(done));
+  if (completedAtMicros === null || writes.length === 0) return undefined;
+  const time = formatDuration(completedAtMicros - invokedAtMicros);
+  return `The reply took ${time}, because a disk write on ${nameDisks(writes)} can take ${formatDuration(longestOf(writes))}.`;
+};
+
+/** Whether a server gives up on another, or replaces the leader, between the action and an event. */
+const hasSuspicion = ({ fromEvent, notes }: Forecast, eventCount: number): boolean =>
+  notes.some(
+    ({ effect: { outcome }, record: { index } }) =>
+      index >= fromEvent &&
+      index < eventCount &&
+      (outcome === 'suspected' || outcome === 'elected'),
+  );
+
+/** Returns a sentence that names the slow disks and the timeout that they outlast, or else the reply that they delay. */
+const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | undefined => {
+  const events = lazy(
+    () => new Map([...forecast.eventsBefore(Infinity)].map((each) => [each.index, each])),
+  );
+  const eventAt: EventAt = (index) =>
+    forecast.records[index - forecast.fromEvent] ?? events().get(index);
+  const writes = listSlowWrites(forecast, eventAt);
+  if (writes.length === 0) return undefined;
+  const { claims, fate } = selectResult(input.claims);
+  const request = fate?.request;
+  const hasFailed = (request?.outcome ?? 'ok') !== 'ok' || claims.some(isGrave);
+  const ofClient = request ? listClientExpiries(forecast, request, writes) : [];
+  const ofServers =
+    hasFailed || hasSuspicion(forecast, input.eventCount)
+      ? listServerExpiries(forecast, input, writes, eventAt)
+      : [];
+  // Beside another fault, a timeout that a write does not outlast may have expired anyway.
+  const expiries = [
+    ...ofServers.filter(({ hasOutcome }) => hasOutcome),
+    ...ofClient,
+    ...ofServers,
+  ].filter((each) => !input.faults || isOutlasted(each));
+  const first = expiries.find(isOutlasted) ?? expiries[0];
+  if (first === undefined) return request && describeDelay(forecast, request, writes);
+  const reason = describeExpiry(first, expiries);
+  return hasFailed && input.faults ? `${input.faults} ${reason}` : reason;
+};
+
+/** Adds the slow disks to the reason that the network gives, if any. A mere count of its mishaps gives way. */
+export const withDiskReason = (
+  network: NetworkReason | undefined,
+  forecast: Forecast,
+  input: DiskReasonInput,
+): NetworkReason | undefined => {
+  const disks = describeDisks(forecast, input);
+  if (disks === undefined) return network;
+  return network && network.kind !== 'count'
+    ? { ...network, disks, recollection: `${network.recollection} ${disks}` }
+    : { kind: 'disk', messages: [], stepEvent: input.eventCount - 1, disks, recollection: disks };
+};

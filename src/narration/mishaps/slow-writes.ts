@@ -1,0 +1,58 @@
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { AnyEffect } from '../../sim/machine/effect.ts';
+import { isSlowWrite } from '../../sim/protocol/slow-disks.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Forecast } from '../forecast/forecast.ts';
+
+/** A slow disk write that keeps messages from running nodes. */
+export interface SlowWrite {
+  readonly node: NodeId;
+  readonly startMicros: Micros;
+  readonly dueMicros: Micros;
+  readonly recipients: readonly NodeId[];
+  /** The requests that began it, or whose messages wait for it. */
+  readonly requests: readonly (string | null)[];
+  /** The event that completes it, if the forecast reaches that. */
+  readonly done?: EventRecord;
+}
+
+/** Lists the slow writes that end after a forecast's action and delay a message. Its world must stand at the horizon. */
+export const listSlowWrites = (
+  { records, world }: Forecast,
+  eventAt: (index: number) => EventRecord | undefined,
+): readonly SlowWrite[] => {
+  const recipientsOf = (node: NodeId, held: readonly AnyEffect[]): readonly NodeId[] =>
+    held
+      .flatMap((effect) => {
+        if (effect.kind === 'reply') return effect.request.client;
+        return effect.kind === 'send' ? effect.to : [];
+      })
+      .filter((id) => world.nodeIds.includes(id))
+      .filter((id) => !world.isCut(node, id) && world.node(id).status === 'up');
+  const finished = records.flatMap((done): SlowWrite | [] => {
+    const { atMicros: dueMicros, cause, effects, kind, node, operation, sent } = done;
+    const startMicros = kind === 'diskDone' ? eventAt(cause)?.atMicros : undefined;
+    if (node === null || startMicros === undefined || !isSlowWrite({ startMicros, dueMicros }))
+      return [];
+    const requests = [operation, ...sent.map((each) => each.operation)];
+    return {
+      node,
+      startMicros,
+      dueMicros,
+      recipients: recipientsOf(node, effects),
+      requests,
+      done,
+    };
+  });
+  const unfinished = world.nodeIds.flatMap((node) =>
+    (world.node(node).slowWrites ?? []).map(({ cause, dueMicros, held, startMicros }) => ({
+      node,
+      startMicros,
+      dueMicros,
+      recipients: recipientsOf(node, held),
+      requests: [eventAt(cause)?.operation ?? null],
+    })),
+  );
+  return [...finished, ...unfinished].filter(({ recipients }) => recipients.length > 0);
+};

@@ -1,0 +1,179 @@
+/** Words a step whose disk write is unfinished as what is happening: the server is writing, and its messages wait. */
+
+import { formatList, formatServers, formatTime } from '../../kit/presentation/words.ts';
+import { inNodeOrder } from '../../kit/replica/quorum.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { AnyEffect } from '../../sim/machine/effect.ts';
+import type { Phases } from '../../sim/protocol/phases.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { sentencesOf } from '../../text/prose.ts';
+import { writtenBy } from '../cluster/written-values.ts';
+import type { Forecast } from '../forecast/forecast.ts';
+import type { RecordedNote } from '../forecast/notes.ts';
+import type { Stop } from '../model/stop.ts';
+import { taskIn } from '../text/operations.ts';
+import { timerName } from '../waits/timer-names.ts';
+import type { Occurrence } from './occurrences.ts';
+
+/** Outcomes that a server reaches in memory, whatever its disk has. */
+const DECISIONS: readonly (string | undefined)[] = [
+  'aborted',
+  'blocked',
+  'elected',
+  'refused',
+  'suspected',
+];
+
+type Outgoing = Extract<AnyEffect, { readonly kind: 'send' | 'reply' }>;
+
+/** A step that waits for a slow disk. */
+interface PendingStep {
+  readonly record: EventRecord;
+  /** Its messages and replies that have not left, and whether any others have. */
+  readonly held: readonly Outgoing[];
+  readonly hasSent: boolean;
+  readonly dueMicros: Micros;
+}
+
+const canWait = (effect: AnyEffect): effect is Outgoing =>
+  effect.kind === 'reply' || (effect.kind === 'send' && effect.waits !== false);
+
+const unique = <Item>(items: readonly Item[]): readonly Item[] => [...new Set(items)];
+
+/** Whether a later step has sent the same without waiting, as when a heartbeat carries a leader's new entry. */
+const isOvertaken = (effect: Outgoing, step: EventRecord, forecast: Forecast): boolean => {
+  const { fromEvent, log, records, world } = forecast;
+  if (effect.kind === 'reply') return false;
+  const { label } = log.protocol.describeMessage(effect.message);
+  return records
+    .slice(step.index + 1 - fromEvent, world.eventCount - fromEvent)
+    .filter(({ kind, node }) => node === step.node && kind !== 'diskDone')
+    .flatMap(({ sent }) => sent)
+    .some((each) => log.protocol.describeMessage(each.message).label === label);
+};
+
+/** Returns the steps whose own writes are unfinished where the forecast stands, or whose messages wait for an earlier one. */
+const findPendingSteps = (
+  records: readonly EventRecord[],
+  forecast: Forecast,
+): readonly PendingStep[] =>
+  records.flatMap((record) => {
+    const { effects, index, kind, node, sent } = record;
+    const all = node === null || kind === 'diskDone' ? [] : forecast.world.node(node).slowWrites;
+    const writes = all?.filter(({ cause }) => cause <= index) ?? [];
+    const [first, last] = [writes[0], writes.at(-1)];
+    if (first === undefined || last === undefined) return [];
+    const start = first.cause < index ? 0 : effects.findIndex((each) => each.kind === 'persist');
+    const waiting = effects.slice(start).filter(canWait);
+    const held = waiting.filter((each) => !isOvertaken(each, record, forecast));
+    const hasSent = sent.length > 0 || held.length < waiting.length;
+    return held.length > 0 || last.cause === index
+      ? { record, held, hasSent, dueMicros: last.dueMicros }
+      : [];
+  });
+
+const nodesOf = (steps: readonly PendingStep[]): readonly string[] =>
+  inNodeOrder(unique(steps.flatMap(({ record }) => record.node ?? [])));
+
+/** Names the messages that wait: `its reply (YES)`, `its messages (UPDATE x=1) and its reply to c1`. */
+const describeHeld = (steps: readonly PendingStep[], { log }: Forecast): string => {
+  const owner = nodesOf(steps).length > 1 ? 'their' : 'its';
+  const sends = steps.flatMap(({ held, record }) =>
+    held.flatMap((effect) => {
+      if (effect.kind !== 'send') return [];
+      const isReply = record.kind === 'deliver' && record.message.from === effect.to;
+      return { isReply, label: log.protocol.describeMessage(effect.message).label };
+    }),
+  );
+  const clients = steps.flatMap(({ held }) =>
+    held.flatMap((effect) => (effect.kind === 'reply' ? effect.request.client : [])),
+  );
+  const [one, several] = sends.every(({ isReply }) => isReply)
+    ? ['reply', 'replies']
+    : ['message', 'messages'];
+  const labels = unique(sends.map(({ label }) => label));
+  const toServers = `${sends.length > 1 ? several : one}${labels.length > 1 ? '' : ` (${labels[0]})`}`;
+  const toClients = `${clients.length > 1 ? 'replies' : 'reply'} to ${formatList(unique(clients))}`;
+  return formatList([
+    ...(sends.length > 0 ? [`${owner} ${toServers}`] : []),
+    ...(clients.length > 0 ? [`${owner} ${toClients}`] : []),
+  ]);
+};
+
+/** Returns `writing to disk, so their replies (ACK) must wait until 5.130 s.` */
+const describeWait = (steps: readonly PendingStep[], forecast: Forecast): string => {
+  const held = describeHeld(steps, forecast);
+  const due = formatTime(Math.max(...steps.map(({ dueMicros }) => dueMicros)));
+  return `writing to disk${held && `, so ${held} must wait`} until ${due}.`;
+};
+
+const describeWriting = (steps: readonly PendingStep[], forecast: Forecast): string =>
+  `${formatServers(nodesOf(steps), 'is', 'are')} ${describeWait(steps, forecast)}`;
+
+/** Names the message that began a step, or returns an empty string. */
+const nameReceived = (record: EventRecord, { history, log }: Forecast): string => {
+  if (record.kind !== 'deliver') return '';
+  const { message } = record.message;
+  const request = message.type === 'request' && history.find(({ id }) => id === record.operation);
+  return request
+    ? `${request.client}’s request to ${taskIn(log.protocol, request.operation)}`
+    : log.protocol.describeMessage(message).label;
+};
+
+/** Returns the sentence that stands in place of the steps' own. It begins with the event that they share. */
+const describePending = (steps: readonly PendingStep[], forecast: Forecast): string => {
+  const shared = (name: (record: EventRecord) => string): string => {
+    const [first = '', other] = unique(steps.map(({ record }) => name(record)));
+    return other === undefined ? first : '';
+  };
+  const received = shared((record) => nameReceived(record, forecast));
+  const timer = shared((each) =>
+    each.kind === 'timer' ? timerName({ node: each.node ?? '', timer: each.timer }) : '',
+  );
+  if (!received) return `${timer && `After the ${timer}, `}${describeWriting(steps, forecast)}`;
+  const nodes = nodesOf(steps);
+  return `${formatServers(nodes, 'has', 'have')} received ${received} and ${nodes.length > 1 ? 'are' : 'is'} ${describeWait(steps, forecast)}`;
+};
+
+/**
+ * Returns an occurrence's caption where the forecast stands: its own words for the servers that have finished the
+ * step, and that the others are writing to disk.
+ *
+ * @param word returns its own words for some of its notes
+ */
+export const wordWithDisks = (
+  { id, last, notes, phase }: Occurrence,
+  word: (notes: readonly RecordedNote[]) => string | null,
+  { decisions = [] }: Phases<never>,
+  forecast: Forecast,
+): string | null => {
+  const pending = findPendingSteps(unique(notes.map(({ record }) => record)), forecast);
+  if (pending.length === 0) return null;
+  const isDecision = phase ? decisions.includes(id) : DECISIONS.includes(last.effect.outcome);
+  // A leader may send an entry while it writes its own copy.
+  const isTrue = isDecision || pending.every(({ hasSent, held }) => hasSent && held.length === 0);
+  const own = word(isTrue ? notes : notes.filter(({ node }) => !nodesOf(pending).includes(node)));
+  const writes = forecast.history.flatMap(({ operation }) => writtenBy(operation));
+  return own
+    ? `${sentencesOf(own, writes)[0]} ${describeWriting(pending, forecast)}`
+    : describePending(pending, forecast);
+};
+
+/** Rewords the stop of a recovery or of a message's arrival, which comes in the instant of its step. */
+export const withPendingSteps = (stop: Stop, forecast: Forecast): Stop => {
+  const { arrival, beganAtMicros = stop.atMicros, event, recovery, subject } = stop;
+  if (!arrival && !recovery) return stop;
+  const isTold = (record: EventRecord): boolean =>
+    record.index === event ||
+    (record.kind === 'deliver' &&
+      record.atMicros >= beganAtMicros &&
+      subject.messages.includes(record.message));
+  const steps = findPendingSteps(forecast.records.filter(isTold), forecast);
+  if (steps.length === 0) return stop;
+  return {
+    ...stop,
+    text: arrival
+      ? `${arrival.sentence} ${describeWriting(steps, forecast)}`
+      : describePending(steps, forecast),
+  };
+};
