@@ -8,6 +8,7 @@ import { headlineOf } from '../endings/headline.ts';
 import { resultsOf } from '../endings/result-history.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
 import { episodeAt } from '../stops/guide.ts';
+import { explainUncommitted } from '../text/why-uncommitted.ts';
 
 /** Slows some disks and writes. Returns the captions of Next and of Play's steps. */
 const write = async (id, nodes, { micros = seconds(2), faults = [], parameters = {} } = {}) => {
@@ -81,4 +82,10 @@ it('lets Play tell a step only when its disk has it', async () => {
   const { play, stops } = await write('primary-backup', ['n2', 'n3']);
   const store = play.steps.find(({ stop }) => stop.phase.id === 'store');
   expect(store.stop.atMicros).toBeGreaterThan(stops[0].atMicros + seconds(2));
+});
+
+it('explains an uncommitted entry without the copies that are being written', async () => {
+  const { run, stops } = await write('raft', ['n2', 'n4', 'n5']);
+  run.seekTo(stops[0].atMicros + seconds(1));
+  expect(explainUncommitted(run, 'n3', 2).answer).toMatch(/entry is on n1 and n3[.;,]/);
 });

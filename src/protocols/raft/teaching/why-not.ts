@@ -9,6 +9,7 @@ import {
   formatList,
   inNodeOrder,
   type NodeId,
+  type NodeState,
   type Surroundings,
   spellNumber,
   type Wait,
@@ -107,19 +108,21 @@ export const whyNot = defineWhyNot(raftNode.read, (server, around) => {
   if (role === 'leader') {
     const begun = pendingWaits(server, around);
     if (next === undefined) return begun;
-    const holders = inNodeOrder([id, ...around.others]).filter(
-      (each) =>
-        agreed.includes(each) ||
-        raftNode.read(around.stateOf(each))?.log.at(commitIndex)?.term === next.term,
-    );
-    const known =
-      holders.length > agreed.length
-        ? `, but ${id} knows only of the ${agreed.length > 1 ? 'copies' : 'copy'} on ${formatList(agreed)}`
-        : '';
+    const holds = (state: NodeState | null): boolean =>
+      raftNode.read(state)?.log.at(commitIndex)?.term === next.term;
+    const holders = inNodeOrder([id, ...around.others]).filter((each) => {
+      const earlier = around.stateBeforeWrites?.(each);
+      return earlier ? holds(earlier) : agreed.includes(each) || holds(around.stateOf(each));
+    });
+    const known = holders.some((each) => !agreed.includes(each))
+      ? `, but ${id} knows only of the ${agreed.length > 1 ? 'copies' : 'copy'} on ${formatList(agreed)}`
+      : '';
     const commit = {
       ...explainWait(
         `Why has ${id} not committed ${formatEntry(next)}?`,
-        `the entry is on ${formatList(holders)}${known}`,
+        holders.length > 0
+          ? `the entry is on ${formatList(holders)}${known}`
+          : 'the entry is still being written',
         describeMissingQuorum(`index ${commitIndex + 1}`, server, agreed, around),
         meters[0]?.note === undefined
           ? ''
