@@ -24,6 +24,8 @@ export interface QuorumProgress {
   readonly request?: OperationId;
   /** The label of the copy that it writes, whose colour it takes. */
   readonly copy?: string | undefined;
+  /** The values that a read has found, once it is complete. It is never paired with an older write. */
+  readonly found?: readonly string[] | undefined;
   /** The value that it fixes for a slot, such as an index. Two quorums of one phase that fix different values conflict. */
   readonly decides?: { readonly slot: number; readonly value: string } | undefined;
   /** Set for a no-op or a finished write-back, which leaves the decision before it on the stage. */

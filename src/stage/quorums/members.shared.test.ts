@@ -124,7 +124,17 @@ const checkPair = (
             (outcome !== 'ok' || event < completedByEvent),
         ),
       );
-    expect(earlier.event).toBe(Math.max(...quorums.map(({ event }) => event)));
+    const last = Math.max(...quorums.map(({ event }) => event));
+    const write = operations.find(({ id }) => id === earlier.request);
+    const isFound = ({ operation: { key, kind, value } }): boolean =>
+      key === read.operation.key &&
+      (kind === 'delete' ? later.found.length === 0 : later.found.includes(value));
+    if (isFound(write)) return;
+    expect(earlier.event).toBe(last);
+    const newer = operations.filter(
+      ({ invokedByEvent }) => write.invokedByEvent < invokedByEvent && invokedByEvent < later.event,
+    );
+    expect(newer.filter(isFound)).toEqual([]);
   }
 };
 

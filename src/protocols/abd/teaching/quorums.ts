@@ -24,7 +24,7 @@ const stepOf = ({ copy, key, phase, write }: Operation): readonly [string, strin
 };
 
 const tallyOf = (operation: Operation, server: Server, isComplete: boolean): QuorumProgress => {
-  const { answered, key, request, write } = operation;
+  const { answered, copy, key, request, write } = operation;
   const [phase, gathering, complete] = stepOf(operation);
   return {
     phase,
@@ -34,6 +34,7 @@ const tallyOf = (operation: Operation, server: Server, isComplete: boolean): Quo
     scope: key,
     request: operationIdOf(request),
     copy: phase === 'write' ? `${key}=${write}` : undefined,
+    found: isComplete && phase === 'read' ? [copy.value ?? []].flat() : undefined,
     isBookkeeping: isComplete && phase === 'write-back',
   };
 };

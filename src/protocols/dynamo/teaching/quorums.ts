@@ -8,7 +8,7 @@ import {
 import { dynamoNode } from '../algorithm/dynamo.ts';
 import { isRead, quorumSize } from '../algorithm/quorum.ts';
 import type { Server } from '../algorithm/replica.ts';
-import { clientValue, formatItem } from '../algorithm/versions.ts';
+import { clientValue, clientValues, formatItem } from '../algorithm/versions.ts';
 import type { note, PendingRequest } from './notes.ts';
 
 /** Returns a request's phase, and its titles while it gathers and once it is complete. */
@@ -62,6 +62,7 @@ const tallyOf = (
     scope: request.operation.key,
     request: operationIdOf(request.request),
     copy: phase === 'write' ? commandText(request.operation) : undefined,
+    found: isComplete && phase === 'read' ? clientValues(request.item) : undefined,
     isBookkeeping: isComplete && phase === 'repair',
   };
 };
