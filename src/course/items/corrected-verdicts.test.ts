@@ -40,16 +40,19 @@ const mark = async (course, itemWork) => {
   return { ...marks[0], note: notes.join(' '), points };
 };
 
-it.each([undefined, '1.5.0'])('keeps a win saved by release %s, and flags it', async (release) => {
-  expect(await mark(losing, { moves: ['finish'], score: 1, release })).toMatchObject({
-    status: 'recorded',
-    score: 1,
-    points: 1,
-    note: expect.stringMatching(/^Keeps its saved score.*corrected.*: Q1\.$/),
-  });
-});
+it.each([undefined, '1.5.0', '1.7.0'])(
+  'keeps a win saved by release %s, and flags it',
+  async (release) => {
+    expect(await mark(losing, { moves: ['finish'], score: 1, release })).toMatchObject({
+      status: 'recorded',
+      score: 1,
+      points: 1,
+      note: expect.stringMatching(/^Keeps its saved score.*corrected.*: Q1\.$/),
+    });
+  },
+);
 
-it.each(['1.6.0', '1.10.0'])('replays a win saved by release %s', async (release) => {
+it.each(['1.8.0', '1.10.0'])('replays a win saved by release %s', async (release) => {
   expect(await mark(losing, { moves: ['finish'], score: 1, release })).toMatchObject({
     status: 'marked',
     score: 0,
@@ -80,7 +83,7 @@ it('merges equal work of two releases in either order', () => {
 
 it('warns only about a question that reads a corrected verdict', async () => {
   expect(warnAboutCorrections(await assign(await storyLink(NEW_LEADER)))).toEqual([
-    expect.stringMatching(/“Does Durability hold\?”.*1\.6\.0/),
+    expect.stringMatching(/“Does Durability hold\?”.*1\.8\.0/),
   ]);
   expect(warnAboutCorrections(await assign(await storyLink(OWN_STORY)))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** The properties whose verdict a release has corrected, each with the latest such release. Upgrading lists the cases. */
-const CORRECTIONS: ReadonlyMap<string, string> = new Map([['no-lost-writes', '1.6.0']]);
+const CORRECTIONS: ReadonlyMap<string, string> = new Map([['no-lost-writes', '1.8.0']]);
 
 /** Turns `1.10.0` into a text that sorts after that of `1.9.0`. */
 const toSortKey = (release: string): string =>
