@@ -56,7 +56,7 @@ it.each([
     'all three lost forwards',
     'zookeeper',
     '1 s link servers loss 30%\n3 s c1 put x=1',
-    '3 messages from n1, n2 and n3 to n5 (“REQUEST x=1”) were lost, so the reply took 1.06 s.',
+    '3 messages from n1, n2 and n3 to n5 (“REQUEST x=1”) and 3 other messages were lost, so the reply took 1.06 s.',
   ],
   [
     'a loss on one link',

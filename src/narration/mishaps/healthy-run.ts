@@ -1,0 +1,123 @@
+/** Sends a request again on a healthy network, to show what the bad one has cost it. */
+
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { OperationsLog } from '../../sim/clients/operations-log.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Phases } from '../../sim/protocol/phases.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { sceneryOf } from '../../sim/scenario/link-condition.ts';
+import type { World } from '../../sim/world/world.ts';
+import { currentLeader } from '../cluster/leader.ts';
+import { fatesOf } from '../endings/fates.ts';
+import { type Forecast, viewOf } from '../forecast/forecast.ts';
+import { notesOf } from '../forecast/notes.ts';
+import type { Task } from '../forecast/task.ts';
+import type { RequestResult } from '../model/result.ts';
+import { isMishap } from './mishaps.ts';
+import { serves } from './request-cause.ts';
+import { EVENTS_PER_STEP } from './timeout-cause.ts';
+
+/** How a request succeeds on a healthy network. */
+export interface HealthyRun {
+  readonly replyMicros: Micros;
+  readonly result: RequestResult | undefined;
+}
+
+/** Without losses, the same work can take this many more events. */
+const EXTRA_EVENTS = 3_000;
+/** A healed cluster recovers in at most this many rounds, each of this many message delays. */
+const [MAX_ROUNDS, DELAYS_PER_ROUND] = [8, 20];
+
+/** Steps until a time or until `isOver`, and returns whether it got to that time. */
+function* advance(world: World, untilMicros: Micros, isOver: () => boolean): Task<boolean> {
+  while (!isOver()) {
+    if (!world.step(untilMicros)) return true;
+    if (world.eventCount % EVENTS_PER_STEP === 0) yield;
+  }
+  return false;
+}
+
+/** Lets late messages arrive and a leader emerge, since a request would otherwise still wait for them. Returns whether they have. */
+function* recover(world: World, { log }: Forecast, isOver: () => boolean): Task<boolean> {
+  const { delayMicros, protocol } = log;
+  const isLed = (): boolean => !protocol.needsLeader || currentLeader({ protocol, world }) !== null;
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    const wasLed = isLed();
+    const arrivals = world.messages().map(({ arrivesAtMicros }) => arrivesAtMicros);
+    const untilMicros = Math.max(world.nowMicros, ...arrivals) + DELAYS_PER_ROUND * delayMicros;
+    world.prolong(Math.max(world.scenario.untilMicros, untilMicros));
+    if (!(yield* advance(world, untilMicros, isOver))) return false;
+    world.moveTo(untilMicros);
+    if (wasLed && isLed()) return true;
+  }
+  return false;
+}
+
+const resultIn = (
+  { protocol }: Run,
+  phases: Phases<never>,
+  forecast: Forecast,
+  records: readonly EventRecord[],
+  { id }: OperationRecord,
+): RequestResult | undefined => {
+  const log = new OperationsLog(protocol);
+  for (const record of records) log.observe(record);
+  const requests = log.records.filter((each) => each.id === id);
+  const notes = records.flatMap(notesOf);
+  const { judgeDurability: _judge, ...rest } = forecast;
+  const cluster = viewOf(
+    { ...rest, notes, requests, history: requests, eventsBefore: () => records },
+    [],
+  );
+  return fatesOf(protocol, phases, cluster)[0]?.result;
+};
+
+/** Returns undefined unless the forecast's own action sent the request, and it succeeds on a healthy network. */
+export function* findHealthyRun(
+  run: Run,
+  phases: Phases<never>,
+  forecast: Forecast,
+  request: OperationRecord,
+): Task<HealthyRun | undefined> {
+  const { fromEvent, fromMicros, untilMicros } = forecast;
+  const actions = run.interventions.filter(
+    ({ atMicros, entry, index }) =>
+      atMicros === fromMicros && index < fromEvent && entry.intervention.kind === 'operation',
+  );
+  const [first] = actions;
+  if (!first || request.invokedAtMicros !== fromMicros) return undefined;
+  const world = run.fork(first.index);
+  const limit = fromEvent + forecast.records.length + EXTRA_EVENTS;
+  const hasSuffered = [...forecast.eventsBefore(first.index)].some(({ sent }) =>
+    sent.some((each) => isMishap(run.scenario, each)),
+  );
+  const repairs = [
+    { kind: 'heal', resetsLinks: true },
+    { kind: 'setLink', settings: { loss: 0 } },
+    ...sceneryOf(run.scenario),
+  ] as const;
+  const records: EventRecord[] = [];
+  const isServed = (): boolean => records.slice(-1).some((record) => serves(record, request));
+  try {
+    world.cancelScript();
+    world.moveTo(fromMicros);
+    for (const repair of repairs) world.intervene(world.entryFor(repair), []);
+    if (hasSuffered && !(yield* recover(world, forecast, () => world.eventCount >= limit)))
+      return undefined;
+    const { nowMicros } = world;
+    const endMicros = nowMicros + untilMicros - fromMicros;
+    world.prolong(Math.max(world.scenario.untilMicros, endMicros));
+    world.recordTo((record) => records.push(record));
+    for (const { entry } of actions) world.intervene(world.entryFor(entry.intervention), []);
+    yield* advance(world, endMicros, () => isServed() || world.eventCount >= limit);
+    if (!isServed()) return undefined;
+    const result = resultIn(run, phases, { ...forecast, world }, records, request);
+    return { replyMicros: world.nowMicros - nowMicros, result };
+  } catch (error) {
+    // A user's protocol may fail in this other run, which is no fault of the one shown.
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  }
+}
