@@ -30,8 +30,8 @@ export const staysSafe = (protocol: Protocol, setup: Scenario): boolean => {
   const parameters = parametersOf(protocol, setup);
   const properties = protocol.monitors
     .filter(
-      ({ isAboutTime, isTimedSafety, kind }) =>
-        kind === 'always' && (isTimedSafety || !isAboutTime),
+      ({ isAboutTime, isTimedSafety, kind, sparesData }) =>
+        kind === 'always' && !sparesData && (isTimedSafety || !isAboutTime),
     )
     .map(({ id }) => id)
     .concat('linearizable', 'no-lost-writes');

@@ -64,14 +64,18 @@ const damageOf = (
   run: Run,
   state: FinalState,
 ): Pick<Trial, 'anomaly' | 'harm' | 'isExpected' | 'violation'> => {
-  const { allows, condition, fates } = state;
+  const { allows, condition, fates, isMild } = state;
   const broken = state.violation ?? state.lapse;
+  const label = broken && (broken.violation.label || `Violates “${broken.monitor.title}”`);
+  const grave = fates
+    .map((fate) => reportOf(fate, allows))
+    .find(({ kind }) => kind === 'inconsistent');
   return {
-    violation: broken && (broken.violation.label || `Violates “${broken.monitor.title}”`),
+    violation: isMild ? undefined : label,
     isExpected:
       broken !== undefined && violationsOf(run, [broken]).every((each) => each.isExpected),
     harm: fates.map((fate) => reportOf(fate, allows)).find(({ tone }) => tone === 'bad')?.word,
-    anomaly: harmOf(condition) === 'damage' ? condition.label : undefined,
+    anomaly: harmOf(condition) === 'damage' ? condition.label : (label ?? grave?.word),
   };
 };
 

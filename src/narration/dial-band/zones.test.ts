@@ -9,7 +9,7 @@ const bandOf = async (id: string, axis = 'extraDelayMicros', faults = {}) => {
   const protocol = await loadProtocol(id);
   const setup = freePlayOf(protocol).scenario;
   const request = { setup, dial: { axis, ends: [] }, down: [], otherChanges: [], ...faults };
-  return zonesOf(protocol, setup, await fillDial(protocol, request, () => {})).map(
+  return zonesOf(protocol, request, await fillDial(protocol, request, () => {})).map(
     ({ count, detail, label, tone }) => `${count} ${tone} ${label}: ${detail}`,
   );
 };
@@ -29,11 +29,21 @@ it('shows that delay costs the generals their safety, in the callout’s words',
 });
 
 it.each([
-  ['plumtree', 'Partly delivered'],
-  ['bimodal', 'Partly delivered'],
-  ['two-generals', 'One attacks'],
-])('is red where the request’s row is red in %s, and claims no violation', async (id, label) => {
-  expect((await bandOf(id, 'loss')).at(-1)).toContain(` bad ${label}: in `);
+  ['plumtree', /caution Partly delivered: allowed, in /],
+  ['bimodal', /caution Partly delivered: allowed, in /],
+  ['two-generals', /caution Neither attacks: one attacks in /],
+])('is amber where the request’s row is amber in %s, and claims no violation', async (id, zone) => {
+  expect((await bandOf(id, 'loss')).at(-1)).toMatch(zone);
+});
+
+it('says from where nothing succeeds, although a few red runs colour the zone', async () => {
+  expect((await bandOf('three-phase-commit', 'loss')).at(-1)).toMatch(
+    / bad .*expected violation, in \d of 45 runs; none succeeds from \d0%$/,
+  );
+});
+
+it('calls the needless elections of Viewstamped Replication view changes', async () => {
+  expect((await bandOf('viewstamped-replication')).join()).toContain('Needless view changes');
 });
 
 it('times the last replica of a store that answers first', async () => {
@@ -53,7 +63,7 @@ it.each([
   ['raft', { rulesOff: ['raft/majority'] }, false],
   ['raft', { parameters: { reads: 'lease' } }, false],
   ['three-phase-commit', {}, false],
-  ['leases', {}, false],
+  ['leases', {}, true],
   ['chord', {}, false],
   ['nakamoto', {}, false],
   ['send-to-all', {}, false],

@@ -46,7 +46,10 @@ export const findTurn = (run: Run, actions: readonly Intervention[]): Turn | und
 /** Lists the dials of servers, and then of other single links, that are turned up at the moment shown. */
 export const listLocalTurns = (run: Run): readonly Turn[] => {
   const { badNetwork, nodeIds } = run.world;
-  const links = (badNetwork?.links ?? []).filter(({ from, to }) => from < to);
+  const all = badNetwork?.links ?? [];
+  const links = all.filter(
+    ({ from, to }) => from < to || !all.some((back) => back.from === to && back.to === from),
+  );
   const servers = nodeIds.filter(isServerId);
   const turnsAt = (...ends: NodeId[]): readonly Turn[] =>
     AXES.map((axis) => ({ axis, ends, strength: strengthOf(run, { axis, ends }) })).filter(

@@ -30,6 +30,10 @@ export interface RequestResult {
   readonly keepsCopies?: true;
   /** Set for a write in a user's protocol that the leader lacks. Only that protocol knows whose data will prevail. */
   readonly isAtRisk?: true;
+  /** What a predicted loss depends on, to follow “if”: `n3 takes over`. */
+  readonly lostIf?: string;
+  /** Set if no running leader is about to bring that about, or if Durability still holds. */
+  readonly isInDoubt?: true;
 }
 
 /** How good a result is. */

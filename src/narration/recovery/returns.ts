@@ -6,6 +6,7 @@ import {
 } from '../../check/replicas/comparison.ts';
 import { formatList, formatServers } from '../../kit/presentation/words.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
@@ -153,10 +154,24 @@ export const hasRolledBack = (
         descriptionOf(protocol, state).committedLength,
   );
 
+/** Says that some servers reach no replica that is up to date, as the end of a sentence, or returns the empty string. */
+const describeIsolation = (
+  nodes: readonly NodeId[],
+  standings: Standings,
+  { reachableFrom, running }: ClusterView,
+): string => {
+  const ahead = running.map(({ id }) => id).filter((id) => standings.get(id) === 'current');
+  const isCutOff = nodes.every((id) => !reachableFrom(id).some((each) => ahead.includes(each)));
+  return isCutOff && ahead.length > 0
+    ? `, because ${nodes.length > 1 ? 'they' : 'it'} cannot reach ${formatServers(ahead)}`
+    : '';
+};
+
 /** Says whether the recovering servers have caught up. */
 export const describeReturns = (
   recovery: Recovery,
   { claim, standings, uninformed }: ReplicaComparison,
+  cluster: ClusterView,
 ): readonly Claim[] =>
   Object.entries(SENTENCES).flatMap(([kind, format]) => {
     const nodes = [...standings]
@@ -173,6 +188,9 @@ export const describeReturns = (
           isDirect: kind === 'uninformed',
           nodes,
           harm: kind === 'in-conflict' ? 'divergence' : null,
-          text: format(nodes, describeLack(claim, nodes)),
+          text: format(
+            nodes,
+            describeLack(claim, nodes) + describeIsolation(nodes, standings, cluster),
+          ),
         };
   });

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { commandText } from '../../kit/presentation/words.ts';
+import { writesOf, writesText } from '../../protocols/families/commit/transactions.ts';
 import {
   agrees,
   agreesWithEvents,
@@ -63,7 +64,15 @@ export const checkEndingFacts = (
   claim: ShownClaim<unknown>,
 ): void => {
   const { client, operation } = claim.request ?? {};
-  const given = operation && { client, key: keyOf(operation), write: commandText(operation) };
+  const earlier = (stated: unknown): boolean =>
+    claim.run.operations
+      .slice(0, -1)
+      .some((each) => writesText(writesOf(each.operation) ?? []) === stated);
+  const given = operation
+    ? { client, key: keyOf(operation), write: commandText(operation) }
+    : 'earlier' in facts
+      ? { earlier }
+      : {};
   const truths = endingFacts[kind]?.(claim) ?? {};
   verify({ facts, text }, (each) => agrees(each, truths, given), [kind, truths]);
 };

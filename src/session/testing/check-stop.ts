@@ -92,6 +92,15 @@ const checkSubject = (run: Run, stop: Stop): void => {
   ).toEqual([]);
 };
 
+/** Shared code words a predicted loss. The servers on which it depends must lack the write. */
+const checkLossCondition = ({ result, text }: Claim): void => {
+  const { crashed = [], running = [] } = result?.holders ?? {};
+  const named = result?.lostIf?.match(/n\d+/g) ?? [];
+  expect(text).toContain(` if ${result?.lostIf}: `);
+  expect(named).not.toEqual([]);
+  expect(named.filter((id) => [...crashed, ...running].includes(id))).toEqual([]);
+};
+
 /** A protocol's checks know its own sentence, without the “For now” that a bad network puts before it. */
 const inOwnWords = (claim: Claim): Claim => ({
   ...claim,
@@ -139,7 +148,8 @@ export const checkStop = (
     }
     if (each.source === 'recovery') checkReturn(run, each);
     else if (each.source !== 'plain') verify(checks?.endings, each);
-    if (hasFacts && (each.source === 'fate' || each.source === 'condition'))
+    if (each.result?.lostIf) checkLossCondition(each);
+    else if (hasFacts && (each.source === 'fate' || each.source === 'condition'))
       checkEndingFacts(checks.endingFacts, each, shownClaim(run, each));
     if (hasFacts && each.source === 'answer')
       checkEndingFacts(checks.answerFacts, each, shownClaim(run, each));

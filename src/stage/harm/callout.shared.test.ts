@@ -103,7 +103,7 @@ export const tests: SharedTests = async (protocol, runs) => {
     },
   );
 
-  it('has a red callout with every rule on only where the run breaks an assumption', () => {
+  it('has no red callout while every rule is on', () => {
     const red = counterexamples.flatMap(({ rule, scenario }) => {
       try {
         // A red mark lasts until the end of its run.
@@ -115,8 +115,6 @@ export const tests: SharedTests = async (protocol, runs) => {
         throw error;
       }
     });
-    // These runs pause a holder beyond its lease. Fencing protects the data, but cannot prevent two holders.
-    const fences = protocol.id === 'leases' ? ['fencing', 'fence-on-read', 'persist-fence'] : [];
-    expect(red).toEqual(fences.map((rule) => `leases/${rule}: Both hold the lease (expected)`));
+    expect(red).toEqual([]);
   });
 };

@@ -5,6 +5,7 @@ import {
   availabilityLine,
   type SummaryLine,
   safetyLines,
+  violationLine,
 } from './summary.ts';
 import type { ShownVerdict } from './verdicts.ts';
 
@@ -61,6 +62,11 @@ describe('the summary of safety', () => {
       'good Guarantees hold: No other property is violated.',
     ]);
     expect(safety(holds, allowed, verdict('undecided'))[1]).toMatch(/^plain/);
+  });
+
+  it('calls an excused deadline missed, since the replicas may agree by now', () => {
+    const late = { title: 'Convergence', cause: 'allows', isExcused: true, isLiveness: true };
+    expect(violationLine(late)).toMatchObject({ tone: 'caution', headline: 'Missed deadline' });
   });
 
   it('does not call a second allowed anomaly a violation beside the guarantees', () => {

@@ -57,6 +57,10 @@ export interface ShownVerdict {
   readonly cause?: ViolationCause;
   /** Set for a property with a deadline, which says nothing about safety. */
   readonly isLiveness?: boolean;
+  /** Set if its violation corrupts no data by itself. */
+  readonly sparesData?: true | undefined;
+  /** Set if loss or another condition that it excludes explains the violation. */
+  readonly isExcused?: true;
   /** Set if lists leave it out, because it has nothing to say about this protocol. */
   readonly isIrrelevant?: true;
   /** The step that violated the property or satisfied the coverage check. */
@@ -79,19 +83,23 @@ const STATUSES: Readonly<Record<PropertyVerdict['status'], VerdictStatus>> = {
 const sentenceCase = (sentence: string): string =>
   /^[a-z]\d/.test(sentence) ? sentence : capitalised(sentence);
 
-type Property = Pick<ShownVerdict, 'id' | 'group' | 'title' | 'claim' | 'source' | 'isLiveness'>;
+type Property = Pick<
+  ShownVerdict,
+  'id' | 'group' | 'title' | 'claim' | 'source' | 'isLiveness' | 'sparesData'
+>;
 
 const propertiesOf = ({ protocol, scenario }: JudgedRun): readonly Property[] => {
   const monitors = (kind: Monitor['kind'], group: VerdictGroup): readonly Property[] =>
     protocol.monitors
       .filter((monitor) => monitor.kind === kind)
-      .map(({ citation, claim, id, title, isAboutTime, isTimedSafety }) => ({
+      .map(({ citation, claim, id, title, isAboutTime, isTimedSafety, sparesData }) => ({
         id,
         group,
         title,
         claim,
         source: citation.section,
         isLiveness: isAboutTime === true && isTimedSafety !== true,
+        sparesData,
       }));
   const all: readonly Property[] = [
     ...monitors('always', 'protocol'),
@@ -107,8 +115,8 @@ export const isExpected = ({ cause }: Pick<ShownVerdict, 'cause'>): boolean =>
   isExpectedCause(cause);
 
 /** Whether a violation is amber instead of red. */
-export const isMild = ({ cause, isLiveness }: ShownVerdict): boolean =>
-  isMildViolation(cause, isLiveness);
+export const isMild = ({ cause, isLiveness, sparesData }: ShownVerdict): boolean =>
+  isMildViolation(cause, sparesData ?? isLiveness);
 
 /** Returns every property with its verdict at the moment shown, in display order. */
 export const verdictsOf = (run: JudgedRun, known: AsyncResults): readonly ShownVerdict[] => {
@@ -129,6 +137,7 @@ export const verdictsOf = (run: JudgedRun, known: AsyncResults): readonly ShownV
         status !== 'not-applicable' && { isGuaranteed: promised }),
       sentence: sentence === null ? null : sentenceCase(sentence),
       ...(verdict.isIrrelevant && { isIrrelevant: true }),
+      ...(verdict.isExcused && { isExcused: true }),
       ...(verdict.details && { details: verdict.details }),
       ...(isChanged(run.scenario) && { isRequirement: true }),
       assumption,

@@ -5,6 +5,7 @@ import {
   formatFailureReason,
   type NodeId,
   type OperationRecord,
+  type Sentence,
   say,
 } from '../../../kit/internal.ts';
 import { serversWhere } from '../stores/reach.ts';
@@ -109,6 +110,20 @@ export const describeTransaction = <Server>(
         value,
         ...say`${subject} is undecided.`,
       };
+};
+
+/** Names a transaction after a preposition, unless it is the user's latest request: ` for the earlier transaction b=1`. */
+export const nameIfEarlier = (
+  { requests }: ClusterView,
+  preposition: string,
+  transaction: TransactionId,
+): Sentence | string => {
+  const request = requests.find(({ id }) => id === operationOf(transaction));
+  if (request === requests.at(-1)) return '';
+  const writes = request && writesOf(request.operation);
+  return writes
+    ? say` ${preposition} the earlier transaction ${{ earlier: writesText(writes) }}`
+    : ` ${preposition} another transaction`;
 };
 
 /** Describes a cluster in which no running server waits for a decision. `shards` are the servers that store keys. */

@@ -142,6 +142,8 @@ const mutualExclusion: Monitor = {
   kind: 'always',
   isAboutTime: true,
   isTimedSafety: true,
+  // Storage rejects the token of the former holder.
+  sparesData: true,
   watch: countingCases({ noun: 'lease', result: 'none overlapping' }, ({ conditions }, tally) => {
     // A timer that fires at the wrong time has the same effect as a clock beyond the drift bound.
     let timerFault = (conditions?.jitterMicros?.[1] ?? 0) > 0 ? 'where timers fire late' : null;

@@ -5,8 +5,9 @@ import {
   formatList,
   formatServers,
   type OperationRecord,
+  say,
 } from '../../../kit/internal.ts';
-import { describeIdle, describeTransaction } from '../../families/commit/endings.ts';
+import { describeIdle, describeTransaction, nameIfEarlier } from '../../families/commit/endings.ts';
 import { coordinatorOf, shardOf, writesOf } from '../../families/commit/transactions.ts';
 import { findManagerState } from '../algorithm/log.ts';
 import type { Server } from '../algorithm/server.ts';
@@ -35,7 +36,8 @@ export const condition = (cluster: ClusterView<Server>): Condition | null => {
   if (configuration === undefined) return null;
   const { acceptors, managers, quorum } = configuration;
   const nodes = cluster.where(({ open }) => open.size > 0);
-  return nodes.length === 0
+  const [transaction] = cluster.running.flatMap(({ state }) => [...state.open.keys()]);
+  return transaction === undefined
     ? describeIdle(cluster, managers)
     : {
         kind: 'blocked',
@@ -43,6 +45,7 @@ export const condition = (cluster: ClusterView<Server>): Condition | null => {
         label: 'Blocked',
         harm: 'blocked',
         nodes,
-        text: `${formatServers(nodes, 'is', 'are')} blocked, and will keep asking: learning the decision takes ${quorum} of the acceptors ${formatList(acceptors)}.`,
+        text: say`${formatServers(nodes, 'is', 'are')} blocked${nameIfEarlier(cluster, 'on', transaction)}, and will keep asking: learning the decision takes ${{ quorum }} of the acceptors ${formatList(acceptors)}.`
+          .text,
       };
 };

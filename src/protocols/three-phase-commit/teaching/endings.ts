@@ -8,7 +8,7 @@ import {
   say,
   withVerb,
 } from '../../../kit/internal.ts';
-import { describeIdle, describeTransaction } from '../../families/commit/endings.ts';
+import { describeIdle, describeTransaction, nameIfEarlier } from '../../families/commit/endings.ts';
 import { findDecision } from '../algorithm/log.ts';
 import type { Site } from '../algorithm/state.ts';
 import type { note } from './notes.ts';
@@ -49,7 +49,7 @@ export const condition = (cluster: ClusterView<Site>): Condition => {
       harm: 'blocked',
       nodes,
       value,
-      ...say`${withVerb({ nodes }, 'is', 'are')} blocked: ${reason}.`,
+      ...say`${withVerb({ nodes }, 'is', 'are')} blocked${nameIfEarlier(cluster, 'on', value)}: ${reason}.`,
     };
   }
   const split = cluster.requests

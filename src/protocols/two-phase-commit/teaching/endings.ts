@@ -8,7 +8,7 @@ import {
   say,
   withVerb,
 } from '../../../kit/internal.ts';
-import { describeIdle, describeTransaction } from '../../families/commit/endings.ts';
+import { describeIdle, describeTransaction, nameIfEarlier } from '../../families/commit/endings.ts';
 import { coordinatorOf } from '../../families/commit/transactions.ts';
 import { findDecision } from '../algorithm/log.ts';
 import type { TwoPhaseNode } from '../algorithm/state.ts';
@@ -37,7 +37,7 @@ export const condition = (cluster: Cluster): Condition => {
   if (first !== undefined) {
     const { transaction: value } = first;
     const nodes = cluster.where((server) => stateIn(server, value) === 'blocked');
-    const sentence = say`${withVerb({ nodes }, 'is', 'are')} blocked: a prepared participant must keep its locks, and keep asking, until it learns what ${{ coordinator: coordinatorOf(value) }} decided.`;
+    const sentence = say`${withVerb({ nodes }, 'is', 'are')} blocked${nameIfEarlier(cluster, 'on', value)}: a prepared participant must keep its locks, and keep asking, until it learns what ${{ coordinator: coordinatorOf(value) }} decided.`;
     return {
       kind: 'blocked',
       overridesFate: true,
@@ -58,13 +58,14 @@ export const condition = (cluster: Cluster): Condition => {
       ...say`${withVerb({ nodes: locking }, 'holds', 'hold')} locks for an unfinished transaction.`,
     };
   const resending = cluster.where(({ coordinated }) => coordinated.size > 0);
-  if (resending.length > 0 && cluster.recurring.includes('resend-commit'))
+  const [resent] = cluster.running.flatMap(({ state }) => [...state.coordinated.keys()]);
+  if (resent !== undefined && cluster.recurring.includes('resend-commit'))
     return {
       kind: 'resending',
       label: 'Resending',
       harm: null,
       nodes: resending,
-      ...say`${withVerb({ nodes: resending }, 'keeps', 'keep')} resending COMMIT, because an acknowledgement is missing.`,
+      ...say`${withVerb({ nodes: resending }, 'keeps', 'keep')} resending COMMIT${nameIfEarlier(cluster, 'for', resent)}, because an acknowledgement is missing.`,
     };
   return describeIdle(
     cluster,

@@ -107,7 +107,7 @@ export const fate = ({ id, operation }: OperationRecord, cluster: Cluster): Fate
         holders,
         nodes,
         value,
-        text: `${text}, but no survivor did, so view ${next.id} lacks it and it ${tenseOfLoss(cluster, holders)} lost.`,
+        text: `${text}, but no survivor did, so view ${next.id} lacks it and it ${tenseOfLoss(cluster, holders) === 'is' ? 'is lost' : 'will be lost if its holders rejoin'}.`,
       }
     : {
         kind: 'delivered',

@@ -1,0 +1,54 @@
+/** A deposed leader's write is lost only if a newer leader prevails, so a prediction says what it depends on. */
+
+import { formatServers } from '../../kit/presentation/words.ts';
+import { formatUserWrite } from '../../protocols/families/stores/fates.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { joinedBy } from '../../text/lists.ts';
+import { descriptionOf } from '../cluster/descriptions.ts';
+import type { JudgedCluster } from '../forecast/durability.ts';
+import type { FateClaim } from '../model/claim.ts';
+import { formatOutlook } from '../model/report.ts';
+import { judge } from '../model/result.ts';
+
+/** Lists the servers of the newest epoch that lack a write. */
+const listSuccessors = (
+  protocol: Protocol,
+  { servers, world }: JudgedCluster,
+  holders: readonly NodeId[],
+) => {
+  const lacking = servers
+    .filter(({ id, isDestroyed }) => !isDestroyed && !holders.includes(id))
+    .map(({ id, status }) => ({ ...descriptionOf(protocol, world.node(id).state), id, status }));
+  const newest = Math.max(...lacking.map(({ epoch }) => epoch ?? -1));
+  return lacking.filter(({ epoch }) => epoch === newest);
+};
+
+/** Rewords a loss that lies ahead with its condition. Any other fate is returned as it is. */
+export const withLossCondition = (
+  protocol: Protocol,
+  cluster: JudgedCluster,
+  fate: FateClaim,
+): FateClaim => {
+  const { cause, request, result: predicted } = fate;
+  if (!protocol.needsLeader || !cause || judge(predicted).status !== 'will-be-lost') return fate;
+  const verdict = cluster.lostWrites?.()?.verdict;
+  const { crashed = [], running = [] } = predicted.holders ?? {};
+  const successors = listSuccessors(protocol, cluster, [...running, ...crashed]);
+  if (verdict === undefined || successors.length === 0) return fate;
+  const leader = successors.find(({ leads, status }) => leads && status === 'up');
+  const nodes = (leader ? [leader] : successors).map(({ id }) => id);
+  const isAway = successors.every(({ status }) => status !== 'up');
+  const lostIf = leader
+    ? `${leader.id} remains the ${leader.role.toLowerCase()}`
+    : `${joinedBy('or')(nodes)} ${isAway ? 'returns and ' : ''}takes over`;
+  const isInDoubt = !leader || (predicted.effect === 'lost' && verdict.kind === 'holds');
+  const result = { ...predicted, lostIf, ...(isInDoubt && { isInDoubt }) };
+  const told = predicted.reply === 'ok' ? 'was acknowledged, but' : 'was never acknowledged, and';
+  const { facts: _facts, ...claim } = fate;
+  return {
+    ...claim,
+    result,
+    text: `${formatUserWrite(request)} ${told} ${formatOutlook({ result })}: ${formatServers(nodes, 'does', 'do')} not have it.`,
+  };
+};
