@@ -23,6 +23,7 @@ export type SeededSearch =
   | 'placedWalks'
   | 'elections'
   | 'hastyWalks'
+  | 'longSessions'
   | 'splits'
   | 'identity'
   | 'must'

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { convergenceOf } from '../../../check/run-convergence.ts';
 import { runTrial } from '../../../compare/sweeps/trial.ts';
 import { targetNamed, watchFor } from '../../../hunt/target.ts';
 import {
@@ -7,14 +6,10 @@ import {
   storiesUnderTest,
 } from '../../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
-import { readerOf } from '../../../session/history/run-reader.ts';
-import { RunJudge } from '../../../session/verdicts/history-judge.ts';
-import { Increments } from '../../../session/verdicts/increments.ts';
-import { replicasOf } from '../../../session/verdicts/replicas-of.ts';
-import { withDurability } from '../../../session/verdicts/with-durability.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { World } from '../../../sim/world/world.ts';
-import { type VerdictStatus, verdictsOf } from './verdicts.ts';
+import { pageVerdictsOf } from '../../testing/page-verdicts.ts';
+import type { VerdictStatus } from './verdicts.ts';
 
 const HOLDS: Partial<Record<VerdictStatus, boolean>> = {
   holds: true,
@@ -23,20 +18,8 @@ const HOLDS: Partial<Record<VerdictStatus, boolean>> = {
   unseen: false,
 };
 
-const onPage = (run: Run) => {
-  const worker = new RunJudge();
-  const update = new Increments(1).next(run.operations);
-  if (update !== null) worker.take(update);
-  const { eventCount, nowMicros } = run;
-  const judged = withDurability(
-    run,
-    worker.take({ kind: 'judge', run: 1, question: 1, eventCount, nowMicros })!,
-  );
-  const replicas = replicasOf(run);
-  readerOf(run).read(Number.POSITIVE_INFINITY);
-  const verdicts = verdictsOf(run, { judged, convergence: convergenceOf(run, replicas) });
-  return Object.fromEntries(verdicts.map(({ id, status }) => [id, HOLDS[status] ?? null]));
-};
+const onPage = (run: Run) =>
+  Object.fromEntries(pageVerdictsOf(run).map(({ id, status }) => [id, HOLDS[status] ?? null]));
 
 const isFoundBySearch = ({ protocol, scenario }: Run, id: string): boolean => {
   const watch = watchFor(protocol, scenario, targetNamed(protocol, id)!);
