@@ -10,9 +10,8 @@ import type { MonitorSetup } from '../../sim/protocol/monitor.ts';
 import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isDestruction } from '../../sim/scenario/intervention.ts';
-import { copiesInFlight, holdingsOf, requestCopies } from '../cluster/copies.ts';
+import { copiesInFlight, holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
 import { isAssignment, isUpdate } from '../cluster/updates.ts';
-import { isCopyOf } from './holders.ts';
 
 /** Returns a test of whether some copies include a write. A copy that could be of an equal write counts only if it names its request. */
 const findsWrite = (protocol: Protocol, request: OperationRecord, { requests }: ClusterView) => {

@@ -6,8 +6,7 @@ import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ReplicaLog } from '../../sim/protocol/replica-data.ts';
-import { copiesIn, holdingsOf } from '../cluster/copies.ts';
-import { isCopyOf } from './holders.ts';
+import { copiesIn, holdingsOf, isCopyOf } from '../cluster/copies.ts';
 import { plainFate } from './plain-fate.ts';
 
 const mayContain = (log: ReplicaLog, { id }: OperationRecord): boolean => {

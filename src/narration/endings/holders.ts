@@ -1,18 +1,8 @@
 import type { OperationRecord } from '../../sim/clients/operation.ts';
-import type { Copy } from '../../sim/protocol/copies.ts';
 import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { holdingsOf, requestCopies } from '../cluster/copies.ts';
+import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
 import { isQuery } from '../text/operations.ts';
-
-/** Whether a copy comes from a request, which carries `copies`. */
-export const isCopyOf = (
-  { copies, request }: { readonly copies: readonly Copy[]; readonly request: OperationRecord },
-  copy: Copy,
-): boolean =>
-  copy.request
-    ? copy.request === request.id
-    : copies.some(({ id }) => copy.id === id || copy.contains?.includes(id));
 
 /** Leaves out of a request's holders those that have only a record of it, such as a coordinator, unless a write that is done depends on them. */
 export const selectDataHolders = (

@@ -3,14 +3,13 @@
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { OperationsLog } from '../../sim/clients/operations-log.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import type { Phases } from '../../sim/protocol/phases.ts';
+import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { sceneryOf } from '../../sim/scenario/link-condition.ts';
 import type { World } from '../../sim/world/world.ts';
 import { currentLeader } from '../cluster/leader.ts';
-import { fatesOf } from '../endings/fates.ts';
 import { type Forecast, viewOf } from '../forecast/forecast.ts';
 import { notesOf } from '../forecast/notes.ts';
 import type { Task } from '../forecast/task.ts';
@@ -24,6 +23,9 @@ export interface HealthyRun {
   readonly replyMicros: Micros;
   readonly result: RequestResult | undefined;
 }
+
+/** Returns the result of a cluster's only request. */
+export type ResultJudge = (cluster: ClusterView<never>) => RequestResult | undefined;
 
 /** Without losses, the same work can take this many more events. */
 const EXTRA_EVENTS = 3_000;
@@ -55,29 +57,25 @@ function* recover(world: World, { log }: Forecast, isOver: () => boolean): Task<
   return false;
 }
 
-const resultIn = (
+/** Returns a cluster that knows only the events since a request was sent. */
+const clusterOf = (
   { protocol }: Run,
-  phases: Phases<never>,
   forecast: Forecast,
   records: readonly EventRecord[],
   { id }: OperationRecord,
-): RequestResult | undefined => {
+): ClusterView<never> => {
   const log = new OperationsLog(protocol);
   for (const record of records) log.observe(record);
   const requests = log.records.filter((each) => each.id === id);
   const notes = records.flatMap(notesOf);
   const { judgeDurability: _judge, ...rest } = forecast;
-  const cluster = viewOf(
-    { ...rest, notes, requests, history: requests, eventsBefore: () => records },
-    [],
-  );
-  return fatesOf(protocol, phases, cluster)[0]?.result;
+  return viewOf({ ...rest, notes, requests, history: requests, eventsBefore: () => records }, []);
 };
 
 /** Returns undefined unless the forecast's own action sent the request, and it succeeds on a healthy network. */
 export function* findHealthyRun(
   run: Run,
-  phases: Phases<never>,
+  judge: ResultJudge,
   forecast: Forecast,
   request: OperationRecord,
 ): Task<HealthyRun | undefined> {
@@ -113,7 +111,7 @@ export function* findHealthyRun(
     for (const { entry } of actions) world.intervene(world.entryFor(entry.intervention), []);
     yield* advance(world, endMicros, () => isServed() || world.eventCount >= limit);
     if (!isServed()) return undefined;
-    const result = resultIn(run, phases, { ...forecast, world }, records, request);
+    const result = judge(clusterOf(run, { ...forecast, world }, records, request));
     return { replyMicros: world.nowMicros - nowMicros, result };
   } catch (error) {
     // A user's protocol may fail in this other run, which is no fault of the one shown.

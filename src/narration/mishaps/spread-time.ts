@@ -2,8 +2,7 @@ import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
-import { holdingsOf, requestCopies } from '../cluster/copies.ts';
-import { isCopyOf } from '../endings/holders.ts';
+import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
 import type { RequestResult } from '../model/result.ts';
 
 /** Returns the time from a write or broadcast until the last of its running holders has it, or null if `records` do not show that. */

@@ -1,11 +1,14 @@
 /** Compares the rows, captions and verdicts of a long session. It reads their words and colours, and not how they decide. */
 
+import { holdingsOf } from '../../narration/cluster.ts';
 import { captionOf, currentOutcome } from '../../narration/index.ts';
 import type { EventEntry, HistoryEntry, RequestRow } from '../../narration/results.ts';
 import { playLongSession, type SessionStep } from '../../session/testing/long-session.ts';
 import { historyEntriesOf } from '../../session/view/request-rows.ts';
 import { isRead } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { withoutSlowWrites } from '../../sim/protocol/slow-disks.ts';
+import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { sentencesOf } from '../../text/prose.ts';
 import { violationLine } from '../inspect/verdicts/summary.ts';
@@ -130,7 +133,28 @@ const checkCaption: Check = ({ caption, kind, rows }) => {
   ];
 };
 
-const CHECKS = [checkOrder, checkElections, checkPrediction, checkCrash, checkColour, checkCaption];
+/** An unanswered write is not listed at a server whose slow disk has yet to store it. */
+const checkDisks: Check = ({ rows, run: { protocol, world } }) =>
+  rows.flatMap((row) => {
+    const isHeldBy = ({ state }: NodeView): boolean =>
+      holdingsOf(protocol, state).copies.some((copy) => copy.request === row.request.id);
+    const writers = (row.result.holders?.running ?? [])
+      .map((id) => world.node(id))
+      .filter((node) => isHeldBy(node) && !isHeldBy(withoutSlowWrites(node)));
+    return row.request.outcome !== 'ok' && row.result.effect === 'pending' && writers.length > 0
+      ? `${row.name} is listed at ${writers.map(({ id }) => id)} before it is on disk`
+      : [];
+  });
+
+const CHECKS = [
+  checkDisks,
+  checkOrder,
+  checkElections,
+  checkPrediction,
+  checkCrash,
+  checkColour,
+  checkCaption,
+];
 
 /** After every repair, the last read must not return a write that is called lost. */
 const checkLastRead = ({ kind, rows }: Shown): readonly string[] => {
