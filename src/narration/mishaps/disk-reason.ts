@@ -9,6 +9,7 @@ import { lazy } from '../../kit/protocol/lazy.ts';
 import { inNodeOrder } from '../../kit/replica/quorum.ts';
 import { listTimeoutNeeds, type TimeoutNeed } from '../../scenario/timeout-notices.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
@@ -39,6 +40,7 @@ interface Timeout {
 
 /** A timeout that expires while slow writes hold back what it waits for. */
 interface Expiry extends Timeout {
+  readonly node: NodeId;
   readonly writes: readonly SlowWrite[];
   /** Set if its server then gives up on something, and does not merely send a message again. */
   readonly hasOutcome?: boolean;
@@ -103,7 +105,9 @@ const listServerExpiries = (
       (isSuspicion && limit?.isClients === false ? limit : undefined) ??
       settings.find(({ name }) => name in timeouts) ??
       (hasOutcome ? settings[0] : undefined);
-    return timeout ? { label: timeout.label, micros: timeout.micros, writes, hasOutcome } : [];
+    return timeout
+      ? { node, label: timeout.label, micros: timeout.micros, writes, hasOutcome }
+      : [];
   });
 };
 
@@ -122,9 +126,10 @@ const listClientExpiries = (
       record.index > invokedByEvent &&
       record.index <= (completedByEvent ?? record.index);
     const writes = all.filter(
-      ({ requests, startMicros }) => isOwn && startMicros < record.atMicros && requests.includes(id),
+      ({ requests, startMicros }) =>
+        isOwn && startMicros < record.atMicros && requests.includes(id),
     );
-    return writes.length > 0 ? { label: 'Client timeout', micros, writes } : [];
+    return writes.length > 0 ? { node: client, label: 'Client timeout', micros, writes } : [];
   });
 };
 
@@ -188,7 +193,8 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
   const first = expiries.find(isOutlasted) ?? expiries[0];
   if (first === undefined) return request && describeDelay(forecast, request, writes);
   const reason = describeExpiry(first, expiries);
-  return hasFailed && input.faults ? `${input.faults} ${reason}` : reason;
+  // After a success, nothing else says that a timeout has expired.
+  return `${hasFailed ? input.faults : `${first.node} timed out meanwhile:`} ${reason}`.trimStart();
 };
 
 /** Adds the slow disks to the reason that the network gives, if any. A mere count of its mishaps gives way. */

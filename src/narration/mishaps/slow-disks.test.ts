@@ -51,7 +51,9 @@ it('does not blame a slow disk that no quorum needs', async () => {
 
 it('names the timeout that deposes a leader with a slow disk', async () => {
   const { ending } = await write('zab', ['n5']);
-  expect(ending).toContain('“Sync limit” is 300 ms, but a disk write on n5 can take 2 s.');
+  expect(ending).toMatch(
+    /n\d timed out meanwhile: “Sync limit” is 300 ms, but a disk write on n5 can take 2 s/,
+  );
 });
 
 it('lists a Raft leader among the holders only once its own write is done', async () => {
