@@ -142,7 +142,7 @@ export const presentLecture = async (address: string): Promise<void> => {
     judgeDesign: (request) => judgeRequest(request, () => {}),
     fillDial: () => new Promise(() => {}),
     judge: () => new Promise(() => {}),
-    findTwin: () => null,
+    findTwin: async () => null,
   });
   const page = await openPage(address, {}, () => <StageText />);
   await page.press('Present');
