@@ -171,4 +171,4 @@ it('scales the waits and slow links of the other tables with a placement', async
   const world = READY_PLACEMENTS.at(-1);
   const placed = placeScenario(protocol, scenario, world ? layOut(protocol, world, scenario) : {});
   expect(await labelsIn(placed)).toEqual(await labelsIn(scenario));
-}, 60_000);
+});

@@ -82,7 +82,7 @@ describe('the actions that bring a harm to a client', () => {
   beforeAll(async () => {
     comparison = await compareExperiment('primary-backup', 'wait-for-backups', 'write-on-both');
     opened = await open(comparison);
-  }, 120_000);
+  });
 
   const openAsSlide = ({ hash }) => {
     const { position, tree } = decodeLink(hash);

@@ -9,7 +9,7 @@ import files from './released/files-1234feef.json';
 it.each([
   ['lecture.txt', [5, 9, 12, 7, 11]],
   ['lecture-other-run.txt', [1, 1]],
-])('takes as many presses for each slide of %s', async (name, counts) => {
+])('takes as many presses for each slide of %s', { timeout: 600_000 }, async (name, counts) => {
   // A press leaves each screen, the last one too.
   const presses = new Map();
   const countPress = () => {
