@@ -43,8 +43,8 @@ test('Play stops at the goal, and counts as one free wait', async ({ page }) => 
 test('a challenge is lost, undone, won, replayed and shared by keyboard', async ({ page }) => {
   await page.goto('./#/challenge/lost-write');
   await activate(button(page, 'Run to end'));
-  await expect(page.getByRole('heading', { name: 'Goal not reached' })).toBeVisible();
-  await expect(page.getByRole('list', { name: 'Requirements' })).toContainText('c2 read 1.');
+  await expect(page.getByRole('heading', { name: 'Goal not reached' })).toBeFocused();
+  await expect(page.getByRole('list', { name: 'Requirements' })).toContainText('gets 1 from n1');
   await page.keyboard.press('Control+z');
   await expect(page.getByRole('heading', { name: 'Goal not reached' })).toBeHidden();
   await page.keyboard.press('ArrowRight');
@@ -58,6 +58,7 @@ test('a challenge is lost, undone, won, replayed and shared by keyboard', async 
     page.getByRole('heading', { name: 'The protection stops your attack' }),
   ).toBeVisible();
   await activate(button(page, 'Back to your solution'));
+  await expect(page.getByRole('heading', { name: 'Solved in 1 move' })).toBeFocused();
   await activate(button(page, 'Share'));
   await expect(page.getByLabel('Link to this moment')).toHaveValue(page.url());
   await page.evaluate(() => localStorage.clear());
@@ -67,4 +68,36 @@ test('a challenge is lost, undone, won, replayed and shared by keyboard', async 
   await activate(button(page, 'Present'));
   await expect(button(page, 'Share')).toBeHidden();
   await expect(page.getByRole('heading', { name: 'Solved in 1 move' })).toBeVisible();
+});
+
+test('a win from a menu gives the focus to its result', async ({ page }) => {
+  await page.goto('./#/challenge/effect-before-cause');
+  for (const [tool, move] of [
+    [/^Deliver/, /^Deliver n1 → n2/],
+    [/^c2: broadcast/, /^c2 → n2/],
+    [/^Deliver/, /^Deliver n2 → n3/],
+  ] as const) {
+    await activate(button(page, tool));
+    await activate(page.getByRole('menuitem', { name: move }));
+  }
+  await expect(page.getByRole('heading', { name: 'Solved in 3 moves' })).toBeFocused();
+});
+
+test('a near miss is explained on a phone, without the idle client', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#/challenge/sloppy-quorum');
+  await expect(page.locator('[data-node^="c"]')).toHaveCount(2);
+  for (const [tool, move] of [
+    [/^Partition/, 'Isolate n1 and n5'],
+    [/^c1: put/, 'c1 → n1: put x=1'],
+    [/^c2: get/, 'c2 → n2: get x'],
+  ] as const) {
+    await button(page, tool).click();
+    await page.getByRole('menuitem', { name: move }).click();
+  }
+  await button(page, 'Run to end').click();
+  await expect(page.getByRole('tabpanel')).toContainText(
+    /began \d+ ms before c1’s write x=1 was acknowledged/,
+  );
+  expect(await seriousAxeViolations(page)).toEqual([]);
 });

@@ -60,18 +60,17 @@ export const settle = (run: Run): void => {
   drift(run);
 };
 
-/** Returns whether an event is more than routine traffic such as a heartbeat. */
-export const isNotable = (run: Run, record: EventRecord): boolean => {
-  const isNews = ({ message }: MessageInFlight): boolean => {
-    const { family, isRoutine = family === 'heartbeat' } = run.protocol.describeMessage(message);
-    return !isRoutine;
-  };
-  return (
-    run.matters(record) ||
-    record.sent.some(isNews) ||
-    (record.kind === 'deliver' && isNews(record.message))
-  );
+/** Returns whether a message is routine traffic, such as a heartbeat. */
+export const isRoutine = ({ protocol }: Run, { message }: MessageInFlight): boolean => {
+  const description = protocol.describeMessage(message);
+  return description.isRoutine ?? description.family === 'heartbeat';
 };
+
+/** Returns whether an event is more than routine traffic. */
+export const isNotable = (run: Run, record: EventRecord): boolean =>
+  run.matters(record) ||
+  record.sent.some((sent) => !isRoutine(run, sent)) ||
+  (record.kind === 'deliver' && !isRoutine(run, record.message));
 
 /** Runs to just after the next notable event, or for a second if there is none. */
 export const stepToNextEvent = (run: Run, deadlineMicros: Micros): void => {

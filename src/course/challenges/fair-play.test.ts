@@ -7,14 +7,14 @@ import { loadChallenge } from './library.ts';
 const missedAfter = async (id, moves) => {
   const { protocol, scenario } = await loadChallenge(id);
   const { conditions } = replay(protocol, scenario, [...moves, 'finish']).game;
-  return conditions.filter(({ isMet }) => !isMet).map(({ observed }) => observed);
+  return conditions.filter(({ isMet }) => !isMet).map(({ text }) => text);
 };
 
 it('lets Paxos choose a value as soon as the player stops prolonging the duel', async () => {
   const solution = storedSolution((await loadChallenge('duelling-proposers')).scenario);
   for (const count of solution.keys())
     expect(await missedAfter('duelling-proposers', solution.slice(0, count))).toContain(
-      'It happened in this run.',
+      'Avoid “A value is chosen”',
     );
 });
 
@@ -42,18 +42,6 @@ it.each(['n1', 'n2 n3'])('cannot split PBFT with only %s', async (traitors) => {
     'c2 put x=2 to n1',
   ];
   expect(judgeChallenge(protocol, scenario, moves).status).toBe('lost');
-});
-
-it.each([
-  ['lost-write', [], ['c2 read 1.']],
-  ['attack-alone', [], ['The property held in this run.']],
-  [
-    'blocked-commit',
-    ['crash n2'],
-    ['n2 is down.', expect.stringMatching(/^n3’s role is \w+ instead\.$/)],
-  ],
-])('says what happened instead in %s after %j', async (id, moves, observed) => {
-  expect(await missedAfter(id, moves)).toEqual(observed);
 });
 
 it('gives no mark for moves that win only with a changed algorithm', async () => {

@@ -35,6 +35,8 @@ export class Game {
   readonly run: Run;
   /** The time at which the player takes over. */
   readonly startMicros: Micros;
+  /** The number of events before then. */
+  readonly startEvent: number;
   readonly deadlineMicros: Micros;
   readonly #turns: Turn[] = [];
   #conditions: readonly ConditionResult[];
@@ -55,6 +57,7 @@ export class Game {
     advanceTo(this.run, challenge.fromMicros ?? 0);
     settle(this.run);
     this.startMicros = this.run.nowMicros;
+    this.startEvent = this.run.eventCount;
     this.#conditions = checkConditions(this.run, challenge.conditions);
   }
 

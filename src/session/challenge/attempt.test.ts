@@ -107,6 +107,22 @@ it.each([
   expect(get().game.status).toBe('won');
 });
 
+it('ticks a condition when Play reaches it, before the game has caught up', async () => {
+  const { get, view } = await open('lost-write', ['crash n3']);
+  const ticks = new Set();
+  for (view.toggle(); view.store.getState().mode === 'playing'; view.frame(100))
+    if (get().reached) ticks.add(`${get().reached[0].isMet} ${get().game.conditions[0].isMet}`);
+  expect([...ticks]).toEqual(['true false']);
+  expect(get().reached).toBeUndefined();
+});
+
+it('uses only the clients that the script, the goal or a move names', async () => {
+  const usedIn = async (id) => ['c1', 'c2', 'c3'].filter((await open(id)).view.limits.usesClient);
+  expect(await usedIn('sloppy-quorum')).toEqual(['c1', 'c2']);
+  expect(await usedIn('new-then-old')).toEqual(['c1', 'c2', 'c3']);
+  expect(await usedIn('two-leaders')).toEqual([]);
+});
+
 it('shows each caption of Play for long enough to read', async () => {
   const { view } = await open('stale-read', ['partition n1']);
   const shownMillis = new Map();

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand';
+import type { ConditionResult } from '../../course/challenges/conditions.ts';
 import type { Game } from '../../course/challenges/game.ts';
 import { replay, replayProtected, storedSolution } from '../../course/challenges/judge.ts';
 import type { LoadedChallenge } from '../../course/challenges/library.ts';
@@ -16,6 +17,8 @@ export interface AttemptState {
   /** The indices of the moves that the protection made impossible. */
   readonly skipped: readonly number[];
   readonly error: string | null;
+  /** The conditions at the moment that Play has reached, while it is ahead of the game. */
+  readonly reached: readonly ConditionResult[] | undefined;
 }
 
 const stateAfter = (
@@ -31,6 +34,7 @@ const stateAfter = (
       attack: null,
       skipped: [],
       error: refusal,
+      reached: undefined,
     };
   } catch (error) {
     if (!(error instanceof ScenarioError) || moves.length === 0) throw error;
@@ -67,6 +71,7 @@ export const createAttempt = (
               position,
               attack,
               error: null,
+              reached: undefined,
             },
       );
     } catch (error) {
@@ -80,6 +85,7 @@ export const createAttempt = (
     goTo,
     undo: (): void => goTo(get().position - 1),
     redo: (): void => goTo(get().position + 1),
+    reach: (reached: readonly ConditionResult[]): void => set({ reached }),
     refuse: (error: string): void => set({ error }),
 
     /** Makes a move and returns true, or shows why it is refused. */

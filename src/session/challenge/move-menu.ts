@@ -1,3 +1,4 @@
+import type { Game } from '../../course/challenges/game.ts';
 import { isApplicable, listActions, serversOf } from '../../course/challenges/moves.ts';
 import { formatAlternatives, formatList } from '../../kit/presentation/words.ts';
 import { interventionText } from '../../narration/text.ts';
@@ -95,3 +96,16 @@ export const concerns = (action: Intervention, node: NodeId, other?: NodeId): bo
   if (action.kind === 'partition') return action.groups[0]?.includes(node) === true;
   return 'node' in action && action.node === node;
 };
+
+/** Returns whether a client sends requests of its own, or the goal or an allowed move names it. */
+export const usesClient = ({ challenge, run: { scenario } }: Game, client: NodeId): boolean =>
+  scenario.clients[Number(client.slice(1)) - 1]?.workload !== undefined ||
+  challenge.conditions.some((each) => 'node' in each && each.node === client) ||
+  [
+    ...scenario.script.map(({ intervention }) => intervention),
+    ...challenge.allowances.flatMap(({ moves }) => moves),
+  ].some(
+    (move) =>
+      typeof move !== 'string' &&
+      ('client' in move ? move.client : 'node' in move && move.node) === client,
+  );

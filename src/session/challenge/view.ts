@@ -6,7 +6,7 @@ import { printMove } from '../../story/print-challenge.ts';
 import { createSession, type Session } from '../store.ts';
 import type { Attempt } from './attempt.ts';
 import { createAttemptClock } from './clock.ts';
-import { concerns, labelOf, listOptions } from './move-menu.ts';
+import { concerns, labelOf, listOptions, usesClient } from './move-menu.ts';
 
 const USE_THE_LIST = 'Choose a move from the list below the stage.';
 /** A menu needs an item, to take the focus and to be closed by. */
@@ -72,6 +72,7 @@ export const createAttemptView = (attempt: Attempt, isAnimated: boolean) => {
     },
     limits: {
       allows: (action) => allOptions().some((each) => sameData(each, action)),
+      usesClient: (client) => usesClient(get().game, client),
       allowsRequest: (client, kind) => requestsOf(client, kind).length > 0,
       actionsAt(node, other) {
         const actions = allOptions()

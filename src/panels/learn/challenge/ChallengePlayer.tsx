@@ -215,7 +215,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
               </div>
               {showsResult ? (
                 <div className={styles['result']}>
-                  <ChallengeResult {...{ attempt, challenge }} />
+                  <ChallengeResult {...{ attempt, challenge }} isAlone />
                 </div>
               ) : (
                 <MoveList {...{ game, view }} />

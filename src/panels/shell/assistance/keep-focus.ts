@@ -1,5 +1,5 @@
 const CONTROLS =
-  ':is(button, a[href], input, select, textarea, summary, [tabindex="0"]):not(:disabled, [tabindex="-1"], [data-mention])';
+  ':is(button, a[href], input, select, textarea, summary, [tabindex="0"]):not(:disabled, [aria-disabled="true"], [tabindex="-1"], [data-mention])';
 
 /** The containers whose controls belong together. */
 const GROUPS =
@@ -8,22 +8,24 @@ const GROUPS =
 /** Dialogs, menus and forms get this long to move the focus themselves. */
 const WAIT_MILLIS = 100;
 
+const isShown = (element: HTMLElement): boolean =>
+  element.getClientRects().length > 0 && element.closest('[inert]') === null;
+
 const firstShown = (scope: ParentNode, selector: string): HTMLElement | undefined =>
-  [...scope.querySelectorAll<HTMLElement>(selector)].find(
-    (element) => element.getClientRects().length > 0 && element.closest('[inert]') === null,
-  );
+  [...scope.querySelectorAll<HTMLElement>(selector)].find(isShown);
 
 const ancestorsOf = ({ parentElement: parent }: Element): readonly HTMLElement[] =>
   parent === null ? [] : [parent, ...ancestorsOf(parent)];
 
-/** Returns a control of the same group, or else the page's main button, a nearby control or the new page's heading. */
+/** Returns a control of the same group, or else the page's main button, its question or result, a nearby control or its heading. It is never disabled. */
 const successorIn = (ancestors: readonly HTMLElement[]): HTMLElement | undefined => {
   const remaining = ancestors.filter(({ isConnected }) => isConnected);
   const controlIn = (scopes: readonly HTMLElement[]) =>
     scopes.map((scope) => firstShown(scope, CONTROLS)).find(Boolean);
   return (
     controlIn(remaining.filter((each) => each.closest(GROUPS) !== null)) ??
-    firstShown(document, '[data-main-action]') ??
+    firstShown(document, '[data-main-action]:not(:disabled, [aria-disabled="true"])') ??
+    firstShown(document, '[data-takes-focus]') ??
     controlIn(remaining.filter((each) => each.closest('main') !== null)) ??
     firstShown(document, 'main h1') ??
     firstShown(document, 'h1') ??
@@ -33,15 +35,17 @@ const successorIn = (ancestors: readonly HTMLElement[]): HTMLElement | undefined
 
 /**
  * Returns an element marked `data-takes-focus` that has just appeared in answer to the focused control: a
- * question after Next, which a second Enter would otherwise skip, or the way on after an option.
+ * question after Next, which a second Enter would otherwise skip, or the way on after an option. With the value
+ * `always`, it answers any control.
  */
 const claimantAmong = (records: readonly MutationRecord[]): HTMLElement | undefined => {
   const { activeElement: active } = document;
   const scope = active?.matches('[data-main-action]') ? document : active?.closest('section');
   const claimant = scope?.querySelectorAll<HTMLElement>('[data-takes-focus]') ?? [];
-  return [...claimant].find((element) =>
-    records.some(({ addedNodes }) => [...addedNodes].some((node) => node.contains(element))),
-  );
+  const isNew = (element: HTMLElement): boolean =>
+    records.some(({ addedNodes }) => [...addedNodes].some((node) => node.contains(element)));
+  const results = document.querySelectorAll<HTMLElement>('[data-takes-focus="always"]');
+  return [...results].find((each) => isNew(each) && isShown(each)) ?? [...claimant].find(isNew);
 };
 
 /**
@@ -66,7 +70,7 @@ export const keepFocus = (): (() => void) => {
     successor?.focus();
   };
   const observer = new MutationObserver((records) => {
-    if (!isPointing) claimantAmong(records)?.focus();
+    if (!isPointing && focused !== null) claimantAmong(records)?.focus();
     if (isLost()) timer ||= window.setTimeout(restore, WAIT_MILLIS);
   });
   observer.observe(document.body, {
