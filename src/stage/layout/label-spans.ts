@@ -45,6 +45,12 @@ export const labelSpans = (layout: StageLayout): ReadonlyMap<NodeId, LabelSpan> 
           left = Math.max(left, (other.right + own.left) / 2 + MARGIN);
         else right = Math.min(right, (other.left + own.right) / 2 - MARGIN);
       }
+      // A row must not reach across the gap of a partition.
+      for (const wall of layout.reserved ?? []) {
+        if (wall.top > own.top - 2 * metrics.radius || wall.bottom < own.bottom) continue;
+        if (wall.right <= x) left = Math.max(left, wall.right);
+        else if (wall.left >= x) right = Math.min(right, wall.left);
+      }
       const span = { left: Math.min(left, own.left) - x, right: Math.max(right, own.right) - x };
       if (docks && !clients.has(id))
         return [

@@ -74,9 +74,10 @@ export const labelHeadings = (
   const [large, small] = STATUS_TYPES;
   const type = headings.every(fitsAt(large)) ? large : small;
   return headings.map((heading, side) => {
-    const { brief = '', sentence = '' } = outlooks[side] ?? {};
-    const text = fitsAt(type)(heading, side) ? sentence : brief;
+    const { brief = '', count = '', sentence = '' } = outlooks[side] ?? {};
     const { status } = heading;
+    const fitsBrief = textWidth(brief, type) <= widthOf(status) + INSET.x;
+    const text = fitsAt(type)(heading, side) ? sentence : fitsBrief ? brief : count;
     const box = { ...status, right: status.left + textWidth(text, type) };
     return { type, sentence, box, lines: [text], isRightAligned: false };
   });

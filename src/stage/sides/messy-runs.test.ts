@@ -9,7 +9,7 @@ import { edgesOf } from '../quorums/outline.ts';
 import { centreOf } from '../quorums/place-label.ts';
 import { compose } from '../testing/compose.ts';
 import { playMessily } from '../testing/messy-run.ts';
-import { WINDOWS } from '../testing/screens.ts';
+import { LOW_STAGES, WINDOWS } from '../testing/screens.ts';
 import { stageViewOf } from '../use-stage.ts';
 
 /** A text's box has this much empty margin. */
@@ -97,6 +97,35 @@ it.each([
           faults.add(`${screen.name}: ${fault}`);
     });
     expect(stageViewOf(session.store.getState()).outlooks).toHaveLength(2);
+    expect([...faults]).toEqual([]);
+  },
+  120_000,
+);
+
+it.each([
+  ['raft', 3, 1],
+  ['raft', 5, 2],
+  ['primary-backup', 3, 4],
+  ['pbft', 4, 7],
+  ['multi-paxos', 5, 9],
+  ['abd', 5, 11],
+] as const)(
+  '%s with %i servers has a straight gap and every mark uncovered on a low stage (seed %i)',
+  async (id, nodes, seed) => {
+    const faults = new Set<string>();
+    await playMessily(await loadProtocol(id), seed, { nodes }, (play) => {
+      for (const screen of LOW_STAGES) {
+        const whole = compose(play.session.store.getState(), screen);
+        // A narrow side has one line for counts, which goes to its latest quorum.
+        const isLabelled = (each) => whole.words.some(({ picture }) => picture === each);
+        const pictures = whole.pictures.filter((each) => !each.isEarlier || isLabelled(each));
+        const picture = { ...whole, pictures };
+        if (picture.sides.length !== 2) continue;
+        if (picture.boundaries.some(({ line }) => line.length > 2))
+          faults.add(`${screen.name}: the boundary winds`);
+        for (const fault of faultsOf(picture)) faults.add(`${screen.name}: ${fault}`);
+      }
+    });
     expect([...faults]).toEqual([]);
   },
   120_000,

@@ -7,7 +7,8 @@ import type { Heading } from './headings.ts';
 /** The place of a server and its row. */
 export interface Seat {
   readonly point: Point;
-  readonly dock: Dock;
+  /** Without one, the role is above the disc and the row below it. */
+  readonly dock?: Dock;
 }
 
 /** One side's rectangle, with its seats in clockwise order. */
@@ -63,8 +64,9 @@ export const clearOutlines = (
   const hull = convexHull(seats.map(({ point }) => point));
   const reach = outlineReach(metrics) - CORNER_ALLOWANCE;
   const withoutNote = nodeMetrics('compact', metrics.radius);
-  return seats.map(({ point, dock }) => {
-    if (dock.side !== 'left' && dock.side !== 'right') return { point, dock };
+  return seats.map((seat) => {
+    const { point, dock } = seat;
+    if (dock?.side !== 'left' && dock?.side !== 'right') return seat;
     const { left, right } = dockBox(metrics, { ...dock, setback: 0 });
     const room = dock.side === 'left' ? point.x + left - area.left : area.right - point.x - right;
     const isClear = (setback: number): boolean =>

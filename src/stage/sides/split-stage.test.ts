@@ -94,6 +94,34 @@ it.each([
   expect(split(PHONE, count, ['n2', 'n3', 'n4', 'n5'].slice(0, few))).toBeNull();
 });
 
+it.each([
+  [683, 240, 7],
+  [614, 280, 7],
+  [614, 200, 7],
+  [512, 220, 7],
+  [422, 260, 7],
+  [390, 240, 5],
+])('a stage of %i × %i has two rectangles for up to %i servers', (width, height, most) => {
+  for (let count = 3; count <= most; count++)
+    for (let few = 1; 2 * few <= count; few++)
+      for (const bridging of [[], ['c1', 'c2']]) {
+        const minority = ['n2', 'n3', 'n4'].slice(0, few);
+        const result = split({ width, height }, count, minority, { bridging });
+        expect(result, `${few} of ${count}`).not.toBeNull();
+        const { areas, headings, layout } = result;
+        const taken = headings.flatMap(({ status, counts }) => [status, ...counts]);
+        for (const id of layout.points.keys()) {
+          const boxes = [layout.clients.get(id)?.box ?? serverParts(layout, id)].flat();
+          const area = areas[Number(id === 'c2' || minority.includes(id))];
+          for (const box of boxes.map((each) => growBox(each, -1))) {
+            expect(bridging.includes(id) || insideBox(box, area), id).toBe(true);
+            expect(taken.filter((other) => boxesOverlap(box, other))).toEqual([]);
+          }
+          taken.push(...boxes);
+        }
+      }
+});
+
 it('opens a wide ring on the side where the minority stands', () => {
   const [right, left] = [
     ['n2', 'n3'],

@@ -35,6 +35,15 @@ export const WINDOWS = [
   { name: '390x664', pixels: { width: 390, height: 346 }, isPresenting: false },
 ] as const;
 
+/** Low stages: a story, a question and a lab at 1024x600, a lab at 1366x657, and a phone on its side. */
+export const LOW_STAGES = [
+  { name: '614x280', pixels: { width: 614, height: 280 }, isPresenting: false },
+  { name: '614x210', pixels: { width: 614, height: 210 }, isPresenting: false },
+  { name: '512x260', pixels: { width: 512, height: 260 }, isPresenting: false },
+  { name: '683x240', pixels: { width: 683, height: 240 }, isPresenting: false },
+  { name: '422x306', pixels: { width: 422, height: 306 }, isPresenting: false },
+] as const;
+
 /** Lays out a run as the page does, perhaps with a client that the user added at a server. */
 export const layOut = (
   { scenario: opened }: Pick<Run, 'scenario'>,

@@ -1,0 +1,104 @@
+import { clamp, sum } from '../../sim/data/arithmetic.ts';
+import type { Box } from '../layout/geometry.ts';
+import { type NodeMetrics, nodeMetrics } from '../layout/node-metrics.ts';
+import { type Both, GAP, mapBoth, widthOf } from './areas.ts';
+import { headingHeight, reserveHeading } from './headings.ts';
+import { type Draft, outlineReach, type Seat, type SidePlan } from './seats.ts';
+
+/** The room that a side leaves to cards: on its outer flank, by the gap, and at its foot. */
+interface CardRoom {
+  readonly flank: number;
+  readonly gap: number;
+  readonly foot: number;
+}
+
+/** More servers than this need the rows and links of a larger stage. */
+export const MAX_ON_FLAT_RING = 7;
+
+/** Without a dock, a disc's size also decides the width of its row. */
+const DISCS: readonly (readonly [NodeMetrics, cost: number])[] = [
+  [nodeMetrics('compact', 24), 0],
+  [nodeMetrics('small', 24), 40],
+  [nodeMetrics('small', 22), 90],
+  [nodeMetrics('small', 18), 300],
+  [nodeMetrics('small', 16), 380],
+];
+const CARD_ROOMS: readonly CardRoom[] = [
+  { flank: 164, gap: 0, foot: 0 },
+  { flank: 116, gap: 0, foot: 0 },
+  { flank: 0, gap: 0, foot: 50 },
+  { flank: 0, gap: 76, foot: 0 },
+  { flank: 0, gap: 52, foot: 0 },
+  { flank: 72, gap: 0, foot: 0 },
+  { flank: 0, gap: 30, foot: 0 },
+  { flank: 0, gap: 0, foot: 0 },
+];
+/** A side's width is in proportion to its servers plus a bias, but at least what its brief heading needs, or else its count. */
+const WIDTHS = [
+  { bias: 4, least: 187, cost: 0 },
+  { bias: 1, least: 187, cost: 10 },
+  { bias: 1, least: 0, cost: 300 },
+] as const;
+/** Servers spread no further than this, across and down. */
+const MAX_PITCH = { x: 110, y: 130 };
+/** In a flatter zigzag, a link would cross the disc between its ends. */
+const MIN_DROP = 26;
+
+/** Seats a side's servers in a zigzag that starts at the gap, and returns them clockwise. */
+const zigzag = (count: number, room: Box, isLeft: boolean, startsLow: boolean): readonly Seat[] => {
+  const pitch = count > 1 ? Math.min(MAX_PITCH.x, widthOf(room) / (count - 1)) : 0;
+  const drop = count > 1 ? Math.min(MAX_PITCH.y, Math.max(MIN_DROP, room.bottom - room.top)) : 0;
+  // A zigzag that is too high must leave its rectangle, and so be refused, rather than cover the heading.
+  const top = Math.max(room.top, (room.top + room.bottom - drop) / 2);
+  const seats = Array.from({ length: count }, (_, index) => {
+    const isLow = (index % 2 === 0) === startsLow;
+    const x = (room.left + room.right) / 2 + (isLeft ? -1 : 1) * pitch * (index - (count - 1) / 2);
+    return { isLow, point: { x, y: isLow ? top + drop : top } };
+  });
+  return [
+    ...seats.filter(({ isLow }) => isLow === isLeft),
+    ...seats.filter(({ isLow }) => isLow !== isLeft).reverse(),
+  ].map(({ point }) => ({ point }));
+};
+
+const planSide = (
+  count: number,
+  area: Box,
+  isLeft: boolean,
+  { cards, metrics, startsLow }: { cards: CardRoom; metrics: NodeMetrics; startsLow: boolean },
+): SidePlan => {
+  const { box } = metrics;
+  const half = Math.max(box.right, outlineReach(metrics) + 2);
+  const room = {
+    left: area.left + half + (isLeft ? cards.flank : cards.gap),
+    right: area.right - half - (isLeft ? cards.gap : cards.flank),
+    top: area.top + headingHeight(false) - box.top,
+    bottom: area.bottom - cards.foot - box.bottom,
+  };
+  const heading = reserveHeading(area, false, false);
+  return { area, heading, seats: zigzag(count, room, isLeft, startsLow) };
+};
+
+/** Lists the ways to draw the sides next to each other on a low stage, with roles above the discs and rows below them. */
+export const flatRings = (counts: Both<number>, stage: Box): readonly Draft[] =>
+  DISCS.flatMap(([metrics, discCost]) =>
+    WIDTHS.flatMap(({ bias, cost, least }) => {
+      const share = (widthOf(stage) * (counts[0] + bias)) / (sum(counts) + 2 * bias);
+      const margin = Math.min(least, widthOf(stage) / 2);
+      const cut = stage.left + clamp(share, margin, widthOf(stage) - margin);
+      const areas: Both<Box> = [
+        { ...stage, right: cut - GAP / 2 },
+        { ...stage, left: cut + GAP / 2 },
+      ];
+      return CARD_ROOMS.flatMap((cards) =>
+        [false, true].map((startsLow) => ({
+          metrics,
+          cost: discCost + cost,
+          build: () =>
+            mapBoth(areas, (area, side) =>
+              planSide(counts[side], area, side === 0, { cards, metrics, startsLow }),
+            ),
+        })),
+      );
+    }),
+  );
