@@ -99,10 +99,10 @@ const textOf = async (comparison: Comparison, form: TableFormat): Promise<string
 export const compareCommand = defineCommand(
   async (
     args,
-    { catchInterrupt, progress, write },
+    { catchInterrupt, progress, write, writeError },
     startWorkers: typeof startThreads<CompareApi> = startThreads,
   ) => {
-    const options = await parseCompareArguments(args);
+    const options = await parseCompareArguments(args, writeError);
     const { form, order } = options;
     const mistake = await validateComparison(order, loadProtocol);
     if (mistake !== null) throw new UsageError(mistake);

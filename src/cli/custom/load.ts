@@ -31,3 +31,15 @@ export const loadCustomProtocols = async (
     );
   }
 };
+
+/** Loads protocols for a command that makes no trial of them, and warns of the keys that their machines ignore. */
+export const loadWithWarnings = async (
+  files: readonly string[] | undefined,
+  warn: (text: string) => void,
+): Promise<CustomProtocols | null> => {
+  const custom = await loadCustomProtocols(files);
+  if (custom === null) return null;
+  const { ignoredKeyWarnings } = await import('../../kit/diagnosis/ignored-keys.ts');
+  for (const warning of custom.protocols.flatMap(ignoredKeyWarnings)) warn(`Warning: ${warning}\n`);
+  return custom;
+};

@@ -1,4 +1,5 @@
 import { loadListing } from '../../kit/algorithm/parse.ts';
+import { ignoredKeyWarnings } from '../../kit/diagnosis/ignored-keys.ts';
 import {
   listingWarnings,
   misspeltNoteWarnings,
@@ -58,7 +59,7 @@ export const authorWarnings = async (
   protocol: Protocol,
   scenario?: Scenario,
 ): Promise<readonly string[]> => {
-  const warnings = [...unknownMemberWarnings(protocol)];
+  const warnings = [...unknownMemberWarnings(protocol), ...ignoredKeyWarnings(protocol)];
   try {
     const scenarios = scenario ? [scenario] : protocol.scenarios.map((story) => story.scenario);
     const steps = scenarios.flatMap((each) => trialSteps(protocol, each));
