@@ -1,5 +1,5 @@
 import { findSystem, type RealSystem } from '../scenario/real-systems.ts';
-import { warnOfLostQuorum } from '../scenario/setup-warnings.ts';
+import { warnOfIdleParameter, warnOfLostQuorum } from '../scenario/setup-warnings.ts';
 import {
   findSystemSetting,
   listSystemWords,
@@ -52,9 +52,11 @@ export const applySettings = (
   try {
     const given = readParameters(protocol, scenario, texts);
     const changed = { ...scenario, parameters: { ...scenario.parameters, ...given } };
-    if (system)
-      for (const warning of warnOfLostQuorum(system, scenario, changed, (name) => name in given))
-        warn(`Warning: ${warning}\n`);
+    for (const warning of [
+      ...(system ? warnOfLostQuorum(system, scenario, changed, (name) => name in given) : []),
+      ...Object.keys(given).flatMap((name) => warnOfIdleParameter(protocol, changed, name)),
+    ])
+      warn(`Warning: ${warning}\n`);
     return changed;
   } catch (error) {
     throw error instanceof StorySyntaxError ? new UsageError(`--set ${error.message}`) : error;

@@ -1,8 +1,13 @@
 /* Finds settings that are valid, but together do not do what they seem to. */
 
+import { formatAlternatives } from '../kit/presentation/words.ts';
+import { findUnmetNeed } from '../sim/protocol/parameter-needs.ts';
+import type { Protocol } from '../sim/protocol/protocol.ts';
+import type { ParameterValue } from '../sim/protocol/protocol-setup.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
+import { parametersOf } from '../sim/world/nodes.ts';
 import { type Cluster, productSettingsOf } from './real-system-settings.ts';
-import type { RealSystem } from './real-systems.ts';
+import { type RealSystem, systemSetupOf } from './real-systems.ts';
 
 /** Warns if a new replication factor has taken R or W away from QUORUM. A level that the user has given is left alone. */
 export const warnOfLostQuorum = (
@@ -41,4 +46,36 @@ export const warnOfLateRules = (
       (rule) =>
         `${system.name} is modelled with ${rule} off, but "rules-off-from" keeps that rule on until its time. Remove "rules-off-from" for a run that behaves like ${system.name} from the start.`,
     );
+};
+
+const formatMode = (value: ParameterValue | undefined): string =>
+  typeof value === 'boolean' ? (value ? 'on' : 'off') : `${value}`;
+
+/** Warns if a parameter that the user has given has no effect in the scenario's modes. */
+export const warnOfIdleParameter = (
+  protocol: Protocol,
+  scenario: Scenario,
+  name: string,
+): readonly string[] => {
+  const values = parametersOf(protocol, scenario);
+  const parameter = protocol.parameters.find((each) => each.name === name);
+  const [mode, listed = []] = (parameter && findUnmetNeed(parameter, values)) ?? [];
+  if (mode === undefined) return [];
+  return [
+    `"${name}" has no effect while "${mode}" is ${formatMode(values[mode])}. Remove it, or set "${mode}" to ${formatAlternatives(listed.map(formatMode))}.`,
+  ];
+};
+
+/** Says so if a story that names a system, but no size, has another number of servers than that system has in the page. */
+export const warnOfDefaultSize = (
+  protocol: Protocol,
+  { id, name }: RealSystem,
+  { nodes }: Scenario,
+): readonly string[] => {
+  const usual = systemSetupOf(protocol, id).nodes;
+  return usual === nodes
+    ? []
+    : [
+        `This story has ${nodes} servers, whereas ${name} has ${usual} in the simulator. Write "with nodes ${usual}" or "with nodes ${nodes}" to choose.`,
+      ];
 };

@@ -25,6 +25,12 @@ export interface SystemSetting {
 /** A cluster in which every form of a value has a meaning. */
 const SAMPLE_CLUSTER: Cluster = { nodes: 5, parameters: { N: 5 } };
 
+/** Settings of Redis that no parameter stands for, although `minInSync` looks as if it did. */
+const UNMODELLED = ['replicas', 'slaves'].flatMap((noun) => [
+  `min-${noun}-to-write`,
+  `min-${noun}-max-lag`,
+]);
+
 /** Lists the settings of all the systems that a protocol models. */
 export const listSystemWords = ({ id, parameters }: Protocol): readonly SystemWord[] =>
   REAL_SYSTEMS.filter(({ protocol }) => protocol === id).flatMap((system) =>
@@ -146,4 +152,9 @@ export const refuseSystemWord = (
       [name, ...examples].some((each) => textAfterName(text, each) !== undefined),
   );
   if (word) throw new StorySyntaxError(describeRefusal({ text, word }, cluster));
+  const unmodelled = UNMODELLED.find((name) => textAfterName(text, name) !== undefined);
+  if (unmodelled && words.some(({ name }) => name === 'WAIT'))
+    throw new StorySyntaxError(
+      `Redis’s ${unmodelled} is not modelled. The closest settings are "checkQuorum on", with which a cut-off primary steps down, and "WAIT 1 0".`,
+    );
 };

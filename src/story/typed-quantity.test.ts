@@ -26,6 +26,9 @@ it.each([
 
 it.each([
   ['1,200', 'ms', 'is ambiguous. Write 1200 or 1.200.'],
+  ['1,000', undefined, 'is ambiguous. Write 1000 or 1.'],
+  ['1.000', undefined, 'is ambiguous. Write 1000 or 1.'],
+  ['1,200', undefined, 'is ambiguous. Write 1200.'],
   ['20%', 'ms', 'is not a time'],
   ['8-14', 'ms', 'is not a time'],
   ['1:30', 'ms', 'is not a time'],

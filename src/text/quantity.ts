@@ -15,6 +15,9 @@ export interface QuantityRule {
 const MAX_LENGTH = 120;
 const AMOUNT_AND_UNIT = /^([+-]?(?:\d[\d_,]*(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?|[a-z]+) ?(.*)$/;
 
+/** In a field for a whole number, a comma or a point before three digits may separate thousands. */
+const GROUPED = /^([+-]?[1-9]\d{0,2})[.,](\d{3})$/;
+
 /** Says how many of a typed unit make one percent. */
 const PER_PERCENT = new Map([
   ['percent', 1],
@@ -31,9 +34,12 @@ const readTime = (text: string, unit: string, nanos: number): number | string =>
 /** Returns a number in the rule's unit, or the rest of a sentence that says what is wrong with the text. */
 const readAmount = (text: string, { step = 1, unit = '' }: QuantityRule): number | string => {
   const [, amount = '', typedUnit = ''] = AMOUNT_AND_UNIT.exec(text) ?? [];
+  const nanos = nanosIn(unit);
+  const [, thousands, rest = ''] = GROUPED.exec(amount) ?? [];
+  if (thousands && nanos === undefined && unit !== '%' && Number.isInteger(step))
+    return `is ambiguous. Write ${thousands}${rest}${Number(rest) === 0 ? ` or ${thousands}` : ''}`;
   if (withDecimalPoint(amount.replace(/^[+-]/, '')) === null)
     return `is ambiguous. Write ${amount.replace(',', '')} or ${amount.replace(',', '.')}`;
-  const nanos = nanosIn(unit);
   if (nanos !== undefined) return readTime(text, unit, nanos);
   const number = NUMBER_WORDS.includes(amount)
     ? NUMBER_WORDS.indexOf(amount)

@@ -71,7 +71,7 @@ export const NumberField = ({ label, value, onChange, ...rule }: NumberFieldProp
         </Base.Group>
       </Base.Root>
       {problem !== null && (
-        <p id={`${id}-problem`} className={styles['problem']} role="alert">
+        <p id={`${id}-problem`} className={styles['problem']} role="alert" data-refusal>
           {problem}
         </p>
       )}

@@ -36,6 +36,9 @@ export interface HistoryRead {
 export const cleanHistory = (raw: string): string =>
   isNotation(raw) || resemblesSchedule(raw) ? raw : cleanText(raw);
 
+/** An operation on a queue, a stack or the like: `q.enq(a)`. */
+const METHOD_CALL = /\w\.[a-z]+\(|\b(?:enq|deq|push|pop)[a-z]*\(/i;
+
 /**
  * Reads a recorded history in any supported format: Jepsen's EDN or JSON, a Jepsen log,
  * Knossos' text lines, porcupine's logs, textbook notation or this project's own JSON. The format is detected.
@@ -72,9 +75,11 @@ export const readHistory = (
   const [line] = recorded.notRead[0]?.lines ?? [];
   if (line === undefined || recorded.events.length > 0 || hasEvents(text))
     return fromEvents(recorded, model);
+  const unread = text.split('\n')[line - 1]?.trim() ?? '';
+  const limit = METHOD_CALL.test(unread) ? 'only registers are supported, so ' : '';
   throw new BadInput(
     line,
-    `no operations: cannot read ${excerpt(text.split('\n')[line - 1]?.trim() ?? '')}; write a history as in "P1: W(x)1 R(y)0", or as Jepsen does, "0 :invoke :write 1"`,
+    `no operations: cannot read ${excerpt(unread)}; ${limit}write a history as in "P1: W(x)1 R(y)0", or as Jepsen does, "0 :invoke :write 1"`,
   );
 };
 

@@ -48,12 +48,14 @@ export const parameters = defineParameters({
       'The largest error in a clock’s rate that leases tolerate. A cache ends its lease early to allow for it.',
     default: 5,
     range: [0, 50],
+    needs: { method: ['leases'] },
   }),
   discardOnWrite: booleanParameter({
     label: 'Discard on write',
     explanation:
       'A cache discards its copy before it confirms a write that it has passed on, so the writer cannot read the old value there. Leases do not need this.',
     default: true,
+    needs: { method: ['expiry', 'callbacks', 'lookAside'] },
   }),
 });
 export type Parameters = ParameterValues<typeof parameters>;

@@ -72,6 +72,7 @@ export const parameters = defineParameters({
     defaultMillis: 200,
     timing: 'fixed',
     rangeMillis: [1, 86_400_000],
+    needs: { algorithm: ['berkeley'] },
   }),
 });
 export type Parameters = ParameterValues<typeof parameters>;

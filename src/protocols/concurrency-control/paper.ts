@@ -41,6 +41,7 @@ export const parameters = defineParameters({
     explanation:
       'Under two-phase locking, a request waits behind earlier requests that conflict with it. Otherwise readers can starve a writer.',
     default: true,
+    needs: { method: ['two-phase-locking', 'wait-die', 'wound-wait'] },
   }),
   retryInterval: durationParameter({
     label: 'Retransmission interval',

@@ -31,12 +31,14 @@ export const gossipParameters = defineParameters({
     explanation:
       'With feedback, only contacts that already have the update count towards losing interest. A blind site counts every contact (§1.4).',
     choices: { feedback: 'Feedback', blind: 'Blind' },
+    needs: { rumours: ['push', 'pull', 'pushPull'] },
   }),
   removal: choiceParameter({
     label: 'Counter or coin',
     explanation:
       'A site loses interest after k counted contacts, or with probability 1/k after each one (§1.4).',
     choices: { counter: 'Counter', coin: 'Coin' },
+    needs: { rumours: ['push', 'pull', 'pushPull'] },
   }),
   k: integerParameter({
     label: 'k',
@@ -64,6 +66,7 @@ export const gossipParameters = defineParameters({
       'Use a short period if anti-entropy runs alone, and a long one if it backs up rumour mongering (§1.5).',
     default: 5,
     range: [1, 1_000],
+    needs: { antiEntropy: ['push', 'pull', 'pushPull'] },
   }),
   comparison: choiceParameter({
     label: 'Database comparison',
@@ -75,6 +78,7 @@ export const gossipParameters = defineParameters({
       merkle: 'A Merkle tree',
     },
     default: 'checksum',
+    needs: { antiEntropy: ['push', 'pull', 'pushPull'] },
   }),
   recentWindow: durationParameter({
     label: 'Recent update window',
@@ -82,6 +86,7 @@ export const gossipParameters = defineParameters({
     defaultMillis: 2_000,
     timing: 'interval',
     rangeMillis: [1, 3_600_000],
+    needs: { comparison: ['recent'] },
   }),
   merkleDepth: integerParameter({
     label: 'Merkle tree depth',

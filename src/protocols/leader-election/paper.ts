@@ -28,6 +28,7 @@ export const parameters = defineParameters({
     explanation:
       'The order of IDs in the direction of travel. If all servers start at once, ascending is the best case and descending the worst.',
     choices: { ascending: 'Ascending', descending: 'Descending' },
+    needs: { algorithm: ['ring'] },
   }),
   coldStart: booleanParameter({
     label: 'Start without a leader',

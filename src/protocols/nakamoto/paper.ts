@@ -45,6 +45,7 @@ export const nakamotoParameters = defineParameters({
     explanation: 'The number of blocks between difficulty adjustments. Bitcoin uses 2,016.',
     default: 10,
     range: [10, 200],
+    needs: { adjusts: [true] },
   }),
   giveUpDeficit: integerParameter({
     label: 'Attacker gives up at',

@@ -38,6 +38,7 @@ export const parameters = defineParameters({
     explanation: 'Selects the sequence of bits that a trusted dealer has given to all servers.',
     default: 1,
     range: [0, 1_000_000],
+    needs: { coin: ['common'] },
   }),
   startAfter: durationParameter({
     label: 'Start delay',

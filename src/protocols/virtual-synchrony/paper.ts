@@ -53,6 +53,7 @@ export const parameters = defineParameters({
     explanation:
       'Accepts operations on topics under FIFO and causal order too. Members can then disagree on a topic’s views.',
     default: false,
+    needs: { order: ['causal', 'fifo'] },
   }),
 });
 export type Parameters = ParameterValues<typeof parameters>;

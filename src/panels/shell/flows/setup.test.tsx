@@ -96,3 +96,26 @@ it('resets a prepared pair to its own conditions', async () => {
   await eventually(scenario).toMatchObject({ network, nodes });
   await eventually(() => all('button', 'Reset all')[0].disabled).toBe(true);
 });
+
+it('lists a setting only in the mode that it needs', async () => {
+  const page = await openPage('#/raft/free-play?t=1.5');
+  await page.press(/^Setup/);
+  await page.click('tab', 'Protocol');
+  await find('switch', 'Snapshots');
+  const count = all('textbox').length;
+  await page.click('switch', 'Snapshots');
+  await eventually(() => all('textbox').length).toBe(count + 1);
+});
+
+it.each([
+  ['5000', 'The minimum latency exceeds the maximum'],
+  ['fast', 'is not a time'],
+])('says on closing that the latency %s was not applied', async (typed, reason) => {
+  const page = await openPage('#/raft/free-play?t=1.5');
+  await page.press(/^Setup/);
+  await page.click('tab', 'Network');
+  await page.click('textbox', /^Minimum latency/);
+  await page.keys(`{Control>}a{/Control}${typed}`);
+  await page.press('Close Setup');
+  await eventually(() => session.store.getState().notices.join()).toContain(reason);
+});

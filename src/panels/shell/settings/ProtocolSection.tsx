@@ -1,14 +1,14 @@
-import { modesOf } from '../../../narration/setup.ts';
 import { Field } from '../../../ui/Field.tsx';
 import { ParameterControl } from '../../common/ParameterControl.tsx';
 import { ProductName } from '../../run/setup/ProductName.tsx';
 import styles from './Setup.module.css';
+import { listParameters } from './settings-form.ts';
 import type { SetupEditor } from './use-setup-editor.ts';
 
-/** All parameters of the protocol, beginning with its modes. */
+/** The protocol's parameters that have an effect in the chosen modes. */
 export const ProtocolSection = ({ form, change, protocol, scenario }: SetupEditor) => (
   <section className={styles['section']}>
-    {[...new Set([...modesOf(protocol), ...protocol.parameters])].map((specification) => (
+    {listParameters(protocol, form).map((specification) => (
       <Field
         key={specification.name}
         label={specification.label}

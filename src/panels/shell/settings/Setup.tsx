@@ -2,7 +2,9 @@ import {
   type ComponentType,
   type KeyboardEvent,
   type ReactNode,
+  type RefObject,
   useEffect,
+  useLayoutEffect,
   useRef,
   useState,
 } from 'react';
@@ -52,13 +54,34 @@ const Warning = ({ onChoose, problem, protocol, scenario }: SetupEditor) => {
   return (
     text && (
       <div className={styles['foot']}>
-        <p className={styles[problem ? 'wrong' : 'warning']} role="alert">
+        <p
+          className={styles[problem ? 'wrong' : 'warning']}
+          role="alert"
+          data-refusal={problem ? true : undefined}
+        >
           {text}
         </p>
         {!problem && <ScaleTimeouts onScale={onChoose} />}
       </div>
     )
   );
+};
+
+/** However Setup closes, an edit that it has refused would vanish with its reason, so the page repeats that. */
+const useRefusalNotice = (
+  panel: RefObject<HTMLElement | null>,
+  protocol: Run['protocol'],
+): void => {
+  const own = useOwnSession();
+  useLayoutEffect(() => {
+    const element = panel.current;
+    return () => {
+      const reasons = [...(element?.querySelectorAll('[data-refusal]') ?? [])];
+      if (reasons.length === 0 || own.store.getState().run?.protocol !== protocol) return;
+      const notices = reasons.map(({ textContent }) => `A change was not applied. ${textContent}`);
+      session.store.setState({ notices });
+    };
+  }, [own, panel, protocol]);
 };
 
 const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly run: Run }) => {
@@ -73,6 +96,7 @@ const SetupOfRun = ({ children, isSheet, name, run }: SetupProps & { readonly ru
   );
   const { Section } = SECTIONS[active];
   const panel = useRef<HTMLElement>(null);
+  useRefusalNotice(panel, protocol);
   const [opener] = useState(document.activeElement);
   useEffect(() => panel.current?.focus(), []);
   const close = (): void => {

@@ -1,0 +1,62 @@
+import { gzipSync } from 'node:zlib';
+import { strToU8, zipSync } from 'fflate';
+import { expect, it } from 'vitest';
+import { readHistory } from '../../check/recorded/read-history.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { decodeText } from './decode-text.ts';
+import { formatScenario } from './file.ts';
+import { detectFileKind } from './file-kind.ts';
+import { fileProblemText, lineText, readRunnableFile } from './read-file.ts';
+
+const read = (lines) => readRunnableFile(`# Test (ends 1 s)\n${lines}`, loadProtocol);
+const noticesOf = async (lines) => (await read(lines)).notices.map(lineText);
+
+it.each([
+  [
+    'on redis\nwith nodes 3, minInSync 3',
+    'Line 3: "minInSync" has no effect while "failover" is election. Remove it, or set "failover" to controller.',
+  ],
+  ['on redis\nwith nodes 3, min.insync.replicas=2', expect.stringContaining('"minInSync" has no')],
+  ['on raft\nwith snapshotAfter 2', expect.stringContaining('while "snapshots" is off')],
+  [
+    'on redis',
+    'Line 2: This story has 5 servers, whereas Redis with Sentinel has 3 in the simulator. Write "with nodes 3" or "with nodes 5" to choose.',
+  ],
+  ['on postgresql', expect.stringContaining('has 5 servers')],
+])('warns about %j', async (lines, notice) => {
+  expect(await noticesOf(lines)).toEqual([notice]);
+});
+
+it.each([
+  'on kafka\nwith minInSync 3',
+  'on kafka\nwith failover election',
+  'on redis\nwith nodes 5',
+  'on redis\nwith nodes 3, failover order',
+  'on raft\nwith snapshotAfter 2\nwith snapshots on',
+  'on primary-backup\nwith by-hand',
+])('has no warning about %j', async (lines) => {
+  expect(await noticesOf(lines)).toEqual([]);
+});
+
+it('warns about the same setting in JSON', async () => {
+  const { scenario } = await read('on raft\nwith snapshotAfter 7');
+  const { notices } = await readRunnableFile(formatScenario(scenario), loadProtocol);
+  expect(notices.map(lineText)).toEqual([expect.stringContaining('"snapshotAfter" has no effect')]);
+});
+
+it('says that Redis’s min-replicas-to-write is not modelled', async () => {
+  const { problem } = await read('on redis\nwith nodes 3, min-replicas-to-write 1');
+  expect(fileProblemText(problem)).toContain('min-replicas-to-write is not modelled');
+});
+
+it.each([
+  ['compressed', gzipSync('{:type :invoke, :f :read}')],
+  ['compressed', zipSync({ 'history.edn': strToU8('{:type :invoke}') })],
+  ['binary', zipSync({ '[Content_Types].xml': strToU8('<Types/>') })],
+])('tells a compressed file from a document (%#)', (kind, bytes) => {
+  expect(detectFileKind(decodeText(bytes))).toBe(kind);
+});
+
+it('says that a drawing of a queue is not a register', () => {
+  expect(() => readHistory('--|q.enq(a)|--', null)).toThrow('only registers are supported');
+});
