@@ -21,9 +21,11 @@ const coverageOf = (text: string, words: readonly Matches[]): number => {
 
 const excerptOf = (text: string, words: readonly Matches[]): string => {
   if (text.length <= QUOTE_LENGTH) return text;
+  // A table's row is quoted from its start, since a cell means nothing alone.
+  const isRow = text.includes(' · ');
   const sentences = text.split(/(?<=[.?!]”?) /);
   const coverages = sentences.map((sentence) => coverageOf(sentence, words));
-  const rest = sentences.slice(coverages.indexOf(Math.max(...coverages)));
+  const rest = sentences.slice(isRow ? 0 : coverages.indexOf(Math.max(...coverages)));
   const lengthOf = (count: number): number => rest.slice(0, count).join(' ').length;
   return rest
     .filter((_, index) => lengthOf(index) < SHORTEST_QUOTE || lengthOf(index + 1) <= QUOTE_LENGTH)

@@ -24,6 +24,9 @@ const TABLE_HEADING = /^\|.*\n\|[-:| ]+$/gm;
 /** A sentence in italics at the start of a section, which says who should read it. */
 const READING_ADVICE = /^_[^_\n]*this section[^_\n]*\._ /i;
 
+/** An instruction for the figure above it, which says nothing without that figure. */
+const INSTRUCTION = /^Try it\./;
+
 const CODE_BLOCK = /^(`{3,}|~{3,}).*?^\1$/gms;
 
 const plainText = (markdown: string): string =>
@@ -46,7 +49,7 @@ const passagesOf = (markdown: string, href: string): readonly Passage[] =>
       href,
       defines: each.match(/\*\*.+?\*\*/g)?.map(plainText) ?? [],
     }))
-    .filter(({ text }) => text !== '' && !CITATION.test(text));
+    .filter(({ text }) => text !== '' && !CITATION.test(text) && !INSTRUCTION.test(text));
 
 /** Returns the protocol that a figure runs or a listing shows. */
 const protocolOf = (part: Part): string | undefined => {

@@ -6,7 +6,7 @@ export const glossary: Glossary = {
   terms: [
     {
       term: 'Slot',
-      synonyms: ['instance'],
+      synonyms: ['instance', 'Paxos instance'],
       definition:
         'A position in the replicated log. A separate instance of Paxos chooses the command for each slot.',
       example: { story: 'first-visit', atMillis: 133 },

@@ -25,7 +25,7 @@ export const glossary: Glossary = {
       example: { story: 'commit', atMillis: 30 },
     },
     {
-      term: 'Paxos instance',
+      term: 'Instance for a vote',
       synonyms: ['instance'],
       definition:
         'One run of consensus on one resource manager’s vote. The transaction commits only if every instance chooses Prepared.',
