@@ -22,11 +22,11 @@ test('two clicks write on both sides, and only one client is told that it is sav
 test('a stale read is tagged outside its card, and spoken', async ({ page }) => {
   await openLink(page, '#/session-guarantees/new-password?t=0.2');
   await expect(nodeOf(page, 'c1').locator('[data-reply]')).toHaveText(
-    /^pwold(read, )?after new · \d+ ms$/,
+    /^pwold(read, )?was new · \d+ ms$/,
   );
   await expect(nodeOf(page, 'c1').locator('[data-tag]')).toHaveText('stale');
   await expect(page.locator('[data-stage-description]')).toContainText(
-    'c1 shows pw: old, read, after new. This is stale.',
+    'c1 shows pw: old, read, was new. This is stale.',
   );
   expect(await seriousAxeViolations(page)).toEqual([]);
 });

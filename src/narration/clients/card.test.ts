@@ -24,9 +24,9 @@ it.each([
   ['x: milk, refused: read only', [put('milk', 'fail')]],
   ['x: milk, outcome unknown', [put('milk', 'unknown')]],
   ['x: milk, read', [put('milk'), get(['milk'])]],
-  ['x: tea, read, after milk', [put('milk'), get(['tea'])]],
+  ['x: tea, read, was milk', [put('milk'), get(['tea'])]],
   ['x: tea, read', [put('tea'), put('milk', 'fail'), get(['tea'])]],
-  ['x: empty, read, after tea', [get(['tea']), get([])]],
+  ['x: empty, read, was tea', [get(['tea']), get([])]],
   ['x: a,b | c, read: 2 versions', [get(['c', 'a,b']), get(['a,b', 'c'])]],
   ['x: {eggs, flour}, read', [put('eggs', 'ok', 'insert'), get(['eggs', 'flour'], 'set')]],
   ['x: {eggs}, read, after − eggs', [put('eggs', 'ok', 'remove'), get(['eggs'], 'set')]],
@@ -60,11 +60,11 @@ const playStory = async (address: string): Promise<Run> => {
 };
 
 it.each([
-  ['session-guarantees/new-password', 'c1', 'pw: old, read, after new'],
-  ['session-guarantees/calendar-flickers', 'c2', 'talk: empty, read, after 9am'],
+  ['session-guarantees/new-password', 'c1', 'pw: old, read, was new'],
+  ['session-guarantees/calendar-flickers', 'c2', 'talk: empty, read, was 9am'],
   ['session-guarantees/answer-before-question', 'c3', 'post: empty, read, earlier reply: hey'],
   ['session-guarantees/library-and-application', 'c2', 'lib: empty, read, earlier app: v2'],
-  ['dynamo/removed-item-returns', 'c1', 'cart: book+cup+pen, read, after book'],
+  ['dynamo/removed-item-returns', 'c1', 'cart: book+cup+pen, read, was book'],
 ])('shows the anomaly of %s on one card', async (address, id, text) => {
   const { operations, protocol } = await playStory(address);
   expect(

@@ -20,3 +20,7 @@ export const optionOrder = (
     ? indices
     : shuffled(streamKey(number, `${story.protocol}/${entry?.id}`), indices);
 };
+
+/** Returns the letter of the option at a position. A number would run into an option such as “1, because…”. */
+export const optionLetter = (position: number): string =>
+  String.fromCodePoint('A'.charCodeAt(0) + position);

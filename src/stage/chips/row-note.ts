@@ -18,6 +18,15 @@ export interface RowNote {
   readonly x: number;
 }
 
+interface NotedServer {
+  readonly isDown: boolean;
+  readonly hasForgottenCommits?: boolean;
+  readonly suspicion: string;
+}
+
+/** The notes on a crashed server whose committed entries have turned hollow, longest first. */
+const FORGOTTEN_NOTES = ['on disk; commit index forgotten', 'forgot commit index'];
+
 /** Returns a copy's version if another server has a different version of its key, or an entry that reads the same. */
 const tellingVersion = (copy: Copy, column: Column | undefined): string | undefined =>
   copy.place.kind !== 'slot' &&
@@ -33,7 +42,7 @@ const tellingVersion = (copy: Copy, column: Column | undefined): string | undefi
 /** Returns the one note that matters most for a row, in line with the chip that it is about. */
 export const noteOf = (
   row: { readonly x: number; readonly chips: readonly RowChip[]; readonly hasFolded: boolean },
-  { isDown, suspicion }: { readonly isDown: boolean; readonly suspicion: string },
+  { hasForgottenCommits, isDown, suspicion }: NotedServer,
   columns: readonly Column[],
   { left, right }: LabelSpan,
 ): RowNote | null => {
@@ -50,7 +59,11 @@ export const noteOf = (
   // Without “and” it fits the room that the node reserves.
   if (suspicion !== '') return note(suspicion.replace(' and ', ', '), 'suspicion');
   const held = row.chips.filter(({ copy, isDiscarded }) => copy && !isDiscarded);
-  if (isDown) return held.length > 0 || row.hasFolded ? note('on disk', 'remark') : null;
+  if (isDown) {
+    const fitting = FORGOTTEN_NOTES.find((words) => textWidth(words) <= right - left);
+    const words = (hasForgottenCommits && fitting) || 'on disk';
+    return held.length > 0 || row.hasFolded ? note(words, 'remark') : null;
+  }
   for (const { copy, place, x } of held.toReversed()) {
     const siblings = siblingsIn(held).filter((it) => it.place === place);
     if (siblings.length > 0) return note('concurrent', 'conflict', (x + (siblings[0]?.x ?? x)) / 2);

@@ -10,7 +10,7 @@ const READ = {
   subject: 'x',
   state: 'read',
   status: 'read',
-  differsFrom: null,
+  difference: null,
   earlier: null,
   reason: null,
 };
@@ -29,10 +29,10 @@ it('puts siblings side by side, and long ones on a line each', () => {
 });
 
 it('shortens the words around a changed value before the value', () => {
-  const card = { values: ['tea'], differsFrom: 'milk' };
+  const card = { values: ['tea'], difference: 'was milk' };
   expect([0, 2].map((index) => textsOf(card, PLACES[index]).at(-1))).toEqual([
-    'read, after milk',
-    'after milk',
+    'read, was milk',
+    'was milk',
   ]);
 });
 
@@ -45,7 +45,7 @@ it('keeps any text inside the card, legible and clear of other text', () => {
   const data = { subject: fc.string(), values: fc.array(word, { maxLength: 12 }) };
   const cards = fc.record({
     ...data,
-    differsFrom: fc.option(word),
+    difference: fc.option(word),
     earlier: fc.option(fc.record(data), { freq: 2 }),
   });
   fc.assert(

@@ -164,18 +164,13 @@ const placeData = (
 
 /** Returns the ways to word a card's status, longest first. */
 const statusChoices = (
-  { differsFrom, state, status, values }: ClientCard,
+  { difference, state, status, values }: ClientCard,
   queued: number,
 ): readonly string[] => {
   if (queued > 0) return [`${status} ${queued} more`, `${queued} more`];
   if (values.length > 1) return [status, `${values.length} versions`];
-  if (differsFrom !== null)
-    return [
-      `${status}, after ${differsFrom}`,
-      `after ${differsFrom}`,
-      `${status}, changed`,
-      'changed',
-    ];
+  if (difference !== null)
+    return [`${status}, ${difference}`, difference, `${status}, changed`, 'changed'];
   return state === 'unknown' ? [status, 'unknown'] : [status];
 };
 
@@ -235,7 +230,7 @@ export const layoutCard = (
   const line = lineAt(statusY);
   // This form has no line of its own for the earlier request.
   const after =
-    form === 'strip' && card.earlier && card.state === 'read' && !card.differsFrom && queued === 0
+    form === 'strip' && card.earlier && card.state === 'read' && !card.difference && queued === 0
       ? [`after ${formatCardData(card.earlier)}`]
       : [];
   const choices = [...after, ...statusChoices(card, queued)];

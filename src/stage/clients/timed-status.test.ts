@@ -3,7 +3,7 @@ import { CARD_SIZES, clientPlacement } from '../layout/client-placement.ts';
 import { layoutCard } from './card-layout.ts';
 import { layoutTimedStatus } from './timed-status.ts';
 
-const CARD = { subject: 'x', values: ['tea'], differsFrom: null, earlier: null, reason: null };
+const CARD = { subject: 'x', values: ['tea'], difference: null, earlier: null, reason: null };
 
 const layOut = (changes, time, size = CARD_SIZES[0]) => {
   const card = { ...CARD, ...changes };
@@ -25,7 +25,7 @@ it.each([
 });
 
 it('leaves out the time rather than the value that a read contradicts', () => {
-  const card = { state: 'read', status: 'read', differsFrom: 'milk' };
-  expect(layOut(card, '21 ms').words).toContain('after milk');
+  const card = { state: 'read', status: 'read', difference: 'was milk' };
+  expect(layOut(card, '21 ms').words).toContain('was milk');
   expect(layOut(card, '21 ms', CARD_SIZES.at(-1))).toBeNull();
 });

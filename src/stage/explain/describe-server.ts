@@ -38,6 +38,8 @@ export const describeServer = (view: StageView, id: NodeId): string | null => {
   const server = view.summary.servers.find((each) => each.id === id);
   if (look === undefined || server === undefined) return null;
   if (look.isDestroyed) return `${id} is destroyed: its disk is gone, and it never restarts.`;
+  if (server.hasForgottenCommits)
+    return `${id} has crashed and forgotten its commit index, so its entries are hollow, although they are still on its disk and no commit is undone.`;
   if (look.status === 'down') return `${id} has crashed, and keeps only what it wrote to disk.`;
   if (look.status === 'paused')
     return `${id} is paused, so its messages and timers wait until it resumes.`;

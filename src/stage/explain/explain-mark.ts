@@ -100,6 +100,8 @@ export const explainMark = (
     case 'role':
       return explainRole(view, definitions, mark.node, mark.text);
     case 'note':
+      if (view.summary.servers.some((each) => each.id === mark.node && each.hasForgottenCommits))
+        return describeServer(view, mark.node);
       return nodes.get(mark.node)?.status === 'down'
         ? `${mark.node} wrote this to disk before it crashed, so it will have it after a restart.`
         : withMeaning(

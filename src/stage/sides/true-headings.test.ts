@@ -34,8 +34,8 @@ it('names the keys that each side can commit, and links the side without a coord
     '100 ms c1 put a=1 to n4',
   );
   expect(headingsOf(view)).toEqual([
-    '1 of 4: can commit d, but not a, b, c',
-    '3 of 4: can commit a, b, c, but not d',
+    '1 of 4: can commit only key d',
+    '3 of 4: can commit only keys a, b, c',
   ]);
   expect(view.topology).toMatchObject({ edges: expect.arrayContaining([['n1', 'n2']]) });
 });
@@ -45,6 +45,6 @@ it('frees the keys of a majority of a transaction’s sites, although it is half
   const run = Run.start(protocol, scenarioOf(protocol, 'prefers-abort'));
   run.advanceTo(530_000);
   expect(headingsOf(new StageViewBuilder().look(run))).toContain(
-    '2 of 4: can commit b, c, but not d, e',
+    '2 of 4: can commit only keys b, c',
   );
 });

@@ -7,7 +7,9 @@ import {
 const MAX_NAMED_KEYS = 4;
 const MAX_BRIEF_LENGTH = 12;
 
-/** Words a partly available side by the keys that it `serves`: `can commit b, c, but not d`. Without keys, returns `general`. */
+const nounFor = ({ length }: readonly string[]): string => (length === 1 ? 'key' : 'keys');
+
+/** Words a partly available side by the keys that it `serves`: `can commit only keys b, c`. Without keys, returns `general`. */
 export const nameServedKeys = (
   general: PartitionAvailability,
   verb: string,
@@ -28,9 +30,9 @@ export const nameServedKeys = (
     ...general,
     servedKeys,
     text: served
-      ? `can ${verb} ${served}${others && `, but not ${others}`}`
-      : `cannot ${verb} ${others}`,
-    unableTo: served ? undefined : `${verb} ${others}`,
+      ? `can ${verb} ${others && 'only '}${nounFor(servedKeys)} ${served}`
+      : `cannot ${verb} ${nounFor(sorted)} ${others}`,
+    unableTo: served ? undefined : `${verb} ${nounFor(sorted)} ${others}`,
     brief: briefs.find(({ length }) => length <= MAX_BRIEF_LENGTH) ?? (served ? some : 'blocked'),
   };
 };

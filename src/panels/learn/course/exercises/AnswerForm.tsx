@@ -29,7 +29,7 @@ export const AnswerForm = (loaded: LoadedExercise) => {
       <Status tabIndex={-1} className={isMarked ? styles['score'] : frame['note']}>
         {isMarked
           ? `${results.filter(Boolean).length} of ${results.length} correct`
-          : `Your first attempt ${isHomework ? 'counts' : 'is recorded'}. Until you check them, your answers stay on this device.`}
+          : `Your first attempt ${isHomework ? 'counts' : 'is recorded'}. You can leave, and finish it later on this device.`}
       </Status>
       {exercise.fields.map((field, index) => (
         <Field
