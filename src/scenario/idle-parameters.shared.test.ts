@@ -39,7 +39,10 @@ export const tests: SharedTests = (protocol) => {
         .map(({ scenario }) => scenario)
         .filter(
           ({ disks, script }) =>
-            !disks && script.every((each) => !('message' in each.intervention)),
+            !disks &&
+            script.every(
+              (each) => !('message' in each.intervention || 'timer' in each.intervention),
+            ),
         )
         .sort((one, other) => other.script.length - one.script.length)
         .slice(0, STORIES);

@@ -8,9 +8,9 @@ import { isRoutine } from '../advance.ts';
 const RECENT_MICROS = 500_000;
 
 const labelOf = ({ protocol }: Run, { message }: MessageInFlight): string =>
-  protocol.describeMessage(message).label;
+  `“${protocol.describeMessage(message).label}”`;
 
-/** Names a message with its ends: `COMMIT from n1 to n3`. */
+/** Names a message with its ends: `“COMMIT” from n1 to n3`. */
 export const nameMessage = (run: Run, sent: MessageInFlight): string =>
   `${labelOf(run, sent)} from ${sent.from} to ${sent.to}`;
 
@@ -28,7 +28,7 @@ const affects = ({ entry, node }: InterventionRecord, { from, to }: MessageInFli
   return isPlaced(from) && isPlaced(to) && sideOf(from) !== sideOf(to);
 };
 
-/** Names what a server sent at the moment of an event: `COMMIT to n2 and n3`. */
+/** Names what a server sent at the moment of an event: `“COMMIT” to n2 and n3`. */
 const nameSent = (run: Run, { atMicros, node }: EventRecord, records: readonly EventRecord[]) => {
   const sent = records
     .flatMap((each) => (each.node === node && each.atMicros === atMicros ? each.sent : []))

@@ -41,7 +41,7 @@ const listChanges = (run: Run, { field, node }: FieldCondition): readonly Change
 const describeCause = ({ protocol }: Run, record: EventRecord): string => {
   if (record.kind !== 'deliver') return '';
   const { from, message } = record.message;
-  return `, when it received ${protocol.describeMessage(message).label} from ${from}`;
+  return `, when it received “${protocol.describeMessage(message).label}” from ${from}`;
 };
 
 /** Says what a field was at the end, and since when. */

@@ -17,8 +17,9 @@ export interface KeyEvent {
   readonly text: string;
 }
 
-const MAX_ACTIONS = 8;
-const MAX_STEPS = 6;
+const MAX_ACTIONS = 9;
+const MAX_STEPS = 5;
+const REPAIRS = ['heal', 'restart', 'resume'];
 const MAX_NAMED_MESSAGES = 4;
 /** Equal steps of several servers share a line if they are this close. */
 const SAME_MOMENT_MICROS = 2_000;
@@ -51,7 +52,7 @@ const describeAction = (
       return describeRelease(run, record, records);
     case 'drop': {
       const [dropped] = record.destroyed;
-      return toSentence(dropped ? `${nameMessage(run, dropped)} is dropped` : text);
+      return dropped ? `${nameMessage(run, dropped)} is dropped.` : toSentence(text);
     }
     case 'operation': {
       const request = run.operations.find(
@@ -87,10 +88,8 @@ const rankStep = ({ challenge, conditions, run }: Game, record: EventRecord): nu
   const isRefusal = record.sent.some(
     ({ message }) => run.protocol.describeMessage(message).family === 'refusal',
   );
-  const isByHand = (record.kind === 'timer' && record.byHand) || isDeliveredByHand(run, record);
-  if (run.matters(record)) return isCase ? 5 : 4;
-  if (isRefusal) return 4;
-  if (isByHand) return 3;
+  if (run.matters(record)) return isCase ? 4 : 3;
+  if (isRefusal) return 3;
   return isCase ? 2 : Number(record.after !== record.before);
 };
 
@@ -98,6 +97,8 @@ interface Step {
   readonly record: EventRecord;
   readonly text: string;
   readonly rank: number;
+  /** Set if a move caused it directly, or if it is the first change after a repair. */
+  readonly answersMove: boolean;
   /** The other servers that take it at the same moment. */
   readonly others: NodeId[];
 }
@@ -106,16 +107,22 @@ interface Step {
 const listSteps = (game: Game, records: readonly EventRecord[]): readonly Step[] => {
   const steps: Step[] = [];
   const told = new Set<string>();
+  let isAfterRepair = false;
   for (const record of records) {
     const { atMicros, kind, node } = record;
+    if (kind === 'intervention') isAfterRepair ||= REPAIRS.includes(record.entry.intervention.kind);
     if (kind === 'intervention' || kind === 'lost' || node === null || !isServerId(node)) continue;
     const text = narration(game.run.protocol, record)?.text;
     if (text === undefined || told.has(`${node} ${text}`)) continue;
     told.add(`${node} ${text}`);
+    const isFirstChange = isAfterRepair && kind === 'deliver' && record.after !== record.before;
+    if (isFirstChange) isAfterRepair = false;
+    const answersMove =
+      isFirstChange || (kind === 'timer' && record.byHand) || isDeliveredByHand(game.run, record);
     const last = steps.at(-1);
     if (last?.text === text && atMicros - last.record.atMicros <= SAME_MOMENT_MICROS)
       last.others.push(node);
-    else steps.push({ record, text, rank: rankStep(game, record), others: [] });
+    else steps.push({ record, text, answersMove, rank: rankStep(game, record), others: [] });
   }
   return steps;
 };
@@ -123,8 +130,11 @@ const listSteps = (game: Game, records: readonly EventRecord[]): readonly Step[]
 const describeStep = ({ others, record, text }: Step): KeyEvent => ({
   index: record.index,
   atMicros: record.atMicros,
-  text: `${record.node} ${text}.${others.length > 0 ? ` So ${others.length > 1 ? 'do' : 'does'} ${formatList(others)}.` : ''}`,
+  text: `${record.node} ${text}.${others.length > 0 ? ` Likewise ${formatList(others)}.` : ''}`,
 });
+
+const inOrder = (events: readonly KeyEvent[]): readonly KeyEvent[] =>
+  events.toSorted((one, other) => one.index - other.index);
 
 /** Tells an attempt in a few lines: the latest actions with their timing, and the servers' steps that bear on the goal. */
 export const listKeyEvents = (game: Game): readonly KeyEvent[] => {
@@ -136,9 +146,12 @@ export const listKeyEvents = (game: Game): readonly KeyEvent[] => {
     const text = describeAction(run, record, records);
     if (text !== null) actions.push({ index: record.index, atMicros: record.atMicros, text });
   }
-  const steps = listSteps(game, records)
-    .filter(({ rank }) => rank > 0)
+  const steps = listSteps(game, records);
+  const answers = steps.filter(({ answersMove }) => answersMove).map(describeStep);
+  const telling = steps
+    .filter(({ answersMove, rank }) => !answersMove && rank > 0)
     .toSorted((one, other) => other.rank - one.rank)
     .slice(0, MAX_STEPS);
-  return [...actions, ...steps.map(describeStep)].sort((one, other) => one.index - other.index);
+  const latest = inOrder([...actions, ...answers]).slice(-MAX_ACTIONS);
+  return inOrder([...latest, ...telling.map(describeStep)]);
 };

@@ -59,7 +59,7 @@ describe('a missed condition', () => {
     ],
     ['lost-write', '', /^c2 asks to read x at 3\.000 s, and gets 1 from n1 at 3\.040 s\.$/],
     ['blocked-commit', 'crash n2', /^n2 was down at the end, so it had no role\./],
-    ['blocked-commit', '', /n2’s role ended as Idle\. .* when it received COMMIT from n1/],
+    ['blocked-commit', '', /n2’s role ended as Idle\. .* when it received “COMMIT” from n1/],
     ['duelling-proposers', '', /It happened at [\d.]+ s\. .* accepted/],
     ['two-leaders', 'campaign n1', /^At most one leader .* 1 election, one leader in each\.$/],
     ['three-generals', '', /did not put this to the test\. No loyal decisions to check\.$/],
@@ -110,14 +110,23 @@ describe('a missed condition', () => {
 });
 
 it.each([
-  ['lost-write', 'wait 100 ms; crash n1', /n1 crashes, \d+ ms after it sent .*x=1 to n2 and n3\./],
+  ['lost-write', 'wait 100 ms; crash n1', /n1 crashes, \d+ ms after it sent .*x=1” to n2 and n3\./],
   [
     'split-decision',
     'step; step; partition n3',
-    /6 ms after VOTE-REQ c=1 from n1 to n3 arrived\. The first message lost is YES from n3 to n1\./,
+    /6 ms after “VOTE-REQ c=1” from n1 to n3 arrived\. The first message lost is “YES” from n3 to n1\./,
   ],
-  ['presumed-commit', 'step; drop prepare from n1 to n3', /PREPARE c=1 from n1 to n3 is dropped/],
-  ['two-leaders', 'campaign n1; campaign n3', /n3 denies its vote to n1: it already voted/],
+  ['presumed-commit', 'step; drop prepare from n1 to n3', /“PREPARE c=1” from n1 to n3 is dropped/],
+  [
+    'two-leaders',
+    'campaign n1; campaign n3; deliver requestVote from n1 to n2; deliver n2>n1#1; deliver requestVote from n3 to n2',
+    /n2 denies its vote to n3: it already voted for n1/,
+  ],
+  [
+    'stale-candidate',
+    'partition n3; c1 put x=1 to n1; wait 100 ms; heal; wait 100 ms; campaign n3',
+    /The network heals\. n3 stores index 1 \(x=1\) from n1\./,
+  ],
 ])('the account of %s after "%s" has the step that decided it', async (id, moves, event) => {
   expect((await miss(id, moves)).events).toMatch(event);
 });
