@@ -16,6 +16,7 @@ const describeWork = ({ item: { kind, questionCount }, points, status }: Step): 
   if (kind === 'chapter' && status === 'done') return 'Read';
   if (questionCount === 0) return status === 'done' ? 'Opened' : 'Opened in part';
   if (questionCount === 1 && points === 1) return 'Done';
+  if (kind === 'exercise' && status === 'done') return `Done: ${formatScore(points)} correct`;
   return `${status === 'done' ? 'Done' : 'Started'}: ${formatPoints(points)} of ${formatCount(questionCount, 'point')}`;
 };
 
