@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { ignoredKeyWarnings } from '../../kit/diagnosis/ignored-keys.ts';
 import { protocols } from '../../protocols/index.ts';
+import { statechartOf } from '../../sim/machine/statechart.ts';
 import { quorateCommand } from '../main.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 import { loadCustomProtocols } from './load.ts';
@@ -10,7 +11,7 @@ import { loadCustomProtocols } from './load.ts';
 const builtInCount = protocols.length;
 afterEach(() => void (protocols as unknown[]).splice(builtInCount));
 
-const fileWith = (waiting: string, afterwards = ''): string => {
+const fileWith = (waiting: string): string => {
   const source = `import { defineProtocol, setup } from 'quorate';
     const machine = setup({ guards: { isFirst: () => true }, actions: { act: () => {} } }).createMachine({
       predictableActionArguments: true,
@@ -18,15 +19,12 @@ const fileWith = (waiting: string, afterwards = ''): string => {
       initial: 'waiting',
       states: { waiting: { ${waiting} }, leader: {} },
     });
-    ${afterwards}
     export default defineProtocol({ id: 'mine', machine, stories: '# start: Start (ends 1 s)\\nwith nodes 3' });`;
   return join(temporaryFolder({ 'mine.js': source }), 'mine.js');
 };
 
-const warningsFor = async (waiting: string, afterwards?: string) =>
-  (await loadCustomProtocols([fileWith(waiting, afterwards)])).protocols.flatMap(
-    ignoredKeyWarnings,
-  );
+const warningsFor = async (waiting: string) =>
+  (await loadCustomProtocols([fileWith(waiting)])).protocols.flatMap(ignoredKeyWarnings);
 
 it.each([
   ["always: { in: 'leader', target: 'leader' }", /"in".*stateIn/],
@@ -45,8 +43,10 @@ it.each([
 
 it('warns about cond', async () => {
   // Tests get XState's development build, which would refuse the key while it creates the machine.
-  const addKey = "machine.config.states.waiting.after[100][0].cond = 'isFirst';";
-  expect(await warningsFor("after: { 100: [{ target: 'leader' }] }", addKey)).toEqual([
+  const [protocol] = (await loadCustomProtocols([fileWith("always: { target: 'leader' }")]))
+    .protocols;
+  statechartOf(protocol.machine).root.states.waiting.config.always.cond = 'isFirst';
+  expect(ignoredKeyWarnings(protocol)).toEqual([
     'The state "waiting" has a transition with "cond", which XState 5 ignores. Use "guard".',
   ]);
 });
