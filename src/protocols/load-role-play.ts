@@ -11,6 +11,8 @@ const LOADERS = {
   dynamo: () => import('./dynamo/teaching/role-play.ts'),
   'mutual-exclusion': () => import('./mutual-exclusion/teaching/role-play.ts'),
   'causal-broadcast': () => import('./causal-broadcast/teaching/role-play.ts'),
+  'leader-election': () => import('./leader-election/teaching/role-play.ts'),
+  snapshot: () => import('./snapshot/teaching/role-play.ts'),
 };
 
 /** Loads the role play of the protocol with this ID, or returns null if it has none. */

@@ -8,6 +8,8 @@ export const ROLE_PLAYS = [
   { protocol: 'dynamo', title: 'Dynamo' },
   { protocol: 'mutual-exclusion', title: 'Ricart–Agrawala' },
   { protocol: 'causal-broadcast', title: 'Causal broadcast' },
+  { protocol: 'leader-election', title: 'Leader election' },
+  { protocol: 'snapshot', title: 'Chandy–Lamport' },
 ] as const;
 
 /** Returns whether the protocol with this ID has a role play. */

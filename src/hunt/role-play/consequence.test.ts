@@ -46,8 +46,41 @@ it('does not blame a choice for a violation that follows the correct one too', (
   expect(kind).toBe('harmless');
 });
 
-it('reports a violation even if the option claims to be allowed', () => {
-  expect(voteTwice([''], { isAllowed: true }).kind).toBe('violation');
+it('reports a violation even if the choice claims to be free', () => {
+  const question = poseQuestion(raft, rolePlay, { ...secondVote, isFreeChoice: true });
+  expect(carryOut(question, voteAgain).kind).toBe('violation');
+});
+
+const denyFirstVote = (changes) => {
+  const [firstVote] = rolePlay.decisions;
+  const option = { ...firstVote.options[1], cues: [], ...changes };
+  return carryOut(poseQuestion(raft, rolePlay, firstVote), option).text;
+};
+
+it('repeats a choice only for the inputs that it names', () => {
+  expect(denyFirstVote({})).toContain('has no reply');
+  for (const repeatsOn of [[], ['requestVote from n3'], ['appendEntries']])
+    expect(denyFirstVote({ repeatsOn })).toContain('takes 262 ms');
+});
+
+it('repeats a choice only at the user’s server', () => {
+  const [firstVote] = rolePlay.decisions;
+  const question = poseQuestion(raft, rolePlay, {
+    ...firstVote,
+    against: ['25 ms heal, crash n1\n110 ms restart n1\n160 ms campaign n1'],
+  });
+  const { scenario } = carryOut(question, { ...firstVote.options[1], cues: [] });
+  const run = Run.start(raft, scenario);
+  run.advanceTo(300_000);
+  expect(run.world.node('n1').state.value).toBe('leader');
+  expect(run.world.node('n2').state.context.votedFor).toBeNull();
+});
+
+it('ends a wait for a server when that server answers', () => {
+  const commit = rolePlay.decisions[3];
+  const { events, text } = carryOut(poseQuestion(raft, rolePlay, commit), commit.options[1]);
+  expect(events.map((each) => each.text).join(' ')).toMatch(/n1 restarts.*n1 stores.*You commit/);
+  expect(text).toContain('takes 191 ms');
 });
 
 it('refuses to tell an event that does not happen', () => {

@@ -1,14 +1,15 @@
+import { isServerId } from '../../sim/data/identifiers.ts';
 import { type Micros, milliseconds } from '../../sim/data/time.ts';
-import type { DecisionOption } from '../../sim/protocol/role-play.ts';
+import type { Decision, DecisionOption } from '../../sim/protocol/role-play.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isCorrect, judgeChoice, RESULT_KINDS, type Result } from './judge.ts';
-import { type KeyEvent, listKeyEvents } from './key-events.ts';
+import { findCues, type KeyEvent, listKeyEvents } from './key-events.ts';
 import { followAlgorithm, listVariants, type Question, takeOption } from './question.ts';
 import { markOwnServer } from './second-person.ts';
 
 /** What comes of an option. */
 export interface Consequence extends Omit<Result, 'kind'> {
-  /** An `allowed` option is not the handler's, but is not wrong either. */
+  /** An `allowed` option is not the handler's, but the paper leaves the choice to the server. */
   readonly kind: Result['kind'] | 'correct' | 'allowed';
   /** How the choice led to the result. It is empty for the correct one, whose `text` is the reason. */
   readonly feedback: string;
@@ -17,6 +18,8 @@ export interface Consequence extends Omit<Result, 'kind'> {
   readonly stepIndex: number;
   readonly stepMicros: Micros;
   readonly events: readonly KeyEvent[];
+  /** Whether the account ends at a client. */
+  readonly reachesClient: boolean;
 }
 
 /** The time in which a correct step's messages get under way. */
@@ -28,14 +31,12 @@ const locate = ({ run, step }: Question) => ({
   stepMicros: step.atMicros,
 });
 
-/** Returns the verdict on an option. Being allowed excuses a cost or an anomaly, but never a broken guarantee. */
+/** Returns the verdict on an option. A free choice excuses a cost, but never a harm. */
 const verdictOf = (
-  { isAllowed }: DecisionOption,
-  { heading, isMild, kind, text }: Result,
+  { isFreeChoice }: Decision,
+  { heading, kind, text }: Result,
 ): Pick<Consequence, 'heading' | 'kind' | 'text'> => {
-  if (isAllowed && isMild) return { kind: 'allowed', heading: 'Allowed, at a price', text };
-  if (isAllowed && (kind === 'cost' || kind === 'harmless'))
-    return { kind: 'allowed', heading: 'Allowed, but needless', text };
+  if (isFreeChoice && kind === 'cost') return { kind: 'allowed', heading: 'Also correct', text };
   // The heading already names a stale read.
   return { kind, heading, text: text.replace('. This is a stale read', '') };
 };
@@ -50,27 +51,30 @@ export const carryOut = (question: Question, option: DecisionOption): Consequenc
       heading: 'Correct',
       text: question.decision.reason,
       feedback: '',
+      reachesClient: false,
       endMicros: question.step.atMicros + DEPARTURE_MICROS,
       events: listKeyEvents(correct, option, question.step.atMicros),
     };
   }
+  const rankOf = ({ kind, property }: Result): number =>
+    property && property === option.shows ? -1 : RESULT_KINDS.indexOf(kind);
   const { chosen, result } = listVariants(question)
     .map((variant) => {
       const chosen = { ...variant, ...takeOption(variant, option) };
-      return { chosen, result: judgeChoice(variant, chosen) };
+      return { chosen, result: judgeChoice(variant, chosen, option) };
     })
-    .reduce((worst, each) =>
-      RESULT_KINDS.indexOf(each.result.kind) < RESULT_KINDS.indexOf(worst.result.kind)
-        ? each
-        : worst,
-    );
-  const verdict = verdictOf(option, result);
+    .reduce((worst, each) => (rankOf(each.result) < rankOf(worst.result) ? each : worst));
+  const verdict = verdictOf(question.decision, result);
+  const lastCued = findCues(chosen, option).at(-1)?.record;
+  const endMicros = Math.max(result.endMicros, lastCued?.atMicros ?? 0);
   return {
     ...locate(chosen),
     ...result,
     ...verdict,
     text: markOwnServer(verdict.text, question.decision.at[0]),
     feedback: option.feedback ?? '',
-    events: listKeyEvents(chosen, option, result.endMicros),
+    endMicros,
+    events: listKeyEvents(chosen, option, endMicros),
+    reachesClient: lastCued !== undefined && !isServerId(lastCued.node ?? ''),
   };
 };

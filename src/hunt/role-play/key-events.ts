@@ -1,10 +1,11 @@
 import { formatDuration, formatList, toSentence } from '../../kit/presentation/words.ts';
 import { describeEvent, describeIntervention } from '../../narration/text.ts';
+import { isChosenStep } from '../../sim/changes/choice.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { DecisionOption } from '../../sim/protocol/role-play.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { Variant } from './question.ts';
 import { toSecondPerson } from './second-person.ts';
@@ -22,6 +23,7 @@ interface Clause {
   readonly kind: KeyEvent['kind'];
   readonly record: EventRecord;
   readonly text: string;
+  readonly isReversal?: boolean;
 }
 
 /** Lists all faults and repairs, with one clause for each instant. */
@@ -38,39 +40,46 @@ const listFaults = (records: readonly EventRecord[], server: NodeId): readonly C
   });
 };
 
-/** Finds the first event that a cue names, and words it as the run does. */
-const findCue = (protocol: Protocol, records: readonly EventRecord[], cue: string): Clause => {
+/** Returns the words for an event if it is the one that a cue names, and otherwise null. */
+const describeCued = (run: Run, record: EventRecord, cue: string): string | null => {
   const [node, name] = cue.split(' ');
-  for (const record of records.filter((each) => each.node === node)) {
-    const effect = record.effects.find(
-      (each) => (each.kind === 'note' ? each.id : each.kind) === name,
-    );
-    if (effect === undefined) continue;
-    const text = (effect.kind === 'note' && effect.text) || describeEvent(protocol, record).text;
-    return { kind: 'event', record, text: `${node} ${text}` };
+  if (record.node !== node) return null;
+  if (name === 'again')
+    return isChosenStep(run.scenario, record) ? `${node} makes the same choice again` : null;
+  const effect = record.effects.find(
+    (each) => (each.kind === 'note' ? each.id : each.kind) === name,
+  );
+  if (effect === undefined) return null;
+  return `${node} ${(effect.kind === 'note' && effect.text) || describeEvent(run.protocol, record).text}`;
+};
+
+/** Finds the events that an option's cues name, each after the previous one, and words them as the run does. */
+export const findCues = (
+  { run, step }: Variant,
+  { cues = [], reversedAt }: DecisionOption,
+): readonly Clause[] => {
+  const cued: Clause[] = [];
+  for (const record of run.records.between(step.index + 1, run.eventCount)) {
+    const cue = cues[cued.length];
+    if (cue === undefined) break;
+    const text = describeCued(run, record, cue);
+    if (text !== null) cued.push({ kind: 'event', record, text, isReversal: cue === reversedAt });
   }
-  throw new InvariantError(`The event "${cue}" does not happen between the choice and its result.`);
+  if (cued.length < cues.length)
+    throw new InvariantError(`The event "${cues[cued.length]}" does not happen after the choice.`);
+  return cued;
 };
 
 /** Lists what the server could not see, its step, and every fault and cued event up to a time. */
 export const listKeyEvents = (
-  { decision, hasOtherPast, run, step, unseen }: Variant,
-  { cues = [], label }: DecisionOption,
+  variant: Variant,
+  option: DecisionOption,
   endMicros: Micros,
 ): readonly KeyEvent[] => {
+  const { decision, hasOtherPast, run, step, unseen } = variant;
+  const { label } = option;
   const records = [...run.records.between(step.index + 1, run.events.countUntil(endMicros))];
   const [server] = decision.at;
-  const cued: Clause[] = [];
-  for (const cue of cues) {
-    const previous = cued.at(-1)?.record ?? step;
-    cued.push(
-      findCue(
-        run.protocol,
-        records.filter(({ index }) => index > previous.index),
-        cue,
-      ),
-    );
-  }
   const isOneOfSeveral = hasOtherPast || (decision.against ?? []).length > 1;
   const heading = isOneOfSeveral ? 'In a run that looks the same to you' : 'Out of your sight';
   return [
@@ -81,16 +90,18 @@ export const listKeyEvents = (
       heading: 'Your step',
       text: `You ${label.charAt(0).toLowerCase()}${label.slice(1)}.`,
     },
-    ...[...listFaults(records, server), ...cued]
+    ...[...listFaults(records, server), ...findCues(variant, option)]
       .sort((one, other) => one.record.index - other.record.index)
-      .map(({ kind, record: { atMicros, index }, text }) => ({
+      .map(({ isReversal, kind, record: { atMicros, index }, text }) => ({
         kind,
         index,
         heading:
           atMicros === step.atMicros
             ? 'At once'
             : `After ${formatDuration(atMicros - step.atMicros)}`,
-        text: toSentence(toSecondPerson(text, server)),
+        text: toSentence(
+          `${isReversal ? 'the algorithm takes over: ' : ''}${toSecondPerson(text, server)}`,
+        ),
       })),
   ];
 };

@@ -1,5 +1,5 @@
 import { runOptions } from '../../scenario/run-options.ts';
-import { withChoice } from '../../sim/changes/choice.ts';
+import { inputIn, withChoice } from '../../sim/changes/choice.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Decision, DecisionOption, RolePlay } from '../../sim/protocol/role-play.ts';
@@ -26,9 +26,10 @@ const parse = (protocol: Protocol, text: string): Scenario => {
   return parsed.story.scenario;
 };
 
-const inputOf = (record: EventRecord): string | null => {
-  if (record.kind === 'deliver') return record.message.message.type;
-  return record.kind === 'timer' ? record.timer : null;
+/** Returns the restart on which a step acts, or null. A server recovers in the first timer that it sets. */
+export const restartBefore = (run: Run, step: EventRecord): EventRecord | null => {
+  const cause = step.kind === 'timer' && step.cause >= 0 ? run.records.at(step.cause) : null;
+  return cause?.kind === 'start' && cause.incarnation > 0 ? cause : null;
 };
 
 const reach = (
@@ -41,7 +42,7 @@ const reach = (
   for (let step = run.stepForward(); step; step = run.stepForward())
     if (
       step.node === server &&
-      inputOf(step) === input &&
+      (input === 'restart' ? restartBefore(run, step) : inputIn(step)?.type === input) &&
       step.atMicros >= milliseconds(fromMillis)
     )
       return { rolePlay, decision, run, step };
@@ -54,15 +55,17 @@ export const poseQuestion = (
   rolePlay: RolePlay,
   decision: Decision,
 ): Question => {
-  const question = reach(protocol, parse(protocol, rolePlay.story), { rolePlay, decision });
+  const scenario = parse(protocol, decision.story ?? rolePlay.story);
+  const question = reach(protocol, scenario, { rolePlay, decision });
   question.run.stepBack();
   return question;
 };
 
 /** Repeats a question's run, and takes its step as an option says. */
 export const takeOption = (question: Question, option: DecisionOption): Question => {
-  const { run, step } = question;
-  return reach(run.protocol, withChoice(run.scenario, { ...option, index: step.index }), question);
+  const { decision, run, step } = question;
+  const choice = { ...option, server: decision.at[0], index: step.index };
+  return reach(run.protocol, withChoice(run.scenario, choice), question);
 };
 
 /** The same question in another run that its server cannot tell apart. */
@@ -75,7 +78,10 @@ export interface Variant extends Question {
 
 const playVariant = (question: Question, lines: string): Variant => {
   const { protocol, scenario } = question.run;
-  const isPast = ({ atMicros }: ScriptEntry): boolean => atMicros < question.step.atMicros;
+  const { decision, step } = question;
+  // A server recovers at the instant of its restart.
+  const isPast = ({ atMicros }: ScriptEntry): boolean =>
+    atMicros < step.atMicros || (atMicros === step.atMicros && decision.at[1] === 'restart');
   const added = parse(protocol, `with nodes ${scenario.nodes}\n${lines}`);
   const script = [...scenario.script.filter(isPast), ...added.script].sort(
     (one, other) => one.atMicros - other.atMicros,

@@ -13,6 +13,7 @@ export const toSecondPerson = (clause: string, server: NodeId): string => {
   const addressed = clause.replace(new RegExp(mentionOf(server), 'g'), 'you');
   if (!clause.startsWith(`${server} `)) return addressed;
   return addressed
+    .replace(/\bitself\b/, 'yourself')
     .replace(/\bbecause it\b/, 'because you')
     .replace(/(?<=\b(?:you|and) )[a-z]+s\b/g, conjugate);
 };

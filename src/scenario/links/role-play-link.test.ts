@@ -5,12 +5,12 @@ import { readRolePlayLink } from './role-play-link.ts';
 
 const RAFT = '#/raft/be-a-server';
 
-it.each(['0', '7', '-1', '1.5', 'two', '', '1e0', '%'])(
+it.each(['0', '10', '-1', '1.5', 'two', '', '1e0', '%'])(
   'opens the first decision for decision=%s, and says why',
   async (typed) => {
     expect(await readRolePlayLink(`${RAFT}?decision=${typed}`, loadProtocol)).toMatchObject({
       index: 0,
-      notices: [expect.stringContaining('has decisions 1 to 6')],
+      notices: [expect.stringContaining('has decisions 1 to 9')],
     });
   },
 );

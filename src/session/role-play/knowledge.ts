@@ -1,4 +1,4 @@
-import type { Question } from '../../hunt/role-play/question.ts';
+import { type Question, restartBefore } from '../../hunt/role-play/question.ts';
 import type { Listing } from '../../kit/algorithm/listing.ts';
 import { roleText } from '../../kit/presentation/words.ts';
 import { copiesInFlight, descriptionOf } from '../../narration/cluster.ts';
@@ -19,7 +19,7 @@ export interface Knowledge {
   readonly server: NodeId;
   readonly role: string;
   readonly input: StepDescription['input'];
-  /** Null for a timer. */
+  /** Null for a timer or a restart. */
   readonly sender: NodeId | null;
   readonly fields: readonly VariableRow[];
   readonly variables: VariablesView;
@@ -58,6 +58,7 @@ export const readKnowledge = (
     const pieces = [...copies.map((copy) => drawCopy(run.protocol, copy)), ` ${details}`];
     return [{ name: field.name, kind: 'single', items: [{ pieces }] }];
   });
+  const restart = decision.at[1] === 'restart' ? restartBefore(run, step) : null;
   const view = variablesView(reader, node, null);
   const variables = {
     ...view,
@@ -66,7 +67,7 @@ export const readKnowledge = (
   return {
     server: node.id,
     role: roleText(descriptionOf(run.protocol, node.state)),
-    input: describeStep(reader, step).input,
+    input: describeStep(reader, restart ?? step).input,
     sender: sent?.from ?? null,
     fields: unfold(rows),
     variables,

@@ -27,10 +27,11 @@ export const loadPrintedDecisions = async (
     signal.throwIfAborted();
     player.ask(index);
     const { knowledge, question } = player.store.getState();
-    const { options, reason, recap, scene } = question.decision;
+    const { goal, options, reason, recap, scene } = question.decision;
     const correct = options.findIndex((option) => isCorrect(question, option));
     printed.push({
-      ...{ knowledge, recap },
+      knowledge,
+      recap: `${recap} Goal: ${goal}`,
       number: index + 1,
       question: scene,
       options: options.map(({ label }) => label),

@@ -8,25 +8,38 @@ export interface DecisionOption extends Deviation {
   readonly label: string;
   /** How this choice leads to its result. The option that the handler takes has the decision's `reason` instead. */
   readonly feedback?: string;
-  /** The events to tell, in order: a server and a note's ID, as in `n3 elected`, or a client and `invoke` or `complete`. */
+  /**
+   * The events to tell, in order: a server and a note's ID, as in `n3 elected`, a client and `invoke` or `complete`, or
+   * the user's server and `again`, for a step that repeats the choice. A result plays at least until the last one.
+   */
   readonly cues?: readonly string[];
-  /** Whether the paper permits it, although the handler does otherwise. */
-  readonly isAllowed?: boolean;
+  /** The cue at which the algorithm undoes this choice, which the account then says. */
+  readonly reversedAt?: string;
+  /** The ID of the property to report, if it violates several and the first is not the lesson. */
+  readonly shows?: string;
   /** Whether the quorums explain its harm, as two majorities do. Otherwise a harm is drawn without them. */
   readonly showsQuorums?: boolean;
 }
 
 /** One step that the user takes in a server's place. The correct option is the one that does what the handler does. */
 export interface Decision {
-  /** The server, the type of its message or timer, and the earliest time. */
+  /** Names the situation, without hinting at the answer. */
+  readonly title: string;
+  /** Settings and actions that replace those of the role play. */
+  readonly story?: string;
+  /** The server, the type of its message or timer or else `restart`, and the earliest time. */
   readonly at: readonly [server: NodeId, input: string, fromMillis: number];
   /** What the server has seen since the previous decision. The first one introduces the cluster. */
   readonly recap: string;
+  /** What the cluster must guarantee. A choice that defeats it is wrong, whereas a safe refusal or wait has a cost. */
+  readonly goal: string;
   /** The input and the question, using only what the server knows. */
   readonly scene: string;
   /** The variables of the listing that a small screen must show. */
   readonly variables?: readonly string[];
   readonly options: readonly DecisionOption[];
+  /** Whether the paper leaves the choice to the server. Every safe option is then correct, and none is counted. */
+  readonly isFreeChoice?: boolean;
   /** Why the algorithm decides as it does. */
   readonly reason: string;
   /**

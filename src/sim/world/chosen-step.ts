@@ -1,4 +1,4 @@
-import type { Choice, Deviation } from '../changes/choice.ts';
+import type { Deviation } from '../changes/choice.ts';
 import type { MachineDriver, MachineEvent } from '../machine/driver.ts';
 import type { AnyEffect } from '../machine/effect.ts';
 import type { NodeState } from '../run/record.ts';
@@ -9,17 +9,16 @@ const withSelf = (state: NodeState, self: object): NodeState =>
   withContext(state, { ...Object(state.context), self });
 
 /**
- * Takes a server's step at or after a choice, and then gives it its own rules back. A later step follows the algorithm,
- * but has empty `changes`, so that its notes give no reason that the choice may have made false.
+ * Takes a server's step at or after a choice, and then gives it its own rules back. A step that follows the algorithm
+ * still has empty `changes`, so that its notes give no reason that the choice may have made false.
  */
 export const stepUnderChoice = (
-  { eventCount, protocol }: WorldState,
-  choice: Choice,
+  { protocol }: WorldState,
+  { changes = {}, overrides, ruleOff }: Deviation,
   driver: MachineDriver,
   state: NodeState,
   event: MachineEvent,
 ): NodeState => {
-  const { changes = {}, overrides, ruleOff }: Deviation = eventCount === choice.index ? choice : {};
   const { self }: { readonly self: { readonly rules: object } } = Object(state.context);
   const rules = ruleOff ? { ...self.rules, [ruleOff]: false } : self.rules;
   const before = withRules(protocol, withSelf(state, { ...self, changes, overrides }), rules);
@@ -27,7 +26,7 @@ export const stepUnderChoice = (
   return after === before ? state : withSelf(withRules(protocol, after, self.rules), self);
 };
 
-/** Removes the words from a note of the chosen step, whose only reason is the choice. */
+/** Removes the words from a note of a chosen step, whose only reason is the choice. */
 export const withoutReason = (effect: AnyEffect): AnyEffect => {
   if (effect.kind !== 'note') return effect;
   const { callout: _callout, values: _values, ...note } = effect;

@@ -109,8 +109,7 @@ const Input = ({ from, label, layout, server }: PartProps & NonNullable<Viewpoin
   const start = sender ? interpolate(source, own, share) : source;
   const middle = sender ? interpolate(source, own, 0.5) : source;
   const degrees = (Math.atan2(own.y - source.y, own.x - source.x) * 180) / Math.PI;
-  const text = from === null ? `Timer: ${label}` : label;
-  const halfWidth = textWidth(text, ROLE_TYPE) / 2 + LABEL_RADIUS;
+  const halfWidth = textWidth(label, ROLE_TYPE) / 2 + LABEL_RADIUS;
   // On a level arrow the label would hide the line, or even the discs.
   const isTight = Math.abs(middle.x - own.x) < halfWidth + reach;
   const lift =
@@ -129,7 +128,7 @@ const Input = ({ from, label, layout, server }: PartProps & NonNullable<Viewpoin
           height={2 * LABEL_RADIUS}
           rx={LABEL_RADIUS}
         />
-        <text y={5}>{text}</text>
+        <text y={5}>{label}</text>
       </g>
     </g>
   );

@@ -5,20 +5,25 @@ import type { Decision } from '../../../sim/protocol/role-play.ts';
 import { Prose } from '../../common/Prose.tsx';
 import styles from './RolePlay.module.css';
 
-/** What the server has seen before its decision. */
+/** What the server has seen before its decision, and what the cluster must achieve. */
 export const Recap = ({ decision }: { readonly decision: Decision }) => (
   <p className={styles['recap']} data-spoken>
-    <b>So far:</b> <Prose text={decision.recap} />
+    <b>So far:</b> <Prose text={decision.recap} />{' '}
+    <span>
+      <b>Goal:</b> <Prose text={decision.goal} />
+    </span>
   </p>
 );
 
 interface EventsProps {
   readonly events: readonly KeyEvent[];
   readonly isMoving: boolean;
+  /** Whether the events form one paragraph, without their times. */
+  readonly isRunOn: boolean;
 }
 
 /** The way from a choice to its result. Each line has its room from the start, and appears when the stage gets there. */
-export const Events = ({ events, isMoving }: EventsProps) => {
+export const Events = ({ events, isMoving, isRunOn }: EventsProps) => {
   const list = useRef<HTMLOListElement>(null);
   const dueCount = useSession(
     ({ run }) => events.filter(({ index }) => !isMoving || index < (run?.eventCount ?? 0)).length,
@@ -38,11 +43,12 @@ export const Events = ({ events, isMoving }: EventsProps) => {
       aria-label="What follows"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
       tabIndex={0}
+      data-run-on={isRunOn}
       data-spoken={!isMoving || undefined}
     >
       {events.map(({ heading, index, kind, text }, position) => (
         <li key={`${index} ${text}`} data-kind={kind} data-due={position < dueCount}>
-          <b>{heading}:</b>{' '}
+          {(!isRunOn || kind === 'unseen' || kind === 'step') && <b>{heading}:</b>}{' '}
           <span>
             <Prose text={text} />
           </span>

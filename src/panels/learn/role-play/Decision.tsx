@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import type { Knowledge } from '../../../session/role-play/knowledge.ts';
-import { feedbackOf, MARKS } from '../../../session/role-play/page-text.ts';
+import { MARKS } from '../../../session/role-play/marks.ts';
+import { feedbackOf } from '../../../session/role-play/page-text.ts';
 import type { RolePlayer, RolePlayState } from '../../../session/role-play/player.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { Rows } from '../../inspect/variables/Rows.tsx';
@@ -23,7 +24,6 @@ export const ServerKnowledge = ({ hasChosen, isBrief, knowledge }: ServerKnowled
       aria-label="What you know"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
       tabIndex={0}
-      data-takes-focus
     >
       <h2>
         You are <span translate="no">{server}</span>{' '}

@@ -2,8 +2,9 @@ import { type ReactNode, useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Direction } from '../../../session/page/controls.ts';
 import { viewExit } from '../../../session/page/step-key.ts';
+import { MARKS } from '../../../session/role-play/marks.ts';
 import { noteAtDecision, type OpenedRolePlay } from '../../../session/role-play/opened.ts';
-import { captionOf, MARKS, resultOf, shortenEvents } from '../../../session/role-play/page-text.ts';
+import { captionOf, resultOf } from '../../../session/role-play/page-text.ts';
 import type { RolePlayer, RolePlayState } from '../../../session/role-play/player.ts';
 import { SessionProvider } from '../../../session/store.ts';
 import { directionOf } from '../../../text/direction.ts';
@@ -19,9 +20,10 @@ import { FirstChoices } from './FirstChoices.tsx';
 import styles from './RolePlay.module.css';
 import { RolePlaySteps } from './RolePlaySteps.tsx';
 import { RolePlayTopBar } from './RolePlayTopBar.tsx';
+import { useCaptionFocus } from './use-caption-focus.ts';
 
-/** The number of events for which there is room below the stage. */
-const MAX_EVENTS = { full: 6, embedded: 6, presenting: 4, small: 3 } as const;
+/** The number of events that have a line each below the stage. More run on as a paragraph, so that none is left out. */
+const MAX_EVENTS = { full: 6, embedded: 6, presenting: 4, small: 0 } as const;
 
 /** The question has no coloured names, because a colour would tell another server's epoch. */
 const Caption = (state: RolePlayState) => {
@@ -75,6 +77,7 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
     option: player.chooseAt,
   });
   usePreparation(player, state);
+  const caption = useCaptionFocus(state);
   useEffect(() => {
     document.title = `${title} · Quorate`;
   }, [title]);
@@ -100,7 +103,7 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
           <h1 className="unseen">{title}</h1>
           {!isOver && !shown && <Recap decision={question.decision} />}
           <div className={styles['caption']}>
-            <p data-spoken>
+            <p ref={caption} tabIndex={-1} data-spoken>
               <Caption {...state} />
             </p>
           </div>
@@ -115,7 +118,7 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
                   hasChosen={shown !== null}
                 />
                 <Options player={player} />
-                <Feedback {...state} />
+                {(mode !== 'presenting' || shown?.kind !== 'correct') && <Feedback {...state} />}
                 {exit}
               </div>
               <div className={styles['stage']} data-violated={shown?.kind === 'violation'}>
@@ -124,7 +127,8 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
               {shown && (
                 <Events
                   key={shown.option.label}
-                  events={shortenEvents(shown.events, maxEvents)}
+                  events={shown.events}
+                  isRunOn={shown.events.length > maxEvents}
                   isMoving={state.isMoving}
                 />
               )}

@@ -7,6 +7,7 @@ import { listVariants } from '../../../hunt/role-play/question.ts';
 import { ROLE_PLAYS } from '../../../protocols/role-plays.ts';
 import { shownHarm } from '../../../session/harm/shown-harm.ts';
 import { connectHostPage } from '../../../session/page/host-page.ts';
+import { isInvitationDue } from '../../../session/role-play/invitation.ts';
 import { useOpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { session } from '../../../session/store.ts';
 import { shownQuorums } from '../../../stage/quorums/shown-quorums.ts';
@@ -47,7 +48,7 @@ it.each(ROLE_PLAYS)(
     await openRolePlay(`#/${protocol}/be-a-server`);
     const player = playerNow();
     const main = await find('main');
-    for (const [index, { at, options, recap, scene }] of player.decisions.entries()) {
+    for (const [index, { at, goal, options, recap, scene }] of player.decisions.entries()) {
       act(() => player.ask(index));
       const { question } = stateNow();
       const [server] = at;
@@ -63,7 +64,7 @@ it.each(ROLE_PLAYS)(
         main.querySelector('[data-stage-description], [data-mention], [data-result]'),
       ).toBeNull();
       expect(spokenNow()).toEqual([
-        `So far: ${recap}`,
+        `So far: ${recap} Goal: ${goal}`,
         scene,
         `What do you do? ${options.map(({ label }, each) => `Option ${each + 1}: ${label}.`).join(' ')}`,
       ]);
@@ -116,7 +117,6 @@ it('labels a deadlock on the stage, but no anomaly that the choice did not cause
 });
 
 it.each([
-  ['abd', 1, 'Leave x empty', []],
   ['abd', 3, 'Return plum now', []],
   ['dynamo', 2, 'Keep only x=plum', []],
   ['raft', 5, 'Commit index 4', []],
@@ -169,6 +169,45 @@ it('keeps first choices across addresses, lists them at the end and offers the n
   await expectText('heading', 'Be a server: Paxos').not.toBe('');
 });
 
+it('explains the user’s own choices at the end, names the correct ones, and counts only those', async () => {
+  const page = await openRolePlay('#/two-phase-commit/be-a-server');
+  for (const label of ['Vote NO', 'Keep waiting', 'Vote NO', ...Array(3).fill('Keep waiting')]) {
+    await page.press(label);
+    act(playerNow().next);
+  }
+  await page.choose('7 of 9', /The coordinator restarts/);
+  await page.press('Send ABORT');
+  act(playerNow().next);
+  await expectText('main').toContain('correct in 3 of 6 decisions, and safe but at a cost in 2.');
+  const cards = [...(await find('region', 'Your first choices')).querySelectorAll('li')];
+  const texts = cards.map(({ textContent }) => textContent);
+  expect(texts[0]).toMatch(/✓ Vote NO: Also correct A participant is free to vote NO.*not counted/);
+  expect(texts[4]).toMatch(/! Keep waiting: Safe, but at a cost Waiting.*Correct choice: Abort$/);
+  expect(texts[8]).toMatch(/✕ Send ABORT.*Correct choice: Send COMMIT$/);
+});
+
+it.each([
+  ['dynamo', 'Return x=fig now'],
+  ['primary-backup', 'Return x=1'],
+])('marks the stale read of %s as wrong, also on the stage', async (protocol, label) => {
+  const page = await openRolePlay(`#/${protocol}/be-a-server`);
+  await page.press(label);
+  expect((await find('button', label)).textContent).toBe(`✕${label}`);
+  await eventually(() => playerNow().session.store.getState().harm).toMatchObject({
+    isMild: false,
+  });
+});
+
+it('gives the focus to each question and result', async () => {
+  const focused = () => document.activeElement.textContent;
+  const page = await openRolePlay(`${RAFT}?decision=2`);
+  await eventually(focused).toMatch(/^Now n3 asks/);
+  await page.press('Vote for n3');
+  await eventually(focused).toMatch(/^Two leaders in one term/);
+  await page.press('Try again');
+  await eventually(focused).toMatch(/^Now n3 asks/);
+});
+
 it('waits with the user’s run, and returns to it on Leave', async () => {
   const page = await openPage('#/raft/free-play?t=1');
   expect((await find('link', /^Be a server/)).getAttribute('href')).toBe(RAFT);
@@ -189,6 +228,19 @@ it.each([
 ])('is linked from %s', async (_, hash, name) => {
   await openPage(hash);
   expect((await find('link', name)).getAttribute('href')).toBe(RAFT);
+});
+
+it('is offered once, after the user’s first election', async () => {
+  const OFFER = 'Vote in an election yourself';
+  const page = await openPage('#/raft/free-play?t=1');
+  expect(all('link', OFFER)).toEqual([]);
+  await page.press(/^Crash leader/, 'Result');
+  expect((await find('link', OFFER)).getAttribute('href')).toBe(RAFT);
+  await page.press(/^Crash leader/, 'Result');
+  await expectText('region', 'Story').toContain('leads term');
+  expect(all('link', OFFER)).toEqual([]);
+  // A later visit has a new session.
+  expect(isInvitationDue(session.playback.theRun(), null)).toBe(false);
 });
 
 it('says so when a protocol has no role play', async () => {

@@ -8,6 +8,7 @@ import {
   type NodeId,
   operationIdOf,
   type StateHandlers,
+  unlessChosen,
   withBlanks,
   withEntry,
   withoutEntry,
@@ -202,7 +203,8 @@ const replica: StateHandlers<Abd> = {
   record(node, { from, message: { copy, key, operation } }) {
     storeIfNewer(node, key, copy);
     // An outdated version is acknowledged too, because the replica holds a newer one.
-    node.send(from, { type: 'recordAck', operation, stamp: copy.stamp });
+    if (unlessChosen(node.state, 'acknowledges', true))
+      node.send(from, { type: 'recordAck', operation, stamp: copy.stamp });
   },
 };
 

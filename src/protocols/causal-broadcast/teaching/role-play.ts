@@ -4,6 +4,8 @@ import { broadcastNode } from '../algorithm/delivery.ts';
 const deliver = { label: 'Deliver it', overrides: { hold: false } };
 const hold = { label: 'Hold it back', overrides: { hold: true } };
 
+const goal = 'Deliver every message, but never before one that may have caused it.';
+
 /** A reply that overtakes its question, a concurrent message, and a gap in one sender's messages. */
 export const rolePlay: RolePlay = {
   story: `with by-hand, repairInterval 500 ms
@@ -16,9 +18,11 @@ export const rolePlay: RolePlay = {
     330 ms c1 broadcast sharp to n1`,
   decisions: [
     {
+      title: 'A first message from n2',
       at: ['n3', 'broadcast', 0],
       recap:
         'Three servers run a chat. To deliver a message is to show it. Your vector clock counts the messages that you have delivered from n1, n2 and n3. A message’s timestamp is its sender’s clock, including that message.',
+      goal,
       scene:
         'You are n3, and your clock is [0, 0, 0]. n2’s first message, “yes”, arrives with the timestamp [1, 1, 0].',
       variables: ['VT', 'delivered', 'holdBack'],
@@ -35,9 +39,11 @@ export const rolePlay: RolePlay = {
       against: ['0 ms "n2 was answering n1’s “lunch”, which is delayed on its way to you."'],
     },
     {
+      title: 'A first message from n1',
       at: ['n3', 'broadcast', 100],
       recap:
         'You are holding back n2’s “yes”, with the timestamp [1, 1, 0]. The entries count messages from n1, n2 and n3. You check your queue again whenever you deliver another server’s message.',
+      goal,
       scene:
         'Your clock is still [0, 0, 0], and “yes” was here first. Now n1’s “lunch” arrives with the timestamp [1, 0, 0].',
       variables: ['VT', 'delivered', 'holdBack'],
@@ -55,9 +61,11 @@ export const rolePlay: RolePlay = {
       against: ['160 ms c1 broadcast pizza to n1'],
     },
     {
+      title: 'A sender that missed your message',
       at: ['n3', 'broadcast', 200],
       recap:
         'You delivered “lunch” and “yes”, and then broadcast and delivered your own “sushi”. The entries of a clock or timestamp count messages from n1, n2 and n3.',
+      goal,
       scene:
         'Your clock is [1, 1, 1]. n1’s “pizza” arrives with the timestamp [2, 1, 0], so n1 had not seen your “sushi”.',
       variables: ['VT', 'delivered', 'holdBack'],
@@ -75,9 +83,11 @@ export const rolePlay: RolePlay = {
       against: ['250 ms c1 broadcast noon to n1'],
     },
     {
+      title: 'Another message from n1',
       at: ['n3', 'broadcast', 300],
       recap:
         'You have delivered “pizza”, and your queue is empty. The entries of a clock or timestamp count messages from n1, n2 and n3.',
+      goal,
       scene: 'Your clock is [2, 1, 1]. n1’s “sharp” arrives with the timestamp [4, 1, 1].',
       variables: ['VT', 'delivered', 'holdBack'],
       options: [

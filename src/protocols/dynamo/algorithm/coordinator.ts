@@ -185,7 +185,12 @@ const write = (node: Node, pending: Request): void => {
     value: operation.kind === 'put' ? operation.value : null,
     time: node.ruleEnabled('dynamo/stamp-after-seen') ? Math.max(node.now, seen) : node.now,
   };
-  const item = applyWrite(before, version, context, schemeOf(node));
+  const item = unlessChosen(node.state, 'write', applyWrite)(
+    before,
+    version,
+    context,
+    schemeOf(node),
+  );
   node.state.taken = withEntry(taken, client, sequence);
   node.state.counts = withEntry(counts, key, count);
   // A replica stores the counter with its copy. Without a copy it must be forced, or a restart would reuse the dot.
@@ -286,7 +291,8 @@ export const onReadReply = (node: Node, { from, message }: EventOf<Dynamo, 'read
   const request = node.state.requests.get(message.operation);
   if (request?.phase !== 'read') return;
   const answered = withEntry(request.answered, from, digestOf(message.item));
-  const item = mergeItems(request.item, message.item, schemeOf(node));
+  const merge = unlessChosen(node.state, 'merge-replies', mergeItems);
+  const item = merge(request.item, message.item, schemeOf(node));
   advance(node, { ...request, answered, item });
 };
 

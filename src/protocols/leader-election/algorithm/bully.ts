@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../kit/internal.ts';
+import { type NodeId, unlessChosen } from '../../../kit/internal.ts';
 import { note } from '../teaching/notes.ts';
 import { higherPeers, type Node, outranks } from './state.ts';
 
@@ -22,6 +22,7 @@ export const askHigherServers = (node: Node): void => {
 
 /** Answers a lower server. The leader also repeats its announcement. */
 export const answer = (node: Node, from: NodeId): void => {
+  if (!unlessChosen(node.state, 'answers', true)) return;
   note(node, 'answer', { from });
   node.send(from, { type: 'answer' });
   if (node.role === 'leader') node.send(from, { type: 'coordinator', id: node.id });

@@ -1,5 +1,5 @@
 import { assertEvent, setup, stateIn } from 'xstate';
-import { defineNode, done, found, type MachineTypes } from '../../../kit/internal.ts';
+import { defineNode, done, found, type MachineTypes, unlessChosen } from '../../../kit/internal.ts';
 import { note } from '../teaching/notes.ts';
 import { answer, askHigherServers, declareVictory, withdraw } from './bully.ts';
 import { follow, lead, sendHeartbeats, suspectLeader } from './leadership.ts';
@@ -21,7 +21,8 @@ const election = setup({
   types: {} as MachineTypes<Types>,
   guards: {
     usesRing: ({ context }) => context.node.parameters.algorithm === 'ring',
-    hasHighestId: ({ context }) => higherPeers(context.node).length === 0,
+    hasHighestId: ({ context }) =>
+      unlessChosen(context, 'is-highest', higherPeers(context.node).length === 0),
     hasNoLeader: ({ context }) => context.leader === null,
     isElect: ({ event }) => event.type === 'request' && event.operation.kind === 'elect()',
     isHighestLeader: ({ context: { leader, node }, event }) =>
@@ -30,9 +31,9 @@ const election = setup({
     isOwnId: ({ context, event }) => 'id' in event && event.id === context.node.id,
     isHigherId: ({ context, event }) => 'id' in event && outranks(event.id, context.node.id),
     isLowerId: ({ context, event }) => 'id' in event && outranks(context.node.id, event.id),
-    forwardsId: ({ context: { node }, event }) =>
-      ('id' in event && outranks(event.id, node.id)) ||
-      !node.ruleEnabled('leader-election/keep-higher-id'),
+    forwardsId: ({ context, event }) =>
+      unlessChosen(context, 'forwards', 'id' in event && outranks(event.id, context.node.id)) ||
+      !context.node.ruleEnabled('leader-election/keep-higher-id'),
     hasCandidateCrashed: ({ context }) => hasCandidateCrashed(context),
     isAlone: ({ context }) => isAlone(context),
   },

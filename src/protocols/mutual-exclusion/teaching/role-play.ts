@@ -4,6 +4,8 @@ import { mutexNode } from '../algorithm/node.ts';
 const reply = { label: 'Reply now', overrides: { defer: false } };
 const defer = { label: 'Defer the reply', overrides: { defer: true } };
 
+const goal = 'One server holds the lock at a time, and every request gets its turn.';
+
 /** Ricart–Agrawala: requests that find a server idle, holding the lock, and waiting for it. */
 export const rolePlay: RolePlay = {
   story: `with textbook, algorithm ricart-agrawala, clients 2, holdTime 100 ms, timeout 5 s
@@ -19,9 +21,11 @@ export const rolePlay: RolePlay = {
     1250 ms c2 lock to n2, c1 lock to n3`,
   decisions: [
     {
+      title: 'You do not want the lock',
       at: ['n2', 'lockRequest', 0],
       recap:
         'Three servers share a lock, whose holder is in the critical section. A server asks both others, and takes the lock once both reply. You can reply at once, or defer your reply until you next release the lock.',
+      goal,
       scene:
         'You are n2, and do not want the lock now, although you may need it soon. n1 asks for it.',
       variables: ['own', 'deferred', 'replies'],
@@ -39,9 +43,11 @@ export const rolePlay: RolePlay = {
       against: ['40 ms c2 lock to n2'],
     },
     {
+      title: 'You hold the lock',
       at: ['n2', 'lockRequest', 200],
       recap:
         'You replied to n1. Later you asked for the lock yourself, and both n1 and n3 replied. A server takes the lock once both others have replied.',
+      goal,
       scene: 'You are in the critical section when n3 asks for the lock.',
       variables: ['own', 'deferred', 'replies'],
       options: [
@@ -49,7 +55,7 @@ export const rolePlay: RolePlay = {
           ...reply,
           feedback:
             'A reply is a permission to enter. n1 did not want the lock and replied too, so n3 had both replies while you still held it.',
-          cues: ['n3 enter'],
+          cues: ['n3 enter', 'c1 complete'],
         },
         defer,
       ],
@@ -57,9 +63,11 @@ export const rolePlay: RolePlay = {
         'Your missing reply is all that keeps n3 out. You queue its request, and reply when you release the lock.',
     },
     {
+      title: 'A higher timestamp',
       at: ['n2', 'lockRequest', 320],
       recap:
         'You released the lock and sent n3 its reply. Now you have asked again: n1 has replied, but n3 has not. Every request carries a timestamp from its sender’s logical clock.',
+      goal,
       scene:
         'You are waiting for the lock, with timestamp 12. Now n1 asks for it too, with timestamp 15.',
       variables: ['own', 'deferred', 'replies'],
@@ -77,9 +85,11 @@ export const rolePlay: RolePlay = {
       against: ['0 ms "n3 still holds the lock."'],
     },
     {
+      title: 'A lower timestamp',
       at: ['n2', 'lockRequest', 650],
       recap:
         'You had your turn, and sent n1 its reply. Now you have asked for the lock again, and nobody has replied yet. You sent your request before you heard of any other.',
+      goal,
       scene:
         'You are waiting for the lock, with timestamp 20. Then n3’s request arrives, with timestamp 18.',
       variables: ['own', 'deferred', 'replies'],
@@ -96,9 +106,11 @@ export const rolePlay: RolePlay = {
       against: ['0 ms "n3 had received your request, and deferred its reply."'],
     },
     {
+      title: 'Equal timestamps',
       at: ['n2', 'lockRequest', 1250],
       recap:
         'n3 went first, then you had your turn, and then you replied to two requests from n1. Now you have asked again. Requests are ordered as pairs: (timestamp, server ID).',
+      goal,
       scene:
         'You are n2, and are waiting for the lock with timestamp 36. n3’s request arrives with the same timestamp.',
       variables: ['own', 'deferred', 'replies'],

@@ -14,6 +14,7 @@ import {
   type RequestId,
   sendInOrder,
   sum,
+  unlessChosen,
   withEntry,
 } from '../../../kit/internal.ts';
 import { note } from '../teaching/notes.ts';
@@ -41,7 +42,8 @@ const save = (node: Node, recording: Recording): void => {
 };
 
 const sendMarkers = (node: Node, id: SnapshotId): void => {
-  for (const peer of node.peers) send(node, peer, { type: 'marker', ...id });
+  for (const peer of unlessChosen(node.state, 'marker-recipients', node.peers))
+    send(node, peer, { type: 'marker', ...id });
 };
 
 /** The marker-sending rule. */
@@ -62,10 +64,11 @@ const onMarker = (node: Node, { from, message }: EventOf<Types, 'marker'>): void
   const recording = node.state.recordings.get(initiator);
   if (recording?.number !== number || recording.closed.includes(from)) return;
   const closed = including(recording.closed, from);
-  save(node, { ...recording, closed });
+  const balance = unlessChosen(node.state, 'recorded-balance', recording.balance);
+  save(node, { ...recording, balance, closed });
   note(node, 'close-channel', { peer: from, have: closed.length, needed: node.peers.length });
   if (closed.length < node.peers.length) return;
-  const amount = recordedMoney(recording);
+  const amount = recordedMoney({ ...recording, balance });
   note(node, 'report', { initiator, number, amount });
   if (initiator === node.id) collect(node, node.id, number, amount);
   else send(node, initiator, { type: 'report', number, amount });

@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react';
+import { MARKS } from '../../../session/role-play/marks.ts';
+import type { RolePlayer } from '../../../session/role-play/player.ts';
+import { ChevronIcon } from '../../../ui/icons.tsx';
+import type { MenuItem } from '../../../ui/Menu.tsx';
+import { MenuButton } from '../../../ui/MenuButton.tsx';
+
+const listDecisions = ({ ask, decisions, store }: RolePlayer): readonly MenuItem[] => {
+  const { firstChoices, index: current } = store.getState();
+  return decisions.map(({ title }, index) => {
+    const first = firstChoices[index];
+    return {
+      label: `${index + 1}. ${title}`,
+      detail: first && first !== 'revealed' ? MARKS[first.kind].name : undefined,
+      isCurrent: index === current,
+      onSelect: () => ask(index),
+    };
+  });
+};
+
+interface DecisionListProps {
+  readonly player: RolePlayer;
+  /** The present decision's number. */
+  readonly children: ReactNode;
+}
+
+/** A button that lists the decisions by title, with the mark of each first choice, and opens any of them. */
+export const DecisionList = ({ children, player }: DecisionListProps) => (
+  <MenuButton look="bare" tip="Go to any decision" groups={() => [listDecisions(player)]}>
+    {children}
+    <ChevronIcon />
+  </MenuButton>
+);
