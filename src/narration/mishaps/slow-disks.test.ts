@@ -3,6 +3,7 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { writeNow } from '../../session/actions/instant-requests.ts';
 import { openFreePlay } from '../../session/testing/open-free-play.ts';
+import { holderStateOf, requestRowsOf } from '../../session/view/request-rows.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { headlineOf } from '../endings/headline.ts';
 import { resultsOf } from '../endings/result-history.ts';
@@ -90,4 +91,12 @@ it('explains an uncommitted entry without the copies that are being written', as
   const { run, stops } = await write('raft', ['n2', 'n4', 'n5']);
   run.seekTo(stops[0].atMicros + seconds(1));
   expect(explainUncommitted(run, 'n3', 2).answer).toMatch(/entry is on n1 and n3[.;,]/);
+});
+
+it('marks no server in a request’s row while it is writing the request', async () => {
+  const { run, stops } = await write('two-phase-commit', ['n3', 'n4']);
+  run.seekTo(stops[2].atMicros);
+  const [row] = requestRowsOf(run);
+  const marks = ['n2', 'n3', 'n4'].map((id) => holderStateOf(run, row, id));
+  expect(marks).toEqual(['held', null, null]);
 });
