@@ -62,10 +62,15 @@ export const handlerOf = (
 
 const linesIn = ({ heading, lines }: Block): readonly Line[] => [heading, ...lines];
 
+/** A restart has the same event as the first start, at which there is nothing to recover. */
+const isUnrunRecovery = ({ heading }: Block, record: EventRecord): boolean =>
+  record.kind === 'start' && record.incarnation === 0 && heading.text === 'on restart';
+
 /** Returns what a step executed, or null if it ran no block. */
-export const executionOf = (listing: Listing, record: EventRecord): Execution | null => {
+export const executionOf = (whole: Listing, record: EventRecord): Execution | null => {
   const trigger = triggerOf(record);
   if (trigger === null) return null;
+  const listing = whole.filter((block) => !isUnrunRecovery(block, record));
   const handlers = listing.filter((block) => handles(block, trigger));
   // A note can be on several lines. One in a block that handles this event comes first.
   const candidates = [...handlers, ...listing.filter(({ kind }) => kind !== 'on'), ...listing];

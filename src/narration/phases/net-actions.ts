@@ -77,6 +77,10 @@ const remainingChange = (
   return isEmpty(settings) ? null : { ...change, settings };
 };
 
+/** Returns whether an action changes links, and later ones of its instant change all of that again, as a dial's turns do. */
+export const isReplacedChange = (action: Intervention, later: readonly Intervention[]): boolean =>
+  action.kind === 'setLink' && later.length > 0 && remainingChange(action, later) === null;
+
 /** Returns what remains of an action after the later ones of its instant, or null. */
 const remainderOf = (action: Action, later: readonly Action[]): Action | null => {
   const { intervention: own, links = [] } = action;

@@ -6,7 +6,6 @@ import { stopClock } from '../../runtime/testing/test-clock.ts';
 import '../../runtime/testing/long-waits.ts';
 import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
 import { useWorkStorage } from '../../session/course/storage.ts';
-import { closeDial } from '../../session/network/open-dial.ts';
 import { DEFAULT_SPEED } from '../../session/playback/player.ts';
 import { useDeviceStorage } from '../../session/storage/device.ts';
 import { session } from '../../session/store.ts';
@@ -42,7 +41,6 @@ afterAll(async () => {
   LoadCache.clearAll();
   // A command with `--protocol` adds to the registry, which offers users no way to remove an entry.
   Object.assign(protocols, protocolsAtStart, { length: protocolsAtStart.length });
-  closeDial();
   // The player owns the speed, and would copy it into the store again.
   session.setSpeed(DEFAULT_SPEED);
   vi.unstubAllGlobals();

@@ -1,5 +1,6 @@
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
 import { loadListing } from '../../kit/algorithm/parse.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
 import { randomRun } from '../../protocols/testing/every-folder/folders.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
@@ -36,6 +37,16 @@ const findUnguarded = (listing, { lines }) => {
 };
 
 export const tests: SharedTests = (protocol) => {
+  it('shows no recovery code at a server’s first start', async () => {
+    const listing = (await loadListing(protocol)) ?? [];
+    const run = Run.start(protocol, freePlayOf(protocol).scenario, { monitors: false });
+    run.advanceTo(0);
+    const lines = [...run.records.between(0, run.eventCount)]
+      .filter(({ kind }) => kind === 'start')
+      .flatMap((record) => stepCodeOf(listing, record)?.lines ?? []);
+    expect(lines.map(({ line }) => line.text)).not.toContain('on restart');
+  });
+
   randomSearch(
     'folds no step’s pseudocode into a wrong algorithm',
     { count: 2, cost: 2 },

@@ -20,7 +20,6 @@ import { takeStep } from '../free-play/take-step.ts';
 import { describeChange } from '../setup/describe-change.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { networkTagOf } from './network-tags.ts';
-import { useDial } from './open-dial.ts';
 import { startDial } from './start-dial.ts';
 
 const DELAY = { axis: 'extraDelayMicros', ends: [] };
@@ -99,12 +98,12 @@ it.each([
     expect(suggestAction(run()).kind).toBe('request');
     turn(dial, 0);
     expect(run().world.linkSettings('n2', 'n1')).toEqual(usual);
-    expect(useDial.getState().open.dial).toBe(dial);
+    expect(session.store.getState().dial.dial).toBe(dial);
     session.undo();
     finish();
     expect(strengthOf(run(), dial)).toBe(300_000);
     healAll(session);
-    expect(useDial.getState().open).toBeNull();
+    expect(session.store.getState().dial).toBeNull();
   },
 );
 

@@ -1,5 +1,6 @@
 import type { ActionRow } from '../../../narration/pairs.ts';
 import type { StillSide } from '../../../session/lecture/cluster-pages.ts';
+import type { Session } from '../../../session/store.ts';
 import type { PrintedQuestion } from '../../../session/story/printed-story.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { RunDrawing } from '../../inspect/run-diagram/drawing.ts';
@@ -21,6 +22,8 @@ export interface Printout {
   readonly pages: readonly Page[];
   /** What a long run's pages leave out: `the run before 26.4 s`. */
   readonly omission?: string | undefined;
+  /** The open What if table, with its revealed cells if answers are hidden. */
+  readonly cases?: { readonly view: Session; readonly revealed: readonly number[] | undefined };
   readonly diagram?: RunDrawing | undefined;
   /** A pair's results. */
   readonly table?: {

@@ -1,5 +1,5 @@
 import type { Stop } from '../../../narration/index.ts';
-import { sidesOf } from '../../../narration/text.ts';
+import { isReplacedChange, sidesOf } from '../../../narration/text.ts';
 import { scriptedWrites } from '../../../scenario/scripted-writes.ts';
 import { bisectLast } from '../../../session/history/lifelines.ts';
 import { momentNarration } from '../../../session/history/moment-narration.ts';
@@ -42,10 +42,25 @@ export const collectFlags = (
   const { momentRecords } = history;
   const known = momentRecords.of(records);
   const writes = scriptedWrites(scenario);
+  const actionAt = ({ event, kind }: NotableEvent) => {
+    const record =
+      kind === 'intervention' && momentRecords.has(event) ? known.at(event) : undefined;
+    return record?.kind === 'intervention' ? [record.entry.intervention] : [];
+  };
+  const isReplaced = (moment: NotableEvent): boolean =>
+    actionAt(moment).some((action) =>
+      isReplacedChange(
+        action,
+        moments
+          .filter(({ atMicros, event }) => atMicros === moment.atMicros && event > moment.event)
+          .flatMap(actionAt),
+      ),
+    );
   const flags = moments
     .filter((_, place) => place % every === 0)
     // When zoomed out, skip the few events that would need a replay.
     .filter(({ event }) => every === 1 || momentRecords.has(event))
+    .filter((moment) => !isReplaced(moment))
     .flatMap((moment) => momentFlag(protocol, known, history, moment, writes) ?? []);
   const marks = broken
     .map((finding, index) => brokenFlag(finding, violations?.[index]))

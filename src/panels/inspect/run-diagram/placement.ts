@@ -1,4 +1,5 @@
 import { Columns } from '../../../kit/figures/columns.ts';
+import { isReplacedChange } from '../../../narration/text.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { FigureColour } from '../../../sim/protocol/figure.ts';
 import type { EventRecord, InterventionRecord } from '../../../sim/run/record.ts';
@@ -40,6 +41,17 @@ export interface ColumnContents {
 export const colourOf = ({ epoch, value }: TracedMessage): FigureColour =>
   value === undefined ? { epoch } : { value };
 
+const isReplaced = (
+  { atMicros, entry, index }: InterventionRecord,
+  faults: readonly InterventionRecord[],
+): boolean =>
+  isReplacedChange(
+    entry.intervention,
+    faults.flatMap((each) =>
+      each.atMicros === atMicros && each.index > index ? each.entry.intervention : [],
+    ),
+  );
+
 /** Puts the selected messages, the notes and the faults of a trace into columns, until the diagram is full. */
 export class Placement {
   readonly columns: ColumnContents[] = [];
@@ -59,11 +71,15 @@ export class Placement {
   ) {
     this.#retried = new Set(folded.values());
     this.endEvent = firstEvent;
+    const faults = steps.flatMap(({ event, isFault }) =>
+      isFault && event.kind === 'intervention' ? event : [],
+    );
     for (const step of steps) {
       if (this.columns.length >= limits.columns || this.#sentIn.size >= limits.arrows) break;
       const { event, sends } = step;
       this.endEvent = event.index + 1;
-      if (event.kind === 'intervention' && step.isFault) this.#addFault(event);
+      if (event.kind === 'intervention' && step.isFault && !isReplaced(event, faults))
+        this.#addFault(event);
       for (const sent of endedBy(event)) this.#addEnd(find(sent), event);
       this.#addNotes(notes.get(event.index) ?? [], step);
       for (const message of sends) {

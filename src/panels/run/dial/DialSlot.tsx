@@ -9,4 +9,4 @@ const NetworkDial = lazyComponent<NetworkDialProps>(
 
 /** Shows an open dial in place of its children. */
 export const DialSlot = (props: NetworkDialProps) =>
-  useDial().open ? <NetworkDial {...props} /> : props.children;
+  useDial() ? <NetworkDial {...props} /> : props.children;

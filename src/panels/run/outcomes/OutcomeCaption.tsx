@@ -1,4 +1,5 @@
 import { awaitsGuide, captionOf, currentOutcome, isForecasting } from '../../../narration/index.ts';
+import { explainOnce } from '../../../session/lecture/explain-once.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
@@ -26,7 +27,9 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   usePending(isComputing);
   const heldCaption = useSession(({ held }) => held?.shown?.caption);
   const caption =
-    heldCaption ?? playCaption ?? (outcome && run ? captionOf(outcome, run) : fallback);
+    heldCaption ??
+    playCaption ??
+    (outcome && run ? explainOnce(captionOf(outcome, run), outcome, run) : fallback);
   const text = useSession((state) => addressViewer(caption, outcome, state));
   const isPresenting = usePageLayout((layout) => layout.isPresenting);
   const showsWait = useSession(({ sideView }) => isPresenting && isWaitTab(sideView));

@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, it, vi } from 'vitest';
 import { writeNow } from '../../../session/actions/instant-requests.ts';
-import { useDial } from '../../../session/network/open-dial.ts';
 import { session } from '../../../session/store.ts';
 import { createPick } from '../../../session/testing/walks.ts';
 import { stubWorkers } from '../../testing/mount.tsx';
@@ -47,7 +46,7 @@ it.each([
     expect(select(OVERLAYS).map(nameOf), visited.join(', ')).toEqual([]);
     if (document.getElementById('setup')) await page.press('Close Setup');
     // The dial stands in the place of the timeline and Speed.
-    if (useDial.getState().open) await page.press('Done');
+    if (session.store.getState().dial) await page.press('Done');
     await expect
       .poll(() => session.store.getState().mode, { message: visited.join(', ') })
       .toBe(mode);

@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react';
+import { type ReactNode, useCallback, useState } from 'react';
 import {
   DEFAULT_QUESTION,
   decodeQuestion,
@@ -15,15 +15,20 @@ import {
 import { goTo } from '../../../session/routing/opening.ts';
 import { useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
+import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { useAsync } from '../../common/use-async.ts';
 import { useKeptJob } from '../../common/use-job.ts';
-import cases from '../../run/what-if/Cases.module.css';
-import { Grid } from '../../run/what-if/Grid.tsx';
-import { createTableJob } from '../../run/what-if/table-job.ts';
-import { Problem } from '../course/Frame.tsx';
+import cases from './Cases.module.css';
+import { Grid } from './Grid.tsx';
+import { createTableJob } from './table-job.ts';
 
-/** A What if table with all its answers, each of which links to its run. */
-export const CasesStill = ({ protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>) => {
+interface CasesStillProps extends Pick<Run, 'protocol' | 'scenario'> {
+  /** Draws the table once or more, with only some cells revealed. By default it is drawn with all its answers. */
+  readonly children?: (tableWith: (revealed?: readonly number[]) => ReactNode) => ReactNode;
+}
+
+/** A What if table on paper. Each answer links to its run. */
+export const CasesStill = ({ children, protocol, scenario }: CasesStillProps) => {
   const [job] = useState(createTableJob);
   const loaded = useAsync(useCallback(() => loadTables(protocol), [protocol]));
   const tables = loaded.value;
@@ -40,9 +45,9 @@ export const CasesStill = ({ protocol, scenario }: Pick<Run, 'protocol' | 'scena
     job,
     tables && tableRequestOf(protocol, scenario, isKnown ? question : DEFAULT_QUESTION, tables),
   );
-  if (error !== undefined) return <Problem text={`The cases could not be run. ${error}`} />;
+  if (error !== undefined) return <ErrorMessage text={`The cases could not be run. ${error}`} />;
   if (table === undefined) return <p data-loading>Running the cases…</p>;
-  return (
+  const tableWith = (revealed?: readonly number[]) => (
     <div className={cases['cases']}>
       <p>{[table.title, table.scene].filter(Boolean).join(' ')}</p>
       {table.rows.length === 0 ? (
@@ -51,11 +56,12 @@ export const CasesStill = ({ protocol, scenario }: Pick<Run, 'protocol' | 'scena
         <Grid
           {...{ protocol, table }}
           chosen={undefined}
-          revealed={undefined}
+          revealed={revealed}
           onReveal={() => {}}
           onChoose={({ trials }) => goTo(linkToTrial(protocol, table, trials[0]) ?? location.hash)}
         />
       )}
     </div>
   );
+  return children ? children(tableWith) : tableWith();
 };

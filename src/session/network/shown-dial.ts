@@ -1,0 +1,47 @@
+import type { StoreApi } from 'zustand';
+import type { Dial } from '../../narration/dial.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { linkChangesInForce } from '../../sim/scenario/degradation.ts';
+import { isScenery } from '../../sim/scenario/link-condition.ts';
+import { partnerOf } from '../branches/branches.ts';
+import type { SessionState, ShownDial } from '../state.ts';
+
+/** Names a dial in a link: `delay`, `loss-n1-n2`, or `second-delay-n3` in a pair's second cluster. */
+export const nameDial = ({ dial: { axis, ends }, isSecond }: ShownDial): string =>
+  [...(isSecond ? ['second'] : []), axis === 'loss' ? 'loss' : 'delay', ...ends].join('-');
+
+/** Reads a name from `nameDial`, or returns null if it is none. */
+export const parseDial = (name = ''): ShownDial | null => {
+  const [, second, axis, one, other] =
+    /^(second-)?(delay|loss)(?:-([nc]\d+))?(?:-([nc]\d+))?$/.exec(name) ?? [];
+  if (axis === undefined || (one !== undefined && one === other)) return null;
+  const ends = [one, other].filter((id) => id !== undefined);
+  return {
+    dial: { axis: axis === 'loss' ? 'loss' : 'extraDelayMicros', ends },
+    isSecond: second !== undefined,
+    takesFocus: false,
+  };
+};
+
+/** Whether a run has a dial's nodes, and a fault on its links now or at the end of its script. One that is turned to 0 counts. */
+const canTurn = ({ network, scenario, world }: Run, { ends }: Dial): boolean =>
+  ends.every((id) => world.nodeIds.includes(id)) &&
+  [
+    ...linkChangesInForce(scenario.script.map((each) => each.intervention)),
+    ...network.linkChanges,
+  ].some((each) => !isScenery(scenario, each));
+
+const isObsolete = ({ companion, dial: shown, run, tree }: SessionState): boolean => {
+  if (shown === null) return false;
+  if (run === null || (shown.isSecond && !partnerOf(tree))) return true;
+  // A pair's second cluster opens a little after the first.
+  const turned = shown.isSecond ? companion?.clock?.secondRun() : run;
+  return turned !== undefined && !canTurn(turned, shown.dial);
+};
+
+/** Closes a session's dial whenever Heal, Undo or another page has removed its fault. */
+export const closeObsoleteDials = (store: StoreApi<SessionState>): void => {
+  store.subscribe((state) => {
+    if (isObsolete(state)) store.setState({ dial: null });
+  });
+};
