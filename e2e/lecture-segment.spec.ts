@@ -69,11 +69,11 @@ test('a segment with a vote in the middle plays from a file with Page Down alone
   const caption = page.locator('[aria-label="Story"] p, .RolePlay-caption').first();
   const end = page.getByText('This is the end of the lecture.');
   while ((await end.count()) === 0) {
-    const number = Number((await button(page, /^Slide \d of 5$/).innerText()).split(' ')[1]);
+    const number = Number((await button(page, /^Slide \d of 5$/).textContent()).split(' ')[1]);
     const hasDial = number === 2 || number === 3;
     await expect(dialOf(page)).toHaveCount(Number(hasDial));
     if (hasDial) await expect(dialOf(page)).toContainText('Committed', { timeout: 90_000 });
-    expect(slides[number - 1].push(await caption.innerText())).toBeLessThan(15);
+    expect(slides[number - 1].push(await caption.textContent())).toBeLessThan(15);
     await page.keyboard.press('PageDown');
     await waitUntilSettled(page);
     await expect(page.locator('[aria-busy="true"]')).toHaveCount(0);
@@ -93,7 +93,7 @@ test('a role play’s result is saved as a picture, and as a file with its note'
   page,
 }, info) => {
   await page.goto(`./${VOTE}&choice=1`);
-  const result = await page.locator('.RolePlay-caption').innerText();
+  const result = await page.locator('.RolePlay-caption').textContent();
   await button(page, 'Share').click();
   await page.getByRole('textbox', { name: 'Note or question' }).fill('Why <b>did</b> n3 abort?');
   const [picture] = await Promise.all([
