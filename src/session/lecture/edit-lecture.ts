@@ -10,6 +10,7 @@ import { addItem } from '../../course/edits.ts';
 import { formatCourse } from '../../course/format-course.ts';
 import { textSlidesOf } from '../../course/lecture/text-slides.ts';
 import { loadItem } from '../../course/load-course.ts';
+import { isRolePlayLink } from '../../scenario/links/role-play-address.ts';
 import { isComparisonLink, readView } from '../../scenario/links/view.ts';
 import { slideIndexOfItem } from '../../standalone/slides.ts';
 import { createDraftSaver, listVersions, unusedTitle } from '../course/drafts.ts';
@@ -81,13 +82,17 @@ export const updateItem = async (
   return `Updated slide ${saved.number} of “${lecture.title}”.`;
 };
 
-/** Loads the run of the item before an index of a stored lecture, by default its last item. */
+/** Loads the run of the item before an index of a stored lecture, by default its last item. A class vote between two runs does not count. */
 export const loadRunBefore = async (
   id: string | undefined,
   index?: number,
 ): Promise<ShownRun | undefined> => {
   const course = listLectures().find((each) => each.id === id)?.course;
-  const block = course && itemBlocksOf(course).slice(0, index).at(-1);
+  const block =
+    course &&
+    itemBlocksOf(course)
+      .slice(0, index)
+      .findLast(({ link }) => !isRolePlayLink(link));
   if (block === undefined || isComparisonLink(block.link)) return undefined;
   // An item that no longer opens must not keep another from being added.
   const scenario = (await loadItem(block).catch(() => null))?.story?.scenario;

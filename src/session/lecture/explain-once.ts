@@ -15,6 +15,8 @@ export const explainOnce = (caption: string, stop: Stop, run: Run): string => {
     if (earlier.atMicros < start.atMicros) break;
     if (earlier.atMicros < stop.atMicros && earlier.phase?.id === stop.phase?.id)
       told.push(earlier.text);
+    // One more stop would cost the forecast of an action that the slide does not play.
+    if (earlier.atMicros === start.atMicros) break;
   }
   const news = explanation.filter((sentence) => !told.some((text) => text.includes(sentence)));
   return [first, ...news].join(' ');

@@ -9,7 +9,14 @@ const Inspector = lazyComponent(
 // One element, so that the memoized pages are not redrawn.
 const inspector = <Inspector />;
 
+const StillDial = lazyComponent(
+  async () => (await import('../../run/dial/StillDial.tsx')).StillDial,
+);
+const CasesStill = lazyComponent(
+  async () => (await import('../../run/what-if/CasesStill.tsx')).CasesStill,
+);
+
 /** The slides of the page's run. The panel is passed in, because it leads to comparisons, which have slides too. */
 export const RunSlides = (pictures: Pictures) => (
-  <PrintPreview {...pictures} inspector={inspector} />
+  <PrintPreview {...{ CasesStill, StillDial }} {...pictures} inspector={inspector} />
 );

@@ -1,17 +1,19 @@
 // @vitest-environment happy-dom
-import { afterEach, expect, it } from 'vitest';
-import { courseAddress } from '../../../course/address.ts';
-import { parseCourse } from '../../../course/course-text.ts';
-import { loadCourse } from '../../../course/load-course.ts';
-import { loadProtocol } from '../../../protocols/index.ts';
-import { writeNow } from '../../../session/actions/instant-requests.ts';
-import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
-import { findFirstChange } from '../../../session/lecture/first-change.ts';
-import { resolveRun } from '../../../session/lecture/last-run.ts';
-import { openFreePlay } from '../../../session/testing/open-free-play.ts';
-import { Run } from '../../../sim/run/run.ts';
-import files from '../../../tools/compatibility/released/files-1234feef.json';
-import { pageThrough, presentLecture } from '../../testing/remote.tsx';
+import { afterEach, expect, it, onTestFinished } from 'vitest';
+import { courseAddress } from '../../course/address.ts';
+import { parseCourse } from '../../course/course-text.ts';
+import { loadCourse } from '../../course/load-course.ts';
+import { pageThrough, presentLecture } from '../../panels/testing/remote.tsx';
+import { loadProtocol } from '../../protocols/index.ts';
+import { writeNow } from '../../session/actions/instant-requests.ts';
+import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';
+import { addToLecture, loadRunBefore } from '../../session/lecture/edit-lecture.ts';
+import { findFirstChange } from '../../session/lecture/first-change.ts';
+import { resolveRun } from '../../session/lecture/last-run.ts';
+import { listLectures } from '../../session/lecture/stored-lectures.ts';
+import { openFreePlay } from '../../session/testing/open-free-play.ts';
+import { Run } from '../../sim/run/run.ts';
+import files from './released/files-1234feef.json';
 
 // Release 1.7.0 wrote this lecture: a commit, a slow network, longer timeouts, a crash and a role play.
 const LECTURE = parseCourse(files['lecture.txt']);
@@ -53,6 +55,16 @@ it('begins a run with longer timeouts where the network turns slow', async () =>
     endMicros: 1_370_286,
   });
   expect(startMicros).toBe(turn.atMicros);
+});
+
+it('continues a run after a class vote', async () => {
+  onTestFinished(() => localStorage.clear());
+  const [commit, , , , vote] = (await loadCourse(LECTURE)).items;
+  await addToLecture({ link: vote.address, title: '' }, undefined, {
+    link: commit.address,
+    title: '',
+  });
+  expect(await loadRunBefore(listLectures()[0].id)).toMatchObject({ endMicros: 1_052_257 });
 });
 
 it('begins at the first action if a new setting changes it too', async () => {
