@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
+import { MARKS } from '../../../hunt/role-play/marks.ts';
 import type { Knowledge } from '../../../session/role-play/knowledge.ts';
-import { MARKS } from '../../../session/role-play/marks.ts';
 import { feedbackOf } from '../../../session/role-play/page-text.ts';
 import type { RolePlayer, RolePlayState } from '../../../session/role-play/player.ts';
 import { Prose } from '../../common/Prose.tsx';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { MARKS } from '../../../session/role-play/marks.ts';
+import { MARKS } from '../../../hunt/role-play/marks.ts';
 import type { RolePlayer } from '../../../session/role-play/player.ts';
 import { ChevronIcon } from '../../../ui/icons.tsx';
 import type { MenuItem } from '../../../ui/Menu.tsx';

@@ -1,8 +1,8 @@
 import { type ReactNode, useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';
+import { MARKS } from '../../../hunt/role-play/marks.ts';
 import type { Direction } from '../../../session/page/controls.ts';
 import { viewExit } from '../../../session/page/step-key.ts';
-import { MARKS } from '../../../session/role-play/marks.ts';
 import { noteAtDecision, type OpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { captionOf, resultOf } from '../../../session/role-play/page-text.ts';
 import type { RolePlayer, RolePlayState } from '../../../session/role-play/player.ts';

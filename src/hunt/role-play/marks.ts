@@ -1,6 +1,6 @@
-import type { Consequence } from '../../hunt/role-play/consequence.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
 import type { Decision, DecisionOption } from '../../sim/protocol/role-play.ts';
+import type { Consequence } from './consequence.ts';
 
 const CORRECT = { name: 'Correct', tone: 'good', sign: '✓', lead: '' } as const;
 const COSTLY = { name: 'Safe, but at a cost', tone: 'caution', sign: '!', lead: '' } as const;
