@@ -8,9 +8,14 @@ const courseAt = (atMillis, rate = 10, untilMicros = 1e9) => ({
   untilMicros,
 });
 
+const drawFrame = (helm, course) => {
+  helm.countFrame(course.atMillis);
+  helm.steer(course);
+};
+
 const steer = (...courses) => {
   const helm = new Helm();
-  for (const course of courses) helm.steer(course);
+  for (const course of courses) drawFrame(helm, course);
   return helm;
 };
 
@@ -30,9 +35,9 @@ it('owes a late frame what the course has promised, for a second at most', () =>
 it('prepares flights only after a late frame, and forgets that frame', () => {
   const helm = steer(courseAt(0), courseAt(16));
   expect(helm.leadMicros).toBeNull();
-  helm.steer(courseAt(216));
+  drawFrame(helm, courseAt(216));
   expect(helm.leadMicros).toBe(10 * (216 + 300));
-  for (let millis = 232; millis < 10_000; millis += 16) helm.steer(courseAt(millis));
+  for (let millis = 232; millis < 10_000; millis += 16) drawFrame(helm, courseAt(millis));
   expect(helm.leadMicros).toBeNull();
 });
 
@@ -46,4 +51,11 @@ it('remembers how far the marks have gone after the course has slowed or stood',
   expect(helm.reachMicros(900)).toBeGreaterThanOrEqual(reached);
   helm.reset(null);
   expect(helm.reachMicros(900)).toBe(0);
+});
+
+it('does not take the wait for an action’s panels as a late frame, while frames go on', () => {
+  const helm = steer(courseAt(0));
+  for (let millis = 16; millis < 200; millis += 16) helm.countFrame(millis);
+  drawFrame(helm, courseAt(208));
+  expect(helm.leadMicros).toBeNull();
 });
