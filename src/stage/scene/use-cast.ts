@@ -1,0 +1,123 @@
+import { useMemo } from 'react';
+import type { Cuts, Members } from '../../narration/cluster.ts';
+import { isIdleOnSlide } from '../../session/lecture/slides.ts';
+import { authoredScript } from '../../session/network/create-partition.ts';
+import { homeServers } from '../../session/network/home-servers.ts';
+import {
+  session as pageSession,
+  type SessionState,
+  useOwnSession,
+  useSession,
+} from '../../session/store.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { actingClients } from '../clients/acting-clients.ts';
+import { plannedMembers } from '../layout/arrange-stage.ts';
+import { withGridPositions } from '../layout/grid-positions.ts';
+import type { RegionCode } from '../regions/region-code.ts';
+import { freedomOf } from '../sides/freedom.ts';
+import type { SideStatus } from '../stage-view.ts';
+import { stageViewOf, useStageView } from '../use-stage.ts';
+import { useStable } from './use-stable.ts';
+
+const NOBODY: Members = { servers: [], clients: [] };
+const NO_CUTS: Cuts = new Set();
+const NO_OUTLOOKS: readonly SideStatus[] = [];
+const NO_CLIENTS: Scenario['clients'] = [];
+
+/** The positions of a scenario that stores none. */
+export const NO_POSITIONS: NonNullable<Scenario['positions']> = {};
+
+/** Whether the page is Compare. */
+export const isInCompare = (): boolean => pageSession.store.getState().route.kind === 'compare';
+
+const isInHandout = (): boolean => {
+  const { route } = pageSession.store.getState();
+  return route.kind === 'course' && route.hash.startsWith('#/course/read/');
+};
+
+/** Returns the clients to draw. Compare, a handout and a role play leave out those that have sent nothing yet. */
+export const drawnClients = (state: SessionState): readonly NodeId[] =>
+  [...(stageViewOf(state)?.clients.values() ?? [])].flatMap(({ id, screen }) =>
+    screen === null && (state.viewpoint || isInCompare() || isInHandout() || isIdleOnSlide(id))
+      ? []
+      : id,
+  );
+
+/** Returns the number of columns of a protocol that is drawn as a grid. */
+export const useGridColumns = (): number | null =>
+  useStageView(({ topology }) => (topology?.kind === 'graph' ? topology.columns : null)) ?? null;
+
+/** Returns the scenario's parts that place nodes. The user's own actions move none. */
+const usePlacing = (members: Members) => {
+  const given = useSession(({ run }) => run?.scenario.positions) ?? NO_POSITIONS;
+  const columns = useGridColumns();
+  const positions = useMemo(
+    () => withGridPositions(given, members.servers, columns),
+    [given, members, columns],
+  );
+  const specifications = useSession(({ run }) => run?.scenario.clients) ?? NO_CLIENTS;
+  const regions = useSession(({ run }) => run?.scenario.regions);
+  const script = useSession(authoredScript);
+  const scenario = useMemo(
+    () => ({ clients: specifications, script, ...(regions && { regions }) }),
+    [specifications, script, regions],
+  );
+  const homes = useMemo(() => homeServers(scenario, members.servers), [scenario, members]);
+  return { homes, positions, scenario };
+};
+
+/** Returns the servers clockwise from the top. A ring only turns, or its line would cross itself. */
+const seatServers = (
+  servers: readonly NodeId[],
+  seating: readonly NodeId[],
+  onlyTurns: boolean,
+): readonly NodeId[] => {
+  const order = onlyTurns ? servers.slice(Math.max(0, servers.indexOf(seating[0] ?? ''))) : seating;
+  return [...new Set([...order.filter((id) => servers.includes(id)), ...servers])];
+};
+
+/** Returns the nodes on the stage, in the order of their seats, and how the network divides them. */
+export const useCast = (
+  showsClients: boolean,
+  seating: readonly NodeId[] = NOBODY.servers,
+  regionCode?: RegionCode,
+) => {
+  const session = useOwnSession();
+  const members = useStageView((view) => view.members) ?? NOBODY;
+  const cuts = useStageView((view) => view.cuts) ?? NO_CUTS;
+  const outlooks = useStageView((view) => view.outlooks) ?? NO_OUTLOOKS;
+  const { homes, positions, scenario } = usePlacing(members);
+  const { regions, script } = scenario;
+  const everyClient = members.clients.filter(
+    (id) => showsClients && session.limits?.usesClient(id) !== false,
+  );
+  const current = useSession(({ run }) => run?.scenario) ?? scenario;
+  // A client that the user brings into a story takes the room that is left.
+  const opening = useStable(actingClients(everyClient, { ...current, script }));
+  const clients = useStable([...new Set([...opening, ...actingClients(everyClient, current)])]);
+  const freedom = useStageView((view) => freedomOf(view, { ...scenario, positions }));
+  const seated = useStable(seatServers(members.servers, seating, freedom === 'turn'));
+  const planned = useMemo(() => {
+    const usual = plannedMembers({ servers: seated, clients: opening }, scenario);
+    const servers = regionCode?.turnWestLeft(seated, scenario.regions, freedom === 'turn');
+    return servers ? { ...usual, servers } : usual;
+  }, [seated, opening, scenario, regionCode, freedom]);
+  const parts = useStable(outlooks.map(({ part }) => part));
+  return {
+    clients,
+    cuts,
+    freedom,
+    homes,
+    members,
+    outlooks,
+    parts,
+    planned,
+    positions,
+    regions,
+    seated,
+  };
+};
+
+/** Who is on the stage. */
+export type Cast = ReturnType<typeof useCast>;

@@ -1,0 +1,164 @@
+import { type RefObject, useEffect, useMemo } from 'react';
+import { isFreePlay } from '../../protocols/free-play.ts';
+import { partitionNodes, shareClients } from '../../session/network/create-partition.ts';
+import type { Session } from '../../session/store.ts';
+import { useOwnSession, useSession } from '../../session/store.ts';
+import type { Camera } from '../../session/view/camera.ts';
+import { clampCamera, screenToStage } from '../../session/view/camera.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { StageFrame } from '../layout/arrange-stage.ts';
+import { largestFittingMetrics } from '../layout/fitting-metrics.ts';
+import type { Point, Size } from '../layout/geometry.ts';
+import {
+  applyCamera,
+  layoutStage,
+  nodeAt,
+  positionArea,
+  type StageLayout,
+  toStageFraction,
+  withNodeAt,
+} from '../layout/layout.ts';
+import { sideOfSlice, sliceAlong } from '../partitions/slicing.ts';
+import type { Gesture } from '../pointer/gesture.ts';
+import { useCamera } from '../pointer/use-camera.ts';
+import { useGestures } from '../pointer/use-gestures.ts';
+import type { RegionCode } from '../regions/region-code.ts';
+import type { Cast } from './use-cast.ts';
+import type { Places } from './use-places.ts';
+import { useZoneFunctions, type ZoneFunctions } from './use-zone-functions.ts';
+
+const shareOf = (camera: Camera, size: Size, { x, y }: Point): Point =>
+  screenToStage(camera, { x: x / size.width, y: y / size.height });
+
+/** Converts a point on screen to a scenario position. */
+const positionOf = (camera: Camera, frame: StageFrame, point: Point): Point => {
+  const { covered, size } = frame;
+  const share = shareOf(camera, size, point);
+  const place = { x: share.x * size.width, y: share.y * size.height };
+  return toStageFraction(place, positionArea(frame, covered));
+};
+
+/** Moves a dropped node to the other side of a partition, or else to where it was dropped. */
+const dropNode = (
+  session: Session,
+  { areas, frame, whole }: Pick<Places, 'areas' | 'frame' | 'whole'>,
+  zoneFunctions: ZoneFunctions | null,
+  id: NodeId,
+  to: Point,
+): void => {
+  const { camera, run } = session.store.getState();
+  if (areas && zoneFunctions && run) {
+    const destination = zoneFunctions.destinationAt(areas, to, whole.clients.has(id));
+    const changes = zoneFunctions.changeSide(run, id, destination);
+    if (changes.length > 0) session.interveneAll(changes);
+    else session.announce(`Drag ${id} across the gap to move it to the other side.`);
+    return;
+  }
+  const { x, y } = positionOf(camera, frame, to);
+  session.moveNode(id, x, y);
+};
+
+/** Partitions the network along a drawn line. */
+const partitionAlong = (
+  session: Session,
+  servers: readonly NodeId[],
+  { points, size }: StageLayout,
+  drawn: readonly Point[],
+): void => {
+  const slice = sliceAlong(drawn, size);
+  const side = slice && sideOfSlice(slice, servers, points);
+  if (side === null) {
+    session.announce('Every node is on one side of that line. Draw it between them.');
+    return;
+  }
+  const { camera } = session.store.getState();
+  const run = session.playback.theRun();
+  // A story or a challenge may ask for exactly the sides that were drawn.
+  const isFree = isFreePlay(run.scenario) && !session.limits;
+  if (partitionNodes(isFree ? shareClients(run, side) : side, session))
+    session.rememberSlice(drawn.map((point) => shareOf(camera, size, point)));
+  session.setSlicing(false);
+};
+
+/** Handles dragging a node, drawing a partition and moving the camera. */
+export const useDrags = (
+  svg: RefObject<SVGSVGElement | null>,
+  layoutRef: RefObject<StageLayout | null>,
+  servers: readonly NodeId[],
+  places: Pick<Places, 'areas' | 'boxes' | 'frame' | 'whole'>,
+  regionCode?: RegionCode,
+) => {
+  const session = useOwnSession();
+  const zoneFunctions = useZoneFunctions();
+  const { gesture, handlers, giveUp } = useGestures(svg, {
+    faceAt: (point) => layoutRef.current && nodeAt(layoutRef.current, point),
+    onMoved(id, to) {
+      if (places.boxes) regionCode?.dropNode(session, places.boxes, id, to);
+      else dropNode(session, places, zoneFunctions, id, to);
+    },
+    onSliced(drawn) {
+      const layout = layoutRef.current;
+      const crossed = layout && zoneFunctions?.linksUnderStroke(session, layout, drawn);
+      if (crossed) zoneFunctions?.cutLinks(session, crossed);
+      else if (layout) partitionAlong(session, servers, layout, drawn);
+    },
+  });
+  return { gesture, handlers: { ...handlers, ...useCamera(svg, places.frame.size, giveUp) } };
+};
+
+/** Returns the layout as the camera sees it, with any node that is being dragged. On a split stage, that one is `isCarried`. */
+export const useSeenLayout = (
+  { members, positions }: Pick<Cast, 'members' | 'positions'>,
+  {
+    boxes,
+    frame,
+    plan,
+    split,
+    whole,
+  }: Pick<Places, 'boxes' | 'frame' | 'plan' | 'split' | 'whole'>,
+  gesture: Gesture | null,
+): { readonly layout: StageLayout; readonly isCarried: boolean } => {
+  const camera = useSession((state) => state.camera);
+  const { size } = frame;
+  const metrics = useMemo(
+    () =>
+      camera.scale === 1
+        ? whole.metrics
+        : largestFittingMetrics(
+            () => members.servers.flatMap((id) => whole.points.get(id) ?? []),
+            camera.scale,
+            size,
+            whole.metrics,
+          ),
+    [whole, members, size, camera.scale],
+  );
+  const held = gesture?.kind === 'move' ? gesture : null;
+  const standing = useMemo(() => {
+    if (held === null || split !== null || whole.isBoxed) return whole;
+    const { x, y } = positionOf(camera, frame, held.to);
+    return layoutStage(plan, { ...positions, [held.node]: [x, y] }, frame.covered);
+  }, [whole, split, plan, positions, held, camera, frame]);
+  const carried = (split ?? boxes) && held;
+  const layout = useMemo(() => {
+    const seen = camera.scale === 1 ? standing : applyCamera(standing, metrics, camera);
+    return carried ? withNodeAt(seen, carried.node, carried.to) : seen;
+  }, [standing, metrics, camera, carried]);
+  return { layout, isCarried: Boolean(carried) };
+};
+
+/** Pans to a node that is selected while off screen, for example with the arrow keys. */
+export const useFollowSelected = (layout: RefObject<StageLayout | null>): void => {
+  const session = useOwnSession();
+  const selected = useSession(({ selection }) =>
+    selection?.kind === 'node' ? selection.id : null,
+  );
+  useEffect(() => {
+    const { camera } = session.store.getState();
+    const { size, points } = layout.current ?? {};
+    const point = selected === null ? undefined : points?.get(selected);
+    if (camera.scale === 1 || size === undefined || point === undefined) return;
+    const seen = { x: point.x / size.width, y: point.y / size.height };
+    const isSeen = seen.x > 0.04 && seen.x < 0.96 && seen.y > 0.04 && seen.y < 0.96;
+    if (!isSeen) session.lookAt(clampCamera({ ...camera, ...screenToStage(camera, seen) }));
+  }, [session, selected, layout]);
+};

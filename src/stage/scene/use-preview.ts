@@ -1,0 +1,92 @@
+import { useMemo } from 'react';
+import { type Cuts, connectedComponents, linksOf, type Members } from '../../narration/cluster.ts';
+import {
+  cutsAfterPartition,
+  parseServerNumbers,
+  withTheirClients,
+} from '../../session/network/create-partition.ts';
+import { type SessionState, useOwnSession, useSession } from '../../session/store.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { underRules } from '../../sim/protocol/under-rules.ts';
+import type { NodeState } from '../../sim/run/record.ts';
+import type { StageLayout } from '../layout/layout.ts';
+import { sideOfSlice, sliceAlong } from '../partitions/slicing.ts';
+import type { Gesture } from '../pointer/gesture.ts';
+import { type SideStatus, sideStatus } from '../stage-view.ts';
+import { stageViewOf } from '../use-stage.ts';
+import type { Cast } from './use-cast.ts';
+import { useStable } from './use-stable.ts';
+import { useZoneFunctions } from './use-zone-functions.ts';
+
+/** Returns each side's availability if exactly these links were cut. */
+const outlooksWith = (state: SessionState, members: Members, cuts: Cuts): readonly SideStatus[] => {
+  const view = stageViewOf(state);
+  const world = state.run?.world;
+  if (view === null || world === undefined) return [];
+  const stateIfLive = (id: NodeId): NodeState | null => {
+    const node = world.node(id);
+    return node.status === 'up' ? node.state : null;
+  };
+  return connectedComponents(members, cuts, view.links).map((part) =>
+    sideStatus(
+      part,
+      members.servers.length,
+      stateIfLive,
+      underRules(view.protocol, state.run?.scenario, view.summary.keys, world.nowMicros),
+      cuts,
+    ),
+  );
+};
+
+/** Returns the line that the user is drawing, what it would cut, and the servers that it or the typed numbers would cut off. */
+const useDrawnSide = (members: Members, layout: StageLayout, gesture: Gesture | null) => {
+  const session = useOwnSession();
+  const { size } = layout;
+  const line = gesture?.kind === 'slice' ? gesture.line : null;
+  const zoneFunctions = useZoneFunctions();
+  const crossed = (line && zoneFunctions?.linksUnderStroke(session, layout, line)) ?? null;
+  const isStroke = crossed !== null;
+  const slice = useMemo(
+    () => (line === null || isStroke ? null : sliceAlong(line, size)),
+    [line, isStroke, size],
+  );
+  const typed = useSession((state) => (state.slicing ? state.sideTyped : ''));
+  const side = useMemo(() => {
+    if (slice !== null) return sideOfSlice(slice, members.servers, layout.points);
+    const servers = new Set(parseServerNumbers(typed, members.servers));
+    return servers.size === 0 ? null : withTheirClients(servers, session);
+  }, [slice, typed, members, layout, session]);
+  if (line && crossed) return { side, slice, stroke: { line, links: crossed } };
+  if (slice === null || side === null) return { side, slice, stroke: null };
+  const links = linksOf(members).filter(([from, to]) => side.has(from) !== side.has(to));
+  return { side, slice, stroke: { line: slice.line, links } };
+};
+
+/** Returns the sides that the stage shows: the network's, or those of the partition that the user is choosing. */
+export const usePreview = (
+  { cuts, members, outlooks }: Pick<Cast, 'cuts' | 'members' | 'outlooks'>,
+  layout: StageLayout,
+  gesture: Gesture | null,
+) => {
+  const session = useOwnSession();
+  const { side, slice, stroke } = useDrawnSide(members, layout, gesture);
+  const preview = useMemo(
+    () =>
+      side === null
+        ? null
+        : outlooksWith(session.store.getState(), members, cutsAfterPartition(members, cuts, side)),
+    [side, members, cuts, session],
+  );
+  // A role play is about one step, so it does not mark what an undivided cluster can still serve.
+  const isUnmarked =
+    useSession(({ viewpoint }) => viewpoint !== undefined) && outlooks.length === 1;
+  const shown = useMemo(
+    () => preview ?? (isUnmarked ? outlooks.map((each) => ({ ...each, able: true })) : outlooks),
+    [preview, isUnmarked, outlooks],
+  );
+  const parts = useStable(shown.map(({ part }) => part));
+  return { isPreview: side !== null, outlooks: shown, parts, slice, stroke };
+};
+
+/** The sides that the stage shows. */
+export type Preview = ReturnType<typeof usePreview>;

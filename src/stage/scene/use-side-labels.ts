@@ -1,0 +1,92 @@
+import { useMemo } from 'react';
+import { useSession } from '../../session/store.ts';
+import { type Box, boxesAlong } from '../layout/geometry.ts';
+import { obstaclesOf, type StageLayout } from '../layout/layout.ts';
+import { linksWithin } from '../links/link-lines.ts';
+import type { Boundary, Zones } from '../partitions/boundaries.ts';
+import type { RegionCode } from '../regions/region-code.ts';
+import type { Places } from './use-places.ts';
+import type { Preview } from './use-preview.ts';
+import { useZoneFunctions } from './use-zone-functions.ts';
+
+/** A card's clearance from a boundary, in stage units. */
+const BOUNDARY_CLEARANCE = 7;
+
+/** Returns each side's label and the lines for its counts, clear of what is `drawn`. */
+export const useSideLabels = (
+  layout: StageLayout,
+  { boxes, frame, split }: Pick<Places, 'boxes' | 'frame' | 'split'>,
+  { isPreview, outlooks: shown, parts }: Pick<Preview, 'isPreview' | 'outlooks' | 'parts'>,
+  grounds: Zones | null,
+  drawn: readonly Box[],
+  regionCode?: RegionCode,
+) => {
+  const zoneFunctions = useZoneFunctions();
+  const isZoomed = useSession(({ camera }) => camera.scale > 1);
+  const { overlays, size } = frame;
+  const headings = isPreview || isZoomed ? undefined : (boxes ?? split)?.headings;
+  const countLines = useMemo(() => {
+    if (headings) return headings.map(({ counts }) => counts);
+    if (grounds === null || frame.countLines.length === 0) return [frame.countLines];
+    return zoneFunctions?.zoneCountLines(layout, grounds, overlays) ?? [];
+  }, [zoneFunctions, headings, grounds, frame, layout, overlays]);
+  const labels = useMemo(() => {
+    if (boxes && regionCode && headings)
+      return regionCode.labelBoxes(boxes.regions, headings, shown);
+    if (zoneFunctions === null) return [];
+    if (headings) return zoneFunctions.labelHeadings(headings, shown);
+    const lines = countLines.flat();
+    const inTheWay = {
+      boxes: [...obstaclesOf(layout), ...drawn, ...lines],
+      tightBoxes: [...drawn, ...lines],
+      links: linksWithin(parts, layout),
+    };
+    return zoneFunctions.placeZoneLabels(shown, grounds, inTheWay, size);
+  }, [
+    zoneFunctions,
+    regionCode,
+    boxes,
+    headings,
+    countLines,
+    shown,
+    grounds,
+    drawn,
+    parts,
+    layout,
+    size,
+  ]);
+  const labelledSides = useMemo(
+    () =>
+      parts.map(({ servers }, index) => ({
+        servers,
+        zone: grounds?.outlines.get(index),
+        countLines: countLines[index] ?? [],
+      })),
+    [parts, grounds, countLines],
+  );
+  return { labelledSides, labels };
+};
+
+/** Returns what later marks must avoid: the bare `texts`, or also the room that nodes reserve, and for a card the boundaries too. */
+export const useObstacles = (
+  layout: StageLayout,
+  drawn: readonly Box[],
+  labels: ReturnType<typeof useSideLabels>['labels'],
+  boundaries: readonly Boundary[],
+) => {
+  const { labelObstacles, texts } = useMemo(() => {
+    const written = labels.flatMap((label) => label?.box ?? []);
+    return {
+      labelObstacles: [...obstaclesOf(layout), ...drawn, ...written, ...(layout.reserved ?? [])],
+      texts: [...drawn, ...written],
+    };
+  }, [drawn, labels, layout]);
+  const cardObstacles = useMemo(
+    () => [
+      ...labelObstacles,
+      ...boundaries.flatMap(({ line }) => boxesAlong(line, BOUNDARY_CLEARANCE)),
+    ],
+    [labelObstacles, boundaries],
+  );
+  return { cardObstacles, labelObstacles, texts };
+};
