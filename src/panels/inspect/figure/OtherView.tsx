@@ -1,0 +1,74 @@
+import type { MouseEvent, ReactNode } from 'react';
+import type { Chart } from '../../../kit/statechart/load-charts.ts';
+import type { SideView as View } from '../../../session/state.ts';
+import { useOwnSession } from '../../../session/store.ts';
+import { isWaitTab } from '../../../session/view/wait-tab.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
+import { TryThis } from '../../run/free-play/TryThis.tsx';
+import styles from './SideView.module.css';
+
+const AlgorithmView = lazyComponent(
+  async () => (await import('../algorithm/AlgorithmView.tsx')).AlgorithmView,
+);
+const StatesView = lazyComponent(async () => (await import('../states/StatesView.tsx')).StatesView);
+const LogsPanel = lazyComponent(async () => (await import('./logs/LogsPanel.tsx')).default);
+const WhatIfView = lazyComponent(
+  async () => (await import('../../run/what-if/WhatIfView.tsx')).WhatIfView,
+);
+const WaitView = lazyComponent(async () => (await import('../wait/WaitView.tsx')).WaitView);
+
+interface OtherViewProps {
+  readonly run: Run;
+  /** The view that the user has chosen, and the tab that stands for it. */
+  readonly chosen: View;
+  readonly active: View;
+  readonly charts: readonly Chart[];
+  readonly hasAlgorithm: boolean;
+  readonly courseEntry: ReactNode;
+  readonly onReplace: (view: View, event: MouseEvent) => void;
+}
+
+/** The side view's content, where that is no figure. */
+export const OtherView = ({
+  active,
+  charts,
+  chosen,
+  courseEntry,
+  hasAlgorithm,
+  onReplace,
+  run,
+}: OtherViewProps) => {
+  const own = useOwnSession();
+  return (
+    <>
+      {active === 'experiments' && (
+        <TryThis protocol={run.protocol} scenario={run.scenario} courseEntry={courseEntry} />
+      )}
+      {chosen === 'logs' && (
+        <>
+          <div className={styles['scroller']}>
+            <LogsPanel />
+          </div>
+          <div className={styles['footer']}>
+            <Button
+              look="link"
+              onClick={() => own.chooseSideView(active === 'logs' ? 'figure' : active)}
+            >
+              Show the figure
+            </Button>
+          </div>
+        </>
+      )}
+      {active === 'what-if' && <WhatIfView protocol={run.protocol} scenario={run.scenario} />}
+      {isWaitTab(chosen) && <WaitView onClose={(event) => onReplace('messages', event)} />}
+      {active === 'states' && <StatesView run={run} charts={charts} hasAlgorithm={hasAlgorithm} />}
+      {active === 'algorithm' && (
+        <div className={styles['scroller']}>
+          <AlgorithmView />
+        </div>
+      )}
+    </>
+  );
+};

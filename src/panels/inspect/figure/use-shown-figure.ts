@@ -1,0 +1,53 @@
+import { recolourFigure } from '../../../figures/recolour.ts';
+import { isSeekingFar } from '../../../session/history/run-reader.ts';
+import { useOwnSession, useSession } from '../../../session/store.ts';
+import { useIsAsking } from '../../../session/story/use-is-asking.ts';
+import { summariseReplicas } from '../../../session/text/replica-summary.ts';
+import type { ClusterSummary } from '../../../session/view/cluster-summary.ts';
+import type { Figure } from '../../../sim/protocol/figure.ts';
+import type { FigureInput } from '../../../sim/protocol/parts/presentation.ts';
+import type { Run } from '../../../sim/run/run.ts';
+import { useOfferPicture } from '../../common/shown-pictures.ts';
+import { paletteOf } from '../../run/caption/mention-colours.ts';
+import { markReplicas, replicaMarksOf } from './mark-replicas.ts';
+import { matchCopies } from './match-copies.ts';
+
+const download = async (
+  figure: Figure,
+  { protocol }: Run,
+  format: 'svg' | 'png',
+): Promise<string> => {
+  const { exportFigure } = await import('../picture/export-figure.tsx');
+  return exportFigure(figure, `${protocol.title}: ${figure.title}`, format);
+};
+
+/**
+ * Returns a protocol's figure as the page shows it: with the stage's copies, colours and marks, and nothing that answers
+ * an open question. `difference` says how the logs in it differ.
+ */
+export const useShownFigure = (
+  run: Run,
+  built: Figure | null,
+  summary: ClusterSummary | null,
+  nodes: FigureInput['nodes'],
+) => {
+  const own = useOwnSession();
+  const isAsking = useIsAsking();
+  const isPlaying = useSession(({ mode }) => mode === 'playing');
+  const plain = built && matchCopies(built, summary?.servers ?? []);
+  // Like the notes below, the marks could give away an answer. They would also slow a long seek down.
+  const marks =
+    plain && !isAsking && !isSeekingFar(run) ? replicaMarksOf(run, nodes, isPlaying) : null;
+  const drawn = plain && marks ? markReplicas(plain, marks) : plain;
+  const showsLogs = plain?.diagrams.some((each) => each.kind === 'grid' && each.log !== undefined);
+  const difference =
+    showsLogs && marks?.comparison ? summariseReplicas(marks.comparison) : undefined;
+  const complete = drawn && recolourFigure(drawn, paletteOf({ ...own.store.getState(), run }));
+  // Notes state conclusions, which could give away the answer to a question.
+  const figure =
+    isAsking && complete !== null && complete.diagrams.length > 0
+      ? { ...complete, notes: [] }
+      : complete;
+  useOfferPicture('Figure', figure && ((format) => download(figure, run, format)));
+  return { difference, figure };
+};
