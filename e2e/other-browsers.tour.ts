@@ -68,8 +68,9 @@ for (const [name, driver] of Object.entries(drivers))
         faults: [],
       });
       await tab.press('Partition');
-      await tab.type('\n');
-      await tab.shows(/majority/i);
+      await tab.shows('Slow network');
+      await tab.evaluate('document.querySelector("[role=menuitem]").click()');
+      await tab.shows('cannot elect');
       await expect.poll(() => tab.evaluate('document.querySelector("[data-gliding]")')).toBeNull();
       expect(await tab.evaluate(`(${followMessages})(3)`)).toEqual({
         isAnimated: true,
