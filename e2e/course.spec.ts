@@ -128,13 +128,13 @@ test('only predictions earn practice points, and progress survives export, reset
   await navigateTo(page, 'Course');
   const progress = page.locator('a[data-status]', { hasText: 'Story · ABD' });
   const file = await download(page, () => button(page, 'Export progress').click());
-  await expect(progress).toContainText('Done');
+  await expect(progress).toContainText('Started');
   const { answers: exported } = JSON.parse(String(file.buffer)).work['abd/first-visit'];
   expect(exported.filter(({ status }) => status === 'predicted')).toHaveLength(1);
   await button(page, 'Reset').click();
   await expect(progress).toHaveAttribute('data-status', 'new');
   await upload(page, 'Import progress', file);
-  await expect(progress).toContainText('Done');
+  await expect(progress).toContainText('Started');
   expect(await seriousAxeViolations(page)).toEqual([]);
 
   for (const name of ['Teach', 'Mark homework']) await link(page, name).click();

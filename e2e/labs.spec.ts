@@ -86,7 +86,9 @@ export default defineProtocol<any>({
   await expect(page.locator('.line-ran')).toContainText('count = 7');
   for (const part of [checksOf(page), stepOf(page)])
     await expect(part).toContainText('set the timer "far" to fire in about 12 days');
-  await expect(stageOf(page)).toContainText('votedFor=n1');
+  await expect(stageOf(page)).toContainText('count=7');
+  await expect(stageOf(page)).not.toContainText('unchangedCounter');
+  await expect(page.getByRole('button', { name: /^n1,.*votedFor=n1/ })).toBeVisible();
 
   // The shrunk run replaces the first one, and with it the selection.
   await expect(async () => {
