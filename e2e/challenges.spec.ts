@@ -78,7 +78,7 @@ test('a win from a menu gives the focus to its result', async ({ page }) => {
     [/^Deliver/, /^Deliver n2 → n3/],
   ] as const) {
     await activate(button(page, tool));
-    await activate(page.getByRole('menuitem', { name: move }));
+    await page.getByRole('menuitem', { name: move }).press('Enter');
   }
   await expect(page.getByRole('heading', { name: 'Solved in 3 moves' })).toBeFocused();
 });
