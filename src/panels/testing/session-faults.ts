@@ -5,7 +5,7 @@ import { captionOf, currentOutcome } from '../../narration/index.ts';
 import type { EventEntry, HistoryEntry, RequestRow } from '../../narration/results.ts';
 import { playLongSession, type SessionStep } from '../../session/testing/long-session.ts';
 import { historyEntriesOf } from '../../session/view/request-rows.ts';
-import { isRead } from '../../sim/clients/operation.ts';
+import { isRead, keyOf } from '../../sim/clients/operation.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { withoutSlowWrites } from '../../sim/protocol/slow-disks.ts';
 import type { NodeView } from '../../sim/protocol/world-view.ts';
@@ -119,12 +119,21 @@ const checkColour: Check = ({ rows, verdicts }) => {
 };
 
 /** A caption has one tense, and a returning server is not credited with a write that a newer one has followed. */
-const checkCaption: Check = ({ caption, kind, rows }) => {
-  const writes = rows.filter(isSavedWrite);
-  const told = writes.filter(({ name }) => caption.includes(`write ${name} `));
-  const isOld = ({ request, tone }: RequestRow): boolean =>
-    tone === 'good' &&
-    writes.some((each) => each.request.invokedByEvent > (request.completedByEvent ?? 0));
+const checkCaption: Check = ({ caption, kind, rows }, before) => {
+  const isDone = ({ result }: RequestRow): boolean => result.effect === 'done';
+  const told = rows.filter(({ name }) => caption.includes(`our write ${name} `));
+  const isOld = (row: RequestRow): boolean =>
+    isDone(row) &&
+    (before?.rows ?? []).some(
+      (each) => each.request.id === row.request.id && isDone(each) && each.reply === row.reply,
+    ) &&
+    rows.some(
+      (each) =>
+        isSavedWrite(each) &&
+        isDone(each) &&
+        keyOf(each.request.operation) === keyOf(row.request.operation) &&
+        each.request.invokedByEvent > row.request.invokedByEvent,
+    );
   return [
     ...(/Earlier, at [^:]*:.*For now/.test(caption) ? ['it is both earlier and for now'] : []),
     ...(/^(restart|resume)$/.test(kind) && told.length > 0 && told.every(isOld)

@@ -3,6 +3,7 @@ import type { Conformance } from '../../testing/conformance.ts';
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
+    longSessions: [113],
     agreement: [55_107],
     systemWalks: [324_263_245],
     drawnWalks: [8_290_021],
