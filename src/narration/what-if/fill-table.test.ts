@@ -8,7 +8,7 @@ import { cellsOf, formatDetail, tableRequestOf } from './table.ts';
 it.each([
   ['send-to-all', 'Agreement, expected'],
   ['two-generals', ''],
-])('calls a red case of %s expected only after a broken assumption', async (id, detail) => {
+])('calls a bad case of %s expected only after a broken assumption', async (id, detail) => {
   const protocol = await loadProtocol(id);
   const request = tableRequestOf(protocol, freePlayOf(protocol).scenario, DEFAULT_QUESTION);
   const red = cellsOf(await fillTable(protocol, request))
