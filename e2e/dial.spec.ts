@@ -12,9 +12,10 @@ test('the dial turns by key and by drag, and the stage keeps its size @gate', as
   const slider = page.getByRole('slider', SLIDER);
   await choose(page, 'Partition', /^Slow network/);
   await expect(slider).toBeFocused();
-  await expect(slider).toHaveAttribute('aria-valuetext', /^\+150 ms\. Aborted.*sample/, {
+  await expect(slider).toHaveAttribute('aria-valuetext', /^\+150 ms\. Aborted/, {
     timeout: 60_000,
   });
+  await expect(slider).toHaveAccessibleDescription(/sample/);
   expect(await stageOf(page).boundingBox()).toEqual(stage);
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
 

@@ -95,7 +95,7 @@ export default defineProtocol<any>({
     await page.keyboard.press('Escape');
     await nodeOf(page, 'n1').click();
     await page.getByRole('button', { name: 'Look inside' }).click({ timeout: 5_000 });
-    await button(page, 'votedFor').press('Enter', { timeout: 5_000 });
+    await page.getByRole('button', { name: /^votedFor / }).press('Enter', { timeout: 5_000 });
     await expect(stepOf(page)).toContainText('votedFor null → n1', { timeout: 5_000 });
   }).toPass();
   await expect(page.locator('.line-ran')).toContainText('votedFor = node.id');

@@ -27,8 +27,9 @@ const KEY_STEPS: Readonly<Record<string, number>> = {
 /** About this many characters fit below a notch on a phone. */
 const BRIEF_NOTCH_CHARACTERS = 6;
 
-const describeZone = ({ detail, label }: Zone): string =>
-  `${label}${detail && `: ${detail}`}. This is a sample of ${SEEDS} runs at each step`;
+const SAMPLE = `This is a sample of ${SEEDS} runs at each step`;
+
+const describeZone = ({ detail, label }: Zone): string => `${label}${detail && `: ${detail}`}`;
 
 interface DialTrackProps {
   readonly run: Run;
@@ -75,7 +76,7 @@ export const DialTrack = (props: DialTrackProps) => {
   const spoken = [
     formatStrength(dial.axis, value),
     mark && notch === mark.notch - Number(mark.isBefore) && mark.text,
-    band.isWhole && zone && describeZone(zone),
+    band.isWhole ? zone && describeZone(zone) : 'Finding its effect',
   ];
   return (
     <div
@@ -85,6 +86,7 @@ export const DialTrack = (props: DialTrackProps) => {
       role="slider"
       tabIndex={0}
       aria-label={`${dial.axis === 'loss' ? 'Loss' : 'Longest extra delay'} on ${nameLinks(dial)}`}
+      aria-description={SAMPLE}
       aria-valuemin={0}
       aria-valuemax={strengths.length - 1}
       aria-valuenow={notch}
@@ -125,7 +127,7 @@ export const DialTrack = (props: DialTrackProps) => {
           style={{ gridColumn: `${each.first + 1} / span ${each.count}` }}
           data-tone={each.tone}
           data-grave={each.isGrave && band.isWhole}
-          data-tip={`${describeZone(each)}.`}
+          data-tip={`${describeZone(each)}. ${SAMPLE}.`}
         >
           <b>{each.label}</b>
           {each.count > (isBrief ? each.detail.length / BRIEF_NOTCH_CHARACTERS : 1) && (

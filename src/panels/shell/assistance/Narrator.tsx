@@ -3,7 +3,7 @@ import { isForecasting } from '../../../narration/index.ts';
 import { session } from '../../../session/store.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { readPage } from './read-page.ts';
-import { EMPTY_PAGE, type PageText, speechFor } from './speech.ts';
+import { EMPTY_PAGE, type PageText, speechFor, withEarlierHints } from './speech.ts';
 
 /** Text is spoken once it has been shown for this long, so that a caption and its question come together. */
 const SETTLE_MILLIS = 150;
@@ -35,7 +35,7 @@ const followPage = (speak: (text: string) => void): (() => void) => {
       return;
     }
     const text = speechFor(spoken, page);
-    spoken = page;
+    spoken = withEarlierHints(spoken, page);
     if (text === '') return;
     speak(text);
     timer = window.setTimeout(check, HOLD_MILLIS);

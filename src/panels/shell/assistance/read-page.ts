@@ -17,6 +17,7 @@ const textOf = (node: Node): string => {
 /**
  * Reads the elements marked `data-spoken`, without their descendants marked `data-unspoken`. With the value
  * `on-change`, an element is not spoken when it first appears, unless the user is already working in its figure.
+ * With `once`, it is spoken only the first time.
  */
 export const readPage = (state: SessionState): PageText => {
   const { actionError, announcement, ended, mode, note } = state;
@@ -34,6 +35,7 @@ export const readPage = (state: SessionState): PageText => {
       element,
       text: textOf(element).replace(/\s+/g, ' ').trim(),
       waitsForChange: element.getAttribute('data-spoken') === 'on-change',
+      isHint: element.getAttribute('data-spoken') === 'once',
       isInUse: element.closest('figure')?.contains(document.activeElement) === true,
     })),
   };

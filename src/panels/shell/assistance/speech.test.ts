@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_PAGE, type PageText, type SpokenPart, speechFor } from './speech.ts';
+import {
+  EMPTY_PAGE,
+  type PageText,
+  type SpokenPart,
+  speechFor,
+  withEarlierHints,
+} from './speech.ts';
 
 const part = (text: string, element: object = {}, waitsForChange = false): SpokenPart => ({
   element,
@@ -14,6 +20,13 @@ describe('speech', () => {
     const now = page({ parts: [part('n2 leads.'), part('Not quite.'), part('Who wins?')] });
     expect(speechFor(before, now)).toBe('n2 leads. Not quite.');
     expect(speechFor(now, now)).toBe('');
+  });
+
+  it('has a hint only the first time that it appears', () => {
+    const hinted = page({ parts: [part('n1 crashes.'), { ...part('Press Next.'), isHint: true }] });
+    expect(speechFor(EMPTY_PAGE, hinted)).toBe('n1 crashes. Press Next.');
+    const later = withEarlierHints(hinted, page({ parts: [part('n2 leads.')] }));
+    expect(speechFor(later, hinted)).toBe('n1 crashes.');
   });
 
   it('has the whole caption instead of the announcement of the action', () => {

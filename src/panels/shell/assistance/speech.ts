@@ -8,6 +8,8 @@ export interface SpokenPart {
   readonly waitsForChange: boolean;
   /** Whether its figure has the focus. The user may then have changed it before it was first read. */
   readonly isInUse?: boolean;
+  /** Whether it is a hint, which is spoken only the first time that it appears. */
+  readonly isHint?: boolean;
 }
 
 /** Everything that speech is derived from. */
@@ -25,6 +27,17 @@ export const EMPTY_PAGE: PageText = {
   mode: 'paused',
   ended: false,
 };
+
+/** Returns a page as it has been heard: it keeps the earlier hints, so that they are never new again. */
+export const withEarlierHints = (before: PageText, now: PageText): PageText => ({
+  ...now,
+  parts: [
+    ...now.parts,
+    ...before.parts.filter(
+      ({ isHint, text }) => isHint && now.parts.every((part) => part.text !== text),
+    ),
+  ],
+});
 
 /**
  * Returns what to say when the page has changed: feedback on the user's action, then each part whose text is new.

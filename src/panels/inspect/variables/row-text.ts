@@ -1,0 +1,34 @@
+import type { DrawnItem, VariableRow } from '../../../narration/variables.ts';
+
+/** Of a longer list, only the newest items are spoken with its name. */
+const MAX_SPOKEN_ITEMS = 4;
+
+const formatItem = ({ peer, pieces }: DrawnItem): string => {
+  const value = pieces.map((piece) => (typeof piece === 'string' ? piece : piece.label)).join('');
+  return peer ? `${peer} ${value}` : value;
+};
+
+const describeDisk = ({ onDisk }: VariableRow): string =>
+  onDisk === undefined ? '' : `The disk still has: ${onDisk}.`;
+
+const join = (...sentences: readonly (string | false | null | undefined)[]): string =>
+  sentences.filter(Boolean).join(' ');
+
+/** Returns the tooltip of a variable's button. */
+export const tipOf = (row: VariableRow): string =>
+  join(row.meaning && `${row.name}: ${row.meaning}.`, describeDisk(row), 'Go to its last change.');
+
+/** Returns a variable's name and value, as a screen reader says them: `votedFor n2`. */
+export const spokenNameOf = ({ items, kind, name, omitted = 0 }: VariableRow): string => {
+  const spoken = kind === 'list' ? items.slice(-MAX_SPOKEN_ITEMS) : items;
+  const earlier = items.length + omitted - spoken.length;
+  return join(name, earlier > 0 && `${earlier} earlier, then`, spoken.map(formatItem).join(', '));
+};
+
+/** Returns what a screen reader adds to that. It repeats neither the name nor what every such button does. */
+export const spokenDetailOf = (row: VariableRow): string =>
+  join(
+    row.isChanged && 'Changed in this step.',
+    row.meaning && `${row.meaning}.`,
+    describeDisk(row),
+  );
