@@ -11,13 +11,8 @@ export interface Repair {
   readonly actions: readonly Intervention[];
 }
 
-/** Returns the next repair that a cluster needs, or null. The network comes first, so that a returning server is heard. */
-export const nextRepair = (world: WorldView): Repair | null => {
-  if (world.isHolding) return { label: 'Release messages', actions: [{ kind: 'release' }] };
-  if (world.badNetwork?.canHeal)
-    return { label: 'Heal the network', actions: [{ kind: 'heal', resetsLinks: true }] };
-  if (world.cutLinks().length > 0)
-    return { label: 'Heal the network', actions: [{ kind: 'heal' }] };
+/** Returns the repair that brings back a paused server, or else a crashed one, or null. */
+export const nextReturn = (world: WorldView): Repair | null => {
   const bringBack = (status: string, kind: 'resume' | 'restart', verb: string): Repair | null => {
     const away = world.nodeIds.filter(
       (id) => isServerId(id) && world.node(id).status === status && !world.node(id).isDestroyed,
@@ -27,4 +22,14 @@ export const nextRepair = (world: WorldView): Repair | null => {
     return nodes.length === 0 ? null : { label, actions: nodes.map((node) => ({ kind, node })) };
   };
   return bringBack('paused', 'resume', 'Resume') ?? bringBack('down', 'restart', 'Restart');
+};
+
+/** Returns the next repair that a cluster needs, or null. The network comes first, so that a returning server is heard. */
+export const nextRepair = (world: WorldView): Repair | null => {
+  if (world.isHolding) return { label: 'Release messages', actions: [{ kind: 'release' }] };
+  if (world.badNetwork?.canHeal)
+    return { label: 'Heal the network', actions: [{ kind: 'heal', resetsLinks: true }] };
+  if (world.cutLinks().length > 0)
+    return { label: 'Heal the network', actions: [{ kind: 'heal' }] };
+  return nextReturn(world);
 };

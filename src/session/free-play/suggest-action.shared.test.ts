@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
 import { namedOperationsOf, operationFor } from '../../narration/cluster/named-operations.ts';
+import { membersOf } from '../../narration/cluster.ts';
+import { episodeAt } from '../../narration/index.ts';
+import { describeInability } from '../../narration/news/bulletins.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { sendOperation } from '../actions/commands.ts';
@@ -68,6 +71,18 @@ export const tests: SharedTests = (protocol) => {
       expect(session.store.getState().actionError).toBeNull();
     }
     expect(kinds.join(' ')).toMatch(order);
+  });
+
+  it('offers a restart where the last crash says that too few servers are left', async () => {
+    const { run, session, settle } = await openFreePlay(protocol);
+    const { servers } = membersOf(run().world);
+    session.interveneAll(servers.slice(0, -1).map((node) => ({ kind: 'kill', node })));
+    const isUnable = describeInability(episodeAt(run()).stops[0]) !== null;
+    session.skipToEnding();
+    settle();
+    const step = suggestAction(run());
+    if (step.kind !== 'reset') expect(step.isUrgent === true, step.name).toBe(isUnable);
+    if (step.isUrgent) expect(step.name).toMatch(/^Restart/);
   });
 
   if (!protocol.adminActions?.includes('changeMembers')) return;
