@@ -10,8 +10,10 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import { streamKey } from '../../sim/data/random.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { episodeAt } from '../index.ts';
 import { wordOf } from '../model/report.ts';
 import type { Stop } from '../model/stop.ts';
+import { describeInability } from '../news/bulletins.ts';
 import { headlineOf } from './headline.ts';
 import { fatesAt } from './rows.ts';
 
@@ -84,7 +86,11 @@ export const tests: SharedTests = async (protocol) => {
               length === 1 &&
               !play.stop().lastStep &&
               ending?.claims.every(({ source }) => source === 'condition');
-            if (count > 0 && isBare && !ending.noChange) expect(text).not.toBe(previous.text);
+            const headline = headlineOf(play.stop());
+            const isAsBefore = headline.startsWith('As before: ');
+            if (count > 0 && isBare && !isAsBefore) expect(text).not.toBe(previous.text);
+            // A fault that leaves no side able must not read as if nothing had happened.
+            if (isAsBefore) expect(describeInability(episodeAt(play.run()).stops[0])).toBeNull();
           }
           sendMainRequest(play);
           play.follow();

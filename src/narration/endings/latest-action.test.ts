@@ -29,7 +29,7 @@ const play = async (id: string, settings: string, ...lines: readonly string[]) =
 const CHAIN = 'four-in-a-row, seed 42, c1 prefers n1, c2 prefers n3';
 
 describe('an ending', () => {
-  it('explains the first fault, and says that later ones change nothing', async () => {
+  it('explains the first fault, and recalls the condition after later ones', async () => {
     const { endings } = await play(
       'multi-master',
       'nodes 3',
@@ -39,14 +39,34 @@ describe('an ending', () => {
     );
     expect(endings.at(-3)).toContain('no failover is needed');
     for (const ending of endings.slice(-2)) {
-      expect(ending).toMatch(/^Nothing changes until a client writes\./);
+      expect(ending).toMatch(/^As before: /);
       expect(ending).not.toContain('failover');
     }
   });
 
-  it('does not wait for a client in a protocol that keeps working', async () => {
-    const { ending } = await play('nakamoto', 'nodes 5', '1 s crash n1', '8 s cut n1>n2');
-    expect(ending).not.toContain('Nothing changes');
+  it('says that writes have stopped, although the condition has the same words', async () => {
+    const lines = ['1.5 s crash n5', '2 s c1 put x=1 to n1', '2.5 s crash n2'];
+    const { ending } = await play('chain-replication', CHAIN, ...lines);
+    expect(ending).toMatch(/^Without the master n5.* the cluster is unavailable/);
+  });
+
+  it('tells a returning server, and not an older write that it has received', async () => {
+    const lines = ['1 s crash n1', '2 s c1 put x=1 to n3', '3 s restart n1'];
+    const { ending } = await play('raft', 'seed 42, nodes 5', ...lines);
+    expect(ending).toContain('n1 has caught up');
+    expect(ending).not.toContain('Your write');
+  });
+
+  it('leaves a standing condition out of a refusal', async () => {
+    const { endings } = await play(
+      'two-phase-commit',
+      'seed 42, nodes 4, c1 prefers n1, c2 prefers n2, attempts 1, timeout 2 s',
+      '1.5 s c1 transaction b=1 c=1 d=1 to n1',
+      '1.552257 s partition n1 c1 | n2 n3 n4 c2',
+      '1.735166 s c1 transaction b=2 c=2 d=2 to n1',
+    );
+    expect(endings.at(-2)).toContain('keeps resending');
+    expect(endings.at(-1)).toMatch(/^Your transaction b=2.* is aborted[^.]*\.$/);
   });
 
   it('gives no final word to a write whose client still retries', async () => {

@@ -22,6 +22,7 @@ export type SeededSearch =
   | 'remedies'
   | 'placedWalks'
   | 'elections'
+  | 'firstTimes'
   | 'hastyWalks'
   | 'longSessions'
   | 'splits'

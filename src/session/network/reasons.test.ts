@@ -77,10 +77,10 @@ it.each([
     'So far, no new message has used n2’s lossy links.',
   ],
   [
-    'what an idle cluster waits for, said once',
+    'an idle cluster’s condition, and that nothing has met the fault',
     'two-phase-commit',
     '1 s link servers extra-delay 150 ms',
-    'Nothing changes until a client writes. So far, no new message has used the slow network.',
+    'No transaction is in doubt, and no key is locked. So far, no new message has used the slow network.',
   ],
   [
     'a flapping member',

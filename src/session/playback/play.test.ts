@@ -39,12 +39,14 @@ const watch = (play, onFrame = () => {}) => {
   return [...captions];
 };
 
-it('tells a write’s decisive step only the first time', async () => {
+it('tells a write’s steps only the first time', async () => {
   const play = await open('raft');
   sendTyped(play, 'tea');
   expect(watch(play)).toEqual([
     expect.stringMatching(/^c\d asks n3 to write x=tea\.$/),
-    expect.stringMatching(/^n3 commits x=tea, now that/),
+    expect.stringMatching(/^The leader n3 appends x=tea/),
+    'n1, n2, n4 and n5 store x=tea and reply.',
+    expect.stringMatching(/^n3 commits x=tea, now that.* 3 of 5 are enough/),
     'Your write x=tea is committed, and all 5 servers have applied it.',
   ]);
   sendTyped(play, 'milk');
@@ -149,7 +151,7 @@ it('tells many requests of one instant in one sentence', async () => {
 it('does not end a caption inside a typed value', async () => {
   const play = await open('raft');
   sendTyped(play, 'Dr. No');
-  expect(watch(play)).toEqual(Array(3).fill(expect.stringContaining('x=Dr. No')));
+  expect(watch(play)).toEqual(Array(5).fill(expect.stringContaining('x=Dr. No')));
 });
 
 it('says that a request is queued', async () => {
@@ -179,6 +181,32 @@ it('moves on during a slow forecast, and then tells the ending that it has passe
   expect(forecastFrames).toBeGreaterThan(2);
   expect(session.store.getState().playCaption).toMatch(/^n3 leads term 1/);
 });
+
+it.each([1, 4, 16])(
+  'tells that a leader steps down before its write is discarded, during a forecast that is %i times slower',
+  async (millis) => {
+    const play = await open('raft');
+    const { session } = play;
+    session.intervene({ kind: 'partition', groups: [['n3', 'n5', 'c1']] });
+    for (const server of ['n3', 'n1']) {
+      play.follow();
+      writeNow({ client: null, server }, session);
+    }
+    play.follow();
+    tickClock(millis);
+    session.animate();
+    session.onFrame(() => {});
+    session.play();
+    session.intervene({ kind: 'heal' });
+    const captions = new Set();
+    for (let frames = 0; frames < 600; frames++) {
+      session.frame(FRAME_MILLIS);
+      captions.add(session.store.getState().playCaption);
+    }
+    expect([...captions].slice(0, 2).join(' ')).toMatch(/^The network heals\. n3 .* steps down/);
+    expect([...captions].at(-1)).toMatch(/x=1 .*discarded/);
+  },
+);
 
 it('misses no step of an election that starts during a slow forecast', async () => {
   const { session } = await open('raft');
@@ -268,7 +296,10 @@ it.each(
     send(play, { kind: 'put', value: 'tea' }, 'n1');
     const apart = hear(10);
     send(play, { kind: 'put', value: 'milk' }, 'n2');
-    expect(matching([...apart, ...hear(15)], /^The replicas have diverged.* of x/)).toHaveLength(1);
+    const captions = [...apart, ...hear(15)];
+    // An ending that comes at once tells the conflict itself.
+    const told = matching(captions, /^The replicas have diverged.* of x/);
+    expect(told.length > 0 ? told : matching(captions, /x is tea at n1, but milk/)).toHaveLength(1);
     play.session.intervene({ kind: 'heal' });
     const healed = hear(60);
     expect(matching(healed, /^n\d.*x=tea.* as siblings/)).not.toEqual([]);
@@ -488,7 +519,9 @@ it('tells an election and a read once each', async () => {
   );
   send(play, { kind: 'get' });
   expect(watch(play)).toEqual(
-    [/asks/, /commits the read/, /read/].map((words) => expect.stringMatching(words)),
+    [/asks/, /appends the read/, /store the read/, /commits the read/, /read/].map((words) =>
+      expect.stringMatching(words),
+    ),
   );
 });
 
@@ -534,7 +567,7 @@ it('keeps writing through a failover, folds the rows, and says when it leaves ol
   setTraffic(play.session, true);
   expect(playFor(play, 29)).toMatch(/^c2’s request to write .* succeeds\.$/);
   toggleCrash(play.session);
-  playFor(play, 10);
+  playFor(play, 14);
   const entries = historyEntriesOf(play.run());
   expect(entries.map(({ text, title }) => text ?? title).join('; ')).toMatch(
     /^6 writes committed; n3 crashed; n\d elected/,

@@ -77,3 +77,17 @@ it('replaces a request with its own result at once, but not with another’s', (
   expect(textOf(advance(asked, reply('c1'), 1))).toBe('reads');
   expect(textOf(advance(asked, reply('c2'), 1))).toBe('asks');
 });
+
+it('lets no graver result overtake the step that explains it, however long they wait', () => {
+  const steps = ['steps down', 'catches up'].map((text) => ({
+    ...result(text, 1),
+    step: 'ordinary',
+  }));
+  const second = advance(first, [steps[0], result('discards', 3), steps[1]], READ);
+  const third = advance(second, [], READ);
+  expect([second, third, advance(third, [], 60_000)].map(textOf)).toEqual([
+    'steps down',
+    'discards',
+    'catches up',
+  ]);
+});

@@ -242,9 +242,9 @@ export interface Phases<Server = unknown> {
   /** The phases by ID. A note belongs to the first that takes it. */
   readonly stops?: Readonly<Record<string, Phase<Server>>>;
   /**
-   * Play tells up to four new phases after an action, by their first sentences. It prefers the decisive ones, listed here by ID:
-   * a `brief` one gives its reason in that sentence, a `whole` one is told in full, and `rounds` also counts its repetitions.
-   * A `skip` is left to Next.
+   * Play tells up to six new phases after an action, and shortens them to their first sentences if they are long. It prefers the decisive
+   * ones, listed here by ID: a `brief` one gives its reason in that sentence, a `whole` one is always told in full, and `rounds` also
+   * counts its repetitions. Play never tells a `skip`, which is for housekeeping that decides no result.
    */
   readonly play?: Readonly<Record<string, 'brief' | 'whole' | 'rounds' | 'skip'>>;
   /**

@@ -31,7 +31,7 @@ export const phases: TypedPhases<Server> = {
     write: 'brief',
     'write-back': 'whole',
     'no-write-back': 'brief',
-    completed: 'skip',
+    completed: 'whole',
   },
   stops: {
     query: {

@@ -25,7 +25,7 @@ export const phases: TypedPhases<Aggregator> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(9),
-  play: { 'store-input': 'skip', restart: 'whole', halfway: 'brief' },
+  play: { 'store-input': 'whole', restart: 'whole', halfway: 'brief' },
   stops: {
     'store-input': {
       subject: ({ server }) => server.input,

@@ -22,7 +22,7 @@ export const phases: TypedPhases<Member> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(6),
-  play: { multicast: 'whole', solicit: 'brief', deliver: 'skip' },
+  play: { multicast: 'whole', solicit: 'brief' },
   stops: {
     multicast: {
       subject,

@@ -90,10 +90,10 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: storeHorizonMicros,
   commonStops: [],
   play: {
-    store: 'skip',
     acknowledge: 'brief',
     hint: 'whole',
     handoff: 'brief',
+    'anti-entropy': 'brief',
     'read-repair': 'brief',
   },
   stops: {

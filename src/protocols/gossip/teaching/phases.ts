@@ -57,7 +57,7 @@ export const phases: TypedPhases<Site> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(9),
-  play: { write: 'skip', spread: 'rounds', 'lose-interest': 'skip' },
+  play: { spread: 'rounds', 'lose-interest': 'brief' },
   stops: {
     write: phase(['write', 'write-certificate'], {
       subject: ({ data }) => data.entry.timestamp,

@@ -24,7 +24,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(10),
   commonStops: [],
-  play: { grant: 'whole', fenced: 'whole', expired: 'brief', 'serve-read': 'skip' },
+  play: { grant: 'whole', fenced: 'whole', expired: 'brief', 'serve-read': 'brief' },
   stops: {
     acquire: {
       text: ({ nodes }) =>

@@ -30,7 +30,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: seconds(6),
   commonStops: [],
-  play: { apply: 'skip', accept: 'whole', 'resolve-conflict': 'whole', 'keep-siblings': 'skip' },
+  play: { accept: 'whole', 'resolve-conflict': 'whole', 'keep-siblings': 'skip' },
   stops: {
     accept: {
       subject,

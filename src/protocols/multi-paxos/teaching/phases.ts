@@ -65,7 +65,7 @@ export const phases: TypedPhases<Server> = {
   charts,
   fate,
   condition,
-  play: { propose: 'whole', 'propose-reported': 'whole', accept: 'skip' },
+  play: { propose: 'whole', 'propose-reported': 'whole', choose: 'whole' },
   stops: {
     prepare: phase(['start-phase-1'], {
       election: 'start',

@@ -37,7 +37,7 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: seconds(6),
   commonStops: [],
   play: {
-    inquire: 'skip',
+    committed: 'whole',
     'vote-prepared': 'whole',
     'taken-over': 'brief',
     'propose-forced': 'whole',

@@ -42,7 +42,7 @@ export const phases: TypedPhases<PbftNode> = {
   fate,
   condition,
   commonStops: ['lost'],
-  play: { prepare: 'brief', equivocate: 'whole' },
+  play: { prepare: 'brief', prepared: 'whole', equivocate: 'whole' },
   stops: {
     'relay-request': phase(['relay-request'], {
       election: 'prelude',

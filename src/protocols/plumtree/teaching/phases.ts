@@ -30,7 +30,7 @@ export const phases: TypedPhases<Peer> = {
   condition,
   commonStops: [],
   horizonMicros: seconds(4),
-  play: { deliver: 'skip', pruned: 'whole', grafted: 'whole' },
+  play: { pruned: 'whole', grafted: 'whole' },
   stops: {
     broadcast: {
       subject,

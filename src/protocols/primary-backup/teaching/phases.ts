@@ -83,7 +83,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
-  play: { execute: 'whole', 'execute-and-reply': 'whole', fence: 'brief' },
+  play: { execute: 'whole', 'execute-and-reply': 'whole', fence: 'brief', 'grant-vote': 'brief' },
   stops: {
     execute: phase(['execute'], {
       subject,

@@ -37,7 +37,7 @@ export const phases: TypedPhases<Server> = {
   fate,
   condition,
   commonStops: [],
-  play: { propose: 'whole', adopted: 'skip', tossed: 'whole', decided: 'brief', begin: 'skip' },
+  play: { propose: 'whole', tossed: 'brief', decided: 'whole' },
   stops: {
     'late-proposal': {
       // A client's retry of the proposal that started the round is no news.

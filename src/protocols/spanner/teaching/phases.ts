@@ -26,7 +26,7 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: seconds(4),
   commonStops: [],
   skippedNotes: ['snapshot'],
-  play: { decide: 'whole', commit: 'brief', 'not-safe': 'whole', prepare: 'skip' },
+  play: { decide: 'whole', commit: 'brief', 'not-safe': 'whole' },
   stops: {
     'start-commit': {
       subject: byAttempt,

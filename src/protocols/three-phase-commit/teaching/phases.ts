@@ -35,7 +35,6 @@ export const phases: TypedPhases<Site> = {
   commonStops: [],
   play: {
     'pre-commit': 'whole',
-    acknowledge: 'skip',
     'all-uncertain': 'whole',
     'some-committable': 'whole',
   },

@@ -74,7 +74,7 @@ export const phases: TypedPhases<Server> = {
   fate,
   condition,
   commonStops: [],
-  play: { queue: 'skip', deliver: 'brief' },
+  play: { queue: 'whole', deliver: 'brief' },
   stops: {
     'channel-stalled': {
       notes: ['stamp', 'multicast', 'propose', 'agree'],

@@ -26,7 +26,7 @@ export const phases: TypedPhases<Server> = {
   condition,
   horizonMicros: storeHorizonMicros,
   commonStops: [],
-  play: { lock: 'whole', 'vote-yes': 'skip' },
+  play: { lock: 'whole' },
   stops: {
     read: {
       subject,

@@ -28,7 +28,7 @@ export const phases: TypedPhases<Replica> = {
   fate,
   condition,
   horizonMicros: seconds(6),
-  play: { prepare: 'whole', 'prepare-ok': 'skip' },
+  play: { prepare: 'whole', commit: 'brief' },
   stops: {
     prepare: {
       subject: opNumber,

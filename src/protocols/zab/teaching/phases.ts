@@ -51,7 +51,7 @@ export const phases: TypedPhases<Server> = {
   fate,
   condition,
   horizonMicros: seconds(6),
-  play: { propose: 'whole', acknowledge: 'skip' },
+  play: { propose: 'whole' },
   stops: {
     'suspect-leader': {
       election: 'start',
