@@ -90,6 +90,7 @@ export const phases: TypedPhases<Server> = {
   horizonMicros: storeHorizonMicros,
   commonStops: [],
   play: {
+    store: 'brief',
     acknowledge: 'brief',
     hint: 'whole',
     handoff: 'brief',
@@ -111,7 +112,7 @@ export const phases: TypedPhases<Server> = {
       sentence(step) {
         const [nodes, copy, kept] = [alike(step, keptInstead), copyOf(step), keptInstead(step)];
         return kept === null
-          ? say`${withVerb({ nodes }, 'stores', 'store')} ${{ copy }}${step.data.item.versions.length > 1 ? ' as siblings, because the write’s context did not cover every other version' : ''}. Each ACK counts towards the write quorum.`
+          ? say`${withVerb({ nodes }, 'stores', 'store')} ${{ copy }}${step.data.item.versions.length > 1 ? '. They are kept as siblings, because the write’s context did not cover every other version' : ''}. Each ACK counts towards the write quorum.`
           : say`${withVerb({ nodes }, 'keeps', 'keep')} ${{ kept }}, which counts as newer than ${{ copy }}. The ACK still counts towards the write quorum.`;
       },
     }),
