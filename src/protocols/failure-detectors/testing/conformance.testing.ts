@@ -9,7 +9,7 @@ const runWith = (settings: string) => (protocol: Protocol) =>
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   regressionSeeds: {
-    placedWalks: [171_000_008],
+    placedWalks: [171_000_008, 171_000_011],
     editedRuns: [887_563_405],
     badNetworks: [887_563_404],
   },
