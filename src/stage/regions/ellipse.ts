@@ -10,7 +10,7 @@ import { BOX_GAP, type Tier } from './tiers.ts';
 
 /** Servers on an ellipse, with their rows outside it. */
 export interface Ellipse {
-  readonly seats: ReadonlyMap<NodeId, Seat>;
+  readonly seats: ReadonlyMap<NodeId, Required<Seat>>;
   readonly centreX: number;
   readonly rowWidth: number;
 }
