@@ -1,0 +1,82 @@
+import { toSentence } from '../../kit/presentation/words.ts';
+import { inNodeOrder } from '../../kit/replica/quorum.ts';
+import type { Subject } from '../../scenario/stories/subject.ts';
+import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
+import type { Forecast } from '../forecast/forecast.ts';
+import type { RecordedNote } from '../forecast/notes.ts';
+import type { Outcome } from '../model/outcome.ts';
+import type { Proof } from '../model/proof.ts';
+import { PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { joinSubjects, messagesOfStep, subjectOfNote } from '../model/subjects.ts';
+import type { Occurrence } from '../phases/occurrences.ts';
+import { wordWithDisks } from '../phases/pending-steps.ts';
+
+const proofOf = ({ notes }: Occurrence, { log }: Forecast): Proof | undefined =>
+  notes.flatMap(({ record }) => log.proofs.get(record.index) ?? []).at(-1);
+
+const subjectOf = ({ notes }: Occurrence, { log, records, requests }: Forecast): Subject => {
+  const steps = notes.map(({ record }) => record);
+  const writes = records.filter(
+    ({ cause, kind }) => kind === 'diskDone' && steps.some(({ index }) => index === cause),
+  );
+  return joinSubjects(
+    ...notes.map(({ effect, node, operation }) =>
+      subjectOfNote(node, effect, requests.find(({ id }) => id === operation)?.operation),
+    ),
+    { requests: notes.flatMap(({ operation }) => operation ?? []) },
+    { messages: messagesOfStep(log.protocol, [...steps, ...writes]) },
+  );
+};
+
+const toStep = (notes: readonly RecordedNote[], last: RecordedNote) => ({
+  ...last,
+  notes,
+  nodes: inNodeOrder([...new Set(notes.map((each) => each.node))]),
+});
+
+/** Words a phase's occurrence as a stop, at the moment of the cluster. Null if the phase has nothing to say. */
+export const describeOccurrence = (
+  one: Occurrence,
+  phases: Phases<never>,
+  cluster: ClusterView<never>,
+  forecast: Forecast,
+): Stop | null => {
+  const { id, last, notes, phase } = one;
+  const { effect, node } = last;
+  const word = (told: readonly RecordedNote[], final = told.at(-1)): string | null => {
+    if (final === undefined) return null;
+    if (phase === null) return toSentence(`${final.node} ${final.effect.text}`);
+    return phase.text({ ...toStep(told, final), cluster });
+  };
+  const step = toStep(notes, last);
+  const text = word(notes, last);
+  if (text === null) return null;
+  const { eventCount, nowMicros } = cluster.world;
+  const sentence = phase?.sentence?.({ ...step, cluster });
+  const outcome: Outcome = {
+    ...PLAIN_STOP,
+    kind: effect.outcome ?? 'step',
+    label: effect.label ?? '',
+    event: eventCount - 1,
+    atMicros: nowMicros,
+    beganAtMicros: notes[0].atMicros,
+    node,
+    text: wordWithDisks(one, word, phases, forecast) ?? text,
+    subject: subjectOf(one, forecast),
+    proof: proofOf(one, forecast),
+  };
+  if (phase === null) return { ...outcome, type: 'outcome' };
+  return {
+    ...outcome,
+    type: 'phase',
+    phase: { id, step, subject: one.subject, sentence },
+    claim: {
+      source: 'step',
+      kind: id,
+      nodes: step.nodes,
+      value: one.subject,
+      text,
+      ...(sentence && { facts: sentence.facts }),
+    },
+  };
+};

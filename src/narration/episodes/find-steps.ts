@@ -1,0 +1,67 @@
+import { isPlaced } from '../../sim/scenario/regions.ts';
+import type { Task } from '../forecast/task.ts';
+import { followsBadNetwork, withLateMessages, withLongFlights } from '../mishaps/late-messages.ts';
+import { beginMishapSearch, findMishapStop } from '../mishaps/mishap-stops.ts';
+import { hasMishapStops } from '../mishaps/mishaps.ts';
+import { type ElectionFold, foldElections } from '../mishaps/repeated-elections.ts';
+import type { Stop } from '../model/stop.ts';
+import { findOccurrences, type Occurrence } from '../phases/occurrences.ts';
+import { findRetryStops } from '../phases/retries.ts';
+import type { TransitionFinder } from '../phases/transitions.ts';
+
+import type { EpisodeContext, Outlook } from './context.ts';
+
+/** The phases in a forecast. */
+export interface Steps {
+  readonly occurrences: readonly Occurrence[];
+  readonly fold: ElectionFold;
+  readonly narrated: ReturnType<typeof findOccurrences>['events'];
+  readonly recurring: ReturnType<typeof findOccurrences>['recurring'];
+}
+
+/** Returns the occurrences of phases from an event on, with repeated elections folded. */
+export const findSteps = ({ forecast, phases, run }: Outlook, firstEvent: number): Steps => {
+  const {
+    events: narrated,
+    occurrences: all,
+    recurring,
+  } = findOccurrences(phases, forecast, firstEvent);
+  const fold = foldElections(phases, forecast, all);
+  const isBad = followsBadNetwork(forecast);
+  const occurrences = fold.occurrences.map((one) => {
+    if (isBad) return withLateMessages(one, phases, forecast);
+    return isPlaced(run.scenario) ? withLongFlights(one, phases, forecast) : one;
+  });
+  return { fold, narrated, occurrences, recurring };
+};
+
+/** What happens in a forecast besides its phases. */
+export interface Incidents {
+  readonly retries: readonly Stop[];
+  readonly transitions:
+    | (ReturnType<TransitionFinder> extends Task<infer Found> ? Found : never)
+    | undefined;
+  readonly search: ReturnType<typeof beginMishapSearch>;
+  /** The stop of a bad network's first mishap, if it gets one. */
+  readonly mishaps: readonly Stop[];
+  /** That mishap, even if it gets no stop. */
+  readonly cause: Stop | null | undefined;
+}
+
+/** Finds the clients' retries, a user's machine's transitions, and what a bad network has done. */
+export function* findIncidents(
+  { forecast, run }: Outlook,
+  occurrences: readonly Occurrence[],
+  firstEvent: number,
+  findTransitions: EpisodeContext['findTransitions'],
+): Task<Incidents> {
+  const retries = findRetryStops(forecast);
+  const transitions = findTransitions && (yield* findTransitions(run, forecast, firstEvent));
+  const search = beginMishapSearch(run, forecast);
+  const mishapStop = search && (yield* findMishapStop(search, forecast, occurrences, retries));
+  const mishaps = mishapStop && hasMishapStops(forecast) ? [mishapStop] : [];
+  const cause =
+    mishapStop ??
+    (search && (yield* findMishapStop(search, forecast, [], transitions?.stops ?? [])));
+  return { cause, mishaps, retries, search, transitions };
+}

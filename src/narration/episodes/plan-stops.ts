@@ -1,0 +1,219 @@
+import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { CommonStop, Phases } from '../../sim/protocol/phases.ts';
+import type { InterventionRecord } from '../../sim/run/record.ts';
+import { causesOf } from '../forecast/causes.ts';
+import { type Forecast, viewOf } from '../forecast/forecast.ts';
+import type { Task } from '../forecast/task.ts';
+import { joinArrival } from '../messages/arrivals.ts';
+import { FLIGHT_SHARE, MIN_GAP_MICROS, type Stop } from '../model/stop.ts';
+import type { Occurrence } from '../phases/occurrences.ts';
+import { withPendingSteps } from '../phases/pending-steps.ts';
+import { isPassingWait } from '../phases/retries.ts';
+import { scheduleArrivals } from '../phases/schedule-arrivals.ts';
+import type { recoveryOf } from '../recovery/returns.ts';
+import { findRecoveryStops } from '../recovery/steps.ts';
+
+import type { Outlook } from './context.ts';
+import { describeOccurrence } from './describe-occurrence.ts';
+import type { Incidents, Steps } from './find-steps.ts';
+
+/** Leaves room for several stops before the next step. */
+const MARGIN_MICROS = 4 * MIN_GAP_MICROS;
+const COMMON_STOPS: readonly CommonStop[] = ['waiting', 'lost', 'diverged', 'discarded'];
+/** Without phases, the comparison of the replicas is all that shows a protocol at work. */
+const UNDECLARED_STOPS: readonly string[] = [
+  ...COMMON_STOPS,
+  'behind',
+  'converged',
+  'differ',
+  'agree',
+];
+
+/** An occurrence, and the time of its stop. */
+interface Scheduled {
+  readonly one: Occurrence;
+  readonly atMicros: Micros;
+}
+
+/** Returns the scripted action that comes next, if there is one. */
+export const nextActionOf = ({ records }: Forecast) =>
+  records.find(({ kind }) => kind === 'intervention');
+
+/** Returns when a step is on disk and its messages are visibly on their way, unless the next step comes first. */
+const stopTimeOf = (one: Occurrence, next: Occurrence | undefined, forecast: Forecast): Micros => {
+  const { record } = one.last;
+  const { atMicros, sent } =
+    forecast.records.find(({ cause, kind }) => kind === 'diskDone' && cause === record.index) ??
+    record;
+  const flightMicros = Math.min(
+    forecast.log.delayMicros,
+    ...sent.map((each) => (each.diesAtMicros ?? each.arrivesAtMicros) - atMicros),
+  );
+  const waitMicros =
+    sent.length === 0 || one.phase === null ? 0 : Math.floor(flightMicros * FLIGHT_SHARE);
+  const nextMicros = Math.min(
+    next?.notes.find((each) => each.atMicros > record.atMicros)?.atMicros ?? forecast.untilMicros,
+    one.overtakenAtMicros ?? forecast.untilMicros,
+  );
+  return Math.max(record.atMicros, Math.min(atMicros + waitMicros, nextMicros - MARGIN_MICROS));
+};
+
+/** Gives each occurrence the time of its stop, keeping their order. */
+const scheduleStops = (
+  occurrences: readonly Occurrence[],
+  forecast: Forecast,
+): readonly Scheduled[] => {
+  const planned: Scheduled[] = [];
+  for (const one of occurrences) {
+    const next = occurrences.find(({ last }) => last.atMicros > one.last.atMicros);
+    const earliestMicros = planned.at(-1)?.atMicros ?? 0;
+    planned.push({ one, atMicros: Math.max(earliestMicros, stopTimeOf(one, next, forecast)) });
+  }
+  // A scripted action that waits for a message happens as that is sent, before its phase would have its stop.
+  const nextAction = nextActionOf(forecast);
+  return planned.map(({ atMicros, one }) => ({
+    one,
+    atMicros:
+      nextAction && one.last.record.index < nextAction.index
+        ? Math.max(one.last.atMicros, Math.min(atMicros, nextAction.atMicros - MARGIN_MICROS))
+        : atMicros,
+  }));
+};
+
+/** A phase's stop waits for its messages to leave, and a later step must not overtake it. */
+const afterItsCauses = (stop: Stop, scheduled: readonly Scheduled[], forecast: Forecast): Stop => {
+  const chain = causesOf(stop.event, forecast);
+  const before = scheduled.filter(
+    ({ one }) =>
+      one.last.record.index < stop.event || one.notes.some(({ record }) => chain.includes(record)),
+  );
+  return {
+    ...stop,
+    atMicros: Math.max(stop.atMicros, ...before.map(({ atMicros }) => atMicros)),
+  };
+};
+
+/** Returns the stops that shared code finds: a waiting client, lost messages and differences between replicas. */
+const commonStopsOf = (
+  phases: Phases<never>,
+  { log }: Forecast,
+  afterMicros: Micros,
+): readonly Stop[] => {
+  const kinds: readonly string[] =
+    phases.commonStops ?? (phases.stops ? COMMON_STOPS : UNDECLARED_STOPS);
+  return log.outcomes.filter(
+    ({ atMicros, claim, isRoutine, kind }) =>
+      atMicros > afterMicros &&
+      !isRoutine &&
+      (claim !== undefined || kind === 'lost') &&
+      kinds.includes(claim?.kind === 'waiting' ? 'waiting' : kind),
+  );
+};
+
+/** Where the planned stops begin, and what the caption has yet to say about the actions before them. */
+interface PlanStart {
+  readonly firstEvent: number;
+  readonly afterMicros: Micros;
+  readonly untoldActions: readonly InterventionRecord[];
+  readonly recovery: ReturnType<typeof recoveryOf>;
+}
+
+/** Lists everything that could be a stop, by its time. */
+export const planStops = (
+  { forecast, phases }: Outlook,
+  { narrated, occurrences }: Pick<Steps, 'narrated' | 'occurrences'>,
+  { mishaps, retries, transitions }: Pick<Incidents, 'mishaps' | 'retries' | 'transitions'>,
+  { afterMicros, firstEvent, recovery, untoldActions }: PlanStart,
+): readonly (Scheduled | Stop)[] => {
+  const scheduled = scheduleStops(occurrences, forecast);
+  const derived = [...findRecoveryStops(recovery, forecast, narrated), ...retries, ...mishaps]
+    .filter(({ event }) => event >= firstEvent)
+    .map((stop) => afterItsCauses(stop, scheduled, forecast));
+  const arrivals = scheduleArrivals(forecast, untoldActions, scheduled);
+  return [
+    ...forecast.log.outcomes.filter(({ decidingEvent = -1 }) => decidingEvent >= firstEvent),
+    ...arrivals,
+    ...scheduled,
+    ...commonStopsOf(phases, forecast, afterMicros).filter(
+      (stop) => !isPassingWait(stop, forecast),
+    ),
+    ...derived.filter(
+      (each) => !each.recovery || !arrivals.some(({ event }) => event === each.event),
+    ),
+    // These come last, because a claim that another stop pushes from its own instant is dropped.
+    ...(transitions?.stops ?? []),
+  ].sort((a, b) => a.atMicros - b.atMicros);
+};
+
+/** Returns what a stop says, as data. An episode says nothing twice. */
+const contentOf = ({
+  claim,
+  decidingEvent,
+  event,
+  isTransition,
+  kind,
+  phase,
+  text,
+  type,
+}: Stop): unknown =>
+  phase
+    ? [phase.id, claim?.facts ?? [phase.step.nodes, phase.step.data, phase.subject]]
+    : (claim?.evidence ?? [
+        type === 'arrival' ? type : kind,
+        event,
+        (decidingEvent || isTransition) && text,
+      ]);
+
+/** Whether a planned stop would be false if another had pushed it to a later time. A claim is known to hold only at its own. */
+const isOutdatedAt = (each: Scheduled | Stop, atMicros: Micros): boolean =>
+  'one' in each
+    ? atMicros >= (each.one.outdatedAtMicros ?? Number.POSITIVE_INFINITY)
+    : 'claim' in each && atMicros > each.atMicros;
+
+/** Moves the forecast's world to a time, but not past a scripted action of that instant. */
+const advanceTo = (forecast: Forecast, atMicros: Micros): void => {
+  const [{ world }, action] = [forecast, nextActionOf(forecast)];
+  if (action?.atMicros === atMicros)
+    while (world.eventCount < action.index && world.step(atMicros));
+  else world.advanceTo(atMicros);
+};
+
+/** Adds a stop unless it repeats another. An arrival and the step that it causes become one. */
+const withStop = (
+  stops: readonly Stop[],
+  stop: Stop,
+  stepEvent: number | null,
+): readonly Stop[] => {
+  if (stops.some((other) => isSameValue(contentOf(other), contentOf(stop)))) return stops;
+  const previous = stops.at(-1);
+  return previous?.type === 'arrival' && previous.event === stepEvent
+    ? [...stops.slice(0, -1), joinArrival(previous, stop)]
+    : [...stops, stop];
+};
+
+/** Words the planned stops before a time, each with the world at its moment, and returns them after the opening ones. */
+export function* wordStops(
+  { forecast, phases }: Outlook,
+  opening: readonly Stop[],
+  planned: readonly (Scheduled | Stop)[],
+  recurring: Steps['recurring'],
+  untilMicros: Micros,
+): Task<readonly Stop[]> {
+  let stops = opening;
+  for (const each of planned) {
+    yield;
+    const lastMicros = stops.at(-1)?.atMicros ?? forecast.fromMicros;
+    const atMicros = Math.max(each.atMicros, lastMicros + MIN_GAP_MICROS, forecast.world.nowMicros);
+    if (atMicros >= untilMicros) break;
+    if (isOutdatedAt(each, atMicros)) continue;
+    advanceTo(forecast, atMicros);
+    const stop =
+      'one' in each
+        ? describeOccurrence(each.one, phases, viewOf(forecast, recurring), forecast)
+        : withPendingSteps({ ...each, atMicros }, forecast);
+    if (stop !== null)
+      stops = withStop(stops, stop, 'one' in each ? each.one.last.record.index : null);
+  }
+  return stops;
+}
