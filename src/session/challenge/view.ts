@@ -26,6 +26,8 @@ const withoutClients = (action: Intervention): Intervention =>
 /** Creates the session that draws an attempt. Its stage offers only the allowed moves, and its actions become moves. */
 export const createAttemptView = (attempt: Attempt, isAnimated: boolean) => {
   const view = createSession();
+  // A greeting would put off loading the captions, for which the challenge waits.
+  view.store.setState({ greeting: 'none' });
   const clock = createAttemptClock(attempt, view, isAnimated);
   const get = attempt.store.getState;
 
