@@ -6,7 +6,7 @@ import { type ChallengeResult, judgeChallenge, withWinningEngine } from '../chal
 import { withoutSolution } from '../challenges/without-solution.ts';
 import { CourseError } from '../course.ts';
 import { challengeKey, type ItemWork } from '../work.ts';
-import { findCorrection } from './corrected-verdicts.ts';
+import { asJudgedBy, findCorrection } from './corrected-verdicts.ts';
 import { type Item, MISSING } from './item.ts';
 
 /**
@@ -61,6 +61,12 @@ export const loadChallengeItem = async (link: string, newTitle: string): Promise
       if (status === 'invalid') return [{ status, ...replayed }];
       const score = findStandingScore(scenario, work) ?? replayed.score;
       if (score === replayed.score) return [{ status: 'marked', ...replayed }];
+      // A saved score stands only if the correction explains it, where that can be checked.
+      const former = asJudgedBy(protocol, work.release);
+      const then =
+        former && judgeChallenge(former, withWinningEngine(former, scenario, moves), moves);
+      if (then && Number(then.status === 'won') !== score)
+        return [{ status: 'marked', ...replayed }];
       const response = `${played}. Saved with score ${score}; this release gives ${replayed.score}.`;
       return [{ status: 'recorded', score, response }];
     },

@@ -40,19 +40,16 @@ const mark = async (course, itemWork) => {
   return { ...marks[0], note: notes.join(' '), points };
 };
 
-it.each([undefined, '1.5.0', '1.7.0'])(
-  'keeps a win saved by release %s, and flags it',
-  async (release) => {
-    expect(await mark(losing, { moves: ['finish'], score: 1, release })).toMatchObject({
-      status: 'recorded',
-      score: 1,
-      points: 1,
-      note: expect.stringMatching(/^Keeps its saved score.*corrected.*: Q1\.$/),
-    });
-  },
-);
+it.each([undefined, '1.5.0'])('keeps a win saved by release %s, and flags it', async (release) => {
+  expect(await mark(losing, { moves: ['finish'], score: 1, release })).toMatchObject({
+    status: 'recorded',
+    score: 1,
+    points: 1,
+    note: expect.stringMatching(/^Keeps its saved score.*corrected.*: Q1\.$/),
+  });
+});
 
-it.each(['1.8.0', '1.10.0'])('replays a win saved by release %s', async (release) => {
+it.each(['1.6.0', '1.10.0'])('replays a win saved by release %s', async (release) => {
   expect(await mark(losing, { moves: ['finish'], score: 1, release })).toMatchObject({
     status: 'marked',
     score: 0,

@@ -1,9 +1,17 @@
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+
 /** The properties whose verdict a release has corrected, each with the latest such release. Upgrading lists the cases. */
 const CORRECTIONS: ReadonlyMap<string, string> = new Map([['no-lost-writes', '1.8.0']]);
 
 /** Turns `1.10.0` into a text that sorts after that of `1.9.0`. */
 const toSortKey = (release: string): string =>
   release.replace(/\d+/g, (digits) => digits.padStart(6, '0'));
+
+/** Returns a protocol that is judged as by the release `savedBy`, or undefined if that release is too old to imitate. */
+export const asJudgedBy = (protocol: Protocol, savedBy = '0'): Protocol | undefined => {
+  const former = { ...protocol, ignoresCrashedLeaders: true };
+  return toSortKey(savedBy) < toSortKey('1.6.0') ? undefined : former;
+};
 
 /**
  * Returns the release that last corrected a property's verdict, if it is later than `savedBy`.
