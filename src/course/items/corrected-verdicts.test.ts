@@ -57,6 +57,22 @@ it.each(['1.6.0', '1.10.0'])('replays a win saved by release %s', async (release
   });
 });
 
+it('keeps a score of release 1.7.0 that rested on the crash of a successor', async () => {
+  const course = await assignChallenge(`# A crashed successor (ends 2 s)
+on primary-backup
+with free-play, seed 42, nodes 3, c1 prefers n1, c2 prefers n2, acknowledge "none"
+1.5 s partition n1 c1 | n2 n3 c2
+1.77459 s c1 put x=1 to n1
+1.79621 s crash n2
+goal "Win."
+win not no-lost-writes
+allow 1 crash
+`);
+  const work = { moves: ['finish'], score: 0 };
+  expect(await mark(course, { ...work, release: '1.7.0' })).toMatchObject({ score: 0 });
+  expect(await mark(course, { ...work, release: '1.8.0' })).toMatchObject({ score: 1 });
+});
+
 it('keeps no score for a forbidden move, or for a goal that was never corrected', async () => {
   expect((await mark(losing, { moves: ['pause n2'], score: 1 })).score).toBe(0);
   const other = await assignChallenge(OWN_CHALLENGE);
