@@ -30,6 +30,7 @@ const LINKED: readonly Field[] = [
   'compared',
   'setupChange',
   'linkedDrawers',
+  'dial',
   'openedAtMicros',
 ];
 
@@ -68,12 +69,14 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
     'fileError',
     'unmetNeeds',
     'greeting',
+    'invitedIn',
   ],
   playback: [
     'mode',
     'ended',
     'playCaption',
     'isCaptionBehind',
+    'upcoming',
     'stoppedAt',
     'pendingSeek',
     'stoppedSeek',

@@ -59,6 +59,7 @@ const signature = inFile(
 const spread = inFile('src/sim/scenario/distributions.ts', 'src/sim/scenario/distributions');
 const slicing = inFile('src/stage/partitions/slicing.ts', 'src/stage/partitions/slicing');
 const messagePool = inFile('src/stage/messages/message-pool.ts', 'src/stage/messages/message-pool');
+const lossCrosses = inFile('src/stage/messages/loss-crosses.ts', 'src/stage/messages/message-pool');
 const picking = inFile(
   'src/panels/inspect/diagram/picking.ts',
   'src/panels/inspect/diagram/picking',
@@ -466,15 +467,15 @@ export const faults: readonly Fault[] = [
   random('a draw that has changed', '0x85ebca6b', '0x85ebca6d'),
   messagePool(
     'the pool of message marks never frees',
-    '      this.#free.get(slot.shape)?.push(slot);\n',
+    '    this.#free.get(slot.shape)?.push(slot);\n',
     '',
   ),
-  messagePool(
+  lossCrosses(
     'the cross of a lost message misplaced',
     'const share = atCut ? cutShare(from, to) : fractionTravelled(message, atMicros);',
     'const share = fractionTravelled(message, atMicros);',
   ),
-  messagePool(
+  lossCrosses(
     'the cross of a lost message where it would have arrived',
     'const share = atCut ? cutShare(from, to) : fractionTravelled(message, atMicros);',
     'const share = atCut ? cutShare(from, to) : 1;',

@@ -1,6 +1,5 @@
 import {
   type EmittedNote,
-  formatAtOnce,
   formatList,
   formatServers,
   type PhaseStep,
@@ -36,8 +35,8 @@ export const phases: TypedPhases<DataCentre> = {
   play: { local: 'whole', barrier: 'whole' },
   stops: {
     local: {
-      text: ({ cluster, node, notes }: Step) =>
-        `${formatList(notes.map(({ data, node }) => `${node} stores ${formatUpdate(data)}`))}. A causal operation is answered ${formatAtOnce({ cluster, node })}, without waiting for another data centre.`,
+      text: ({ notes }: Step) =>
+        `${formatList(notes.map(({ data, node }) => `${node} stores ${formatUpdate(data)}`))}. A causal operation is answered without waiting for another data centre.`,
     },
     attach: {
       subject: ({ data }: EmittedNote<DataCentre, RequestId>) => data.client,
