@@ -238,7 +238,7 @@ export const rolePlay: RolePlay = {
       variables: ['items'],
       options: [
         {
-          label: 'Use [n2:1]',
+          label: 'Use [n1:0 n2:1 n3:0]',
           overrides: withClock(() => ({ n2: [1] })),
           shows: 'dynamo/no-false-sibling',
           feedback:
@@ -247,7 +247,7 @@ export const rolePlay: RolePlay = {
         },
         { label: 'Use [n1:1 n2:1 n3:1]' },
         {
-          label: 'Use [n1:1 n3:1]',
+          label: 'Use [n1:1 n2:0 n3:1]',
           overrides: withClock((context) => context),
           shows: 'no-lost-writes',
           feedback:
