@@ -35,7 +35,9 @@ export const describeNetworkResult = ({ ending, lastStep }: Stop<'ending'>): rea
         (isGrave(claim) ||
           (!harmOf(fate) && claim.source === 'condition' && (harmOf(claim) || !claim.isImplied))),
     );
-    if (!state) return [step, factOf(fate)];
+    // An older request that has reached a returning server does not say that the server is back.
+    const recovery = claims.find(({ source }) => source === 'recovery');
+    if (!state) return [step, recovery && factOf(recovery), factOf(fate)];
     const both = [factOf(fate), factOf(state)];
     if ([...both, ending.mishap?.recollection].join(' ').length <= HEADLINE_CHARACTERS)
       return [step, ...both];

@@ -23,6 +23,7 @@ const forecast = {
 const lossy = { isEverywhere: true, links: [], loss: 0.5, extraDelayMicros: 0 };
 
 it.each([
+  [0, 'Your next request will show how the cluster copes with the lossy network.'],
   [9_999, 'So far, the cluster copes with the lossy network.'],
   [10_000, 'Meanwhile, the lossy network lost 1 of 3 messages (“PREPARE”).'],
   [30_000, 'Meanwhile, the lossy network lost 2 of 3 messages.'],

@@ -22,6 +22,7 @@ import { isGrave, selectResult } from '../model/harm.ts';
 import type { NetworkReason } from '../model/stop.ts';
 import { createClassifier } from '../phases/occurrences.ts';
 import { manualValuesOf } from '../setup/timeouts.ts';
+import { warnOfSlowDisks } from './disk-warning.ts';
 import { listSlowWrites, type SlowWrite } from './slow-writes.ts';
 
 /** An ending that may need a reason. */
@@ -42,8 +43,10 @@ interface Timeout {
 interface Expiry extends Timeout {
   readonly node: NodeId;
   readonly writes: readonly SlowWrite[];
-  /** Set if its server then gives up on something, and does not merely send a message again. */
-  readonly hasOutcome?: boolean;
+  /** Set if its server then gives up on something, and does not merely keep waiting or send a message again. */
+  readonly givesUp?: boolean;
+  /** Set if its server then suspects another. */
+  readonly suspects?: boolean;
 }
 
 type EventAt = (index: number) => EventRecord | undefined;
@@ -105,8 +108,10 @@ const listServerExpiries = (
       (isSuspicion && limit?.isClients === false ? limit : undefined) ??
       settings.find(({ name }) => name in timeouts) ??
       (hasOutcome ? settings[0] : undefined);
+    const givesUp = isSuspicion || (hasOutcome && effect.outcome !== 'blocked');
+    const suspects = effect.outcome === 'suspected';
     return timeout
-      ? { node, label: timeout.label, micros: timeout.micros, writes, hasOutcome }
+      ? { node, label: timeout.label, micros: timeout.micros, writes, givesUp, suspects }
       : [];
   });
 };
@@ -186,7 +191,7 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
       : [];
   // Beside another fault, a timeout that a write does not outlast may have expired anyway.
   const expiries = [
-    ...ofServers.filter(({ hasOutcome }) => hasOutcome),
+    ...ofServers.filter(({ givesUp }) => givesUp),
     ...ofClient,
     ...ofServers,
   ].filter((each) => !input.faults || isOutlasted(each));
@@ -194,7 +199,10 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
   if (first === undefined) return request && describeDelay(forecast, request, writes);
   const reason = describeExpiry(first, expiries);
   // After a success, nothing else says that a timeout has expired.
-  return `${hasFailed ? input.faults : `${first.node} timed out meanwhile:`} ${reason}`.trimStart();
+  const expiry = first.suspects
+    ? `${first.node} suspected another server`
+    : `a timeout expired at ${first.node}`;
+  return `${hasFailed ? input.faults : `Meanwhile, ${expiry}:`} ${reason}`.trimStart();
 };
 
 /** Adds the slow disks to the reason that the network gives, if any. A mere count of its mishaps gives way. */
@@ -203,7 +211,7 @@ export const withDiskReason = (
   forecast: Forecast,
   input: DiskReasonInput,
 ): NetworkReason | undefined => {
-  const disks = describeDisks(forecast, input);
+  const disks = describeDisks(forecast, input) ?? warnOfSlowDisks(forecast, input.claims);
   if (disks === undefined) return network;
   return network && network.kind !== 'count'
     ? { ...network, disks, recollection: `${network.recollection} ${disks}` }

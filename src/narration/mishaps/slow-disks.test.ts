@@ -53,7 +53,7 @@ it('does not blame a slow disk that no quorum needs', async () => {
 it('names the timeout that deposes a leader with a slow disk', async () => {
   const { ending } = await write('zab', ['n5']);
   expect(ending).toMatch(
-    /n\d timed out meanwhile: “Sync limit” is 300 ms, but a disk write on n5 can take 2 s/,
+    /Meanwhile, (n\d suspected another server|a timeout expired at n\d): “Sync limit” is 300 ms, but a disk write on n5 can take 2 s/,
   );
 });
 

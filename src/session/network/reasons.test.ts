@@ -106,7 +106,7 @@ it('compares a slowed reply with that on a healthy network', async () => {
 it('names the server that timed out although the request succeeded', async () => {
   const script = '1 s link n2>n1 latency 300 ms, c1 transaction a=1 d=1 to n1';
   expect((await captionsOf('paxos-commit\nwith nodes 5', script)).at(-1)).toMatch(
-    /210 ms, and n1 timed out meanwhile: “Reply timeout”/,
+    /210 ms, and a timeout expired at n1 meanwhile: “Reply timeout”/,
   );
 });
 

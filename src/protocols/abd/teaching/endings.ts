@@ -2,6 +2,7 @@ import {
   type ClusterView,
   type Condition,
   formatServers,
+  hasSlowDisk,
   inNodeOrder,
   operationIdOf,
 } from '../../../kit/internal.ts';
@@ -121,6 +122,7 @@ export const condition = (cluster: View): Condition | null => {
       text: `${formatServers(stuck, 'keeps', 'keep')} retransmitting until ${quorum} replies.`,
     };
   const nodes = cluster.where(({ self }) => cluster.reachableFrom(self.id).length >= value);
+  const fast = cluster.where(({ self }) => !hasSlowDisk(cluster.world.node(self.id)));
   return nodes.length === 0
     ? {
         kind: 'no-quorum',
@@ -136,6 +138,9 @@ export const condition = (cluster: View): Condition | null => {
         nodes,
         value,
         isImplied: true,
-        text: `Reads and writes work at ${formatServers(nodes)}, where ${quorum} is within reach. There is no leader to elect.`,
+        text:
+          fast.length < value
+            ? `Every available quorum of ${value} includes a server with a slow disk, so every write must wait for one.`
+            : `Reads and writes work at ${formatServers(nodes)}, where ${quorum} is within reach. There is no leader to elect.`,
       };
 };

@@ -154,6 +154,8 @@ export const condition = (cluster: View): Condition | null => {
       ? 'Their version vectors are equal, so this violates strong convergence.'
       : 'Replicas need to agree only once they have the same updates.',
     availability: 'Each accepts updates on its own, because a CRDT needs no quorum.',
+    alone:
+      'The only running replica still accepts updates, which the others merge when they return.',
   });
   return comparison?.kind === 'agree' && !haveSameUpdates
     ? {

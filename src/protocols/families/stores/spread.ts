@@ -123,12 +123,14 @@ export interface StoreComparison<Server> {
   readonly repair: string;
   /** A sentence on which requests can be served during a fault. */
   readonly availability: string;
+  /** A sentence on what the only running server can still do, if it needs no other. */
+  readonly alone?: string | undefined;
 }
 
 /** Says whether the running replicas of each key have the same value. */
 export const compareStores = <Server>(
   { requests, running, servers, world }: ClusterView<Server>,
-  { availability, entries, placement, repair, siblingKeys }: StoreComparison<Server>,
+  { alone, availability, entries, placement, repair, siblingKeys }: StoreComparison<Server>,
 ): Condition | null => {
   if (running.length === 0) return null;
   const stores = new Map(running.map(({ id, state }) => [id, new Map(entries(state))]));
@@ -168,6 +170,6 @@ export const compareStores = <Server>(
       ? 'The replicas have the same value for every key.'
       : running.length > 1
         ? `The running replicas have the same values. ${availability}`
-        : 'Only one server is running, so no write can be replicated.',
+        : (alone ?? 'Only one server is running, so no write can be replicated.'),
   };
 };

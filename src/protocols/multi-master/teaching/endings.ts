@@ -55,8 +55,9 @@ export const fate: FateReader<Server> = (request, cluster) => {
 };
 
 /** Says whether the replicas have converged. */
-export const condition = (cluster: View): Condition | null =>
-  compareStores(cluster, {
+export const condition = (cluster: View): Condition | null => {
+  const hasMaster = cluster.where(({ nearestMaster }) => nearestMaster === null).length > 0;
+  return compareStores(cluster, {
     entries: ({ items }) =>
       [...items].map(
         ([key, { versions }]) =>
@@ -68,8 +69,11 @@ export const condition = (cluster: View): Condition | null =>
       cluster.servers[0]?.state.self.rules['multi-master/anti-entropy'] === false
         ? 'Without anti-entropy, a lost update is never resent.'
         : 'Anti-entropy repairs only replicas that can communicate.',
-    availability:
-      cluster.where(({ nearestMaster }) => nearestMaster === null).length > 0
-        ? `A master accepts writes on its own, ${cluster.running.length < cluster.servers.length ? 'so no failover is needed' : 'even if it reaches no other'}.`
-        : 'No master is running, so they serve only reads.',
+    alone: hasMaster
+      ? 'The only running server is a master, so it still accepts writes.'
+      : undefined,
+    availability: hasMaster
+      ? `A master accepts writes on its own, ${cluster.running.length < cluster.servers.length ? 'so no failover is needed' : 'even if it reaches no other'}.`
+      : 'No master is running, so they serve only reads.',
   });
+};

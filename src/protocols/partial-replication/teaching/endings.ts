@@ -73,6 +73,8 @@ export const condition = (cluster: ClusterView<Server>): Condition | null => {
     held: ({ waiting }) => waiting,
     repair: 'An update stays queued until its replica has it.',
     availability: 'Any site accepts a write, but a read must reach a site that stores the key.',
+    alone:
+      'The only running site still accepts writes, and serves reads of the keys that it stores.',
   });
   const nodes = cluster.where((site) => queueBacklog(site).length > 0);
   return claim?.kind === 'agree' && nodes.length > 0

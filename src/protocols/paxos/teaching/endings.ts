@@ -50,8 +50,11 @@ const explainChoice = (cluster: Cluster, value: string): Sentence & Pick<Conditi
   const { length } = servers.filter(({ state }) => state.accepted?.value === value);
   if (servers.some(({ state }) => length + state.quorum <= state.acceptors.length))
     return say`The value ${{ value }} is chosen, but so many acceptors have lost it that a later quorum could miss it.`;
+  const wouldReachQuorum = ({ acceptors, quorum }: PaxosNode, id: string): boolean =>
+    [id, ...cluster.reachableFrom(id)].filter((each) => acceptors.includes(each)).length >= quorum;
   const down = servers.find(
-    ({ id, state, status }) => status === 'down' && state.proposers.includes(id),
+    ({ id, state, status }) =>
+      status === 'down' && state.proposers.includes(id) && wouldReachQuorum(state, id),
   )?.id;
   return {
     ...say`The value ${{ value }} stays chosen: any later quorum includes an acceptor that has accepted it.${down ? say` To see it adopted, restart ${{ down }} and propose another value there.` : ''}`,

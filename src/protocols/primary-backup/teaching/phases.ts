@@ -169,7 +169,7 @@ export const phases: TypedPhases<Server> = {
       failure: () => ['Election failed', 'a voter had already reached a later epoch'],
       maxStops: 1,
       sentence: (step) =>
-        say`${withVerb({ nodes: alike(step, ({ data }) => [data.from, data.newer]) }, 'refuses', 'refuse')} ${{ from: step.data.from }}, having reached epoch ${{ newer: step.data.newer }}. A server votes only for an epoch later than its own.`,
+        say`${withVerb({ nodes: alike(step, ({ data }) => [data.from, data.newer]) }, 'refuses', 'refuse')} to vote for ${{ from: step.data.from }}, having reached epoch ${{ newer: step.data.newer }}. A server votes only for an epoch later than its own.`,
     }),
     'take-over': phase(['win-election', 'take-over', 'promoted', 'appointed'], {
       subject: byEpoch,

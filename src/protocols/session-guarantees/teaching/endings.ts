@@ -35,4 +35,6 @@ export const condition = (cluster: ClusterView<Server>): Condition | null =>
   causalCondition(cluster, {
     repair: 'Anti-entropy repairs only replicas that can communicate.',
     availability: 'Each can serve any session whose reads and writes it already has.',
+    alone:
+      'The only running server still serves any session whose reads and writes it already has.',
   });

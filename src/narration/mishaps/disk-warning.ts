@@ -1,0 +1,31 @@
+import { formatDuration, formatServers } from '../../kit/presentation/words.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import { hasSlowDisk } from '../../sim/protocol/slow-disks.ts';
+import { delayLimitOf } from '../dial/limit.ts';
+import type { Forecast } from '../forecast/forecast.ts';
+import type { Claim } from '../model/claim.ts';
+import { harmOf } from '../model/harm.ts';
+
+/** Names the disks whose next write would outlast a timeout, if an ending would otherwise say only that all is well. */
+export const warnOfSlowDisks = (
+  { fromEvent, log, world }: Forecast,
+  claims: readonly Claim[],
+): string | undefined => {
+  const opening = log.outcomes.findLast(({ action, event }) => action && event < fromEvent);
+  const isAboutDisks = opening?.action?.intervention.kind === 'setDisk';
+  const hasNews = (claim: Claim): boolean =>
+    Boolean(claim.request || harmOf(claim)) || !(isAboutDisks || claim.isImplied);
+  const slow = world.nodeIds.filter((id) => isServerId(id) && hasSlowDisk(world.node(id)));
+  if (slow.length === 0 || claims.some(hasNews)) return undefined;
+  const limit = delayLimitOf(log.protocol, world.scenario);
+  if (limit === undefined) return undefined;
+  const longestOf = (id: string): number => world.node(id).disk.latencyMicros[1];
+  // A server that has never used its disk may well keep everything in memory.
+  const nodes = slow.filter((id) => {
+    const { durable, status } = world.node(id);
+    return status === 'up' && durable !== null && longestOf(id) >= limit.micros;
+  });
+  if (nodes.length === 0) return undefined;
+  const time = formatDuration(Math.max(...nodes.map(longestOf)));
+  return `“${limit.label}” is ${formatDuration(limit.micros)}, but the next disk write on ${formatServers(nodes)} can take ${time}.`;
+};
