@@ -41,16 +41,14 @@ it('prepares flights only after a late frame, and forgets that frame', () => {
   expect(helm.leadMicros).toBeNull();
 });
 
-it('remembers how far the marks have gone after the course has slowed or stood', () => {
-  const helm = steer(courseAt(0, 100));
-  const reached = helm.reachMicros(16);
-  helm.steer(courseAt(16, 1));
-  expect(helm.reachMicros(16)).toBeGreaterThanOrEqual(reached);
-  helm.stand(16);
-  expect(helm.course).toBe(STANDING);
-  expect(helm.reachMicros(900)).toBeGreaterThanOrEqual(reached);
+it('reaches as far as a mark that is ahead of the course, until the run has moved', () => {
+  const helm = steer(courseAt(0));
+  expect(helm.reachMicros(16)).toBe(10 * (16 + 40));
+  helm.marks.add((millis) => 2_000 + 5 * millis);
+  helm.stand();
+  expect([helm.course, helm.reachMicros(60)]).toEqual([STANDING, 2_500]);
   helm.reset(null);
-  expect(helm.reachMicros(900)).toBe(0);
+  expect(helm.reachMicros(60)).toBe(0);
 });
 
 it('does not take the wait for an action’s panels as a late frame, while frames go on', () => {

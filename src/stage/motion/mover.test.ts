@@ -20,7 +20,7 @@ let mover: Mover;
 
 const draw = async (millis, micros, next, track = createTrack()) => {
   stopClock(millis);
-  mover.draw(track, micros, { course: next, latencyMillis: 16 });
+  mover.draw(track, micros, { course: next, latencyMillis: 16, marks: new Set() });
   await Promise.resolve();
   return mark.commit();
 };

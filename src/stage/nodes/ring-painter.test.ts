@@ -7,6 +7,7 @@ const timer = { setAtMicros: 0, firesAtMicros: 40_000 };
 const bearingAt = (rate) => ({
   course: { atMillis: 0, micros: 0, rate, untilMicros: 1e9 },
   latencyMillis: 16,
+  marks: new Set(),
 });
 
 const createRing = () => {

@@ -39,7 +39,8 @@ export const watchStage = async (session: Session) => {
   session.onFrame((micros) => {
     const messages = [...theRun().world.messages(), ...session.store.getState().upcoming];
     const names = messages.map(nameOf);
-    for (const name of marks.keys()) if (!names.includes(name)) marks.delete(name);
+    for (const [name, { mover }] of marks)
+      if (!names.includes(name) && marks.delete(name)) mover.stop();
     for (const message of messages) {
       const mark = new FakeMark(() => frameMillis);
       const moving = marks.get(nameOf(message)) ?? { mark, mover: new Mover(mark.element) };
