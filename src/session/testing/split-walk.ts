@@ -3,6 +3,7 @@ import { expect } from 'vitest';
 import { holdingsAt, membersOf } from '../../narration/cluster.ts';
 import { MAX_PAST_EVENTS } from '../../narration/forecast/retained-events.ts';
 import { bulletinsSince, episodeAt, loadGuide } from '../../narration/index.ts';
+import { isDropped } from '../../narration/model/result.ts';
 import { headlineOf, judge, listHistory, resultsOf } from '../../narration/results.ts';
 import type { Operation, OperationRecord } from '../../sim/clients/operation.ts';
 import { streamKey } from '../../sim/data/random.ts';
@@ -55,7 +56,19 @@ const finish = (run: Run): readonly string[] => {
   ];
 };
 
-/** Takes an action to its ending, and checks that each row that it changes stands below it. */
+/** Whether a later request may have seen an acknowledged write, whose row then keeps its place unless it is dropped. */
+const staysAboveRequest = (
+  { operations }: Run,
+  { completedByEvent, outcome }: OperationRecord,
+  result: Parameters<typeof isDropped>[0],
+): boolean =>
+  outcome === 'ok' &&
+  !isDropped(result) &&
+  operations.some(
+    ({ invokedByEvent }) => completedByEvent !== null && invokedByEvent >= completedByEvent,
+  );
+
+/** Takes an action to its ending, and checks that each other row that it changes stands below it. */
 const actAndCheckRows = (run: Run, action: Intervention): readonly string[] => {
   const before = requestRowsOf(run);
   const { eventCount } = run;
@@ -67,6 +80,7 @@ const actAndCheckRows = (run: Run, action: Intervention): readonly string[] => {
   for (const entry of entries.slice(0, own)) {
     if (entry.type !== 'request') continue;
     const { name, request, result } = entry.row;
+    if (staysAboveRequest(run, request, result)) continue;
     const old = before.find((each) => each.request.id === request.id)?.result;
     expect(
       [judge(result).tone, result.missing.length > 0],
