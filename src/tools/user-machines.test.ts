@@ -192,7 +192,7 @@ describe('a violation in a user’s protocol', () => {
   it('begins Play’s caption with its label', async () => {
     const captions = playToRest(await open(RING, '400 ms pause n1'));
     expect(captions).toContainEqual(expect.stringMatching(/^Two holders: “Exclusion” is violated/));
-    expect(captions.at(-1)).toMatch(/^Two holders at .* has violated/);
+    expect(captions.at(-1)).toMatch(/^Two holders: this run has violated “Exclusion”/);
   });
 });
 
