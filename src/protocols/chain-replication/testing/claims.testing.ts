@@ -1,4 +1,4 @@
-import { type NodeId, operationIdOf, seconds } from '../../../kit/internal.ts';
+import { isServerId, type NodeId, operationIdOf, seconds } from '../../../kit/internal.ts';
 import { claimedRequest, haveReplied, readChecks } from '../../families/stores/claims.testing.ts';
 import type { ClaimChecks, ShownClaim } from '../../testing/claim-checks.ts';
 import { haveReceived, haveSent } from '../../testing/message-checks.ts';
@@ -53,6 +53,16 @@ export const checks: ClaimChecks<Server> = {
         (_, id) =>
           claim.run.world.isCut(masterOf(claim), id) && !claim.run.world.isCut(id, masterOf(claim)),
       ),
+    'head-cut-off'(claim) {
+      const [head = ''] = claim.nodes;
+      const { world } = claim.run;
+      return (
+        claim.state(masterOf(claim)).order.members[0]?.id === head &&
+        claim.running.includes(head) &&
+        !world.isCut(head, masterOf(claim)) &&
+        world.nodeIds.every((id) => isServerId(id) || world.isCut(id, head))
+      );
+    },
     'broken-link': ({ later, nodes: [from = '', to = ''], run }) =>
       run.world.isCut(from, to) && later(from, seconds(1)).successor.node === to,
     'no-acknowledgements': ({ nodes: [from = '', to = ''], run: { world }, state }) =>
