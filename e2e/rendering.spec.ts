@@ -4,8 +4,10 @@ import { expect, test } from './fixtures.ts';
 /** About 15% above the measured counts, which differ by a few percent between runs. */
 const BUDGETS = {
   write: { restyled: 1_010, forcedLayouts: 8, paints: 275 },
+  explanation: { restyled: 500, forcedLayouts: 5, paints: 185 },
   ending: { restyled: 260, forcedLayouts: 3, paints: 80 },
   election: { restyled: 770, forcedLayouts: 5, paints: 180 },
+  leader: { restyled: 330, forcedLayouts: 4, paints: 70 },
   partition: { restyled: 1_670, forcedLayouts: 13, paints: 310 },
   pair: { restyled: 980, forcedLayouts: 5, paints: 385 },
 };

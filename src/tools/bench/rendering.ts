@@ -14,8 +14,11 @@ const VISITS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>
   '#/raft/free-play?t=1': {
     write: ['Write', 50, '?Play', 4_200],
     // Play explains the first write, which must end before the crash.
+    explanation: [7_300],
     ending: [1_600],
     election: ['Crash', 6_500],
+    // The same holds for the first election and the partition.
+    leader: [4_000],
     partition: [
       'Restart',
       200,
