@@ -5,18 +5,20 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { readRolePlayLink } from '../../scenario/links/role-play-link.ts';
 import { loadPreset } from '../../session/free-play/preset.ts';
 
-/** The server and the input of each decision in 1.7.0. */
+/** The server and the input of each released decision. Append to a list, and never edit it. */
 const DECISIONS = {
-  raft: 'n2 requestVote, n2 requestVote, n2 requestVote, n2 appendEntriesResponse, n2 appendEntriesResponse, n2 requestVote',
-  paxos: 'n2 prepare, n2 accept, n2 prepare, n2 promise, n1 accept',
+  raft: 'n2 requestVote, n2 requestVote, n2 requestVote, n2 appendEntriesResponse, n2 appendEntriesResponse, n2 requestVote, n2 appendEntries, n2 appendEntries, n2 appendEntries',
+  paxos: 'n2 prepare, n2 accept, n2 prepare, n2 promise, n1 accept, n2 accepted',
   'two-phase-commit':
-    'n2 prepare, n2 uncertain, n2 prepare, n2 yesVote, n2 voteTimeout, n2 yesVote',
+    'n2 prepare, n2 uncertain, n2 prepare, n2 yesVote, n2 voteTimeout, n2 yesVote, n2 inquiry, n2 restart, n2 restart',
   'primary-backup': 'n2 request, n2 stand, n2 replicate, n2 request, n2 request, n2 acknowledge',
-  abd: 'n2 record, n2 record, n2 queryReply, n2 recordAck, n2 queryReply',
-  dynamo: 'n2 request, n2 write, n2 write, n2 answersDue, n2 writeAck',
+  abd: 'n2 record, n2 record, n2 queryReply, n2 recordAck, n2 queryReply, n2 record',
+  dynamo: 'n2 request, n2 write, n2 write, n2 answersDue, n2 writeAck, n2 readReply, n2 request',
   'mutual-exclusion':
     'n2 lockRequest, n2 lockRequest, n2 lockRequest, n2 lockRequest, n2 lockRequest',
   'causal-broadcast': 'n3 broadcast, n3 broadcast, n3 broadcast, n3 broadcast',
+  'leader-election': 'n2 election, n2 answer, n2 restart, n2 candidate, n2 candidate',
+  snapshot: 'n2 marker, n2 transfer, n2 transfer, n2 marker',
 };
 
 /** The experiments of the same protocols in 1.6.0, before a role play joined them in Try this. */

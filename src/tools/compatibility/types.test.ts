@@ -1,4 +1,4 @@
-// released/types.json is what `describeTypes` gave for releases 6459bfdf, 296e2e54 and 1.1.0 to 1.7.0. A new case goes in a new optional field.
+// released/types.json is what `describeTypes` gave for releases 6459bfdf, 296e2e54 and 1.1.0 to 1.8.0. A new case goes in a new optional field.
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/temporary-folder.ts';
 import { root } from '../tooling/process.mjs';
