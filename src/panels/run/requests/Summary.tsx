@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { awaitsResults, currentOutcome } from '../../../narration/index.ts';
-import { formatRow, omittedFrom } from '../../../narration/results.ts';
+import { omittedFrom } from '../../../narration/results.ts';
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { addressViewer } from '../../../session/text/address-viewer.ts';
@@ -8,7 +8,7 @@ import {
   hasHistory,
   historyEntriesOf,
   omitsOlderRows,
-  rowsAt,
+  spokenAfter,
 } from '../../../session/view/request-rows.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
@@ -56,21 +56,15 @@ export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
   if (run === null) return null;
   const stop = isSeeking ? null : currentOutcome(run);
   const address = (text: string): string => addressViewer(text, stop, session.store.getState());
-  const omitted = stop ? omittedFrom(stop).map(address) : [];
-  const spoken = stop ? rowsAt(run, stop) : [];
+  const omitted = stop ? omittedFrom(stop) : [];
+  const spoken = stop && !isPlaying ? spokenAfter(run, stop).map(address) : [];
   if (omitted.length === 0 && !hasHistory(run)) return null;
   const rows =
     anchor?.isConnected && !isSeeking && !awaitsResults(run) ? historyEntriesOf(run) : [];
   return (
     <>
       <span className="unseen">
-        <Prose
-          text={
-            isPlaying
-              ? ''
-              : ['', ...omitted, ...(spoken.length > 1 ? spoken.map(formatRow) : [])].join(' ')
-          }
-        />
+        <Prose text={['', ...spoken].join(' ')} />
       </span>
       {hasButton && <SummaryButton />}
       <span ref={setMarker} />

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+import { act } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { session } from '../../../session/store.ts';
 import { messageIdOf } from '../../../sim/run/record.ts';
@@ -18,7 +19,7 @@ it('shows a row from the first request on, which opens its sentence and Why?', a
   await find('table', 'What happened', await find('dialog', 'Summary'));
 });
 
-it('speaks every row at an ending, after its headline', async () => {
+it('speaks the rows that an ending does not tell, after its headline', async () => {
   const page = await openPage('#/two-phase-commit/free-play?t=1');
   await page.press(/^Transaction/, 'Result');
   session.intervene({ kind: 'kill', node: 'n4' });
@@ -30,8 +31,9 @@ it('speaks every row at an ending, after its headline', async () => {
   await expect
     .poll(spoken)
     .toMatch(
-      /is aborted.* b=1 c=1 d=1: Committed; reply ok; held by n2 and n3; held by n4 before crashing\. b=2 c=2 d=2: Aborted; reply refused\./,
+      /is aborted.* b=1 c=1 d=1: Committed; reply ok; held by n2 and n3; held by n4 before crashing\./,
     );
+  expect(spoken()).not.toContain('Aborted; reply refused');
   expect(spoken()).not.toContain('Summary');
 });
 
@@ -74,4 +76,31 @@ it('calls a red result expected after a broken assumption', async () => {
   });
   await page.press(/attack/i, 'Result');
   await expectText('table', 'What happened').toContain('Order disobeyed (expected)');
+});
+
+it('speaks the result of each write once after Heal', async () => {
+  const page = await openPage('#/raft/free-play?t=1');
+  const toResult = async (intervention) => {
+    act(() => void session.intervene(intervention));
+    await page.press('Result');
+  };
+  const put = (client, to, value) => ({
+    kind: 'operation',
+    client,
+    to,
+    operation: { kind: 'put', key: 'x', value },
+  });
+  await toResult({
+    kind: 'partition',
+    groups: [
+      ['n3', 'c2'],
+      ['n1', 'n2', 'n4', 'n5', 'c1'],
+    ],
+  });
+  await toResult(put('c1', 'n1', '1'));
+  await toResult(put('c2', 'n3', '2'));
+  await toResult({ kind: 'heal' });
+  const spoken = () => readPage(session.store.getState()).parts[0].text;
+  await expect.poll(spoken).toMatch(/x=2 was never acknowledged, and is discarded.* now agrees/);
+  expect(spoken().match(/x=\d/g)).toEqual(['x=2', 'x=1']);
 });

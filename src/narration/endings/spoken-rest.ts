@@ -1,0 +1,31 @@
+import { isRead } from '../../sim/clients/operation.ts';
+import type { Claim, FateClaim } from '../model/claim.ts';
+import type { Stop } from '../model/stop.ts';
+import { omittedFrom } from './headline.ts';
+import { fatesAt } from './rows.ts';
+
+/** What a screen reader is told after a headline. */
+export interface SpokenRest {
+  readonly sentences: readonly string[];
+  /** The requests whose rows follow those sentences. */
+  readonly fates: readonly FateClaim[];
+}
+
+const isAboutWrite = ({ request }: Claim): boolean =>
+  request !== undefined && !isRead(request.operation.kind);
+
+/** Returns what a stop's headline leaves out, with each request's result once. A recap has told every write. */
+export const spokenRestOf = (stop: Stop): SpokenRest => {
+  const { claims = [], recap } = stop.ending ?? {};
+  const recapped = recap ? [stop.lastStep ?? [], claims.filter(isAboutWrite)].flat() : [];
+  return {
+    sentences: omittedFrom(stop).filter((sentence) =>
+      recapped.every(({ text }) => !text.includes(sentence)),
+    ),
+    fates: fatesAt(stop).filter(
+      (fate) =>
+        !(recap && isAboutWrite(fate)) &&
+        claims.every(({ request }) => request?.id !== fate.request.id),
+    ),
+  };
+};
