@@ -42,14 +42,20 @@ export const ServerKnowledge = ({ hasChosen, isBrief, knowledge }: ServerKnowled
 
 /** The options stay available, so that a user who was right can still see the harm. */
 export const Options = ({ player }: { readonly player: RolePlayer }) => {
-  const { question, shown, tried } = useStore(player.store);
+  const { index: number, question, shown, tried } = useStore(player.store);
   return (
     <section
       className={styles['options']}
       aria-label="Your choice"
       data-spoken={shown === null || undefined}
     >
-      <h2>What do you do?</h2>
+      <h2
+        key={shown === null ? number : 'answered'}
+        tabIndex={-1}
+        data-takes-focus={shown === null ? 'always' : undefined}
+      >
+        What do you do?
+      </h2>
       <ol>
         {question.decision.options.map((option, index) => {
           const result = tried.find((each) => each.option === option);

@@ -20,7 +20,6 @@ import { FirstChoices } from './FirstChoices.tsx';
 import styles from './RolePlay.module.css';
 import { RolePlaySteps } from './RolePlaySteps.tsx';
 import { RolePlayTopBar } from './RolePlayTopBar.tsx';
-import { useCaptionFocus } from './use-caption-focus.ts';
 
 /** The number of events that have a line each below the stage. More run on as a paragraph, so that none is left out. */
 const MAX_EVENTS = { full: 6, embedded: 6, presenting: 4, small: 0 } as const;
@@ -77,7 +76,6 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
     option: player.chooseAt,
   });
   usePreparation(player, state);
-  const caption = useCaptionFocus(state);
   useEffect(() => {
     document.title = `${title} · Quorate`;
   }, [title]);
@@ -103,7 +101,7 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
           <h1 className="unseen">{title}</h1>
           {!isOver && !shown && <Recap decision={question.decision} />}
           <div className={styles['caption']}>
-            <p ref={caption} tabIndex={-1} data-spoken>
+            <p data-spoken>
               <Caption {...state} />
             </p>
           </div>

@@ -5,8 +5,14 @@ const CONTROLS =
 const GROUPS =
   'li, fieldset, form, figure, section, [role="toolbar"], [role="group"], [role="dialog"]';
 
+const RESULTS = '[data-takes-focus="always"]';
+
 /** Dialogs, menus and forms get this long to move the focus themselves. */
 const WAIT_MILLIS = 100;
+
+/** Whether the last input was a key, pressed while a control had the focus. */
+export const wasKeyOnControl = (): boolean =>
+  document.documentElement.dataset['keyOnControl'] === 'true';
 
 const isShown = (element: HTMLElement): boolean =>
   element.getClientRects().length > 0 && element.closest('[inert]') === null;
@@ -44,7 +50,7 @@ const claimantAmong = (records: readonly MutationRecord[]): HTMLElement | undefi
   const claimant = scope?.querySelectorAll<HTMLElement>('[data-takes-focus]') ?? [];
   const isNew = (element: HTMLElement): boolean =>
     records.some(({ addedNodes }) => [...addedNodes].some((node) => node.contains(element)));
-  const results = document.querySelectorAll<HTMLElement>('[data-takes-focus="always"]');
+  const results = document.querySelectorAll<HTMLElement>(RESULTS);
   return [...results].find((each) => isNew(each) && isShown(each)) ?? [...claimant].find(isNew);
 };
 
@@ -69,9 +75,14 @@ export const keepFocus = (): (() => void) => {
     if (successor?.matches('h1, main')) successor.tabIndex = -1;
     successor?.focus();
   };
-  const observer = new MutationObserver((records) => {
-    if (!isPointing && focused !== null) claimantAmong(records)?.focus();
+  const restoreLater = (): void => {
     if (isLost()) timer ||= window.setTimeout(restore, WAIT_MILLIS);
+  };
+  const observer = new MutationObserver((records) => {
+    // The page around an embed keeps the focus.
+    if (!isPointing && (focused !== null || document.hasFocus()))
+      claimantAmong(records)?.focus({ preventScroll: focused === null });
+    restoreLater();
   });
   observer.observe(document.body, {
     subtree: true,
@@ -79,15 +90,21 @@ export const keepFocus = (): (() => void) => {
     attributeFilter: ['disabled'],
   });
   const listening = new AbortController();
+  // On the window, where a remote's keys stop.
   const options = { capture: true, signal: listening.signal };
   const noteFocus = (): void => {
     const element = document.activeElement;
     focused =
       element && element !== document.body ? { element, ancestors: ancestorsOf(element) } : null;
   };
+  if (document.activeElement === document.body && document.hasFocus())
+    firstShown(document, RESULTS)?.focus({ preventScroll: true });
   noteFocus();
-  document.addEventListener('focusin', noteFocus, options);
-  document.addEventListener(
+  // An element outside the page stands for the control that an earlier key removed.
+  if (wasKeyOnControl()) focused ??= { element: document.createElement('button'), ancestors: [] };
+  restoreLater();
+  window.addEventListener('focusin', noteFocus, options);
+  window.addEventListener(
     'pointerdown',
     // A screen reader's click has no pressure.
     ({ pressure, pointerType }) => {
@@ -95,11 +112,13 @@ export const keepFocus = (): (() => void) => {
     },
     options,
   );
-  document.addEventListener(
+  window.addEventListener(
     'keydown',
-    () => {
-      if (isPointing) noteFocus();
+    ({ target }) => {
+      // A shortcut may already have removed the control that had the focus.
+      if (isPointing && target !== focused?.element) noteFocus();
       isPointing = false;
+      restoreLater();
     },
     options,
   );

@@ -198,14 +198,16 @@ it.each([
   });
 });
 
-it('gives the focus to each question and result', async () => {
+it('gives the focus to each question, and to the way on after a choice', async () => {
   const focused = () => document.activeElement.textContent;
   const page = await openRolePlay(`${RAFT}?decision=2`);
-  await eventually(focused).toMatch(/^Now n3 asks/);
-  await page.press('Vote for n3');
-  await eventually(focused).toMatch(/^Two leaders in one term/);
-  await page.press('Try again');
-  await eventually(focused).toMatch(/^Now n3 asks/);
+  await eventually(focused).toBe('What do you do?');
+  await page.keys('{Tab}');
+  expect(focused()).toMatch(/Vote for n3/);
+  await page.keys('{Enter}');
+  await eventually(focused).toBe('Try again');
+  await page.keys('{Enter}');
+  await eventually(focused).toBe('What do you do?');
 });
 
 it('waits with the user’s run, and returns to it on Leave', async () => {
