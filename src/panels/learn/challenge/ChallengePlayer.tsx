@@ -201,7 +201,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
                 <h2 data-spoken>{game.challenge.goal}</h2>
                 <ChangedLine isBadge />
                 <small data-spoken="on-change">
-                  {game.status !== 'playing' && <span className="unseen">{game.status}: </span>}
+                  {isOver && attack === null && <span className="unseen">{game.status}: </span>}
                   {scoreText(game)}
                 </small>
               </div>
