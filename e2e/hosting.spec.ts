@@ -139,9 +139,12 @@ const openDeck = async (page, host, link, slidesWith, options = '') => {
     `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal.css">
      <div class="reveal"><div class="slides"><section>${slidesWith(code).join('</section><section>')}</section></div></div>
      <script src="reveal.js"></script><script src="plugin/notes.js"></script>
+     <script>addEventListener('message', ({ data }) => (window.isAccepted ||= data === 'remote:accept'))</script>
      <script>Reveal.initialize({ plugins: [RevealNotes], ${options} })</script>`,
   );
   await page.goto(`${host.url}deck.html`);
+  // Until the frame accepts the remote, a key turns the slide.
+  await page.waitForFunction('window.isAccepted');
 };
 
 test('in a reveal.js deck, a remote plays a story’s stops and then turns the slide', async ({

@@ -66,9 +66,11 @@ test('an assignment gives partial credit for the skills that pass', async ({ pag
   await page.keyboard.insertText(serverWith(1));
   await button(page, 'Check').click();
   await button(page, 'Run the judge').click();
-  await expect(page.getByRole('region', { name: 'Checks' })).toContainText('68 of 90 points.', {
+  await expect(page.getByRole('heading', { name: 'Failed: Counts 2' })).toBeVisible({
     timeout: 150_000,
   });
+  await page.getByRole('tab', { name: 'Checks' }).click();
+  await expect(page.getByRole('region', { name: 'Checks' })).toContainText('68 of 90 points.');
   await link(page, 'Finish').click();
   await expect(page.getByText(/0\.76 of 1 point/).first()).toBeVisible();
 });
