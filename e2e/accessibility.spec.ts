@@ -33,7 +33,7 @@ test('a story is spoken by every route, and the focus follows its question', asy
   await expect(speechOf(page)).toContainText(/n2 is the leader of term 1.* 2 of 16\.$/);
   await keyboard.press('Enter');
   await expect(speechOf(page)).toContainText(
-    /3 of 16\. When can n2 .*\? 3 options: Option 1: .* Option 3: /,
+    /3 of 16\. When can n2 .*\? 3 options: Option A: .* Option C: /,
   );
   await expect(page.getByRole('heading', { name: /^When can n2/ })).toBeFocused();
 
@@ -321,4 +321,29 @@ test('the clock is kept from a screen reader only while it runs', async ({ page 
   await expect(clock).toHaveCount(1);
   await page.keyboard.press('Space');
   await expect(clock).toHaveCount(0);
+});
+
+test('the focus leaves a tool that its key has disabled, and Tab goes on from there', async ({
+  page,
+}) => {
+  const { keyboard } = page;
+  await openSpoken(page, '#/raft/free-play?t=1');
+  await keyboard.press('k');
+  await button(page, /^Restart/).press('Enter');
+  await expect(page.getByRole('toolbar', { name: 'Tools' })).toBeFocused();
+  await keyboard.press('Enter');
+  await expect(page.locator('[data-stage-description]')).toContainText('No server is down.');
+  await keyboard.press('Tab');
+  await expect(button(page, 'Partition')).toBeFocused();
+});
+
+test('at 200% zoom, every tool is in view', async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  for (const protocol of ['raft', 'two-phase-commit']) {
+    await openLink(page, `#/${protocol}/free-play?t=1`);
+    for (const name of [/^(Write|Transaction)/, 'Partition', 'Heal', 'More'])
+      await expect(
+        page.getByRole('toolbar', { name: 'Tools' }).getByRole('button', { name }),
+      ).toBeInViewport({ ratio: 0.99 });
+  }
 });

@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { translateOnce } from '../src/ui/translation/testing/translator.ts';
+import { expectFocusKept, watchFocus } from './focus.ts';
 import { test as base } from './jitter.ts';
 import { awaitHashNavigations, skipOutgoingPages } from './navigation.ts';
 import { settleBeforeKeys, settleBeforeOffline } from './settled.ts';
@@ -18,7 +19,7 @@ type Options = {
 
 /**
  * Playwright's `test`, with what must hold in every test of this project: no uncaught exception, no
- * error in the console, and no request to another origin.
+ * error in the console, no request to another origin, and no key that loses the focus.
  */
 export const test = base.extend<Options>({
   mayLogErrors: [false, { option: true }],
@@ -59,7 +60,10 @@ export const test = base.extend<Options>({
     settleBeforeOffline(page);
     awaitHashNavigations(page, baseURL);
     await skipOutgoingPages(page);
+    const stopWatching = await watchFocus(page);
     await use(excludeSpeech(page));
+    stopWatching();
+    await expectFocusKept(page);
     expect(complaints, 'exceptions, console errors and foreign requests').toEqual([]);
   },
 });

@@ -3,9 +3,13 @@ import { session } from '../../session/store.ts';
 import { trackPending } from '../../ui/pending.ts';
 import { whenIdle } from '../../ui/when-idle.ts';
 
-/** Records whether focus came from the pointer or Tab; `:focus-visible` changes at the next key press. */
+/**
+ * Records whether focus came from the pointer or Tab; `:focus-visible` changes at the next key press. It also notes
+ * a key on a control, which may lose the focus before the code that keeps it has loaded.
+ */
 const noteFocus = (event: Event): void => {
   const { dataset } = document.documentElement;
+  dataset['keyOnControl'] = `${event instanceof KeyboardEvent && event.target !== document.body}`;
   if (event instanceof KeyboardEvent) {
     if (event.key === 'Tab') dataset['focusBy'] = 'keys';
   } else dataset['focusBy'] = 'pointer';
@@ -27,7 +31,7 @@ const listenToKeys = (): (() => void) => {
   const onCapture = (event: KeyboardEvent): void => capture?.(event);
   window.addEventListener('keydown', onCapture, true);
   window.addEventListener('keydown', onKeyDown);
-  window.addEventListener('keydown', noteFocus);
+  window.addEventListener('keydown', noteFocus, true);
   window.addEventListener('pointerdown', noteFocus);
   // The handlers come with the simulator's tools, which other pages should not wait for.
   void trackPending(
@@ -36,7 +40,7 @@ const listenToKeys = (): (() => void) => {
   return () => {
     window.removeEventListener('keydown', onCapture, true);
     window.removeEventListener('keydown', onKeyDown);
-    window.removeEventListener('keydown', noteFocus);
+    window.removeEventListener('keydown', noteFocus, true);
     window.removeEventListener('pointerdown', noteFocus);
   };
 };

@@ -63,6 +63,7 @@ const Handout = ({ course, pictures }: HandoutProps) => {
             large
             look="accent"
             aria-disabled={printing === 'drawing'}
+            aria-busy={printing === 'drawing'}
             onClick={startPrinting}
           >
             {printing === 'drawing' ? 'Drawing the pictures…' : 'Print or save as PDF'}

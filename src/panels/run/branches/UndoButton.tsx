@@ -2,7 +2,7 @@ import { session, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './UndoButton.module.css';
 
-/** Takes back the last action or edit. It keeps its place and the focus when there is none. */
+/** Takes back the last action or edit. It keeps its place when there is none. */
 export const UndoButton = () => (
   <Button
     look="bare"

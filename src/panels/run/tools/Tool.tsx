@@ -6,7 +6,7 @@ interface ToolProps extends ButtonProps {
 
 /**
  * A toolbar's button. It acts once on a double click, whose second click would hit another server. When
- * disabled it keeps the focus and its tooltip, because its own click is what usually disables it.
+ * disabled it can still be reached, because its tooltip says why.
  */
 export const Tool = ({ onClick, disabled = false, ...button }: ToolProps) => (
   <Button

@@ -55,6 +55,7 @@ const Inbox = ({ server, game }: { readonly server: ServerView; readonly game: G
           className={styles['message']}
           data-early={isEarly}
           aria-disabled={game.isSearching}
+          aria-busy={game.isSearching}
           onClick={() => deliver(id)}
         >
           <span>
@@ -75,6 +76,7 @@ const Controls = ({ game, position }: { readonly game: Game; readonly position: 
   const delivering = (move: Delivery | undefined) => ({
     disabled: move === undefined,
     'aria-disabled': game.isSearching,
+    'aria-busy': game.isSearching,
     onClick: () => move && game.deliver(move.id),
   });
   return (
