@@ -81,7 +81,7 @@ export const listKeyEvents = (
   const records = [...run.records.between(step.index + 1, run.events.countUntil(endMicros))];
   const [server] = decision.at;
   const isOneOfSeveral = hasOtherPast || (decision.against ?? []).length > 1;
-  const heading = isOneOfSeveral ? 'In a run that looks the same to you' : 'What you could not see';
+  const heading = isOneOfSeveral ? 'In a run that looks the same to you' : 'Unknown to you';
   return [
     ...(unseen ? [{ kind: 'unseen' as const, index: -1, heading, text: unseen }] : []),
     {

@@ -51,7 +51,7 @@ export const Events = ({ events, isMoving, isRunOn }: EventsProps) => {
           {(!isRunOn || kind === 'unseen' || kind === 'step') && <b>{heading}:</b>}{' '}
           <span>
             <Prose text={text} />
-          </span>
+          </span>{' '}
         </li>
       ))}
     </ol>
