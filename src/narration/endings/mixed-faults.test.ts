@@ -42,6 +42,8 @@ it('names a slow disk beside a primary that accepts writes', async () => {
   const endings = await endingsOf('primary-backup', 880309, { acknowledge: 'none' });
   expect(endings[10]).toContain('the next disk write on n2 can take 2 s');
   expect(endings[14]).toContain('the next disk write on n3 can take 2 s');
+  // The disk is fast again.
+  expect(endings[16]).toContain('an earlier disk write on n3 takes 2 s');
 });
 
 it('blames the client’s timeout, not a retransmission, if every quorum has a slow disk', async () => {

@@ -12,6 +12,7 @@ import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
+import { hasSlowDisk } from '../../sim/protocol/slow-disks.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
 import { delayLimitOf } from '../dial/limit.ts';
@@ -140,14 +141,22 @@ const listClientExpiries = (
 
 const isOutlasted = ({ micros, writes }: Expiry): boolean => longestOf(writes) >= micros;
 
-const describeExpiry = (expiry: Expiry, all: readonly Expiry[]): string => {
+/** Names slow writes and their time. A disk that has been made fast again is only finishing one. */
+const wordWrites = (writes: readonly SlowWrite[], { world }: Forecast) => {
+  const isSlow = writes.some(({ node }) => hasSlowDisk(world.node(node)));
+  return {
+    write: `${isSlow ? 'a' : 'an earlier'} disk write on ${nameDisks(writes)}`,
+    takes: `${isSlow ? 'can take' : 'takes'} ${formatDuration(longestOf(writes))}`,
+  };
+};
+
+const describeExpiry = (forecast: Forecast, expiry: Expiry, all: readonly Expiry[]): string => {
   const writes = all.flatMap((each) => (each.label === expiry.label ? each.writes : []));
-  const write = `a disk write on ${nameDisks(writes)}`;
-  const time = formatDuration(longestOf(writes));
+  const { takes, write } = wordWrites(writes, forecast);
   const setting = `“${expiry.label}” is ${formatDuration(expiry.micros)}`;
   return isOutlasted(expiry)
-    ? `${setting}, but ${write} can take ${time}.`
-    : `${setting}, and includes the wait for ${write}, which can take ${time}.`;
+    ? `${setting}, but ${write} ${takes}.`
+    : `${setting}, and includes the wait for ${write}, which ${takes}.`;
 };
 
 /** Returns how long a reply took, if it waited for slow writes. */
@@ -160,7 +169,8 @@ const describeDelay = (
   const writes = all.filter(({ done }) => done && chain.includes(done));
   if (completedAtMicros === null || writes.length === 0) return undefined;
   const time = formatDuration(completedAtMicros - invokedAtMicros);
-  return `The reply took ${time}, because a disk write on ${nameDisks(writes)} can take ${formatDuration(longestOf(writes))}.`;
+  const { takes, write } = wordWrites(writes, forecast);
+  return `The reply took ${time}, because ${write} ${takes}.`;
 };
 
 /** Whether a server gives up on another, or replaces the leader, between the action and an event. */
@@ -197,7 +207,7 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
   ].filter((each) => !input.faults || isOutlasted(each));
   const first = expiries.find(isOutlasted) ?? expiries[0];
   if (first === undefined) return request && describeDelay(forecast, request, writes);
-  const reason = describeExpiry(first, expiries);
+  const reason = describeExpiry(forecast, first, expiries);
   // After a success, nothing else says that a timeout has expired.
   const expiry = first.suspects
     ? `${first.node} suspected another server`
