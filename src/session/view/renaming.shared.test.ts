@@ -16,6 +16,8 @@ import { openFreePlay } from '../testing/open-free-play.ts';
 import { createPick, drawSetup } from '../testing/walks.ts';
 import { historyEntriesOf } from './request-rows.ts';
 
+const REGRESSION_SEEDS = { 'causal-broadcast': [591_946_199], 'chain-reaction': [591_946_199] };
+
 /** Plain words and their new names. Both sort alike, for ties, and are equally long, for a caption's limit. */
 const RENAMINGS = [
   { Dqzqzq: 'Dr. No', aqzq: 'a, b', bqzq: 'best', dqzqzqzqzqzq: 'do your best', nq: 'n2' },
@@ -128,7 +130,7 @@ const tell = async (protocol, seed, values) => {
 export const tests: SharedTests = (protocol) => {
   randomSearch(
     'changes nothing but the values when they are renamed',
-    { count: RENAMINGS.length, cost: 20 },
+    { count: RENAMINGS.length, cost: 20, regressions: REGRESSION_SEEDS[protocol.id] },
     async (seeds) => {
       for (const seed of seeds) {
         const names = RENAMINGS[(seed + 2) % RENAMINGS.length];
