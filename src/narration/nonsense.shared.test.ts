@@ -27,6 +27,8 @@ import { stepOf } from './model/stop.ts';
 import { rolesOf } from './replay/roles.ts';
 import { manualValuesOf } from './setup/timeouts.ts';
 
+const REGRESSION_SEEDS = { 'primary-backup': [591_946_198] };
+
 export const appliesTo = isRegistered;
 
 /** Returns everything that the page derives at a stop, except its words. */
@@ -35,7 +37,12 @@ const meaningOf = (stop, run) => ({
   emphasis: [stop.subject.nodes, stop.subject.keys, stop.subject.messages.map(messageIdOf)],
   quorums: stop.proof?.meters.map(({ have }) => have),
   claims: stop.ending?.claims.map((claim) => [claim.kind, harmOf(claim)]),
-  rows: requestRowsOf(run).map(({ result, tone }) => ({ ...result, label: '', tone })),
+  rows: requestRowsOf(run).map(({ result, tone }) => ({
+    ...result,
+    label: '',
+    lostIf: Boolean(result.lostIf),
+    tone,
+  })),
   roles: rolesOf(run.protocol, run.world).map(({ name }) => [
     roleIdOf(run.protocol, name),
     isOrdinaryRole(run.protocol, name),
@@ -116,7 +123,7 @@ export const tests: SharedTests = (protocol) => {
 
   randomSearch(
     'has the same stops, results, tones, emphasis and figure when its words are nonsense',
-    { count: 1, cost: 20 },
+    { count: 1, cost: 20, regressions: REGRESSION_SEEDS[protocol.id] },
     async (seeds) => {
       for (const seed of seeds) {
         // The kind of walk depends on the seed, and should differ between protocols.

@@ -17,7 +17,12 @@ import { describeInability } from '../news/bulletins.ts';
 import { headlineOf } from './headline.ts';
 import { fatesAt } from './rows.ts';
 
-const REGRESSION_SEEDS = { 'bracha-broadcast': [4], casper: [5], pbft: [5] };
+const REGRESSION_SEEDS = {
+  'bracha-broadcast': [4],
+  casper: [5],
+  'multi-raft': [591_946_199],
+  pbft: [5],
+};
 
 const checkFiles = import.meta.glob('../../protocols/*/testing/claims.testing.ts');
 

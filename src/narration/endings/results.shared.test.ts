@@ -5,6 +5,7 @@ import { randomSearch } from '../../protocols/testing/every-folder/random-search
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
+import { withoutUnsavedSteps } from '../../sim/protocol/unsaved-steps.ts';
 import { Run } from '../../sim/run/run.ts';
 import { holdingsOf } from '../cluster/copies.ts';
 import { namedOperationsOf, operationFor } from '../cluster/named-operations.ts';
@@ -65,7 +66,9 @@ const findFaults = ({ operations, protocol, world }, { request, result }) => {
     'a holder has the value in its state':
       !isTraced ||
       !isLatest ||
-      all.every((id) => mentions(world.node(id).state.context, [value, request.id])),
+      all.every((id) =>
+        mentions(withoutUnsavedSteps(world.node(id)).state.context, [value, request.id]),
+      ),
     'a server that has applied it is a holder': appliers.every((id) => all.includes(id)),
     'a holder does not miss it': missing.every((id) => !all.includes(id)),
     'a refused request is applied nowhere': effect !== 'refused' || appliers.length === 0,

@@ -18,6 +18,8 @@ import { type FreePlay, openFreePlay } from '../testing/open-free-play.ts';
 import { actAtRandom, createPick, drawSetup, type Pick } from '../testing/walks.ts';
 import { repeatLaterActions } from './repeat-later.ts';
 
+const REGRESSION_SEEDS = { snapshot: [591_946_199] };
+
 const OWN = 'In my own words.';
 
 const actAt = (play: FreePlay, pick: Pick, atMicros: number): void => {
@@ -69,7 +71,7 @@ const countOf = (captions: readonly Caption[], { text }: Caption): number =>
 export const tests: SharedTests = (protocol) => {
   randomSearch(
     'updates computed captions and keeps the author’s, after every kind of edit',
-    { count: 1, cost: 60 },
+    { count: 1, cost: 60, regressions: REGRESSION_SEEDS[protocol.id] },
     async (seeds) => {
       for (const seed of seeds) {
         const pick = createPick(streamKey(seed, protocol.id));
@@ -106,8 +108,20 @@ export const tests: SharedTests = (protocol) => {
           ).toEqual([]);
           expect(others.length, name).toBeGreaterThanOrEqual(computed.length - 2);
           expect(new Set(captions.map(({ atMicros }) => atMicros)).size).toBe(captions.length);
+          // An action that repeats another has the same words, and a caption of its own.
+          const { script } = run().scenario;
+          const isOfAddedAction = ({ atMicros }: Caption): boolean =>
+            script.length > before.script.length &&
+            script.some((each) => each.atMicros === atMicros) &&
+            before.script.every((each) => each.atMicros !== atMicros);
           if (dropped && countOf(original, dropped) === 1 && countOf(computed, dropped) === 1)
-            expect(countOf(captions, dropped), `${name}: ${dropped.text}`).toBe(0);
+            expect(
+              countOf(
+                captions.filter((each) => !isOfAddedAction(each)),
+                dropped,
+              ),
+              `${name}: ${dropped.text}`,
+            ).toBe(0);
           if (countOf(computed, reworded) === 0)
             expect(session.store.getState().ownWords.toCheck, name).toEqual([OWN]);
           expect(parseScenario(run().scenario), name).toMatchObject({ kind: 'scenario' });

@@ -1,6 +1,7 @@
 import { expect, vi } from 'vitest';
 import { summarise } from '../../narration/endings/summary.ts';
 import { episodeAt } from '../../narration/index.ts';
+import type { ScriptAction } from '../../narration/moments/actions.ts';
 import { type BandCell, bandOf, type JudgedNotch, listMovable } from '../../narration/moments.ts';
 import { allowedIn, fatesAt, toRow } from '../../narration/results.ts';
 import { fillRuler } from '../../narration/run-moments.ts';
@@ -33,8 +34,17 @@ const playHastily = async (protocol: Protocol, seed: number, pick: Pick): Promis
   return play;
 };
 
+/** Whether a request is still queued behind an earlier one of its client, and so has no result and no row. */
+const isQueued = ({ operations }: Run, { atMicros, entries }: ScriptAction): boolean =>
+  entries.some(({ intervention: { client } }) =>
+    operations.some(
+      (each) =>
+        each.client === client && each.outcome === 'open' && each.invokedAtMicros < atMicros,
+    ),
+  );
+
 /** Checks a cell against the ending and the rows of its run, with only what a link holds. */
-const checkCell = (shown: Run, cell: BandCell, notch: JudgedNotch): void => {
+const checkCell = (shown: Run, cell: BandCell, notch: JudgedNotch, request: ScriptAction): void => {
   const { nowMicros: atMicros, protocol, scenario } = shown;
   const link = decodeLink(encodeLink({ scenario, atMicros, eventCount: null }, []).hash);
   const run = Run.start(protocol, link.scenario);
@@ -47,7 +57,8 @@ const checkCell = (shown: Run, cell: BandCell, notch: JudgedNotch): void => {
       ...fate,
       result: { ...fate.result, label: toRow(protocol, fate, allowedIn(run)).label },
     }));
-  expect(fates).not.toEqual([]);
+  const sentCount = isQueued(run, request) ? 0 : 1;
+  expect(fates.length).toBeGreaterThanOrEqual(sentCount);
   if (notch.violation)
     expect(run.broken.map(({ monitor }) => monitor.title)).toContain(notch.violation.title);
   if (cell.label === 'Violated') expect(cell.detail).toContain(notch.violation.title);
@@ -55,7 +66,7 @@ const checkCell = (shown: Run, cell: BandCell, notch: JudgedNotch): void => {
     expect(cell.label, notch.when).toBe(
       summarise({ allows: allowedIn(run), fates, condition: stop.ending.allClaims.at(-1) }).label,
     );
-  expect(selectHeldRows(historyEntriesOf(run), notch).length).toBeGreaterThanOrEqual(2);
+  expect(selectHeldRows(historyEntriesOf(run), notch).length).toBeGreaterThanOrEqual(1 + sentCount);
 };
 
 export const tests: SharedTests = (protocol) => {
@@ -82,7 +93,7 @@ export const tests: SharedTests = (protocol) => {
           const notch = pick(cell.notches);
           held().moveTo(ruler.notches.indexOf(notch));
           await vi.waitUntil(() => held().shown?.notch === notch, { interval: 5 });
-          checkCell(run(), cell, notch);
+          checkCell(run(), cell, notch, action.request);
           expect(later.filter(({ atMicros }) => atMicros <= notch.atMicros)).toEqual([]);
           if (notch.omitted.length === 0)
             expect(run().scenario.script).toEqual(expect.arrayContaining(later));

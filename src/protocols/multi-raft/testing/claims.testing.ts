@@ -14,17 +14,17 @@ const hasExecuted = ({ shards }: Server, group: string): boolean =>
 const sumTerms = ({ rafts }: Server): number =>
   [...rafts.values()].reduce((sum, { currentTerm }) => sum + currentTerm, 0);
 
-/** Returns, for each group named, whether a replica will be following a running leader. */
-const areLed = ({ later, running, value }: Claim): readonly boolean[] => {
-  const future = running.map((id) => later(id, seconds(2)));
+/** Returns, for each group named, whether a replica will be following a running leader that hears its replies. */
+const areLed = ({ later, run, running, value }: Claim): readonly boolean[] => {
+  const future = running.map((id) => ({ id, rafts: later(id, seconds(2)).rafts }));
   return String(value)
     .split(',')
     .map((group) =>
-      future.some(
-        ({ rafts }) =>
-          rafts.get(group)?.role === 'follower' &&
-          running.includes(rafts.get(group)?.leaderId ?? ''),
-      ),
+      future.some(({ id, rafts }) => {
+        const leader = rafts.get(group)?.leaderId ?? '';
+        const isFollower = rafts.get(group)?.role === 'follower';
+        return isFollower && running.includes(leader) && !run.world.isCut(id, leader);
+      }),
     );
 };
 

@@ -10,7 +10,12 @@ with by-hand, inMemory on
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   // A client joins the question about distances.
-  regressionSeeds: { badNetworks: [887_563_414], agreement: [12], placedWalks: [615_703_314] },
+  regressionSeeds: {
+    badNetworks: [887_563_414],
+    agreement: [12],
+    movedRuns: [591_946_198],
+    placedWalks: [615_703_314],
+  },
   violations: {
     'primary-backup/acknowledged-writes-last crashes restarts': (protocol) =>
       storyRun(protocol, EMPTY_RESTART),

@@ -4,6 +4,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
+  regressionSeeds: { movedRuns: [591_946_202] },
   violations: {
     'three-phase-commit/coexistence cuts': (protocol) =>
       storyRun(

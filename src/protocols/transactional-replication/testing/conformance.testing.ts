@@ -2,7 +2,7 @@ import type { Conformance } from '../../testing/conformance.ts';
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { badNetworks: [7_770_007], drawnWalks: [8_290_049] },
+  regressionSeeds: { badNetworks: [7_770_007], drawnWalks: [8_290_049], holders: [591_946_227] },
   checkableOperations: ['put', 'get'],
   rareLines: [
     `# A replica drops the locks of a crashed coordinator (ends 1 s)
