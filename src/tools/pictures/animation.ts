@@ -110,7 +110,7 @@ export const recordAnimation = async (page: Page, file: string): Promise<void> =
 
     await goTo('#/raft/free-play?t=1.5', /^An elected leader/);
     await chooseFault(/^Slow network/);
-    await playUntil(page.locator('[role=slider][aria-valuetext*=sample]'), { isRecorded: false });
+    await playUntil(page.locator('[role=slider][data-whole=true]'), { isRecorded: false });
     await playUntil(/round trip can take/, { isRecorded: false });
 
     await goTo('#/raft/be-a-server?decision=2', buttonOf(page, 'Vote for n3'));

@@ -98,7 +98,8 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   },
   async course(page) {
     await open(page, '#/course');
-    await page.getByRole('heading', { level: 1 }).waitFor();
+    await page.getByRole('heading', { name: 'System models and failures' }).click();
+    await page.mouse.move(0, 0);
   },
   async design(page) {
     await open(page, '#/design/orders');
