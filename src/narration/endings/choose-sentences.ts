@@ -94,7 +94,8 @@ const findReason = (
   step: Sentences,
 ): Sentences | undefined => {
   // An obstacle makes sense only after the request that it blocks.
-  const blocked = cause?.kind === 'obstacles' ? factOf(fate) : [];
+  const stuck = [fate, ...others].find((each) => each?.request && harmOf(each) === 'blocked');
+  const blocked = cause?.kind === 'obstacles' ? factOf(stuck ?? fate) : [];
   // The row shows that a request is blocked, but one that was served despite the harm is news.
   const isServed = lead && isLasting(lead) && fate && fate !== lead && harmOf(fate) !== 'blocked';
   return [
