@@ -81,7 +81,9 @@ export const tests: SharedTests = (protocol) => {
     session.skipToEnding();
     settle();
     const step = suggestAction(run());
-    if (step.kind !== 'reset') expect(step.isUrgent === true, step.name).toBe(isUnable);
+    // The two generals have no quorum, and a request meets their single crash, as in the test above.
+    const isUrgent = isUnable && (servers.length > 2 || protocol.needsLeader === true);
+    if (step.kind !== 'reset') expect(step.isUrgent === true, step.name).toBe(isUrgent);
     if (step.isUrgent) expect(step.name).toMatch(/^Restart/);
   });
 
