@@ -41,7 +41,7 @@ const findPlaces = (
     [isNear, (caption, step) => hasBegun(step, caption, before, after)],
   ]);
 
-/** Whether a step's action comes before a caption. Inserting that caption may just have delayed the action. */
+/** Whether a step's action comes before a caption. Inserting that caption may just have delayed the action, unless another action was inserted. */
 const hasBegun = (
   { action }: NarratedStep,
   { atMicros }: Timed,
@@ -49,7 +49,12 @@ const hasBegun = (
   after: Narration,
 ): boolean => {
   if (action === undefined) return true;
-  const delayed = isNear(action, { atMicros }) && pairActions(before, after).get(action);
+  const countNear = ({ actions }: Narration): number =>
+    actions.filter((each) => isNear(each, action)).length;
+  const delayed =
+    isNear(action, { atMicros }) &&
+    countNear(after) <= countNear(before) &&
+    pairActions(before, after).get(action);
   return (delayed && isNear(action, delayed) ? delayed : action).atMicros <= atMicros;
 };
 

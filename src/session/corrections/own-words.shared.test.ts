@@ -18,7 +18,7 @@ import { type FreePlay, openFreePlay } from '../testing/open-free-play.ts';
 import { actAtRandom, createPick, drawSetup, type Pick } from '../testing/walks.ts';
 import { repeatLaterActions } from './repeat-later.ts';
 
-const REGRESSION_SEEDS = { snapshot: [591_946_199] };
+const REGRESSION_SEEDS = { 'send-to-all': [961_739_175], snapshot: [591_946_199] };
 
 const OWN = 'In my own words.';
 
