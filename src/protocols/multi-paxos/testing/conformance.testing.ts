@@ -8,6 +8,7 @@ export const conformance: Conformance = {
     guarantees: [7_001_009],
     copies: [277_769_367],
     drawnWalks: [8_290_023],
+    remedies: [961_739_175],
   },
   violations: {
     'multi-paxos/chosen-for-good lost-writes crashes': (protocol) =>
