@@ -53,8 +53,10 @@ export const findOutlastedTimeout = ({
     slowestMicros > limit.micros
       ? `a ${isOneWay ? 'message' : 'round trip'} can take ${time}`
       : `it must cover more than one round trip, and each can take ${time}`;
+  // A client's next request may wait for the acknowledgements of its last one, which takes another round trip.
+  const margin = limit.isClients ? (trips + 1) / trips : 1;
   return {
     text: `“${limit.label}” is ${formatDuration(limit.micros)}, but ${need} on ${nameBadLinks(badNetwork)}.`,
-    factor: findSufficientScale(log.protocol, scenario, excess * limit.tripMicros),
+    factor: findSufficientScale(log.protocol, scenario, margin * excess * limit.tripMicros),
   };
 };

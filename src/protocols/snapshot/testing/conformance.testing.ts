@@ -5,7 +5,7 @@ import { storyRun } from '../../testing/scenario-runs.ts';
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
   // The same partition is made twice.
-  regressionSeeds: { hastyWalks: [615_703_314] },
+  regressionSeeds: { hastyWalks: [615_703_314], remedies: [961_739_176] },
   sideProbe: { notes: ['completed'] },
   witnesses: {
     'snapshot/terminates': (protocol) =>
