@@ -88,10 +88,22 @@ export const withLateMessages = (
     .flatMap(deliveriesAfter)
     .filter(({ index }) => index > last.record.index)
     .sort((a, b) => a.index - b.index);
+  // A timeout from before the step may still be running, and can end the role that the step gave.
+  const timeout = records.find(
+    ({ after, atMicros, before, kind, node }) =>
+      kind === 'timer' &&
+      atMicros > last.atMicros &&
+      before?.value !== after?.value &&
+      [first, ...others].some((note) => note.node === node),
+  );
   return {
     ...one,
     notes: [first, ...others],
-    overtakenAtMicros: Math.min(overtakenAtMicros, deliveries[0]?.atMicros ?? untilMicros),
+    overtakenAtMicros: Math.min(
+      overtakenAtMicros,
+      deliveries[0]?.atMicros ?? untilMicros,
+      timeout?.atMicros ?? untilMicros,
+    ),
     outdatedAtMicros: deliveries.find(undoes)?.atMicros,
   };
 };
