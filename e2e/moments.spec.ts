@@ -66,11 +66,18 @@ test('dragging a crash blocks two-phase commit, as one undo step with a link', {
   await buttonOf(page, 'Done').click();
   await buttonOf(page, 'Undo').click();
   await expect(captionOf(page)).toHaveText(before);
-  // The address follows after a delay, and could still be that of the aborted run.
   await expect(page).toHaveURL(/\?t=1/);
   await page.keyboard.press('Control+Shift+Z');
   await expect(captionOf(page)).toContainText(BLOCKED);
-  await expect(page).toHaveURL(/\?t=3/);
+  // The address follows after a delay. Until then it can be the aborted run's, which ends at almost the same time.
+  const other = await page.context().newPage();
+  await expect(async () => {
+    await other.goto('about:blank');
+    await other.goto(page.url());
+    await waitForRun(other);
+    await expect(captionOf(other)).toContainText(BLOCKED, { timeout: 3_000 });
+  }).toPass({ timeout: 90_000 });
+  await other.close();
   await page.reload();
   await waitForRun(page);
   await expect(captionOf(page)).toContainText(BLOCKED);
