@@ -52,9 +52,9 @@ const walk = async (protocol, settings, axis, scope) => {
   }
   expect(REMEDIES, told.join('\n')).toContain(step.kind);
   if (step.kind === 'scale') {
-    expect(describeChange(protocol, session.store.getState().setupChange).atEnding).toContain(
-      'The price',
-    );
+    const { after, atEnding } = describeChange(protocol, session.store.getState().setupChange);
+    expect(atEnding).toContain('The price');
+    expect(after).not.toContain('region');
     expect(run().world.badNetwork.extraDelayMicros).toBeGreaterThan(0);
   }
   let { claims, mishap } = take(requestStep(run()));
