@@ -75,7 +75,7 @@ test('dragging a crash blocks two-phase commit, as one undo step with a link', {
     await other.goto('about:blank');
     await other.goto(page.url());
     await waitForRun(other);
-    await expect(captionOf(other)).toContainText(BLOCKED, { timeout: 3_000 });
+    await expect(captionOf(other)).toContainText(BLOCKED);
   }).toPass({ timeout: 90_000 });
   await other.close();
   await page.reload();
