@@ -1,2 +1,0 @@
-/** @deprecated Import from `durability-monitor.ts`. */
-export { acknowledgedWritesLast, type Written } from './monitors/durability-monitor.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { inKeyOrder, withEntry, withoutEntry } from './replica/maps.ts';

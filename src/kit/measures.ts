@@ -1,2 +1,0 @@
-// A released import path.
-export { measure } from './evaluation/measures.ts';

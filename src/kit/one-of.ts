@@ -1,2 +1,0 @@
-// A released import path.
-export type { OneOf } from './replica/one-of.ts';

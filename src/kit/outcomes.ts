@@ -1,2 +1,0 @@
-// A released import path.
-export { done, failed, found } from './replica/outcomes.ts';

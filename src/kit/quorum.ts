@@ -1,2 +1,0 @@
-// A released import path.
-export { byNodeNumber, including, inNodeOrder, majorityOf } from './replica/quorum.ts';

@@ -1,2 +1,0 @@
-/** @deprecated Import from `connectivity.ts`. */
-export { Connectivity as Reach } from './liveness/connectivity.ts';

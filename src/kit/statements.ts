@@ -1,9 +1,0 @@
-// A released import path.
-export {
-  citing,
-  defineProperties,
-  defineRules,
-  rulesOf,
-  type Statement,
-  statementsOf,
-} from './protocol/statements.ts';

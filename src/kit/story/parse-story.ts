@@ -1,5 +1,0 @@
-// A released import path.
-
-export {
-  /** @deprecated */ defineStories as libraryOf,
-} from '../../story/parse-story.ts';

@@ -1,5 +1,0 @@
-// A released import path.
-
-export {
-  /** @deprecated */ fixedLatencies as even,
-} from '../../story/vocabulary.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { Cluster, type ServerStatus } from './run/cluster.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { byKind, type EffectsByKind, effectsByKind } from './machine/effects-by-kind.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { EventColumns } from './run/event-columns.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { Fingerprint, hashOf } from './run/fingerprint.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { type Finding, Monitoring, monitorSetupOf } from './run/monitoring.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { none } from './data/none.ts';

@@ -1,2 +1,0 @@
-/** @deprecated Import from `memoize.ts`. */
-export { once } from './data/memoize.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { OperationsLog, operationsAfter } from './clients/operations-log.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { EventQueue, type Queued } from './world/queue.ts';

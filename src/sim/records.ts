@@ -1,2 +1,0 @@
-// A released import path.
-export { GivenUp, type Records, TruncationLog } from './run/records.ts';

@@ -1,2 +1,0 @@
-// A released import path.
-export { isMap, SharedMap } from './data/shared-map.ts';

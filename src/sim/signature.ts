@@ -1,2 +1,0 @@
-// A released import path.
-export { type Signature, signatureOf, unforgeable } from './machine/signature.ts';

@@ -1,8 +1,0 @@
-// A released import path.
-export {
-  type ExponentialWait,
-  type Micros,
-  type MicrosRange,
-  milliseconds,
-  seconds,
-} from './data/time.ts';
