@@ -1,9 +1,9 @@
 // The public API for running and judging scenarios, published as `quorate/engine`. See docs/cli.md.
 export type { HistoryOperation } from './check/history.ts';
 export { CRITERIA, type Criterion, judgeHistory } from './check/judge.ts';
-export { judgeRun } from './check/judge-run.ts';
-export type { PropertyVerdict } from './check/property-verdict.ts';
-export { RunObserver } from './check/run-observer.ts';
+export { judgeRun } from './check/run/judge-run.ts';
+export type { PropertyVerdict } from './check/run/property-verdict.ts';
+export { RunObserver } from './check/run/run-observer.ts';
 export { loadProtocol, protocols, registerModule } from './protocols/index.ts';
 export { formatWithRevision as formatScenario } from './scenario/files/file.ts';
 export { readScenarioFile } from './scenario/files/read-file.ts';

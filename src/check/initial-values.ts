@@ -1,6 +1,6 @@
 import { elementsOf, type ListedValue } from '../sim/clients/elements.ts';
 import type { OperationRecord } from '../sim/clients/operation.ts';
-import { writesOf } from './run-history.ts';
+import { writesOf } from './run/run-history.ts';
 
 /** Returns what an operation found in the store. */
 const valuesSeenBy = ({ operation, result }: OperationRecord): readonly ListedValue[] => {

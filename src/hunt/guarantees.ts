@@ -1,4 +1,4 @@
-import { declarationsFor, guarantorOf } from '../check/guarantees.ts';
+import { declarationsFor, guarantorOf } from '../check/run/guarantees.ts';
 import type { Guarantee } from '../sim/protocol/parts/properties.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgeRun } from '../check/judge-run.ts';
+import { judgeRun } from '../check/run/judge-run.ts';
 import { type Bug, gossipService, primaryService } from '../kit/testing/services.ts';
 import { scenarioOf } from '../protocols/testing/scenario-runs.ts';
 import { seconds } from '../sim/data/time.ts';

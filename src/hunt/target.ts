@@ -1,5 +1,5 @@
-import { isViolated } from '../check/property-verdict.ts';
-import { RunObserver } from '../check/run-observer.ts';
+import { isViolated } from '../check/run/property-verdict.ts';
+import { RunObserver } from '../check/run/run-observer.ts';
 import { type Micros, seconds } from '../sim/data/time.ts';
 import { COMMON_PROPERTIES, type CommonProperty } from '../sim/protocol/criteria.ts';
 import type { Monitor } from '../sim/protocol/monitor.ts';

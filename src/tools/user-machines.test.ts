@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { lostWritesOf } from '../check/run-lost-writes.ts';
+import { lostWritesOf } from '../check/durability/run-lost-writes.ts';
 import { loadCustomProtocols } from '../cli/custom/load.ts';
 import { quorateCommand } from '../cli/main.ts';
 import { temporaryFolder } from '../cli/testing/temporary-folder.ts';

@@ -1,7 +1,7 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { judgeRun } from '../judge-run.ts';
-import { isViolated, type PropertyVerdict } from '../property-verdict.ts';
+import { judgeRun } from '../run/judge-run.ts';
+import { isViolated, type PropertyVerdict } from '../run/property-verdict.ts';
 import { requirementTitle } from './requirements.ts';
 import { findStall, STALL } from './stall.ts';
 

@@ -3,7 +3,7 @@ import { isCriterion } from '../../sim/protocol/criteria.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
-import { detectsLostWrites, guarantorOf } from '../guarantees.ts';
+import { detectsLostWrites, guarantorOf } from '../run/guarantees.ts';
 
 /**
  * Returns whether a property goes unjudged because the algorithm is changed. Only the problem's requirements

@@ -3,7 +3,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ReplicaLog, ReplicaVersions } from '../../sim/protocol/replica-data.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import type { HistoryOperation } from '../history.ts';
-import { writesOf } from '../run-history.ts';
+import { writesOf } from '../run/run-history.ts';
 
 /** A write at a server. Its value identifies it only if the server does not store its request. */
 export interface HeldWrite {

@@ -3,8 +3,8 @@ import { describeAcknowledgement, describeOperation } from '../describe.ts';
 import { byKey, endOf, type HistoryOperation, isWrite, precedesInRealTime } from '../history.ts';
 import { isElement, viewKeys } from '../key-view.ts';
 import { type CriterionVerdict, holdsExcept } from '../verdict.ts';
-import { writtenValues } from '../written-values.ts';
 import { findLostAddition, isCounter } from './lost-additions.ts';
+import { writtenValues } from './written-values.ts';
 
 /** A replica's key-value store with all committed operations applied. */
 export interface ReplicaState {

@@ -2,10 +2,10 @@ import { operationIdOf } from '../../sim/data/identifiers.ts';
 import { isObject } from '../../sim/data/type-guards.ts';
 import { SNAPSHOT_FIELDS } from '../../sim/machine/statechart.ts';
 import type { HistoryOperation } from '../history.ts';
-import { writtenValues } from '../written-values.ts';
 import type { Copy, CopyReader } from './copies.ts';
 import { statedValueOf } from './held-writes.ts';
 import { valuesStoredWith } from './stored-values.ts';
+import { writtenValues } from './written-values.ts';
 
 /** The writes of one key to look for. */
 export interface ServerSearch {

@@ -1,3 +1,4 @@
+import { writtenValues } from '../durability/written-values.ts';
 import {
   byObject,
   type HistoryOperation,
@@ -15,7 +16,6 @@ import type {
   UncheckedKey,
   Violation,
 } from '../verdict.ts';
-import { writtenValues } from '../written-values.ts';
 import { type Contradiction, findContradiction } from './contradiction.ts';
 import {
   explainViolation,

@@ -1,3 +1,4 @@
+import { writtenValues } from '../durability/written-values.ts';
 import {
   byKey,
   type HistoryOperation,
@@ -6,7 +7,6 @@ import {
   type Result,
 } from '../history.ts';
 import { asModelled, inferModel, type ModelName } from '../linearizability/models.ts';
-import { writtenValues } from '../written-values.ts';
 import { ednOfText } from './value-text.ts';
 
 /** Returns the operations on those keys that a format can represent completely. */

@@ -1,4 +1,4 @@
-import { causeOf } from '../../check/violation-cause.ts';
+import { causeOf } from '../../check/run/violation-cause.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
 import { wrongExpectation } from '../../scenario/stories/expectations.ts';
 import { applyChanges } from '../changes.ts';

@@ -3,7 +3,7 @@ import {
   historyAsJsonLines,
   representableIn,
 } from '../../check/recorded/write-history.ts';
-import { historyOperationOf } from '../../check/run-history.ts';
+import { historyOperationOf } from '../../check/run/run-history.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { HistoryFormat } from './arguments.ts';
 import { type RunRequest, startRun } from './start-run.ts';

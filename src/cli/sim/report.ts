@@ -1,14 +1,14 @@
 import { judgeStall } from '../../check/changed/failure.ts';
-import { judgeRun } from '../../check/judge-run.ts';
-import { OperationCostLog } from '../../check/messages-per-operation.ts';
 import { ServiceLog, type Unavailability } from '../../check/metrics/availability.ts';
 import { type Distribution, distributionOf } from '../../check/metrics/distribution.ts';
 import { type Leadership, LeadershipLog } from '../../check/metrics/elections.ts';
 import { type MessageCount, MessageCounter } from '../../check/metrics/message-counts.ts';
+import { OperationCostLog } from '../../check/metrics/messages-per-operation.ts';
 import { type OutcomeLatency, operationLatencies } from '../../check/metrics/operation-latency.ts';
 import { overdueMicrosOf, serviceEventsIn } from '../../check/metrics/service-events.ts';
-import { ReplicaHistory } from '../../check/replica-history.ts';
-import { type SkippedStep, skippedStepsOf } from '../../check/skipped-steps.ts';
+import { ReplicaHistory } from '../../check/replicas/replica-history.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
+import { type SkippedStep, skippedStepsOf } from '../../check/run/skipped-steps.ts';
 import { TimerUnitCheck } from '../../kit/steps/timer-units.ts';
 import { compareWithExpectations, type Judgement } from '../../scenario/stories/expectations.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';

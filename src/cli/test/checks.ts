@@ -1,4 +1,4 @@
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { linesOf } from '../../kit/algorithm/listing.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import { notesEmittedIn } from '../../kit/diagnosis/listing.ts';

@@ -1,7 +1,7 @@
 import { CRITERIA } from '../../check/judge.ts';
-import { OperationCostLog } from '../../check/messages-per-operation.ts';
-import type { ReplicaHistory } from '../../check/replica-history.ts';
-import { RunObserver } from '../../check/run-observer.ts';
+import { OperationCostLog } from '../../check/metrics/messages-per-operation.ts';
+import type { ReplicaHistory } from '../../check/replicas/replica-history.ts';
+import { RunObserver } from '../../check/run/run-observer.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { type Micros, seconds } from '../../sim/data/time.ts';
 import type { EventRecord } from '../../sim/run/record.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RunObserver } from '../../check/run-observer.ts';
+import { RunObserver } from '../../check/run/run-observer.ts';
 import { guaranteedIn } from '../../protocols/testing/every-folder/folders.ts';
 import { isCompared } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';

@@ -1,4 +1,4 @@
-import type { OperationCost } from '../../check/messages-per-operation.ts';
+import type { OperationCost } from '../../check/metrics/messages-per-operation.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';

@@ -1,10 +1,10 @@
 import { CRITERIA } from '../../check/judge.ts';
-import { OperationCostLog } from '../../check/messages-per-operation.ts';
 import { distributionOf } from '../../check/metrics/distribution.ts';
 import { LeadershipLog } from '../../check/metrics/elections.ts';
+import { OperationCostLog } from '../../check/metrics/messages-per-operation.ts';
 import { measureStaleness } from '../../check/metrics/staleness.ts';
-import { historyOperationOf } from '../../check/run-history.ts';
-import { RunObserver } from '../../check/run-observer.ts';
+import { historyOperationOf } from '../../check/run/run-history.ts';
+import { RunObserver } from '../../check/run/run-observer.ts';
 import { capitalised } from '../../scenario/wording.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { OperationsLog } from '../../sim/clients/operations-log.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LogicalClocks } from '../../check/logical-clocks.ts';
+import { LogicalClocks } from '../../check/run/logical-clocks.ts';
 import {
   concurrentPairs,
   consistentCuts,

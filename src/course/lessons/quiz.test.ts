@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { runStory } from './compile-story.ts';
 import { faultStories } from './failure-models/fault-stories.ts';
 import { epochStory } from './logical-time/epoch-story.ts';

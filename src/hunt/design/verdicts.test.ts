@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findStall } from '../../check/changed/stall.ts';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';

@@ -1,5 +1,5 @@
 import { judgeHistory } from '../../check/judge.ts';
-import { clientHistoryOf } from '../../check/run-history.ts';
+import { clientHistoryOf } from '../../check/run/run-history.ts';
 import { OperationsLog } from '../../sim/clients/operations-log.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';

@@ -1,4 +1,4 @@
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { firstHarm, type Harm, safetyRequirementsOf } from './harm.ts';

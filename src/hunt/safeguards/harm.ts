@@ -1,4 +1,4 @@
-import { isViolated, type PropertyVerdict } from '../../check/property-verdict.ts';
+import { isViolated, type PropertyVerdict } from '../../check/run/property-verdict.ts';
 import type { RuleId } from '../../sim/data/identifiers.ts';
 import { CRITERIA } from '../../sim/protocol/criteria.ts';
 import type { Monitor } from '../../sim/protocol/monitor.ts';

@@ -1,5 +1,5 @@
-import type { PropertyVerdict } from '../../check/property-verdict.ts';
-import { RunObserver } from '../../check/run-observer.ts';
+import type { PropertyVerdict } from '../../check/run/property-verdict.ts';
+import { RunObserver } from '../../check/run/run-observer.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { blockedRequests } from '../../check/blocked-requests.ts';
+import { blockedRequests } from '../../check/metrics/blocked-requests.ts';
 import { endingOf } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { scenarioOf, storyRun } from '../../protocols/testing/scenario-runs.ts';

@@ -1,4 +1,4 @@
-import { causeOf } from '../../check/violation-cause.ts';
+import { causeOf } from '../../check/run/violation-cause.ts';
 import type { Stop } from '../../narration/index.ts';
 import { judgeRead } from '../../protocols/families/stores/judge-read.ts';
 import { isRead } from '../../sim/clients/operation.ts';

@@ -1,5 +1,5 @@
-import { isBlocked } from '../../check/blocked-requests.ts';
-import { RunObserver } from '../../check/run-observer.ts';
+import { isBlocked } from '../../check/metrics/blocked-requests.ts';
+import { RunObserver } from '../../check/run/run-observer.ts';
 import type { Guide, Stop } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';

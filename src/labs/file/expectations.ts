@@ -1,5 +1,5 @@
-import { judgeRun } from '../../check/judge-run.ts';
-import { isViolated } from '../../check/property-verdict.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
+import { isViolated } from '../../check/run/property-verdict.ts';
 import { matchAnswer } from '../../scenario/stories/run-question.ts';
 import { monitorSetupOf } from '../../sim/run/monitoring.ts';
 import type { EventRecord } from '../../sim/run/record.ts';

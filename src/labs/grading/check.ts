@@ -1,5 +1,5 @@
-import { judgeRun } from '../../check/judge-run.ts';
-import { isViolated } from '../../check/property-verdict.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
+import { isViolated } from '../../check/run/property-verdict.ts';
 import { guaranteedProperties } from '../../hunt/guarantees.ts';
 import { seedOf } from '../../hunt/handler.ts';
 import { isAboutProgress } from '../../hunt/orders/plan.ts';

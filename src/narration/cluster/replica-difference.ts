@@ -1,4 +1,4 @@
-import { replicaContents } from '../../check/replica-contents.ts';
+import { replicaContents } from '../../check/replicas/replica-contents.ts';
 import { formatFields } from '../../sim/data/format-value.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lostWritesOf } from '../../check/run-lost-writes.ts';
+import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';

@@ -1,4 +1,4 @@
-import { guarantorOf } from '../../check/guarantees.ts';
+import { guarantorOf } from '../../check/run/guarantees.ts';
 import { formatServers } from '../../kit/presentation/words.ts';
 import { formatUserWrite } from '../../protocols/families/stores/fates.ts';
 import { precedesRequest } from '../../protocols/families/stores/judge-read.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';

@@ -1,4 +1,4 @@
-import { operationCosts } from '../../check/messages-per-operation.ts';
+import { operationCosts } from '../../check/metrics/messages-per-operation.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';

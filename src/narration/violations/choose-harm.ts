@@ -1,6 +1,6 @@
-import { detectsLostWrites } from '../../check/guarantees.ts';
-import { checkProperties } from '../../check/judge-run.ts';
-import type { CheckResults } from '../../check/property-verdict.ts';
+import { detectsLostWrites } from '../../check/run/guarantees.ts';
+import { checkProperties } from '../../check/run/judge-run.ts';
+import type { CheckResults } from '../../check/run/property-verdict.ts';
 import { withoutAssumption } from '../../sim/protocol/assumptions.ts';
 import type { Monitor } from '../../sim/protocol/monitor.ts';
 import type { Run } from '../../sim/run/run.ts';

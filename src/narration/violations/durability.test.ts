@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lostWritesOf } from '../../check/run-lost-writes.ts';
+import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { holdingsAt } from '../cluster/copies.ts';

@@ -1,4 +1,4 @@
-import { convergenceOf } from '../../check/run-convergence.ts';
+import { convergenceOf } from '../../check/replicas/run-convergence.ts';
 import { readerOf } from '../../session/history/run-reader.ts';
 import { RunJudge } from '../../session/verdicts/history-judge.ts';
 import { Increments } from '../../session/verdicts/increments.ts';

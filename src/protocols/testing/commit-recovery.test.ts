@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { SharedList } from '../../sim/data/shared-list.ts';
 import type { MonitorSetup } from '../../sim/protocol/monitor.ts';
 import { finalDecisions } from '../families/commit/decisions.ts';

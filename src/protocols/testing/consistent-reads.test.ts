@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { found } from '../../kit/internal.ts';
 import { paxosCommit } from '../paxos-commit/index.ts';
 import { threePhaseCommit } from '../three-phase-commit/index.ts';

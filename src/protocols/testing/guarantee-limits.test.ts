@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { gossip } from '../gossip/index.ts';
 import { raft } from '../raft/index.ts';
 import { sendToAll } from '../send-to-all/index.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { randomRun } from './every-folder/folders.ts';
 import type { SharedTests } from './every-folder/shared-runs.ts';

@@ -1,5 +1,5 @@
-import { judgeRun } from '../../check/judge-run.ts';
-import { isVacuouslyTrue } from '../../check/property-verdict.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
+import { isVacuouslyTrue } from '../../check/run/property-verdict.ts';
 import { operationText } from '../../sim/clients/operation.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
-import { isVacuouslyTrue } from '../../check/property-verdict.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
+import { isVacuouslyTrue } from '../../check/run/property-verdict.ts';
 import { loadProtocol } from '../index.ts';
 import { storyRun } from './scenario-runs.ts';
 

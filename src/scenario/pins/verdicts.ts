@@ -1,5 +1,5 @@
-import type { PropertyVerdict } from '../../check/property-verdict.ts';
-import { RunObserver } from '../../check/run-observer.ts';
+import type { PropertyVerdict } from '../../check/run/property-verdict.ts';
+import { RunObserver } from '../../check/run/run-observer.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { World } from '../../sim/world/world.ts';
 import { fingerprintsOf, mapLibraryRuns, type PinnedProtocol } from './fingerprints.ts';

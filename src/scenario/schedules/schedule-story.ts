@@ -1,4 +1,4 @@
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { judgeSchedule, judgeSerializable } from '../../check/schedules/judge-schedule.ts';
 import {
   formatItems,

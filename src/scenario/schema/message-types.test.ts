@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { skippedStepsOf } from '../../check/skipped-steps.ts';
+import { skippedStepsOf } from '../../check/run/skipped-steps.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
 import { printStory, storyOfScenario } from '../../story/print-story.ts';

@@ -1,6 +1,10 @@
 import { isWithheld } from '../../check/changed/requirements.ts';
-import { declarationsFor } from '../../check/guarantees.ts';
-import { isVacuouslyTrue, isViolated, type PropertyVerdict } from '../../check/property-verdict.ts';
+import { declarationsFor } from '../../check/run/guarantees.ts';
+import {
+  isVacuouslyTrue,
+  isViolated,
+  type PropertyVerdict,
+} from '../../check/run/property-verdict.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import { COMMON_PROPERTIES } from '../../sim/protocol/criteria.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';

@@ -1,5 +1,5 @@
-import { judgeRun } from '../../check/judge-run.ts';
-import { isViolated } from '../../check/property-verdict.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
+import { isViolated } from '../../check/run/property-verdict.ts';
 import { resultText } from '../../kit/presentation/words.ts';
 import { titleFromId } from '../../kit/protocol/defaults.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';

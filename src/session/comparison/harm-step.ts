@@ -1,4 +1,4 @@
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { BUDGET_STEPS, type Harm } from '../../hunt/safeguards/harm.ts';
 import { delayOf, descriptionOf } from '../../narration/cluster.ts';
 import type { Stop } from '../../narration/index.ts';

@@ -1,6 +1,6 @@
 /* Released links name a comparison's step by number. This file counts steps as their release did. */
 
-import { lostWritesOf } from '../../check/run-lost-writes.ts';
+import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import {
   episodeAt,
   followsPhases,

@@ -1,4 +1,4 @@
-import { LONG_WAIT_MICROS } from '../../check/blocked-requests.ts';
+import { LONG_WAIT_MICROS } from '../../check/metrics/blocked-requests.ts';
 import { InDoubtLog } from '../../compare/runs/in-doubt.ts';
 import type { NumberAt } from '../../compare/runs/requests.ts';
 import { loadEvaluation } from '../../compare/table/contender.ts';

@@ -1,5 +1,5 @@
-import { judgeRun } from '../../check/judge-run.ts';
-import type { PropertyVerdict } from '../../check/property-verdict.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
+import type { PropertyVerdict } from '../../check/run/property-verdict.ts';
 import { formatDuration } from '../../kit/presentation/words.ts';
 import { outcomeLogOf } from '../../narration/index.ts';
 import { observeReplicas } from '../../narration/results.ts';

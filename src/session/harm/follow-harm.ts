@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand';
-import type { CheckResults } from '../../check/property-verdict.ts';
+import type { CheckResults } from '../../check/run/property-verdict.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { SessionState } from '../state.ts';

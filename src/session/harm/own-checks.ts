@@ -1,5 +1,5 @@
-import { checkProperties } from '../../check/judge-run.ts';
-import type { CheckResults } from '../../check/property-verdict.ts';
+import { checkProperties } from '../../check/run/judge-run.ts';
+import type { CheckResults } from '../../check/run/property-verdict.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { readerOf } from '../history/run-reader.ts';
 import { currentResults } from '../verdicts/current-results.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { compareSafeguard } from '../../hunt/safeguards/compare.ts';
 import type { Safeguard } from '../../hunt/safeguards/safeguard.ts';
 import { listSafeguards } from '../../hunt/safeguards/search.ts';

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { isBlocked } from '../../check/blocked-requests.ts';
 import { findStall, type Stall } from '../../check/changed/stall.ts';
+import { isBlocked } from '../../check/metrics/blocked-requests.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import type { Run } from '../../sim/run/run.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { counterexampleOf } from '../../scenario/stories/counterexample.ts';
 import { withAwaitedActionsUntil } from '../../scenario/stories/pending-stops.ts';

@@ -1,4 +1,4 @@
-import type { PropertyVerdict } from '../../check/property-verdict.ts';
+import type { PropertyVerdict } from '../../check/run/property-verdict.ts';
 import { findRuleStep, tellSteps } from '../../narration/rules.ts';
 import { type StoryStop, stopIndexAt, stopsOf } from '../../scenario/stories/story-stops.ts';
 import type { Run } from '../../sim/run/run.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { lostWritesOf } from '../../check/run-lost-writes.ts';
+import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { NOT_DURABLE } from '../../narration/endings/lost-writes.ts';
 import type { RecordedNote } from '../../narration/forecast/notes.ts';
 import type { Claim } from '../../narration/model/claim.ts';

@@ -1,6 +1,6 @@
 /** Compares what the views say of each request. It reads only their words and colours, and not how they decide. */
 
-import { checkProperties } from '../../check/judge-run.ts';
+import { checkProperties } from '../../check/run/judge-run.ts';
 import { lookOfSummary, type Summary } from '../../narration/endings/fate-summary.ts';
 import { type FinalState, finalStateOf } from '../../narration/endings/final-state.ts';
 import { episodeAt, loadedTags } from '../../narration/index.ts';

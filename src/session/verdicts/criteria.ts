@@ -1,5 +1,5 @@
 import type { Criterion } from '../../check/judge.ts';
-import type { PropertyVerdict } from '../../check/property-verdict.ts';
+import type { PropertyVerdict } from '../../check/run/property-verdict.ts';
 import { isCriterion } from '../../sim/protocol/criteria.ts';
 
 /** A criterion's title, definition and source. */

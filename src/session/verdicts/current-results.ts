@@ -1,5 +1,5 @@
 import { toCheckResult } from '../../check/check-result.ts';
-import type { CheckResults } from '../../check/property-verdict.ts';
+import type { CheckResults } from '../../check/run/property-verdict.ts';
 import type { CriterionVerdict } from '../../check/verdict.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Judged } from './messages.ts';

@@ -3,7 +3,7 @@ import { findLostWrites } from '../../check/durability/lost-writes.ts';
 import { requireEvidence } from '../../check/evidence.ts';
 import { type HistoryOperation, historyUntil, stillOpen } from '../../check/history.ts';
 import { CRITERIA, createHistoryJudge, type HistoryJudge } from '../../check/judge.ts';
-import { isDataOperation, NO_SINGLE_KEY } from '../../check/run-history.ts';
+import { isDataOperation, NO_SINGLE_KEY } from '../../check/run/run-history.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { invariant } from '../../sim/scenario/errors.ts';
 import type {

@@ -1,4 +1,4 @@
-import { historyOperationOf } from '../../check/run-history.ts';
+import { historyOperationOf } from '../../check/run/run-history.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { JudgedOperation, JudgeRequest, RunNumber } from './messages.ts';
 

@@ -1,4 +1,4 @@
-import { guarantorOf } from '../../check/guarantees.ts';
+import { guarantorOf } from '../../check/run/guarantees.ts';
 import { readClock } from '../../runtime/clock.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import { choiceOf } from '../../sim/changes/choice.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { STATE_HASH_KEY } from '../../check/consistency/convergence.ts';
-import { replicaContents } from '../../check/replica-contents.ts';
-import { EVENTS_BETWEEN_MARKS, ReplicaHistory } from '../../check/replica-history.ts';
-import { convergenceOf } from '../../check/run-convergence.ts';
+import { STATE_HASH_KEY } from '../../check/replicas/convergence.ts';
+import { replicaContents } from '../../check/replicas/replica-contents.ts';
+import { EVENTS_BETWEEN_MARKS, ReplicaHistory } from '../../check/replicas/replica-history.ts';
+import { convergenceOf } from '../../check/replicas/run-convergence.ts';
 import { pbft } from '../../protocols/pbft/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';

@@ -1,4 +1,4 @@
-import { ReplicaHistory } from '../../check/replica-history.ts';
+import { ReplicaHistory } from '../../check/replicas/replica-history.ts';
 import { cachedLinks } from '../../narration/cluster.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';

@@ -1,4 +1,4 @@
-import { causeOf } from '../../check/violation-cause.ts';
+import { causeOf } from '../../check/run/violation-cause.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { allowsAddedStop, selectsViolations } from '../story/added-stops.ts';
 import { isStory } from '../story/story-state.ts';

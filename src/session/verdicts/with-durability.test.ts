@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { DurabilityWatch } from '../../check/durability/durability-watch.ts';
-import { lostWritesOf } from '../../check/run-lost-writes.ts';
+import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { draw, randomBelow, streamKey } from '../../sim/data/random.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';

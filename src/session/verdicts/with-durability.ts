@@ -1,6 +1,6 @@
 import { DurabilityIndex } from '../../check/durability/durability-index.ts';
 import type { DurabilityWatch } from '../../check/durability/durability-watch.ts';
-import { lostWritesOf } from '../../check/run-lost-writes.ts';
+import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type IndexContext, readerOf } from '../history/run-reader.ts';
 import type { Judged } from './messages.ts';

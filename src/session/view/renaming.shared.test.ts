@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { descriptionOf, storedValue } from '../../narration/cluster/descriptions.ts';
 import { holdingsAt, namedOperationsOf, operationFor } from '../../narration/cluster.ts';
 import { bulletinsSince } from '../../narration/index.ts';

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest';
-import { judgeRun } from '../../check/judge-run.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { stopsOf } from '../../scenario/stories/story-stops.ts';
 import { followHarm } from '../../session/harm/follow-harm.ts';
 import { createSession, type Session } from '../../session/store.ts';

@@ -1,5 +1,5 @@
-import { judgeRun } from '../../check/judge-run.ts';
-import { ReplicaHistory } from '../../check/replica-history.ts';
+import { ReplicaHistory } from '../../check/replicas/replica-history.ts';
+import { judgeRun } from '../../check/run/judge-run.ts';
 import { protocols } from '../../protocols/index.ts';
 import { type Micros, seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';

@@ -26,10 +26,7 @@ const lostWrites = inFile(
   'src/check/durability/lost-writes.ts',
   'src/check/durability/lost-writes',
 );
-const convergence = inFile(
-  'src/check/consistency/convergence.ts',
-  'src/check/consistency/convergence',
-);
+const convergence = inFile('src/check/replicas/convergence.ts', 'src/check/replicas/convergence');
 const staleness = inFile('src/check/metrics/staleness.ts', 'src/check/metrics/staleness');
 const availability = inFile('src/check/metrics/availability.ts', 'src/check/metrics/availability');
 const elections = inFile('src/check/metrics/elections.ts', 'src/check/metrics/elections');

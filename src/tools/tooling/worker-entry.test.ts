@@ -15,7 +15,7 @@ const bundle = (importOfJudge: string) => [
   chunk('worker', ['/src/worker.ts'], ['engine']),
   chunk('engine', ['/src/sim/run/run.ts']),
   chunk('stage', ['/src/check/history.ts', '/src/stage/Stage.tsx']),
-  chunk('judge', ['/src/check/judge-run.ts'], [importOfJudge]),
+  chunk('judge', ['/src/check/run/judge-run.ts'], [importOfJudge]),
 ];
 
 it('lets the worker share a chunk with the page', () => {

@@ -1,5 +1,5 @@
-import { judgeRun } from '../../../check/judge-run.ts';
-import { describeVerdict, type PropertyVerdict } from '../../../check/property-verdict.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
+import { describeVerdict, type PropertyVerdict } from '../../../check/run/property-verdict.ts';
 import { formatTime } from '../../../kit/presentation/words.ts';
 import { explainUnreached } from '../../../narration/text.ts';
 import { isCriterion } from '../../../sim/protocol/criteria.ts';

@@ -1,4 +1,4 @@
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import { fileVocabulary } from '../../../scenario/files/read-file.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';

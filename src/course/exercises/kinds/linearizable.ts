@@ -1,6 +1,6 @@
 import type { HistoryOperation } from '../../../check/history.ts';
 import { judgeHistory } from '../../../check/judge.ts';
-import { clientHistoryOf } from '../../../check/run-history.ts';
+import { clientHistoryOf } from '../../../check/run/run-history.ts';
 import type { CriterionVerdict } from '../../../check/verdict.ts';
 import { InvariantError } from '../../../sim/scenario/errors.ts';
 import { type Generator, type Random, serverNames, yesOrNo } from '../generator.ts';

@@ -1,4 +1,4 @@
-import { happenedBefore, LogicalClocks } from '../../../check/logical-clocks.ts';
+import { happenedBefore, LogicalClocks } from '../../../check/run/logical-clocks.ts';
 import { type Generator, numeric, serverNames } from '../generator.ts';
 import { runProof } from '../proof.ts';
 

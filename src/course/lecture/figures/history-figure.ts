@@ -5,7 +5,7 @@ import { formatOperation, type TypedOperation } from '../../../check/notation/op
 import { readNotation, type WrittenHistory } from '../../../check/notation/read-notation.ts';
 import { BadInput } from '../../../check/recorded/located.ts';
 import { type HistoryRead, impliedInitial } from '../../../check/recorded/read-history.ts';
-import { clientHistoryOf, NO_SINGLE_KEY } from '../../../check/run-history.ts';
+import { clientHistoryOf, NO_SINGLE_KEY } from '../../../check/run/run-history.ts';
 import { type CriterionVerdict, describeLeftOut } from '../../../check/verdict.ts';
 import { formatInteger, formatList, toSentence } from '../../../kit/presentation/words.ts';
 import { decodeLink } from '../../../scenario/links/link.ts';

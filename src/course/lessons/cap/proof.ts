@@ -1,5 +1,5 @@
-import { judgeRun } from '../../../check/judge-run.ts';
-import { isVacuouslyTrue } from '../../../check/property-verdict.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
+import { isVacuouslyTrue } from '../../../check/run/property-verdict.ts';
 import type { OperationRecord } from '../../../sim/clients/operation.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { runStory } from '../compile-story.ts';

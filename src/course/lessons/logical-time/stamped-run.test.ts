@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { happenedBefore } from '../../../check/logical-clocks.ts';
+import { happenedBefore } from '../../../check/run/logical-clocks.ts';
 import { runTwoWrites } from './stamped-run.ts';
 
 test.each([

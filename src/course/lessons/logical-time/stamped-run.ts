@@ -1,4 +1,4 @@
-import { LogicalClocks, type StampedEvent } from '../../../check/logical-clocks.ts';
+import { LogicalClocks, type StampedEvent } from '../../../check/run/logical-clocks.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 import { runStory } from '../compile-story.ts';

@@ -1,7 +1,7 @@
 /** Tests what is said of each write against a black box: repair everything, and read each key through every server. */
 
-import { createGuaranteeJudge } from '../../../check/judge-guarantee.ts';
-import { lostWritesOf } from '../../../check/run-lost-writes.ts';
+import { lostWritesOf } from '../../../check/durability/run-lost-writes.ts';
+import { createGuaranteeJudge } from '../../../check/run/judge-guarantee.ts';
 import { elementsOf } from '../../../sim/clients/elements.ts';
 import type { OperationRecord } from '../../../sim/clients/operation.ts';
 import { isServerId, type NodeId } from '../../../sim/data/identifiers.ts';

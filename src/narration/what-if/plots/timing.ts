@@ -1,4 +1,4 @@
-import { declarationsFor } from '../../../check/guarantees.ts';
+import { declarationsFor } from '../../../check/run/guarantees.ts';
 import { clientSlownessOf, slownessOf } from '../../../scenario/timeout-notices.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { type Micros, milliseconds } from '../../../sim/data/time.ts';

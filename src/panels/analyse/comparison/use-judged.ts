@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { convergenceOf } from '../../../check/run-convergence.ts';
+import { convergenceOf } from '../../../check/replicas/run-convergence.ts';
 import { readerOf } from '../../../session/history/run-reader.ts';
 import { subscribeToVerdicts } from '../../../session/verdicts/follow.ts';
 import type { Judged } from '../../../session/verdicts/messages.ts';

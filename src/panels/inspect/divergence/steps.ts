@@ -1,4 +1,4 @@
-import type { Divergence } from '../../../check/replica-history.ts';
+import type { Divergence } from '../../../check/replicas/replica-history.ts';
 import { bisectLast } from '../../../session/history/lifelines.ts';
 
 /** A column of the chart: a pixel range and the maximum number of states in it. */

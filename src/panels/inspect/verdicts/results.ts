@@ -1,4 +1,4 @@
-import { blockedRequests } from '../../../check/blocked-requests.ts';
+import { blockedRequests } from '../../../check/metrics/blocked-requests.ts';
 import { listResults, withoutRepeats } from '../../../hunt/why/results.ts';
 import { shownEpisode } from '../../../narration/index.ts';
 import type { VerdictState } from '../../../session/verdicts/verdict-store.ts';

@@ -1,12 +1,16 @@
-import { LONG_WAIT_MICROS } from '../../../check/blocked-requests.ts';
 import { isWithheld } from '../../../check/changed/requirements.ts';
+import { LONG_WAIT_MICROS } from '../../../check/metrics/blocked-requests.ts';
 import {
   assembleVerdicts,
   describeVerdict,
   type MonitoredRun,
   type PropertyVerdict,
-} from '../../../check/property-verdict.ts';
-import { causeOf, isExpectedCause, type ViolationCause } from '../../../check/violation-cause.ts';
+} from '../../../check/run/property-verdict.ts';
+import {
+  causeOf,
+  isExpectedCause,
+  type ViolationCause,
+} from '../../../check/run/violation-cause.ts';
 import { isMildViolation } from '../../../narration/results.ts';
 import { capitalised } from '../../../scenario/wording.ts';
 import { convergenceLabel, criterionLabels } from '../../../session/verdicts/criteria.ts';

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { blockedRequests } from '../../../check/blocked-requests.ts';
-import { causeOf } from '../../../check/violation-cause.ts';
+import { blockedRequests } from '../../../check/metrics/blocked-requests.ts';
+import { causeOf } from '../../../check/run/violation-cause.ts';
 import { listResults } from '../../../hunt/why/results.ts';
 import { shownEpisode, violationsOf } from '../../../narration/index.ts';
 import { harmOf, headlineOf } from '../../../narration/results.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { formatViolation } from '../../../narration/text.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';
 import { stopsOf } from '../../../scenario/stories/story-stops.ts';

@@ -1,4 +1,4 @@
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { endMicrosOf } from '../../../hunt/safeguards/final-harm.ts';
 import { firstHarm } from '../../../hunt/safeguards/harm.ts';
 import { recordRun } from '../../../session/comparison/record-run.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { findFinalHarm } from '../../../hunt/safeguards/final-harm.ts';
 import { delayOf } from '../../../narration/cluster/delay.ts';
 import type { SharedTests } from '../../../protocols/testing/every-folder/shared-runs.ts';

@@ -2,7 +2,7 @@
 
 import { act } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { checkProperties } from '../../../check/judge-run.ts';
+import { checkProperties } from '../../../check/run/judge-run.ts';
 import { listVariants } from '../../../hunt/role-play/question.ts';
 import { ROLE_PLAYS } from '../../../protocols/role-plays.ts';
 import { shownHarm } from '../../../session/harm/shown-harm.ts';

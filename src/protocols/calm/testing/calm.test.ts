@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { SharedList } from '../../../kit/internal.ts';
 import { libraryRun, storyRun, verdictOf } from '../../testing/scenario-runs.ts';
 import { calm } from '../index.ts';

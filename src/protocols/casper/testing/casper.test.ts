@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { randomFaultScript } from '../../../scenario/random-faults.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { libraryRun, runOf, storyRun } from '../../testing/scenario-runs.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { mutantOf } from '../../testing/mutants.ts';
 import { describedIn, libraryRun, storyRun, verdictOf } from '../../testing/scenario-runs.ts';
 import { serverNode } from '../algorithm/server.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { operationCosts } from '../../../check/messages-per-operation.ts';
-import { ReplicaHistory } from '../../../check/replica-history.ts';
-import { convergenceOf } from '../../../check/run-convergence.ts';
+import { operationCosts } from '../../../check/metrics/messages-per-operation.ts';
+import { ReplicaHistory } from '../../../check/replicas/replica-history.ts';
+import { convergenceOf } from '../../../check/replicas/run-convergence.ts';
 import { DrivenNode, type DrivenNodeOptions } from '../../../kit/testing/driven-node.ts';
 import type { Operation } from '../../../sim/clients/operation.ts';
 import { milliseconds, seconds } from '../../../sim/data/time.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { randomRuns } from '../../testing/random-runs.ts';
 import { storyRun } from '../../testing/scenario-runs.ts';
 import { databaseNode } from '../algorithm/node.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lostWritesOf } from '../../../check/run-lost-writes.ts';
+import { lostWritesOf } from '../../../check/durability/run-lost-writes.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import { draw, pick, streamKey } from '../../../sim/data/random.ts';
 import { Run } from '../../../sim/run/run.ts';

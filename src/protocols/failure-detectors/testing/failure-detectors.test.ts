@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { DrivenNode } from '../../../kit/testing/driven-node.ts';
 import { describedIn, libraryRun, storyRun } from '../../testing/scenario-runs.ts';
 import { detectorNode } from '../algorithm/node.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { storyRun } from '../../testing/scenario-runs.ts';
 import { dataCentreNode } from '../algorithm/data-centre.ts';
 import { mixedConsistency } from '../index.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { mutantOf } from '../../testing/mutants.ts';
 import { libraryRun, storyRun } from '../../testing/scenario-runs.ts';
 import type { MultiPaxos } from '../algorithm/server.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { storyRun, verdictOf } from '../../testing/scenario-runs.ts';
 import { multiRaftNode } from '../algorithm/multi-raft.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { mutantOf } from '../../testing/mutants.ts';
 import { storyRun, verdictOf } from '../../testing/scenario-runs.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lostWritesOf } from '../../../check/run-lost-writes.ts';
+import { lostWritesOf } from '../../../check/durability/run-lost-writes.ts';
 import { storyRun } from '../../testing/scenario-runs.ts';
 import { primaryBackup } from '../index.ts';
 

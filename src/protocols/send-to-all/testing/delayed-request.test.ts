@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { storyRun } from '../../testing/scenario-runs.ts';
 import { sendToAll } from '../index.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { hasInteractiveTransactions } from '../../../check/durability/open-transaction.ts';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { seconds } from '../../../sim/data/time.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { serverIds } from '../../../sim/world/nodes.ts';

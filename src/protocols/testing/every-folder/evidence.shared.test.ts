@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { milliseconds, seconds } from '../../../sim/data/time.ts';
 import { Run } from '../../../sim/run/run.ts';
 import type { Intervention } from '../../../sim/scenario/intervention.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
-import type { PropertyVerdict } from '../../../check/property-verdict.ts';
-import { RunObserver } from '../../../check/run-observer.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
+import type { PropertyVerdict } from '../../../check/run/property-verdict.ts';
+import { RunObserver } from '../../../check/run/run-observer.ts';
 import type { AnyEffect } from '../../../sim/machine/effect.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';

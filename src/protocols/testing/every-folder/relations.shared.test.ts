@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeVerdict, type PropertyVerdict } from '../../../check/property-verdict.ts';
-import { RunObserver } from '../../../check/run-observer.ts';
+import { describeVerdict, type PropertyVerdict } from '../../../check/run/property-verdict.ts';
+import { RunObserver } from '../../../check/run/run-observer.ts';
 import { lazy } from '../../../kit/protocol/lazy.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';

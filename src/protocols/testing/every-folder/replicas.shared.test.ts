@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ReplicaHistory } from '../../../check/replica-history.ts';
+import { ReplicaHistory } from '../../../check/replicas/replica-history.ts';
 import { serverIds } from '../../../sim/world/nodes.ts';
 import { randomRun } from './folders.ts';
 import type { SharedTests } from './shared-runs.ts';

@@ -1,5 +1,5 @@
-import { judgeRun } from '../../../check/judge-run.ts';
-import type { PropertyVerdict } from '../../../check/property-verdict.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
+import type { PropertyVerdict } from '../../../check/run/property-verdict.ts';
 import { type Micros, seconds } from '../../../sim/data/time.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Run } from '../../../sim/run/run.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { operationCosts } from '../../../check/messages-per-operation.ts';
+import { operationCosts } from '../../../check/metrics/messages-per-operation.ts';
 import { DrivenNode, type DrivenNodeOptions } from '../../../kit/testing/driven-node.ts';
 import type { Operation } from '../../../sim/clients/operation.ts';
 import { milliseconds, seconds } from '../../../sim/data/time.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { describedIn, serversOf, storyRun, verdictOf } from '../../testing/scenario-runs.ts';
 import { totalOrderMulticast } from '../index.ts';
 

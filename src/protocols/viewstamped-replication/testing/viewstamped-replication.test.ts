@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { describedIn, libraryRun, storyRun, verdictOf } from '../../testing/scenario-runs.ts';
 import { viewstampedReplication as vr } from '../index.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { describedIn, libraryRun, serversOf, storyRun } from '../../testing/scenario-runs.ts';
 import { groupNode } from '../algorithm/node.ts';

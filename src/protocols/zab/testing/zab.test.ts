@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRun } from '../../../check/judge-run.ts';
+import { judgeRun } from '../../../check/run/judge-run.ts';
 import { SharedList } from '../../../kit/internal.ts';
 import { DrivenNode } from '../../../kit/testing/driven-node.ts';
 import { describedIn, storyRun, verdictOf } from '../../testing/scenario-runs.ts';

@@ -1,4 +1,4 @@
-import { happenedBefore, type StampedEvent } from '../../../../check/logical-clocks.ts';
+import { happenedBefore, type StampedEvent } from '../../../../check/run/logical-clocks.ts';
 import type { ClockKind } from '../../../../session/page/layout.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 

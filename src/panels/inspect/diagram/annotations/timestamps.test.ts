@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { happenedBefore, LogicalClocks } from '../../../../check/logical-clocks.ts';
+import { happenedBefore, LogicalClocks } from '../../../../check/run/logical-clocks.ts';
 import { raft } from '../../../../protocols/raft/index.ts';
 import { snapshot } from '../../../../protocols/snapshot/index.ts';
 import { storyRun } from '../../../../protocols/testing/scenario-runs.ts';

@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react';
-import { LogicalClocks, type StampedEvent } from '../../../../check/logical-clocks.ts';
+import { LogicalClocks, type StampedEvent } from '../../../../check/run/logical-clocks.ts';
 import type { ClockKind } from '../../../../session/page/layout.ts';
 import type { NodeId } from '../../../../sim/data/identifiers.ts';
 import type { Cut } from '../../../../sim/protocol/figure.ts';

@@ -1,5 +1,5 @@
 import { historyAsEdn, representableIn } from '../../../../check/recorded/write-history.ts';
-import { historyOperationAfter } from '../../../../check/run-history.ts';
+import { historyOperationAfter } from '../../../../check/run/run-history.ts';
 import type { Run } from '../../../../sim/run/run.ts';
 import { ExportError } from './events-so-far.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { OperationCostLog } from '../../../../check/messages-per-operation.ts';
+import { OperationCostLog } from '../../../../check/metrics/messages-per-operation.ts';
 import { loadProtocol } from '../../../../protocols/index.ts';
 import { operationsAfter } from '../../../../sim/clients/operations-log.ts';
 import { seconds } from '../../../../sim/data/time.ts';

@@ -1,5 +1,5 @@
-import type { OperationCostLog } from '../../../../check/messages-per-operation.ts';
 import { distributionOf } from '../../../../check/metrics/distribution.ts';
+import type { OperationCostLog } from '../../../../check/metrics/messages-per-operation.ts';
 import type { OperationRecord } from '../../../../sim/clients/operation.ts';
 
 /** The median cost of the completed operations of one kind. */

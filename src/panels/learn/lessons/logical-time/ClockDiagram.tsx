@@ -1,5 +1,5 @@
 import { useCallback, useId, useState } from 'react';
-import { happenedBefore } from '../../../../check/logical-clocks.ts';
+import { happenedBefore } from '../../../../check/run/logical-clocks.ts';
 import {
   type DiagramEvent,
   LIFELINES,

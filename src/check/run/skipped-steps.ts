@@ -1,8 +1,8 @@
-import type { Micros } from '../sim/data/time.ts';
-import { type InterventionRecord, scriptEntryOf } from '../sim/run/record.ts';
-import type { Run } from '../sim/run/run.ts';
-import type { Intervention } from '../sim/scenario/intervention.ts';
-import { parseMessagePattern } from '../sim/scenario/message-pattern.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import { type InterventionRecord, scriptEntryOf } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
 
 /** A script step that had no effect. */
 export interface SkippedStep {

@@ -1,5 +1,5 @@
-import { TOMBSTONE } from '../sim/clients/operation.ts';
-import type { HistoryOperation } from './history.ts';
+import { TOMBSTONE } from '../../sim/clients/operation.ts';
+import type { HistoryOperation } from '../history.ts';
 
 /** Returns the values that some operations write. A deletion writes `TOMBSTONE`. */
 export const writtenValues = (records: readonly HistoryOperation[]): ReadonlySet<string> =>

@@ -1,7 +1,7 @@
-import { isSameValue } from '../sim/data/same-value.ts';
-import { isMap } from '../sim/data/shared-map.ts';
-import { isObject } from '../sim/data/type-guards.ts';
-import { describeValue } from './describe.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import { isMap } from '../../sim/data/shared-map.ts';
+import { isObject } from '../../sim/data/type-guards.ts';
+import { describeValue } from '../describe.ts';
 
 /** A value and the server that holds it. */
 interface Held {

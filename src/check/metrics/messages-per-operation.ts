@@ -1,6 +1,6 @@
-import type { OperationRecord } from '../sim/clients/operation.ts';
-import { type OperationId, operationIdOf } from '../sim/data/identifiers.ts';
-import type { EventRecord } from '../sim/run/record.ts';
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
 
 /** The messages and disk writes that one client operation took. */
 export interface OperationCost {

@@ -1,16 +1,16 @@
-import type { OperationRecord } from '../sim/clients/operation.ts';
-import { OperationsLog } from '../sim/clients/operations-log.ts';
-import type { Protocol } from '../sim/protocol/protocol.ts';
-import { type Finding, Monitoring } from '../sim/run/monitoring.ts';
-import type { EventRecord, InterventionRecord } from '../sim/run/record.ts';
-import type { Scenario } from '../sim/scenario/scenario.ts';
-import { serverIds } from '../sim/world/nodes.ts';
-import type { World } from '../sim/world/world.ts';
-import { DurabilityWatch } from './durability/durability-watch.ts';
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { OperationsLog } from '../../sim/clients/operations-log.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { type Finding, Monitoring } from '../../sim/run/monitoring.ts';
+import type { EventRecord, InterventionRecord } from '../../sim/run/record.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { serverIds } from '../../sim/world/nodes.ts';
+import type { World } from '../../sim/world/world.ts';
+import { DurabilityWatch } from '../durability/durability-watch.ts';
+import { isAboutDurability, lostWritesOf } from '../durability/run-lost-writes.ts';
+import { ReplicaHistory } from '../replicas/replica-history.ts';
 import { type JudgeRunOptions, judgeRun } from './judge-run.ts';
 import type { PropertyVerdict } from './property-verdict.ts';
-import { ReplicaHistory } from './replica-history.ts';
-import { isAboutDurability, lostWritesOf } from './run-lost-writes.ts';
 
 type ObserverOptions = Omit<JudgeRunOptions, 'durability' | 'replicas'>;
 

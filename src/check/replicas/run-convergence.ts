@@ -1,28 +1,28 @@
-import { isRead } from '../sim/clients/operation.ts';
-import { isServerId, type NodeId } from '../sim/data/identifiers.ts';
-import type { Micros } from '../sim/data/time.ts';
-import { hashOf } from '../sim/run/fingerprint.ts';
-import type { Run } from '../sim/run/run.ts';
-import { degradationIn, isLinkReset, linkChangesInForce } from '../sim/scenario/degradation.ts';
-import type { LinkSettings } from '../sim/scenario/intervention.ts';
-import { longestExtraDelayMicros } from '../sim/scenario/round-trip.ts';
-import { defaultLinkSettings } from '../sim/scenario/scenario.ts';
-import { parametersOf } from '../sim/world/nodes.ts';
+import { isRead } from '../../sim/clients/operation.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import { hashOf } from '../../sim/run/fingerprint.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { degradationIn, isLinkReset, linkChangesInForce } from '../../sim/scenario/degradation.ts';
+import type { LinkSettings } from '../../sim/scenario/intervention.ts';
+import { longestExtraDelayMicros } from '../../sim/scenario/round-trip.ts';
+import { defaultLinkSettings } from '../../sim/scenario/scenario.ts';
+import { parametersOf } from '../../sim/world/nodes.ts';
+import { count, describeMicros } from '../describe.ts';
+import type { ReplicaState } from '../durability/lost-writes.ts';
+import { toStore } from '../durability/run-lost-writes.ts';
+import { nothingToCheck } from '../evidence.ts';
+import type { CriterionVerdict } from '../verdict.ts';
 import {
   type ConvergenceInput,
   describeQuietMoment,
   groupByState,
   judgeConvergence,
   STATE_HASH_KEY,
-} from './consistency/convergence.ts';
-import { count, describeMicros } from './describe.ts';
-import type { ReplicaState } from './durability/lost-writes.ts';
-import { nothingToCheck } from './evidence.ts';
+} from './convergence.ts';
 import { describeFieldDifference } from './field-difference.ts';
 import { replicaContents } from './replica-contents.ts';
 import type { ReplicaHistory } from './replica-history.ts';
-import { toStore } from './run-lost-writes.ts';
-import type { CriterionVerdict } from './verdict.ts';
 
 /** The default time allowed for convergence after the last fault and the last write. */
 const USUALLY_WITHIN_MICROS: Micros = 1_000_000;

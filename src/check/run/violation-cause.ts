@@ -1,6 +1,6 @@
-import { isChanged } from '../sim/changes/changes.ts';
-import { choiceOf } from '../sim/changes/choice.ts';
-import { parametersOf } from '../sim/world/nodes.ts';
+import { isChanged } from '../../sim/changes/changes.ts';
+import { choiceOf } from '../../sim/changes/choice.ts';
+import { parametersOf } from '../../sim/world/nodes.ts';
 import { guarantorOf } from './guarantees.ts';
 import type { MonitoredRun, PropertyVerdict } from './property-verdict.ts';
 

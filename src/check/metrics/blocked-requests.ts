@@ -1,7 +1,7 @@
-import type { OperationRecord } from '../sim/clients/operation.ts';
-import { operationsAfter } from '../sim/clients/operations-log.ts';
-import { milliseconds } from '../sim/data/time.ts';
-import type { Run } from '../sim/run/run.ts';
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { operationsAfter } from '../../sim/clients/operations-log.ts';
+import { milliseconds } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
 
 /** A client that has had no reply for this long is reported as waiting. */
 export const LONG_WAIT_MICROS = milliseconds(300);

@@ -1,12 +1,12 @@
-import { isChanged } from '../sim/changes/changes.ts';
-import { choiceOf } from '../sim/changes/choice.ts';
-import type { Micros } from '../sim/data/time.ts';
-import { brokenAssumption, joinAssumptions } from '../sim/protocol/assumptions.ts';
-import type { Protocol } from '../sim/protocol/protocol.ts';
-import { unreachableReason } from '../sim/protocol/unreachable.ts';
-import type { Run } from '../sim/run/run.ts';
-import type { Scenario } from '../sim/scenario/scenario.ts';
-import { parametersOf } from '../sim/world/nodes.ts';
+import { isChanged } from '../../sim/changes/changes.ts';
+import { choiceOf } from '../../sim/changes/choice.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import { brokenAssumption, joinAssumptions } from '../../sim/protocol/assumptions.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { unreachableReason } from '../../sim/protocol/unreachable.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { parametersOf } from '../../sim/world/nodes.ts';
 import { guarantorOf } from './guarantees.ts';
 
 /** The parts of a run that decide what its protocol guarantees. */

@@ -1,5 +1,5 @@
-import type { Protocol } from '../sim/protocol/protocol.ts';
-import type { NodeState } from '../sim/run/record.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { NodeState } from '../../sim/run/record.ts';
 
 /** Returns a server's replicated data without tombstones, which replicas discard at different times. */
 export const replicaContents = (

@@ -1,6 +1,6 @@
-import { isCustomOperation, parseSignature } from '../sim/clients/custom-operation.ts';
-import { isRead, type OperationRecord } from '../sim/clients/operation.ts';
-import { type HistoryOperation, readOfAll, stillOpen } from './history.ts';
+import { isCustomOperation, parseSignature } from '../../sim/clients/custom-operation.ts';
+import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';
+import { type HistoryOperation, readOfAll, stillOpen } from '../history.ts';
 
 type RunOperation = OperationRecord['operation'];
 

@@ -1,7 +1,7 @@
-import { isCriterion } from '../sim/protocol/criteria.ts';
-import type { Monitor, MonitorSetup } from '../sim/protocol/monitor.ts';
-import type { Guarantee } from '../sim/protocol/parts/properties.ts';
-import type { Protocol } from '../sim/protocol/protocol.ts';
+import { isCriterion } from '../../sim/protocol/criteria.ts';
+import type { Monitor, MonitorSetup } from '../../sim/protocol/monitor.ts';
+import type { Guarantee } from '../../sim/protocol/parts/properties.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 type Parameters = MonitorSetup['parameters'];
 type Declarations = Pick<Protocol, 'guarantees' | 'monitors'>;

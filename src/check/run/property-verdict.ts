@@ -1,16 +1,16 @@
-import { operationsAfter } from '../sim/clients/operations-log.ts';
-import type { Micros } from '../sim/data/time.ts';
-import { withAssumption } from '../sim/protocol/assumptions.ts';
-import { COMMON_PROPERTIES, type CommonProperty } from '../sim/protocol/criteria.ts';
-import type { Evidence, Examination, ExcusedViolation } from '../sim/protocol/evidence.ts';
-import type { Monitor } from '../sim/protocol/monitor.ts';
-import { WITHHELD_REASON } from '../sim/run/monitoring.ts';
-import type { Run } from '../sim/run/run.ts';
-import { parametersOf } from '../sim/world/nodes.ts';
-import { isWithheld } from './changed/requirements.ts';
-import type { CheckResult } from './check-result.ts';
+import { operationsAfter } from '../../sim/clients/operations-log.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import { withAssumption } from '../../sim/protocol/assumptions.ts';
+import { COMMON_PROPERTIES, type CommonProperty } from '../../sim/protocol/criteria.ts';
+import type { Evidence, Examination, ExcusedViolation } from '../../sim/protocol/evidence.ts';
+import type { Monitor } from '../../sim/protocol/monitor.ts';
+import { WITHHELD_REASON } from '../../sim/run/monitoring.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { parametersOf } from '../../sim/world/nodes.ts';
+import { isWithheld } from '../changed/requirements.ts';
+import type { CheckResult } from '../check-result.ts';
+import { findReadOfInitialValue } from '../initial-values.ts';
 import { declarationsFor } from './guarantees.ts';
-import { findReadOfInitialValue } from './initial-values.ts';
 import { createGuaranteeJudge, type GuaranteedRun } from './judge-guarantee.ts';
 
 /** The verdict on one property of a run. */

@@ -1,19 +1,19 @@
-import { isRead } from '../sim/clients/operation.ts';
-import type { NodeId } from '../sim/data/identifiers.ts';
-import { isMap } from '../sim/data/shared-map.ts';
-import type { Micros } from '../sim/data/time.ts';
-import { isRequest } from '../sim/machine/wire.ts';
-import type { Protocol } from '../sim/protocol/protocol.ts';
-import { hashOf } from '../sim/run/fingerprint.ts';
-import type { EventRecord } from '../sim/run/record.ts';
-import { invariant } from '../sim/scenario/errors.ts';
-import { type ReplicaSample, STATE_HASH_KEY } from './consistency/convergence.ts';
+import { isRead } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { isMap } from '../../sim/data/shared-map.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import { isRequest } from '../../sim/machine/wire.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { hashOf } from '../../sim/run/fingerprint.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { invariant } from '../../sim/scenario/errors.ts';
 import {
   type LinksAmong,
   type Partition,
   Partitions,
   type PartitionsMark,
-} from './metrics/partitions.ts';
+} from '../metrics/partitions.ts';
+import { type ReplicaSample, STATE_HASH_KEY } from './convergence.ts';
 import { replicaContents } from './replica-contents.ts';
 
 /** The number of distinct states among live servers, starting at an event. */

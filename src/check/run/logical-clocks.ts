@@ -1,6 +1,6 @@
-import type { NodeId } from '../sim/data/identifiers.ts';
-import type { Micros } from '../sim/data/time.ts';
-import type { EventRecord, MessageInFlight } from '../sim/run/record.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 
 /** A step of a node, with its logical timestamps. */
 export interface StampedEvent {

@@ -1,21 +1,21 @@
-import { CRITERIA, type Criterion } from '../sim/protocol/criteria.ts';
-import type { Run } from '../sim/run/run.ts';
-import { serverIds } from '../sim/world/nodes.ts';
-import { toCheckResult } from './check-result.ts';
-import type { DurabilityWatch } from './durability/durability-watch.ts';
-import { requireEvidence } from './evidence.ts';
-import { judgeHistory } from './judge.ts';
+import { CRITERIA, type Criterion } from '../../sim/protocol/criteria.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { serverIds } from '../../sim/world/nodes.ts';
+import { toCheckResult } from '../check-result.ts';
+import type { DurabilityWatch } from '../durability/durability-watch.ts';
+import { lostWritesOf } from '../durability/run-lost-writes.ts';
+import { requireEvidence } from '../evidence.ts';
+import { judgeHistory } from '../judge.ts';
+import { ReplicaHistory } from '../replicas/replica-history.ts';
+import { convergenceOf } from '../replicas/run-convergence.ts';
+import type { CriterionVerdict } from '../verdict.ts';
 import {
   assembleVerdicts,
   type CheckResults,
   type MonitoredRun,
   type PropertyVerdict,
 } from './property-verdict.ts';
-import { ReplicaHistory } from './replica-history.ts';
-import { convergenceOf } from './run-convergence.ts';
 import { clientHistoryOf, NO_SINGLE_KEY } from './run-history.ts';
-import { lostWritesOf } from './run-lost-writes.ts';
-import type { CriterionVerdict } from './verdict.ts';
 
 /** A `Run`, or the equivalent that a `RunObserver` collects. */
 type JudgeableRun = Pick<Run, keyof MonitoredRun | 'world'> & Partial<Pick<Run, 'records'>>;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { OperationRecord } from '../sim/clients/operation.ts';
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { complete, invoke, message, recordsOf } from '../testing/records.ts';
 import { operationCosts } from './messages-per-operation.ts';
-import { complete, invoke, message, recordsOf } from './testing/records.ts';
 
 const operation: OperationRecord = {
   id: 'c1#1',
