@@ -87,6 +87,6 @@ export const bandRequestOf = (run: Run, dial: Dial): BandRequest | null => {
     dial,
     setup,
     down: world.nodeIds.filter((id) => isServerId(id) && world.node(id).status !== 'up'),
-    otherChanges: withoutDial(run, dial, run.network.linkChanges),
+    otherChanges: withoutDial(run, dial, run.world.linkChanges),
   };
 };

@@ -7,7 +7,6 @@ import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { World } from '../../sim/world/world.ts';
 import { countFrames, type FrameRate, openPage, traceScript, withBrowser } from './browser.ts';
-import { toReleasedLink } from './released-link.ts';
 
 /** The cost of panning and zooming a run's diagram. */
 export interface DiagramCost extends FrameRate {
@@ -130,7 +129,7 @@ const measureMessages = async (
   const encoded = encodeLink(place, []);
   if (encoded.kind === 'problem') throw new Error(encoded.problem.sentence);
   const page = await openPage(browser);
-  await page.goto(url + toReleasedLink(encoded.hash));
+  await page.goto(url + encoded.hash);
   await page.getByRole('button', { name: 'Whole run', exact: true }).click();
   await page.getByRole('tab', { name: 'Space-time' }).click();
   await untilKnown(page);

@@ -16,7 +16,6 @@ import {
   traceScript,
   withBrowser,
 } from './browser.ts';
-import { toReleasedLink } from './released-link.ts';
 
 /** A cluster size and an approximate number of messages in flight. */
 export interface Crowd {
@@ -80,7 +79,7 @@ const TRACED_MILLISECONDS = 5_000;
 const linkHash = ({ revision }: Protocol, scenario: Scenario, atMicros: Micros): string => {
   const encoded = encodeLink({ scenario, atMicros, eventCount: null, revision }, []);
   if (encoded.kind === 'problem') throw new Error(encoded.problem.sentence);
-  return toReleasedLink(encoded.hash);
+  return encoded.hash;
 };
 
 /** Links to a protocol's 100-node story without its captions, which would pause playback. */

@@ -5,7 +5,6 @@ import { encodeLink } from '../../scenario/links/link.ts';
 import { draw, randomBelow, streamKey } from '../../sim/data/random.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { CPU_SLOWDOWNS, openPage, slowCpu, withBrowser } from './browser.ts';
-import { toReleasedLink } from './released-link.ts';
 import { benchScenario } from './scenario.ts';
 
 /** The page's load time and seek times for a one-hour run, at one CPU speed. */
@@ -119,7 +118,7 @@ const hourHash = (): string => {
   const scenario = benchScenario(5, 'writes', HOUR_SECONDS);
   const encoded = encodeLink({ scenario, atMicros, eventCount: null, revision: raft.revision }, []);
   if (encoded.kind === 'problem') throw new Error(encoded.problem.sentence);
-  return toReleasedLink(encoded.hash);
+  return encoded.hash;
 };
 
 type PageMemory = Omit<HourPageCost, 'times'>;

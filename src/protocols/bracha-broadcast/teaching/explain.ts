@@ -71,7 +71,6 @@ export const describeNode = (state: NodeState): NodeDescription => {
   const { latest, delivered, self } = server;
   const instance = latestInstance(server);
   const status = statusOf(server);
-  const value = instance.delivered ?? instance.readies[self.id] ?? instance.echoes[self.id];
   return nodeDescription({
     role: latest?.sender === self.id ? 'Sender' : 'Receiver',
     ...(instance.delivered !== null && { tone: 'done' }),
@@ -80,7 +79,6 @@ export const describeNode = (state: NodeState): NodeDescription => {
         ? `has ${status} in ${formatBroadcast(latest)}`
         : 'is waiting for a broadcast',
     value: status,
-    valueColour: value === undefined ? undefined : { value },
     replica: undefined,
     ...describeLog(delivered, ({ value }) => valueCell(0, value)),
     quorums: metersOf(server),

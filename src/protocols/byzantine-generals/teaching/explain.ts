@@ -42,7 +42,6 @@ export const describeNode = (state: NodeState) => {
         })),
         logLength: reports.length,
         value: isDeliberating ? '' : (decision ?? ''),
-        valueColour: decision === null ? undefined : { value: decision },
         replica: decision,
         fields: {
           battle: battle?.number ?? 'none',

@@ -80,9 +80,7 @@ export const describeNode = (state: NodeState): NodeDescription => {
           : `decided ${chosen}`;
       return {
         value: stored.value || proposed,
-        ...(stored.value === ''
-          ? { valueColour: { value: chosen ?? abbreviateBatch(estimate.batch) } }
-          : { items: stored.items }),
+        ...(stored.value !== '' && { items: stored.items }),
         replica:
           chosen === null
             ? stored.replica

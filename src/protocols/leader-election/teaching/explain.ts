@@ -33,7 +33,6 @@ export const describeNode: Protocol['describeNode'] = (state) => {
     leader,
     belief: leader === null ? 'takes part in an election' : `believes that ${leader} is the leader`,
     value: leaderCopy(leader).label,
-    valueColour: leader === null ? undefined : { value: leader },
     replica: undefined,
     fields: { leader: leader ?? 'none' },
   });

@@ -33,7 +33,6 @@ export const describeNode: Protocol['describeNode'] = (state) => {
       epoch: fence || null,
       belief: fence === 0 ? 'has seen no token' : `has seen tokens up to ${fence}`,
       ...describeValues(values),
-      valueColour: { epoch: fence },
       fields: { 'highest token': fence },
     });
   return nodeDescription({

@@ -64,7 +64,6 @@ export const describeNode = (state: NodeState): NodeDescription => {
     role,
     belief,
     value: `balance ${balance}`,
-    valueColour: balance < 0 ? 'bad' : undefined,
     detail: held[0] && `${formatAmount(held[0])} held back`,
     log: lastCells(streams[STRONG] ?? [], (update: Update) => ({
       epoch: 0,

@@ -48,7 +48,6 @@ export const describeNode = (state: NodeState): NodeDescription => {
         ? `is collecting the ${phaseOf(server)}s of round ${round}`
         : `decided ${decision} in round ${round}`,
     value: `${decision === null ? 'estimate' : 'decided'} ${estimate}`,
-    valueColour: { value: estimate },
     replica: decision,
 
     fields: {

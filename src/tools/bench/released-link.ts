@@ -1,2 +1,0 @@
-/** Returns a link without its protocol's name, so that earlier releases open it too. */
-export const toReleasedLink = (hash: string): string => hash.replace(/^#\/[\w-]+(?=\/s\/)/, '#');
