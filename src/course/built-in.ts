@@ -189,7 +189,7 @@ reading: ${TAKADA}, chapters 2 and 4 ${TAKADA_URL}
 - exercise/paxos-value?seed=3 | Work out another ballot
 - challenge/duelling-proposers
 - challenge/two-values-chosen
-- labs/paxos?credit=partial&grader=2
+- labs/paxos?credit=partial
 - exercise/check/paxos
 
 ## Raft
@@ -211,7 +211,7 @@ reading: ${MIT}, lectures 5 and 7 ${MIT_URL}
 - labs/raft-rules
 - labs/raft-election
 - labs/raft-store
-- labs/raft-snapshots?credit=partial&grader=2
+- labs/raft-snapshots?credit=partial
 - exercise/check/raft
 
 ## Reconfiguration and coordination

@@ -20,9 +20,9 @@ const copy = readCourseAddress(courseAddress(assignment));
 
 it('leaves designs, moves and code out of the link for students', () => {
   expect(itemBlocksOf(copy).map(({ link }) => link)).toEqual([
-    '#/design/orders?judge=2',
+    '#/design/orders',
     '#/challenge/attack-alone',
-    '#/labs/unique-ids?credit=skills&grader=2',
+    '#/labs/unique-ids?credit=skills',
     '#/exercise/quorums?seed=4',
   ]);
   expect(copy.description).toBe('Due on Friday.');

@@ -10,7 +10,7 @@ const ANSWERED_LINK = /^#\/(design|challenge|labs)\/.*[?&](design|moves|code|ste
 export const linkIn = ({ kind }: Course, link: string): string => {
   if (kind !== 'assignment' || !ANSWERED_LINK.test(link)) return link;
   const [path, ...parameters] = link.split(/[?&]/);
-  const kept = parameters.filter((each) => /^(credit|grader|judge)=/.test(each));
+  const kept = parameters.filter((each) => each.startsWith('credit='));
   return [path, kept.join('&')].filter(Boolean).join('?');
 };
 

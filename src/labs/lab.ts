@@ -9,9 +9,6 @@ import type { Program } from './sandbox/program.ts';
 /** A group of checks that earns its points together. */
 export type Skill = 'basics' | 'safety' | 'progress' | 'efficiency';
 
-/** A version of the checks, searches and points. An assignment keeps the one that it was set with. */
-export type GraderVersion = 1 | 2;
-
 /** What went wrong in a run, in one sentence, and when. */
 export interface Complaint {
   readonly sentence: string;
@@ -42,14 +39,14 @@ export interface LabCheck {
   readonly skill?: Skill;
   /** The search by order covers it, so it runs only where points go by check. */
   readonly isSuperseded?: boolean;
-  /** The first version of the grader that runs it. By default, 1. */
-  readonly since?: GraderVersion;
+  /** It earns nothing where points go by check. Unlike `points: 0`, this does not give the lab partial credit. */
+  readonly isUnweighted?: boolean;
   readonly requires?: readonly Requirement[];
   /** The story is played with this many consecutive seeds. By default, only with its own. */
   readonly seeds?: number;
   /** If a server waits before it acts on a request, the story is also played without the wait, and must stay safe. */
   readonly skipsWaits?: boolean;
-  /** `pointsOf` has the defaults of these two. */
+  /** `weightOf` has the defaults of these two. */
   readonly points?: number;
   /** Code that fails a required check earns no points at all. */
   readonly isRequired?: boolean;
@@ -100,8 +97,6 @@ export interface Lab {
    * skill. By default, all checks of safety.
    */
   readonly keyChecks?: readonly string[];
-  /** Set by `withScheme`. By default, the latest. */
-  readonly grader?: GraderVersion;
   /** Set by `withScheme` if points go by skill instead of by check. */
   readonly credit?: 'skills';
   /** Replaces the default points of some skills. */

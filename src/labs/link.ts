@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { formatInteger } from '../kit/presentation/words.ts';
 import { packText, unpackText } from '../scenario/links/payload.ts';
-import { type Complaint, type GraderVersion, LabError } from './lab.ts';
+import { type Complaint, LabError } from './lab.ts';
 import type { LabSource } from './load.ts';
 import { LIMITS } from './sandbox/limits.ts';
 
@@ -11,14 +11,13 @@ import { LIMITS } from './sandbox/limits.ts';
  *     …?draft=KEY                         with the draft that is stored under a key
  *     …?credit=partial                    with credit for each check that passes
  *     …?credit=skills                     with credit for each skill
- *     …?grader=2                          with that version of the checks, searches and points
  *     …?code=1/<payload>                  with code
  *     …?code=1/<payload>&run=s/2/…&t=0.4  with code, a scenario and a moment
  *     …?code=…&fails=1/<payload>&run=…     with the grader's complaint about that run
  *     …?steps=1/<payload>~1/<payload>&run=…  with a program's recorded answers instead of code
  *
  * The number before a payload is the version of its format. `run`, `t` and `e` are the parts of an
- * ordinary scenario link.
+ * ordinary scenario link. Stored links can also have `grader`, which is ignored.
  */
 
 const VERSION = 1;
@@ -33,7 +32,6 @@ export interface LabLink {
   readonly draftKey?: string;
   /** Gives partial credit, by check or by skill. */
   readonly credit?: 'partial' | 'skills';
-  readonly grader?: GraderVersion;
   readonly source?: string;
   /** The answers of a program that ran on the command line. They take the place of `source`. */
   readonly recording?: string;
@@ -115,7 +113,6 @@ const checkLength = (hash: string): string => {
 export const labAddress = ({
   lab,
   credit,
-  grader,
   draftKey,
   source,
   recording,
@@ -124,7 +121,6 @@ export const labAddress = ({
 }: LabLink): string => {
   const query = [
     credit !== undefined && `credit=${credit}`,
-    grader !== undefined && `grader=${grader}`,
     draftKey !== undefined && `draft=${draftKey}`,
     recording === undefined
       ? source !== undefined && `code=${pack(checkSource(source))}`
@@ -154,16 +150,10 @@ export const readLabAddress = (hash: string): LabLink | null => {
     throw new LabError(
       'The settings of credit are "credit=skills" and "credit=partial". Without one, a lab is passed or failed.',
     );
-  const grader = ([1, 2] as const).find((version) => query.get('grader') === `${version}`);
-  if (grader === undefined && query.has('grader'))
-    throw new LabError(
-      'This release has "grader=1" and "grader=2". Correct the link, or reload the page to update.',
-    );
   const moment = [...query].filter(([each]) => ['t', 'e', 'r'].includes(each));
   return {
     lab: /^\d+(\/|$)/.test(name) ? { markdown: unpack(name) } : name,
     ...(credit !== null && { credit }),
-    ...(grader && { grader }),
     ...(draftKey && { draftKey }),
     ...(code != null && { source: checkSource(unpack(code)) }),
     ...(steps && { recording: checkParts(steps.split('~')).map(unpack).join('') }),

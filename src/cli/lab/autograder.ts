@@ -101,11 +101,10 @@ const pinnedManifest = (): string => {
 /** Creates a Gradescope autograder that contains this copy of Quorate's grader. */
 export const createAutograder = async (
   lab: LabSource,
-  { credit, grader }: Required<Pick<LabLink, 'credit' | 'grader'>>,
+  { credit }: Required<Pick<LabLink, 'credit'>>,
   { markdown, seed }: PrivateChecks,
 ): Promise<Uint8Array> => {
   const options = [
-    `--grader ${grader}`,
     `--credit ${credit}`,
     ...(markdown === undefined ? [] : ['--private source/private.md']),
     ...(seed === undefined ? [] : [`--seed ${seed}`]),

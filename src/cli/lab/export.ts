@@ -8,7 +8,7 @@ import { readPyFiles } from '../../labs/python/py-files.ts';
 import { UsageError } from '../command.ts';
 import { checkOutputs, writeOutput } from '../course/files.ts';
 import { createAutograder } from './autograder.ts';
-import { type MarkingOptions, parseGrader } from './marking.ts';
+import type { MarkingOptions } from './marking.ts';
 import { type OpenLab, parsePrivateChecks } from './private.ts';
 
 /** Lists a lab's checks without running them, which is enough to add up their points. */
@@ -23,7 +23,7 @@ export const exportAutograder = async (open: OpenLab, values: MarkingOptions): P
     );
   checkOutputs([path], privateFiles);
   const { source } = open;
-  const scheme = { credit, grader: parseGrader(values) };
+  const scheme = { credit };
   const lab = withScheme(open.lab, scheme);
   const privateChecks = (await parsePrivateChecks([{ lab, source }], values)).get(lab);
   const submission = { lab: source, source: '' };

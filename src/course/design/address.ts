@@ -113,11 +113,7 @@ export const designAddress = ({ attempt, problem, view = '' }: LinkedProblem): s
     'id' in problem
       ? problem.id
       : `own/${VERSION}/${packText(JSON.stringify({ title, users, requirements, start }))}`;
-  const query = [
-    problem.judge && `judge=${problem.judge}`,
-    attempt && `design=${packText(formatAttempt(attempt))}${view}`,
-  ].filter(Boolean);
-  return `#/design/${path}${query.length > 0 ? '?' : ''}${query.join('&')}`;
+  return `#/design/${path}${attempt ? `?design=${packText(formatAttempt(attempt))}${view}` : ''}`;
 };
 
 /** Returns the key of a problem in a student's work: its ID if it is built in, or else a hash of its title. */
@@ -162,27 +158,14 @@ const readProblem = (path: string): LinkedProblem['problem'] | string => {
   });
 };
 
-const withJudge = (
-  problem: LinkedProblem['problem'],
-  link: string,
-): LinkedProblem['problem'] | string => {
-  const named = new URLSearchParams(link.split('?')[1]).get('judge');
-  if (named === null) return problem;
-  if (named !== '1' && named !== '2')
-    return 'This link names an unknown version of the judge. Use judge=1 or judge=2, or reload the page to get the latest Quorate.';
-  // The problems with a record came after the first judge.
-  return { ...problem, judge: named === '1' && !('objective' in problem) ? 1 : 2 };
-};
-
-/** Reads a normalised link to a design problem, or returns why it cannot be opened. `assigned` is its address in an open assignment, whose judge it then has. */
-export const readDesignAddress = (hash: string, assigned = hash): LinkedProblem | string => {
+/** Reads a normalised link to a design problem, or returns why it cannot be opened. The `judge` of a stored link is ignored. */
+export const readDesignAddress = (hash: string): LinkedProblem | string => {
   // A run has the limit of any link to one.
   const view = hash.match(VIEW_PARAMETERS)?.join('') ?? '';
   if (hash.length - view.length > problemLimits.linkCharacters)
     return `This link is too large: one to a design problem has at most ${problemLimits.linkCharacters} characters.`;
   const [path = '', query] = hash.replace(/^#\/design\/?/, '').split('?');
-  const read = readProblem(path);
-  const problem = typeof read === 'string' ? read : withJudge(read, assigned);
+  const problem = readProblem(path);
   if (typeof problem === 'string') return problem;
   const packed = new URLSearchParams(query).get('design');
   if (packed === null) return { problem };

@@ -37,7 +37,7 @@ const listRoles = (run: Run): BuiltDesign['roles'] => {
 /** Builds a design's scenario, with a client for each region of users. A mode that is not offered is ignored. */
 export const buildDesign = (
   protocol: Protocol,
-  { judge, users }: Pick<Problem, 'judge' | 'users'>,
+  { users }: Pick<Problem, 'users'>,
   design: Design,
 ): BuiltDesign => {
   const modes = Object.fromEntries(modesOfDesign(design).map(({ name, value }) => [name, value]));
@@ -50,11 +50,7 @@ export const buildDesign = (
     OFFERS[design.protocol].roles === 'leader'
       ? (design.servers.find((region) => region === design.leader) ?? design.servers[0])
       : undefined;
-  const base = {
-    ...usual,
-    ...setParameters(protocol, usual, modes),
-    ...(judge !== 1 && STEADY_DISK),
-  };
+  const base = { ...usual, ...setParameters(protocol, usual, modes), ...STEADY_DISK };
   const scenario = placeScenario(protocol, base, placement, wanted);
   const run = Run.start(protocol, scenario, { monitors: false });
   run.advanceTo(openingMicrosOf(protocol, scenario));

@@ -120,13 +120,12 @@ it('lets a lone Zab server succeed, although the others are a quorum in one regi
 });
 
 it.each([
-  ['sydney', false, 2, true],
-  ['virginia', false, 2, true],
-  ['sydney', true, 2, false],
-  ['sydney', false, 1, false],
+  ['sydney', false, true],
+  ['virginia', false, true],
+  ['sydney', true, false],
 ])(
-  'lets a Zab user in %s miss a neighbour’s write (sync %s, judge %i): %s',
-  async (user, syncBeforeRead, judge, isStale) => {
+  'lets a Zab user in %s miss a neighbour’s write (sync %s): %s',
+  async (user, syncBeforeRead, isStale) => {
     const design = {
       protocol: 'zab',
       modes: { syncBeforeRead },
@@ -134,13 +133,7 @@ it.each([
     };
     const protocol = await loadProtocol('zab');
     for (const seed of [1, 2, 3]) {
-      const [healthy] = await runFailures(
-        protocol,
-        { judge, users: [user] },
-        design,
-        'region',
-        seed,
-      );
+      const [healthy] = await runFailures(protocol, { users: [user] }, design, 'region', seed);
       expect(healthy.cells[0].harms.map(({ kind }) => kind)).toEqual(isStale ? ['stale'] : []);
     }
   },

@@ -31,8 +31,8 @@ const service = (...failures) => ({
   failures,
 });
 
-const judge = async (design, requirement, version) => {
-  const problem = { title: '', users: USERS, requirements: [requirement], judge: version };
+const judge = async (design, requirement) => {
+  const problem = { title: '', users: USERS, requirements: [requirement] };
   return (
     await judgeRequest(
       { problem, design },
@@ -46,10 +46,9 @@ it.each([
   ['dynamo', { R: 1, W: 1 }],
   ['multi-master', {}],
   ['primary-backup', { acknowledge: 'none', backupReads: true }],
-])('reads at every equally near server of %s, unlike the first judge', async (id, modes) => {
+])('reads at every equally near server of %s', async (id, modes) => {
   const design = designOf(id, 'va va va', modes);
   expect((await judge(design, FRESH)).isMet).toBe(false);
-  expect((await judge(design, FRESH, 1)).isMet).toBe(true);
 });
 
 it('says that reads are fresh only because every user asks one server', async () => {

@@ -7,7 +7,6 @@ import { SOLUTIONS } from '../../labs/python/testing/solutions.ts';
 import { localWorker } from '../../labs/testing/grade-here.ts';
 import { createAssignment } from '../course.ts';
 import { parseCourse } from '../course-text.ts';
-import { addItem } from '../edits.ts';
 import { formatCourse } from '../format-course.ts';
 import { loadCourse } from '../load-course.ts';
 import { decodeState, encodeState } from '../platforms/saved-state.ts';
@@ -156,23 +155,20 @@ test.each(['#/labs', '#/labs/blank', '#/labs/nothing'])('%s cannot be assigned',
   await expect(assign(link)).rejects.toThrow(/Choose a lab|no lab "nothing"/);
 });
 
-test('an existing assignment keeps the starter’s mark with a warning, and a new one gives a tenth', async () => {
-  const link = '#/labs/two-phase-commit?credit=skills';
-  const added = await loadCourse(await addItem(createAssignment('Week 2', []), 0, link));
-  const markStarter = (assignment) =>
-    withGrader(
+test.each(['', '&grader=1', '&grader=2'])(
+  'gives the starter a tenth under a link that ends in %j',
+  async (query) => {
+    const assignment = await assign(`#/labs/two-phase-commit?credit=skills${query}`);
+    const [{ address, lab, mark }] = assignment.items;
+    expect(address).toBe('#/labs/two-phase-commit?credit=skills');
+    const result = await withGrader(
       () => [worker],
       {},
-      async (grade) => {
-        const [{ key, lab, mark }] = assignment.items;
-        const [{ score }] = await mark({ code: lab.lab.starter }, grade);
-        return [key, score, ...(await warnAboutLabs(assignment, grade))];
-      },
+      async (grade) => [
+        (await mark({ code: lab.lab.starter }, grade))[0].score,
+        ...(await warnAboutLabs(assignment, grade)),
+      ],
     );
-  expect(await markStarter(await assign(link))).toEqual([
-    'lab/two-phase-commit?credit=skills',
-    0.5,
-    expect.stringContaining('earns 50%'),
-  ]);
-  expect(await markStarter(added)).toEqual(['lab/two-phase-commit?credit=skills&grader=2', 0.1]);
-});
+    expect(result).toEqual([0.1]);
+  },
+);

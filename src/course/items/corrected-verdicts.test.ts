@@ -3,7 +3,7 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { readRunnableFile } from '../../scenario/files/read-file.ts';
 import { challengeAddress } from '../challenges/address.ts';
 import { createAssignment } from '../course.ts';
-import { warnAboutCorrections } from '../homework/judge-warnings.ts';
+import { warnAboutCorrections } from '../homework/correction-warnings.ts';
 import { markWork } from '../homework/marking.ts';
 import { loadCourse } from '../load-course.ts';
 import { mergeResults } from '../merge-work.ts';

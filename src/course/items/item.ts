@@ -88,7 +88,7 @@ export interface Item {
   readonly contentKey?: string;
   /** Opens the item from its start, or as it was saved for a lecture. */
   readonly address: string;
-  /** The link that the editor adds instead: a lab's, with the scheme of points for new assignments. */
+  /** The link that the editor adds instead: that of a lab with points, if the link names no scheme for them. */
   readonly newAddress?: string;
   readonly title: string;
   /** The protocols or the subject, shown beside the title. */

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { fitsPayload, packText, textChecksum, unpackText } from '../../scenario/links/payload.ts';
+import { formerKeyOf } from '../former-keys.ts';
 import type { Item } from '../items/item.ts';
 import { type Answer, EDITION, type ItemWork, itemWorkSchema, type Work } from '../work.ts';
 
@@ -33,6 +34,13 @@ const shortKey = (item: Item, items: readonly Item[]): string => {
     content !== undefined && items.every((other) => other === item || contentOf(other) !== content);
   return isUnique ? textChecksum(content) : keyWithTitle(item);
 };
+
+/** Lists the IDs under which any release may have stored an item, starting with today's. */
+const storedKeys = (item: Item, items: readonly Item[]): readonly string[] => [
+  shortKey(item, items),
+  keyWithTitle(item),
+  keyWithTitle({ ...item, key: formerKeyOf(item.key) }),
+];
 
 const encodeAnswer = ({ option, status }: Answer): string =>
   (((option ?? -1) + 1) * STATUSES.length + STATUSES.indexOf(status)).toString(36);
@@ -87,7 +95,9 @@ export const decodeState = (items: readonly Item[], state: string): Work | null 
   if (!parsed.success) return null;
   return Object.fromEntries(
     items.flatMap((item) => {
-      const stored = parsed.output[shortKey(item, items)] ?? parsed.output[keyWithTitle(item)];
+      const stored = storedKeys(item, items)
+        .map((key) => parsed.output[key])
+        .find((each) => each !== undefined);
       if (stored === undefined) return [];
       return [
         [item.key, typeof stored === 'string' ? { answers: decodeAnswers(item, stored) } : stored],
@@ -115,7 +125,9 @@ export const encodeScores = (items: readonly Item[], work: Work): ItemScores =>
 export const decodeScores = (items: readonly Item[], scores: ItemScores): Work =>
   Object.fromEntries(
     withoutAnswers(items).flatMap((item) => {
-      const score = scores.get(shortKey(item, items));
+      const score = storedKeys(item, items)
+        .map((key) => scores.get(key))
+        .find(Boolean);
       if (!score) return [];
       const result = { ...(item.kind === 'check' && { edition: EDITION }), score };
       return [[item.key, item.questions.length === 0 ? {} : result]];

@@ -9,13 +9,9 @@ const MAX_FOCUSED_ORDERS = 400;
 /**
  * Searches up to `maxOrders` orders of deliveries, timeouts, losses, duplicates and restarts for a violation of
  * safety. It samples paths through the model checker's states, where a repeated step runs no code.
- * `isFocused` adds a pass for each `Focus`. Marks of grader 1 depend on every draw of the passes before those.
+ * A pass for each `Focus` follows those for each size.
  */
-export const searchOrders = (
-  plan: HuntPlan,
-  maxOrders: number,
-  isFocused: boolean,
-): SearchOutcome => {
+export const searchOrders = (plan: HuntPlan, maxOrders: number): SearchOutcome => {
   const sizes = sizesOf(plan);
   let [orders, depth, situations] = [0, 0, 0];
   const total = sizes.reduce((sum, nodes) => sum + nodes);
@@ -29,7 +25,7 @@ export const searchOrders = (
   ] as const;
   const passes = [
     ...sizes.map((nodes) => ({ focus: null, nodes, count: (maxOrders * nodes) / total })),
-    ...(isFocused ? focused : []),
+    ...focused,
   ];
   for (const { count, focus, nodes } of passes) {
     const opening = openingOf({ ...plan.scenario, nodes });

@@ -1,14 +1,13 @@
 import type { Lab } from '../lab.ts';
 import type { LabSource } from '../load.ts';
 import type { Language } from '../python/source.ts';
-import { LATEST_GRADER } from './skills.ts';
 
 /** Returns Markdown with the command that grades a solution under the scheme that `withScheme` gave a lab. */
 export const checkCommandText = (
-  { credit, grader = LATEST_GRADER }: Pick<Lab, 'credit' | 'grader'>,
+  { credit }: Pick<Lab, 'credit'>,
   source: LabSource,
   language: Language,
 ): string => {
   const [name, file] = typeof source === 'string' ? [source, source] : ['LAB_FILE', 'solution'];
-  return `To get this task's points on the command line, run \`quorate lab check ${name} ${file}.${language === 'python' ? 'py' : 'ts'}${credit ? ` --credit ${credit}` : ''} --grader ${grader}\`.`;
+  return `To get this task's points on the command line, run \`quorate lab check ${name} ${file}.${language === 'python' ? 'py' : 'ts'}${credit ? ` --credit ${credit}` : ''}\`.`;
 };

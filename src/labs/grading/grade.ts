@@ -21,7 +21,7 @@ export interface Selection {
 
 /** The input of `gradeLab`. The caller owns the workers, and must stop them unless the outcome is a pass or a failure. */
 export interface GradeOptions extends Pool<LabApi> {
-  readonly lab: Pick<Lab, 'checks' | 'search' | 'credit' | 'grader'>;
+  readonly lab: Pick<Lab, 'checks' | 'search' | 'credit'>;
   readonly submission: Submission;
   readonly selection?: Selection;
   /** Whether to skip the other checks once a required one has failed. They could earn no points. */
@@ -130,12 +130,7 @@ class Grading {
     );
     const share = this.grade.search.of / prepared.runs;
     await runTasks(this.#options, untimed, async (worker, { id }) => {
-      const { extent, failure } = await worker.call('probeLab', {
-        submission,
-        check: id,
-        share,
-        grader: lab.grader,
-      });
+      const { extent, failure } = await worker.call('probeLab', { submission, check: id, share });
       this.#record(id, failure, this.grade.search, extent);
     });
     const searches = selected.some(({ id }) => id === SEARCH) && !this.#hasLost('safety');

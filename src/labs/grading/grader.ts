@@ -28,7 +28,7 @@ export const withGrader = async <Result>(
   };
   try {
     return await job(async (lab, submission, selection = {}) => {
-      const key = JSON.stringify([submission, selection, lab.credit, lab.grader]);
+      const key = JSON.stringify([submission, selection, lab.credit]);
       const known = grades.get(key);
       if (known !== undefined) return known;
       const { gradeLab } = await import('./grade.ts');

@@ -4,12 +4,10 @@ import type { HuntApi, HuntRequest } from '../../hunt/messages.ts';
 import { searchOrders } from '../../hunt/orders/orders.ts';
 import { safetyOnly } from '../../hunt/orders/plan.ts';
 import { GUARANTEED } from '../../hunt/target.ts';
-import { FIRST_ENGINE_REVISION, keepFormerEngine } from '../../scenario/engine-revision.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { InvariantError, ProtocolError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { GraderVersion } from '../lab.ts';
 import { CodeError, CompileError } from '../sandbox/errors.ts';
 import { isBadLuck } from '../search/luck.ts';
 import { searchOutages } from '../search/outages.ts';
@@ -45,7 +43,6 @@ export type LabApi = {
     readonly submission: Submission;
     readonly check: string;
     readonly share: number;
-    readonly grader?: GraderVersion | undefined;
   }) => Promise<Pick<CheckResult, 'failure' | 'extent'>>;
   readonly searchLab: WithSubmission<'search'>;
   readonly shrinkLab: WithSubmission<'shrink'>;
@@ -67,11 +64,10 @@ const inSandbox = async <Result>(
   }
 };
 
-/** The same code must keep its marks, so labs are graded by revision 1 of the engine wherever that could matter. */
 const storyOf = ({ scenarios }: Protocol, id: string | undefined): Scenario => {
   const story = scenarios.find((each) => id === undefined || each.id === id);
   if (story === undefined) throw new InvariantError(`The lab has no story "${id}".`);
-  return keepFormerEngine(story.scenario);
+  return story.scenario;
 };
 
 const requestOf = ({ lab: { search }, protocol }: LoadedSubmission): HuntRequest => {
@@ -83,7 +79,7 @@ const requestOf = ({ lab: { search }, protocol }: LoadedSubmission): HuntRequest
       ? scenario.seed
       : Number.parseInt(hashOf(`${search.seed}`).slice(0, 8), 16);
   return {
-    scenario: { engineRevision: FIRST_ENGINE_REVISION, ...scenario, seed },
+    scenario: { ...scenario, seed },
     target: GUARANTEED,
     bounds,
   };
@@ -120,7 +116,7 @@ export const labHandlers: LabApi = {
         ? runNamedCheck(protocol, storyOf(protocol, check), named, program)
         : runCheck(protocol, scenario, named?.requires, program);
     }),
-  probeLab: ({ check, grader, share, submission }) =>
+  probeLab: ({ check, share, submission }) =>
     inSandbox(submission, (loaded) => {
       const { lab, program, protocol } = loaded;
       const plan = {
@@ -130,11 +126,7 @@ export const labHandlers: LabApi = {
       } as const;
       const outcome =
         check === ORDERS
-          ? searchOrders(
-              plan,
-              Math.min(share, MAX_ORDERS_SHARE) * (lab.search.orders ?? 0),
-              grader !== 1,
-            )
+          ? searchOrders(plan, Math.min(share, MAX_ORDERS_SHARE) * (lab.search.orders ?? 0))
           : searchOutages(plan, share);
       return 'found' in outcome
         ? { failure: runCheck(protocol, outcome.found, [], program) }

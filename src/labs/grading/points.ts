@@ -1,15 +1,13 @@
 import { sum } from '../../sim/data/arithmetic.ts';
-import type { Lab, Skill } from '../lab.ts';
+import type { Lab, LabCheck, Skill } from '../lab.ts';
 import type { LabLink } from '../link.ts';
 import { type CheckResult, type Grade, SEARCH, type Weight } from './result.ts';
 import { groupBySkill, SKILLS, type SkillGroup, withScheme } from './skills.ts';
 
-type Graded = Pick<Lab, 'checks' | 'search' | 'credit' | 'grader' | 'keyChecks' | 'skillPoints'>;
+type Graded = Pick<Lab, 'checks' | 'search' | 'credit' | 'keyChecks' | 'skillPoints'>;
 
 const statesPoints = ({ checks, search }: Graded): boolean =>
-  [...checks.filter(({ since }) => since === undefined), search].some(
-    ({ points }) => points !== undefined,
-  );
+  [...checks, search].some(({ points }) => points !== undefined);
 
 /** Whether a lab gives partial credit: either it states points itself, or the link that opens it asks for it. */
 export const givesPartialCredit = (
@@ -25,6 +23,8 @@ export const newCreditOf = (lab: Graded, source: LabLink['lab']): NonNullable<La
 export const skillWeightOf = ({ skillPoints }: Graded, skill: Skill): number =>
   skillPoints?.[skill] ?? SKILLS.find((each) => each.skill === skill)?.points ?? 0;
 
+const pointsOfCheck = ({ isUnweighted, points = isUnweighted ? 0 : 1 }: LabCheck): number => points;
+
 /**
  * Returns what a check or the search is worth. By default a check is worth one point, and the search half
  * as much as all checks together. Code that does nothing passes every check of safety alone, so a lab that
@@ -33,15 +33,16 @@ export const skillWeightOf = ({ skillPoints }: Graded, skill: Skill): number =>
 export const weightOf = (lab: Graded, id: string): Weight => {
   const { checks, search } = lab;
   if (id === SEARCH) {
-    const named = checks.reduce((sum, { points = 1 }) => sum + points, 0);
+    const named = sum(checks.map(pointsOfCheck));
     return { points: search.points ?? Math.max(1, Math.ceil(named / 2)), isRequired: false };
   }
   const usesDefaults = !statesPoints(lab) && !checks.some(({ isRequired }) => isRequired);
-  // The other searches have no points of their own, but the random search runs only if they pass.
-  const { points = 1, isRequired = usesDefaults && checks[0]?.story === id } = checks.find(
-    ({ story }) => story === id,
-  ) ?? { points: 0 };
-  return { points, isRequired };
+  const check = checks.find(({ story }) => story === id);
+  return {
+    // The other searches have no points of their own, but the random search runs only if they pass.
+    points: check === undefined ? 0 : pointsOfCheck(check),
+    isRequired: check?.isRequired ?? (usesDefaults && checks[0]?.story === id),
+  };
 };
 
 /** The points that code has earned, and the most that it could. */
@@ -78,7 +79,7 @@ const passRate = ({ checks }: Grade, skill: Skill): number => {
   return named.filter(({ status }) => status === 'passed').length / (named.length || 1);
 };
 
-/** Speed and thrift are easy without safety, so from grader 2 on unsafe code completes no further skill. */
+/** Speed and thrift are easy without safety, so unsafe code completes no further skill. */
 const scoreSkills = (lab: Graded, grade: Grade): Pick<Score, 'limit' | 'skills'> => {
   const groups = groupBySkill(grade.checks);
   const total = sum(groups.map(({ skill }) => skillWeightOf(lab, skill)));
@@ -89,7 +90,6 @@ const scoreSkills = (lab: Graded, grade: Grade): Pick<Score, 'limit' | 'skills'>
       !hasFailed &&
       checks.some(({ status }) => status === 'passed') &&
       (skill !== 'safety' || grade.problem === null);
-    if (lab.grader === 1) return isComplete ? maxPoints : 0;
     if (keys.length > 0)
       return skill === 'basics' ? Math.min(maxPoints, Math.floor(total * STARTER_SHARE)) : 0;
     if (isComplete && (skill === 'basics' || !isUnsafe)) return maxPoints;
@@ -104,7 +104,6 @@ const scoreSkills = (lab: Graded, grade: Grade): Pick<Score, 'limit' | 'skills'>
       maxPoints,
     };
   });
-  if (lab.grader === 1) return { skills, limit: null };
   if (keys.length > 0)
     return {
       skills,
@@ -151,7 +150,7 @@ export const estimateBySkill = (
   const isSuperseded = ({ id }: CheckResult): boolean =>
     lab.checks.some((check) => check.story === id && check.isSuperseded);
   const scoreIfSearches = (status: CheckResult['status']): Score | null =>
-    scoreOf(withScheme(lab, { credit: 'skills', grader: lab.grader }), {
+    scoreOf(withScheme(lab, { credit: 'skills' }), {
       ...grade,
       checks: grade.checks
         .filter((check) => !isSuperseded(check))

@@ -25,23 +25,16 @@ const gradeWith = (lab, failures, selection = {}) => {
 };
 
 it.each([
-  [{}, 100, 49],
-  [{ orders: 'safety' }, 50, 41],
-  [{ outages: 'progress' }, 70, 41],
-  [{ budget: undefined }, 90, 40],
-  [{ budget: undefined, orders: 'safety' }, 40, 40],
-  [{ competing: 'safety' }, 50, 39],
-  [{ 'even-split': 'progress' }, 70, 40],
-  [{ 'one-proposal': 'progress' }, 0, 0],
-])('failing %o earns %d points by skill and %d by check', async (failures, skills, checks) => {
-  expect(scoreOf(bySkill, await gradeWith(bySkill, failures))).toMatchObject({
-    points: skills,
-    maxPoints: 100,
-  });
-  expect(scoreOf(paxos, await gradeWith(paxos, failures))).toMatchObject({
-    points: checks,
-    maxPoints: 49,
-  });
+  [{}, 49],
+  [{ orders: 'safety' }, 41],
+  [{ outages: 'progress' }, 41],
+  [{ budget: undefined }, 40],
+  [{ budget: undefined, orders: 'safety' }, 40],
+  [{ competing: 'safety' }, 39],
+  [{ 'even-split': 'progress' }, 40],
+  [{ 'one-proposal': 'progress' }, 0],
+])('failing %o earns %d points by check', async (failures, points) => {
+  expect(scoreOf(paxos, await gradeWith(paxos, failures))).toMatchObject({ points, maxPoints: 49 });
 });
 
 it.each([
@@ -52,9 +45,11 @@ it.each([
   [{ duplicates: 'safety', 'even-split': 'safety', retries: 'progress' }, 50],
   [{ competing: 'safety', 'even-split': 'safety' }, 10],
   [{ 'one-proposal': 'progress' }, 0],
-])('failing %o earns %d points from grader 2', async (failures, points) => {
-  const lab = withScheme(paxos, { credit: 'skills', grader: 2 });
-  expect(scoreOf(lab, await gradeWith(lab, failures)).points).toBe(points);
+])('failing %o earns %d points by skill', async (failures, points) => {
+  expect(scoreOf(bySkill, await gradeWith(bySkill, failures))).toMatchObject({
+    points,
+    maxPoints: 100,
+  });
 });
 
 it('lists a failed skill first, starting with its failure', async () => {

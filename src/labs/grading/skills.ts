@@ -10,27 +10,14 @@ export const SKILLS = [
   { skill: 'efficiency', title: 'Efficiency', points: 10 },
 ] as const satisfies readonly { skill: Skill; title: string; points: number }[];
 
-/** The version of the grader for new assignments, for practice and for `lab check`. */
-export const LATEST_GRADER = 2;
-
-/**
- * Returns a lab as a link grades it. A link with credit but no version was made for grader 1. With points by
- * skill, superseded checks are left out.
- */
+/** Returns a lab as a link grades it. With points by skill, superseded checks are left out. */
 export const withScheme = <Graded extends Pick<Lab, 'checks'>>(
   lab: Graded,
-  {
-    credit,
-    grader = credit === undefined ? LATEST_GRADER : 1,
-  }: { readonly credit?: LabLink['credit']; readonly grader?: LabLink['grader'] },
-): Graded => ({
-  ...lab,
-  ...(credit === 'skills' && { credit }),
-  grader,
-  checks: lab.checks.filter(
-    ({ isSuperseded, since = 1 }) => since <= grader && !(isSuperseded && credit === 'skills'),
-  ),
-});
+  { credit }: { readonly credit?: LabLink['credit'] },
+): Graded =>
+  credit === 'skills'
+    ? { ...lab, credit, checks: lab.checks.filter(({ isSuperseded }) => !isSuperseded) }
+    : lab;
 
 /** Returns the skill that a check tests, unless it is required and so belongs to the basics. */
 export const skillOf = ({ kind, skill }: LabCheck): Skill =>

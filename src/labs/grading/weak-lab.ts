@@ -12,7 +12,7 @@ const ADVICE = 'Add a check with all-succeed or an expected value, or a progress
 
 /**
  * Returns a warning if the starter earns more than a tenth of the points, and if a lab file's starter or a server
- * that does nothing passes. Tests cover the latest scheme of the built-in labs.
+ * that does nothing passes. Tests cover the built-in labs’ points by skill.
  */
 export const findWeaknesses = async (
   gradeCode: GradeCode,
@@ -21,7 +21,7 @@ export const findWeaknesses = async (
   isPartial = typeof source !== 'string' && givesPartialCredit(lab, lab),
 ): Promise<readonly string[]> => {
   const isFile = typeof source !== 'string';
-  if (!isFile && (!isPartial || (lab.credit === 'skills' && lab.grader !== 1))) return [];
+  if (!isFile && (!isPartial || lab.credit === 'skills')) return [];
   const grade = (code: string) => gradeCode(lab, { lab: source, source: code });
   const starter = await grade(lab.starter);
   const percent = Math.round(100 * creditOf(lab, starter));
@@ -30,7 +30,7 @@ export const findWeaknesses = async (
     warnings.push('The starter code passes this lab, so a student need not write anything.');
   else if (isPartial && percent > 100 * STARTER_SHARE)
     warnings.push(
-      `The unchanged starter code earns ${percent}% of the points. ${isFile ? 'To prevent this, add "required" to a check that it fails.' : 'This assignment keeps its scheme. In a new one, the starter earns at most 10%.'}`,
+      `The unchanged starter code earns ${percent}% of the points. ${isFile ? 'To prevent this, add "required" to a check that it fails.' : 'With "credit=skills" in the link, it earns at most 10%.'}`,
     );
   if (
     isFile &&

@@ -85,17 +85,6 @@ describe('the search by order', () => {
     expect(failure).toMatchObject({ concerns: 'safety' });
   });
 
-  it('makes the released search for grader 1', async () => {
-    const submission = { lab: 'paxos', source: correct };
-    const { extent } = await labHandlers.probeLab({
-      submission,
-      check: 'orders',
-      share: 0.02,
-      grader: 1,
-    });
-    expect(extent).toContain('48 orders of up to 66 steps with 3 and 5 servers, and reached 16');
-  });
-
   it('says how far it went, and goes equally far every time', async () => {
     const result = await explore('orders', correct, 0.02);
     expect(result).toEqual({

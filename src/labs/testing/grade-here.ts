@@ -3,7 +3,7 @@ import { gradeLab, startingGrade } from '../grading/grade.ts';
 import { type LabApi, labHandlers } from '../grading/handlers.ts';
 import { creditOf } from '../grading/points.ts';
 import { type CheckResult, type Grade, SEARCH } from '../grading/result.ts';
-import { LATEST_GRADER, withScheme } from '../grading/skills.ts';
+import { withScheme } from '../grading/skills.ts';
 import type { Lab } from '../lab.ts';
 import { type LabSource, loadLab } from '../load.ts';
 
@@ -49,7 +49,7 @@ export const gradeShortcut = async (
 
 /** Returns the share of a new assignment's points if every check that did not run passes (`most`) or fails (`least`). */
 export const creditBound = (given: Lab, grade: Grade, bound: 'most' | 'least'): number => {
-  const lab = withScheme(given, { credit: 'skills', grader: LATEST_GRADER });
+  const lab = withScheme(given, { credit: 'skills' });
   const whole = startingGrade(lab);
   // The searches stand in for the checks that they supersede.
   const superseded = grade.checks.find(

@@ -25,8 +25,8 @@ export interface LastWrite {
   readonly key: string;
   /** How long it is known to take. */
   readonly writeMicros: Micros;
-  /** The server that gets it. Without one, the client chooses. */
-  readonly entry?: Entry;
+  /** The server that gets it. */
+  readonly entry: Entry;
   /** If set, a reply that waited for a timeout does not count, and is reported here. */
   readonly onTimeout?: () => void;
 }
@@ -53,18 +53,18 @@ const saveAndFail = (
   { client, entry, key, onTimeout, writeMicros }: LastWrite,
   deaf: readonly NodeId[],
 ): Run | null => {
-  const { leader, servers, setup, stepMicros, tripMicros, version } = drill;
+  const { leader, servers, setup, stepMicros, tripMicros } = drill;
   const run = openRun(drill);
-  const journeyMicros = entry ? Math.floor(tripBetween(setup, client, entry.server) / 2) : 0;
+  const journeyMicros = Math.floor(tripBetween(setup, client, entry.server) / 2);
   // The servers could notice the silence while a distant client's request is on its way.
   const isDistant = journeyMicros > longestTrip(setup, servers);
   const cut = (): void => {
     silence(run, failure.servers, deaf);
     // A silence that the servers notice is a failure of its own, and the stage shows a link that is cut both ways.
-    if (!onTimeout && version > 1) silence(run, deaf, failure.servers);
+    if (!onTimeout) silence(run, deaf, failure.servers);
   };
   if (!isDistant) cut();
-  const write = send(run, client, nextWrite(run, key), entry?.server);
+  const write = send(run, client, nextWrite(run, key), entry.server);
   if (isDistant) {
     wait(run, journeyMicros - 1);
     cut();

@@ -148,7 +148,7 @@ export const describeLoss = (
   const cause =
     takeover ||
     (rival ? `${formatPlaced(drill, rival.client)} wrote ${wordOf(rival)} on the other side` : '');
-  if (drill.version > 1 && write.invokedAtMicros >= timeOfFirst(run, 'heal'))
+  if (write.invokedAtMicros >= timeOfFirst(run, 'heal'))
     return `${saved} just as ${name} was reconnected, and is lost in the election that the heal caused${cause && `: ${cause}`}.`;
   const isEarlier = (write.completedAtMicros ?? 0) <= timeOfFirst(run, 'partition');
   const fate = endsAfterHeal(run, write)

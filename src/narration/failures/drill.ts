@@ -19,7 +19,7 @@ import {
   scaledValuesOf,
   withAutomaticTimeouts,
 } from '../setup/timeouts.ts';
-import type { Failure, JudgeVersion } from './failure.ts';
+import type { Failure } from './failure.ts';
 
 /** A server that takes a client's request without redirecting it, and that request's run while nothing fails. */
 export interface Entry {
@@ -31,7 +31,6 @@ export interface Entry {
 
 /** A placed store, with what all its runs share. */
 export interface Drill {
-  readonly version: JudgeVersion;
   readonly protocol: Protocol;
   readonly phases: Phases<never>;
   readonly setup: Scenario;
@@ -110,7 +109,6 @@ export const prepareDrill = (
   protocol: Protocol,
   phases: Phases<never>,
   scenario: Scenario,
-  version: JudgeVersion = 2,
 ): Drill => {
   const setup = failureSetupOf(protocol, scenario);
   const [servers, clients] = [serverIds(setup), clientIds(setup)];
@@ -129,7 +127,6 @@ export const prepareDrill = (
     wait(run, stepMicros);
   }
   return {
-    version,
     protocol,
     phases,
     setup,

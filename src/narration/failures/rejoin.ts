@@ -48,8 +48,8 @@ export function* listRejoins(
   key: string,
   writers: readonly NodeId[],
 ): Generator<Run> {
-  const { leader, servers, setup, stepMicros, version } = drill;
-  if (version === 1 || !leader || writers.length === 0) return;
+  const { leader, servers, setup, stepMicros } = drill;
+  if (!leader || writers.length === 0) return;
   const far = servers.filter(
     (id) => failure.servers.includes(id) !== failure.servers.includes(leader),
   );

@@ -19,10 +19,9 @@ export const addSession = (
   failure: Failure,
   client: NodeId,
 ): SecondSession | null => {
-  const { clients, protocol, setup, version } = drill;
+  const { clients, protocol, setup } = drill;
   const { regions } = setup;
-  if (version === 1 || !regions || clientSettingsOf(protocol, setup).tokens !== 'session')
-    return null;
+  if (!regions || clientSettingsOf(protocol, setup).tokens !== 'session') return null;
   const writer = `c${clients.length + 1}`;
   const names = regions.names.map((region, index) => {
     const nodes = region.nodes.filter((id) => id !== writer);

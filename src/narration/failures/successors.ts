@@ -120,10 +120,10 @@ const elect = (election: Election, node: NodeId): Run | null => {
 
 /** Returns a run for each region in which the leader's successor can be elected. Each stands after the election. */
 export const electSuccessors = (drill: Drill, failure: Failure): readonly Run[] => {
-  const { clients, leader, protocol, servers, version } = drill;
+  const { clients, leader, protocol, servers } = drill;
   const client = clients.find((id) => !failure.clients.includes(id));
   const survivors = servers.filter((id) => !failure.servers.includes(id));
-  if (version === 1 || !protocol.loadElection || !client || !leader) return [];
+  if (!protocol.loadElection || !client || !leader) return [];
   if (survivors.includes(leader) || selectDistinct(drill, survivors, []).length < 2) return [];
   const election = { client, drill, failure, leader, survivors };
   const run = openRun(drill);

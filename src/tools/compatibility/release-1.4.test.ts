@@ -17,9 +17,9 @@ import { pinOf } from './testing/run-pin.ts';
 
 afterEach(() => localStorage.clear());
 
-it('reads the judge, the named conflict and the table in a link to a design', () => {
+it('reads the named conflict and the table in a link to a design', () => {
   const linked = readDesignAddress(view.link);
-  expect(linked).toMatchObject({ problem: { id: 'ledger', judge: 2 }, attempt: view.attempt });
+  expect(linked).toMatchObject({ problem: { id: 'ledger' }, attempt: view.attempt });
   expect(readTableView(linked.view)).toEqual({
     isOpen: true,
     question: failureQuestion('server'),

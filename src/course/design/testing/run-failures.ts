@@ -14,7 +14,7 @@ import type { Design, Problem } from '../problem.ts';
 /** Runs every failure of a design, with its usual seed or another. */
 export const runFailures = async (
   protocol: Protocol,
-  problem: Pick<Problem, 'judge' | 'users'>,
+  problem: Pick<Problem, 'users'>,
   design: Design,
   scope: FailureScope,
   seed?: number,
@@ -24,7 +24,7 @@ export const runFailures = async (
     ? withLeaderIn(protocol, { ...built.scenario, seed }, built.design.leader)
     : built.scenario;
   const { phases } = await loadCaptions(protocol);
-  const drill = prepareDrill(protocol, phases, scenario, problem.judge);
+  const drill = prepareDrill(protocol, phases, scenario);
   return listFailures(drill.setup, scope)
     .filter(({ kind }) => scope === 'region' || kind === 'destroyed')
     .map((failure) => testFailure(drill, failure));

@@ -252,8 +252,7 @@ export const checks: readonly LabCheck[] = [
     story: 'long-conflict',
     title: 'Commits only entries that match the leader’s log',
     kind: 'scenario',
-    since: 2,
-    points: 0,
+    isUnweighted: true,
   },
   ...Object.entries(VOTING).map(([story, title]): LabCheck => ({ story, title, kind: 'scenario' })),
   {

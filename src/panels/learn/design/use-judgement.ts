@@ -28,24 +28,22 @@ const createJudgingJob = () =>
 
 /** Builds a draft's design, and judges it in a worker. */
 export const useJudgement = ({ design, problem }: Draft): Judgement => {
-  const { judge, users } = problem;
+  const { users } = problem;
   const loaded = useAsync(useCallback(() => loadProtocol(design.protocol), [design.protocol]));
   const protocol = loaded.value;
   const building = useMemo((): Judgement => {
     try {
-      return protocol
-        ? { built: { ...buildDesign(protocol, { judge, users }, design), protocol } }
-        : {};
+      return protocol ? { built: { ...buildDesign(protocol, { users }, design), protocol } } : {};
     } catch (error) {
       if (error instanceof ScenarioError)
         return { error: `This design cannot run. ${error.message}` };
       throw error;
     }
-  }, [protocol, judge, users, design]);
+  }, [protocol, users, design]);
   const [job] = useState(createJudgingJob);
   // A new title needs no new verdicts.
   const request = {
-    problem: { title: '', judge, users, requirements: listJudged(problem) },
+    problem: { title: '', users, requirements: listJudged(problem) },
     design,
   };
   const { error, progress, restart, result } = useKeptJob(job, building.built && request);

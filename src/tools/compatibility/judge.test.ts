@@ -8,7 +8,7 @@ it.each(pins)(
   async ({ design, rows, users }) => {
     const found = await runFailures(
       await loadProtocol(design.protocol),
-      { judge: 2, users },
+      { users },
       design,
       'region',
     );
