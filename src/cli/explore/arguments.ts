@@ -1,4 +1,4 @@
-import type { ExploreBounds } from '../../hunt/explore/explore.ts';
+import { BUDGET_IN_SEARCHES, type OpenBounds, WIDEST_BOUND } from '../../hunt/explore/widen.ts';
 import { type ChangeOption, changeOption } from '../changes.ts';
 import {
   collect,
@@ -16,7 +16,7 @@ export interface ExploreArguments extends ChangeOption {
   readonly input: string;
   /** The safety property to check; null for all. */
   readonly target: string | null;
-  readonly bounds: ExploreBounds;
+  readonly bounds: OpenBounds;
   /** The number of servers; null keeps the scenario's. */
   readonly servers: number | null;
   /** Rules to disable in addition to the scenario's. */
@@ -24,12 +24,10 @@ export interface ExploreArguments extends ChangeOption {
   readonly settings: readonly string[];
 }
 
-/** The range and default of each bound. */
+/** The range and default of the limits of one search. */
 const numbers = {
   depth: { range: [1, 1_000_000], fallback: Number.POSITIVE_INFINITY },
   states: { range: [1, 20_000_000], fallback: 1_000_000 },
-  timers: { range: [0, 1_000], fallback: 1 },
-  crashes: { range: [0, 1_000], fallback: 1 },
 } as const;
 
 type Options = ProtocolOption &
@@ -51,18 +49,15 @@ const createParser = () =>
     )
     .argument('<scenario>', SCENARIO_HELP)
     .option('--servers <count>', "number of servers (default: the scenario's)")
-    .option(
-      '--timers <count>',
-      `maximum timeouts per run (default: ${numbers.timers.fallback}); competing leaders need at least 2`,
-    )
+    .option('--timers <count>', 'maximum timeouts per run (default: as many as the budget allows)')
     .option(
       '--crashes <count>',
-      `maximum crashes per run (default: ${numbers.crashes.fallback}); a server may restart at any time`,
+      'maximum crashes per run (default: as many as the budget allows); a server may restart at any time',
     )
     .option('--depth <moves>', 'maximum moves per run (default: unlimited)')
     .option(
       '--states <count>',
-      `maximum states (default: ${numbers.states.fallback}); a million take a few hundred megabytes`,
+      `maximum states of one search (default: ${numbers.states.fallback}); a million take a few hundred megabytes`,
     )
     .option('--for <property>', 'check only this property (default: every safety property)')
     .option('--rules-off <rules>', 'rules to switch off, separated by commas')
@@ -72,10 +67,13 @@ const createParser = () =>
       'after',
       `
 Clients submit the script's operations at the start, or one operation each if the script has none.
-A shortest counterexample is printed as a scenario file and a link. Before trusting a clean result,
-check that the same bounds find a violation with a rule switched off.
+A shortest counterexample is printed as a scenario file and a link.
 
-Exit status: 1 if a property is violated, 0 if none is, 2 for an invalid command or scenario.`,
+A bound that you leave out grows from 0 to at most ${WIDEST_BOUND}, until all searches together have visited
+${BUDGET_IN_SEARCHES} times --states. The result names the widest bounds that were finished.
+
+Exit status: 1 if a property is violated, 0 if none is, 2 for an invalid command or scenario,
+3 if no search was finished.`,
     );
 
 /** Parses the arguments of `explore`. Throws a UsageError if they are invalid. */
@@ -93,8 +91,8 @@ export const parseExploreArguments = (args: readonly string[]): ExploreArguments
     bounds: {
       depth: number('depth'),
       states: number('states'),
-      timers: number('timers'),
-      crashes: number('crashes'),
+      timers: parseInteger('timers', values.timers, [0, 1_000], null),
+      crashes: parseInteger('crashes', values.crashes, [0, 1_000], null),
     },
     servers: parseInteger('servers', values.servers, [1, 100], null),
     rulesOff: parseList(values.rulesOff),

@@ -53,3 +53,38 @@ it.each([
   expect(status).toBe(2);
   expect(errors).toMatch(why);
 });
+
+it('widens its bounds until it finds a violation that one timeout cannot cause', async () => {
+  const { status, out } = await run('raft/model-check --rules-off raft/one-vote-a-term');
+  expect(status).toBe(1);
+  expect(out).toMatch(/at most 2 timers and 0 crashes.*raft\/election-safety breaks/s);
+});
+
+it('names the widest bounds that it finished, and those that it did not', async () => {
+  const { status, out } = await run('raft/model-check --states 20000');
+  expect(status).toBe(0);
+  expect(out).toMatch(/at most 1 timer and \d crash.*The search is complete/s);
+  expect(out).toMatch(/^Not finished, with no violation in 20,000 states each: .*2 timers and 0/m);
+});
+
+it('widens only the bound that is left out', async () => {
+  const { status, out } = await run('raft/model-check --timers 0 --states 2000');
+  expect(status).toBe(0);
+  expect(out).toMatch(/at most 0 timers and [1-8] crash/);
+  expect(out).not.toMatch(/[1-9] timer/);
+});
+
+it.each(['paxos/model-check --states 500', 'raft/model-check --timers 2 --crashes 0 --states 500'])(
+  'exits 3 if it finishes no search: %s',
+  async (text) => {
+    const { status, out } = await run(text);
+    expect(status).toBe(3);
+    expect(out).toContain('The search is incomplete');
+  },
+);
+
+it('takes a requested depth as a bound that can be finished', async () => {
+  const { status, out } = await run('raft/model-check --timers 2 --crashes 0 --depth 3');
+  expect(status).toBe(0);
+  expect(out).toContain('stopped at depth 3');
+});

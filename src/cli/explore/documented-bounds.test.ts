@@ -30,6 +30,11 @@ it('documents bounds that reach Raft’s Figure 8', () => {
   expect(rows.flatMap(({ rules }) => rules)).toContain('raft/commit-only-own-term');
 });
 
+it.each(rows[0].rules)('finds the violation without %s when no bound is given', async (rule) => {
+  const { output, status } = await explore(`raft/model-check --rules-off ${rule}`);
+  expect(status, output).toBe(1);
+});
+
 describe.each(rows)('explore $args', ({ args, extent, rules, states }) => {
   it.each(rules)('finds a replayable violation without %s', async (rule) => {
     const { output, status } = await explore(`${args} --rules-off ${rule}`);
@@ -39,7 +44,7 @@ describe.each(rows)('explore $args', ({ args, extent, rules, states }) => {
 
   it.runIf(isSoak)('finds nothing with all rules on', async () => {
     const { output, status } = await explore(args);
-    expect(status, output).toBe(0);
+    expect(status, output).toBe(extent === 'complete' ? 0 : 3);
     expect(output).toMatch(new RegExp(`^${states} states.* is ${extent}`, 'm'));
   });
 });

@@ -4,6 +4,7 @@ import type {
   ExploreBounds,
   ExploreProgress,
 } from '../../hunt/explore/explore.ts';
+import { isFinished, type Round, widestFinished } from '../../hunt/explore/widen.ts';
 import { linkOf } from '../../hunt/found.ts';
 import { formatInteger, formatList } from '../../kit/presentation/words.ts';
 import { formatScenario } from '../../scenario/files/file.ts';
@@ -14,9 +15,13 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { modifiedText } from '../sim/text.ts';
 import { countText } from '../sim/words.ts';
 
-/** Formats the progress line of model checking. */
-export const progressText = ({ depth, done, states }: ExploreProgress, seconds: number): string => {
-  const rate = formatInteger(Math.round(states / Math.max(seconds, 0.001)));
+/** Formats the progress line of model checking. `earlierStates` are those of the searches before this one. */
+export const progressText = (
+  { depth, done, states }: ExploreProgress,
+  earlierStates: number,
+  seconds: number,
+): string => {
+  const rate = formatInteger(Math.round((earlierStates + states) / Math.max(seconds, 0.001)));
   return `${countText(states, 'state')}, ${formatInteger(states - done)} queued, ${countText(depth, 'move')} deep, ${rate} states/s`;
 };
 
@@ -46,19 +51,43 @@ const brokenText = (broken: Counterexample, protocol: Protocol): string => {
   return `${summary}\n${hash}\n\n${formatScenario(withRevision(protocol, scenario))}`;
 };
 
-/** Formats the result of model checking. */
+/** Formats the bounds on faults: `2 timers and 1 crash`. */
+export const faultsText = ({ crashes, timers }: ExploreBounds): string =>
+  `${countText(timers, 'timer')} and ${formatInteger(crashes)} ${crashes === 1 ? 'crash' : 'crashes'}`;
+
+const boundsLine = (label: string, rounds: readonly Round[]): string =>
+  rounds.length === 0
+    ? ''
+    : `${label}: ${rounds.map(({ bounds }) => faultsText(bounds)).join('; ')}\n`;
+
+/** Formats the search that found a violation, or else the widest that was finished, or else the first. */
 export const explorationText = (
-  exploration: Exploration,
-  { protocol, scenario, bounds }: { protocol: Protocol; scenario: Scenario; bounds: ExploreBounds },
+  rounds: readonly Round[],
+  protocol: Protocol,
+  scenario: Scenario,
 ): string => {
-  const { broken, depth, end, kept, moves, seen, states, unseen } = exploration;
+  const [widest, ...alsoFinished] = widestFinished(rounds);
+  const shown = rounds.find(({ exploration }) => exploration.broken) ?? widest ?? rounds[0];
+  if (shown === undefined) return '';
+  const { bounds, exploration } = shown;
+  const { broken, depth, end, kept, moves, states } = exploration;
+  const seen = [...new Set(rounds.flatMap((round) => round.exploration.seen))];
+  const unseen = exploration.unseen.filter((monitor) => !seen.includes(monitor));
+  const unfinished = rounds.filter((round) => round !== shown && !isFinished(round));
+  const clean = [
+    boundsLine('Also finished', alsoFinished),
+    boundsLine(
+      `Not finished, with no violation in ${countText(bounds.states, 'state')} each`,
+      unfinished,
+    ),
+    `Kept in every state: ${namesOf(kept)}\n`,
+  ];
   const { clients, nodes } = scenario;
   return [
-    `${protocol.title}: ${countText(nodes, 'server')}, ${countText(clients.length, 'client')}; `,
-    `at most ${countText(bounds.timers, 'timer')} and ${formatInteger(bounds.crashes)} ${bounds.crashes === 1 ? 'crash' : 'crashes'} in a run\n`,
+    `${protocol.title}: ${countText(nodes, 'server')}, ${countText(clients.length, 'client')}; at most ${faultsText(bounds)} in a run\n`,
     modifiedText(scenario, protocol),
     `${countText(states, 'state')}, ${countText(moves, 'move')} between them, ${countText(depth, 'move')} deep. ${endText(end, bounds)}\n`,
-    broken === null && kept.length > 0 ? `Kept in every state: ${namesOf(kept)}\n` : '',
+    ...(broken === null ? clean : []),
     seen.length > 0 ? `Seen: ${namesOf(seen)}\n` : '',
     unseen.length > 0 ? `Not seen: ${namesOf(unseen)}\n` : '',
     broken === null ? '' : brokenText(broken, protocol),
