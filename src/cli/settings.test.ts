@@ -12,16 +12,14 @@ import { applySettings } from './settings.ts';
 const read = async (system: string, settings = 'seed 1') => {
   const file = await readRunnableFile(`# (ends 1 s)\non ${system}\nwith ${settings}`, loadProtocol);
   if (file.kind === 'problem') throw new Error(fileProblemText(file.problem));
+  const errors = (file.notices ?? []).filter(({ isError }) => isError);
+  if (errors.length > 0) throw new Error(errors.map(lineText).join('\n'));
   return { ...file, warnings: (file.notices ?? []).map(lineText) };
 };
 
 const set = async (system: string, settings: string) => {
   const file = await read(system);
-  const warnings: string[] = [];
-  const scenario = applySettings(file, file.scenario, settings.split(', '), (text) =>
-    warnings.push(text),
-  );
-  return { scenario, warnings };
+  return { scenario: applySettings(file, file.scenario, settings.split(', ')) };
 };
 
 describe.each([
@@ -41,9 +39,9 @@ describe.each([
     ['postgresql', 'acks=all', { acknowledge: 'all' }],
     ['redis', 'WAIT 1 0', { acknowledge: 'one' }],
     ['cassandra', 'W=QUORUM, R=ALL, replication_factor=5', { N: 5, R: 5, W: 3 }],
-    ['cassandra', 'W=QUORUM, W=2, N=5', { W: 2 }],
+    ['cassandra', 'W=QUORUM, W=2, R=1, N=5', { W: 2 }],
     ['cassandra', 'read_repair=NONE', { readRepair: 'never' }],
-    ['etcd', '--snapshot-count=20', { snapshotAfter: 20 }],
+    ['etcd', '--snapshot-count=20, snapshots=on', { snapshotAfter: 20 }],
   ])('are read on %s: %s', async (system, settings, parameters) => {
     expect((await apply(system, settings)).scenario.parameters).toMatchObject(parameters);
   });
@@ -60,13 +58,16 @@ describe.each([
   it.each([
     ['replication_factor=5', /R = 2 and W = 2 are no longer QUORUM/],
     ['N=4, R=1', /, W = 2 is no longer/],
-    ['replication_factor=5, R=QUORUM, W=2', /^$/],
-    ['replication_factor=2', /^$/],
-  ])('warn only of a level that silently stops being QUORUM: %s', async (settings, warning) => {
-    const { scenario, warnings } = await apply('cassandra', settings);
-    expect(warnings.join()).toMatch(warning);
-    expect(scenario.parameters).toMatchObject({ W: 2 });
+  ])('refuse a level that would silently stop being QUORUM: %s', async (settings, message) => {
+    await expect(apply('cassandra', settings)).rejects.toThrow(message);
   });
+
+  it.each(['replication_factor=5, R=QUORUM, W=2', 'replication_factor=2'])(
+    'keep a level that is given, or is still QUORUM: %s',
+    async (settings) => {
+      expect((await apply('cassandra', settings)).scenario.parameters).toMatchObject({ W: 2 });
+    },
+  );
 });
 
 it.each(['acks=1 // the leader only', 'acks=1 and 5 nodes', 'acks=1.', 'acks=1; seed 2'])(
@@ -98,7 +99,6 @@ it.each([
 });
 
 it.each([
-  ['dynamo', '', /^Line 3: "rules-off-from" has no effect/],
   ['cassandra', 'without keep-hints', /^Line 3: Cassandra .* dynamo\/stamp-after-seen/],
   ['dynamo', 'without stamp-after-seen', /^$/],
 ])('warns of rules-off-from only if it misleads: %s %s', async (system, line, warning) => {

@@ -1,5 +1,5 @@
 import { findSystem, type RealSystem } from '../scenario/real-systems.ts';
-import { warnOfIdleParameter, warnOfLostQuorum } from '../scenario/setup-warnings.ts';
+import { explainIdleParameter, explainLostQuorum } from '../scenario/setup-warnings.ts';
 import {
   findSystemSetting,
   listSystemWords,
@@ -45,18 +45,18 @@ export const applySettings = (
   loaded: { readonly protocol: Protocol; readonly system?: RealSystem },
   scenario: Scenario,
   texts: readonly string[],
-  warn: (text: string) => void,
 ): Scenario => {
   if (texts.length === 0) return scenario;
   const { protocol, system = findSystem(protocol.id, scenario.freePlay?.system) } = loaded;
   try {
     const given = readParameters(protocol, scenario, texts);
     const changed = { ...scenario, parameters: { ...scenario.parameters, ...given } };
-    for (const warning of [
-      ...(system ? warnOfLostQuorum(system, scenario, changed, (name) => name in given) : []),
-      ...Object.keys(given).flatMap((name) => warnOfIdleParameter(protocol, changed, name)),
-    ])
-      warn(`Warning: ${warning}\n`);
+    const errors = [
+      ...(system ? explainLostQuorum(system, scenario, changed, (name) => name in given) : []),
+      ...Object.keys(given).flatMap((name) => explainIdleParameter(protocol, changed, name)),
+    ];
+    if (errors.length > 0)
+      throw new UsageError(errors.map((error) => `--set: ${error}`).join('\n'));
     return changed;
   } catch (error) {
     throw error instanceof StorySyntaxError ? new UsageError(`--set ${error.message}`) : error;

@@ -9,8 +9,8 @@ import { parametersOf } from '../sim/world/nodes.ts';
 import { type Cluster, productSettingsOf } from './real-system-settings.ts';
 import { type RealSystem, systemSetupOf } from './real-systems.ts';
 
-/** Warns if a new replication factor has taken R or W away from QUORUM. A level that the user has given is left alone. */
-export const warnOfLostQuorum = (
+/** Returns an error if a new replication factor has taken R or W away from QUORUM. A level that the user has given is left alone. */
+export const explainLostQuorum = (
   system: RealSystem,
   before: Cluster,
   after: Cluster,
@@ -25,21 +25,27 @@ export const warnOfLostQuorum = (
   const values = lost.map((name) => `${name} = ${after.parameters?.[name]}`).join(' and ');
   const remedy = lost.map((name) => `${name}=QUORUM`).join(' and ');
   return [
-    `With a replication factor of ${after.parameters?.['N']}, ${values} ${lost.length > 1 ? 'are' : 'is'} no longer QUORUM. To keep that consistency level, also set ${remedy}.`,
+    `With a replication factor of ${after.parameters?.['N']}, ${values} ${lost.length > 1 ? 'are' : 'is'} no longer QUORUM. Also set ${remedy}, or give a number.`,
   ];
 };
 
-/** Warns if `rules-off-from` delays no rule, or one that a system's model needs off from the start. */
+/** Returns an error if `rules-off-from` delays no rule. */
+export const explainIdleDelay = ({
+  rulesOff = [],
+  rulesOffFromMicros,
+}: Scenario): readonly string[] =>
+  rulesOffFromMicros === undefined || rulesOff.length > 0
+    ? []
+    : [
+        '"rules-off-from" has no effect, because no rule is switched off. Name one on a "without" line.',
+      ];
+
+/** Warns if `rules-off-from` delays a rule that a system's model needs off from the start. */
 export const warnOfLateRules = (
-  system: RealSystem | undefined,
+  system: RealSystem,
   { rulesOff = [], rulesOffFromMicros }: Scenario,
 ): readonly string[] => {
-  if (rulesOffFromMicros === undefined) return [];
-  if (rulesOff.length === 0)
-    return [
-      '"rules-off-from" has no effect, because no rule is switched off. Name one on a "without" line.',
-    ];
-  if (system === undefined || rulesOffFromMicros === 0) return [];
+  if (!rulesOffFromMicros) return [];
   return rulesOff
     .filter((rule) => system.settings.rulesOff?.includes(rule))
     .map(
@@ -51,8 +57,8 @@ export const warnOfLateRules = (
 const formatMode = (value: ParameterValue | undefined): string =>
   typeof value === 'boolean' ? (value ? 'on' : 'off') : `${value}`;
 
-/** Warns if a parameter that the user has given has no effect in the scenario's modes. */
-export const warnOfIdleParameter = (
+/** Returns an error if a parameter that the user has given has no effect in the scenario's modes. */
+export const explainIdleParameter = (
   protocol: Protocol,
   scenario: Scenario,
   name: string,

@@ -9,7 +9,13 @@ import { impliedClients } from './client-settings.ts';
 import { expectationsOf } from './expectation-text.ts';
 import { type Heading, idIn, isFullHeading, readHeading } from './heading.ts';
 import type { EmptyPart } from './settings.ts';
-import { libraryScenarios, ruleScenarios, type Story, type StoryProblem } from './story.ts';
+import {
+  libraryScenarios,
+  ruleScenarios,
+  type Story,
+  type StoryNotice,
+  type StoryProblem,
+} from './story.ts';
 import { type Attempt, type Draft, emptyDraft, type Line, readLines } from './story-line.ts';
 import { MissingLineError, StorySyntaxError } from './tokens.ts';
 import { type Vocabulary, vocabularyOf } from './vocabulary.ts';
@@ -128,7 +134,7 @@ interface ParsedParagraph {
   readonly story: Story;
   readonly lines: StoryLines;
   /** The lines that are valid but may not mean what their author intended. */
-  readonly notices: readonly StoryProblem[];
+  readonly notices: readonly StoryNotice[];
 }
 
 /** Parses one story and appends its errors to `problems`. Lines with errors are left out of the result. */

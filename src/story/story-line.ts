@@ -22,7 +22,7 @@ import {
   readPointer,
   readQuestion,
 } from './stop-words.ts';
-import type { Story, StoryProblem } from './story.ts';
+import type { Story, StoryNotice } from './story.ts';
 import { readTime } from './time-text.ts';
 import {
   MissingLineError,
@@ -61,7 +61,7 @@ export interface Draft {
   /** The number of option lines under each caption, including those with errors. */
   readonly optionCounts: number[];
   /** The lines that are valid but may not mean what their author intended. */
-  readonly notices: StoryProblem[];
+  readonly notices: StoryNotice[];
   afterwards: string | null;
   challenge?: Challenge;
   /** Settings that depend on the others, and so are applied after them. */
@@ -112,7 +112,8 @@ const noteLine = ({ lines, line }: Draft, part: string) => {
 };
 
 const keepNotices = (draft: Draft, { notices }: Reader): void => {
-  for (const sentence of notices.splice(0)) draft.notices.push({ line: draft.line, sentence });
+  for (const sentence of notices.splice(0))
+    draft.notices.push({ line: draft.line, sentence, isError: true });
 };
 
 /** Calls `read` and records any syntax error against the current line. */
@@ -662,6 +663,7 @@ const classifyChange = (
     draft.notices.push({
       line: number,
       sentence: `This line is read as part of the description, and does not change the algorithm. ${mistake}`,
+      isError: true,
     });
   return { kind: 'description', rest: text };
 };

@@ -25,6 +25,12 @@ export interface StoryProblem {
   readonly sentence: string;
 }
 
+/** A remark about a line that does not prevent the run. */
+export interface StoryNotice extends StoryProblem {
+  /** Set if the run is not the one that the line asks for. A command refuses it, but the page still opens it. */
+  readonly isError?: boolean;
+}
+
 type TitledScenario = LibraryScenario['scenario'];
 
 const hasTitle = (scenario: Scenario): scenario is TitledScenario => scenario.title !== undefined;

@@ -1,10 +1,12 @@
 import { compare } from '../../compare/compare.ts';
 import type { CompareApi } from '../../compare/jobs/jobs.ts';
 import { openingOf, validateComparison } from '../../compare/runs/opening.ts';
+import { setUpColumn } from '../../compare/runs/setup.ts';
 import type { Cell, Comparison, RunReference } from '../../compare/table/comparison.ts';
 import { differencesOf, legend, tableOf } from '../../compare/table/format.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
+import { explainIdleParameter } from '../../scenario/setup-warnings.ts';
 import { csvTable, escapeMarkdown, markdownTable, textTable } from '../../scenario/table.ts';
 import { wrapWords } from '../../text/text-width.ts';
 import { defineCommand, UsageError } from '../command.ts';
@@ -95,6 +97,17 @@ const textOf = async (comparison: Comparison, form: TableFormat): Promise<string
   }
 };
 
+/** Throws if a column has a setting without effect, since it would repeat another column under a false name. */
+const refuseIdleSettings = async (order: Comparison['order']): Promise<void> => {
+  for (const contender of order.contenders) {
+    for (const name of Object.keys(contender.parameters ?? {})) {
+      const { protocol, scenario } = await setUpColumn(order, contender, loadProtocol);
+      const [error] = explainIdleParameter(protocol, scenario, name);
+      if (error !== undefined) throw new UsageError(`In ${protocol.id}, ${error}`);
+    }
+  }
+};
+
 /** Runs `quorate compare`. */
 export const compareCommand = defineCommand(
   async (
@@ -106,6 +119,7 @@ export const compareCommand = defineCommand(
     const { form, order } = options;
     const mistake = await validateComparison(order, loadProtocol);
     if (mistake !== null) throw new UsageError(mistake);
+    await refuseIdleSettings(order);
     let last: Comparison | null = null;
     const means = {
       loadProtocol,

@@ -35,7 +35,7 @@ export const simCommand = defineCommand(async (args, { write, writeError, progre
   if (loaded.kind === 'problem') throw new UsageError(loaded.sentence);
   const { lineOf, protocol } = loaded;
   const changed = applyChanges(loaded, options, writeError);
-  const scenario = applySettings(loaded, changed, options.settings, writeError);
+  const scenario = applySettings(loaded, changed, options.settings);
   const mistake = wrongExpectation(protocol, scenario);
   if (mistake !== null) {
     throw new UsageError(

@@ -161,6 +161,9 @@ const loadFile = async (path: string, warn: Warn): Promise<LoadedScenario> => {
   const read = await readRunnableFile(text, loadProtocol);
   if (read.kind === 'problem')
     return problem(fileProblemText(read.problem).replace(/^/gm, () => `${path}: `));
+  const errors = read.notices?.filter(({ isError }) => isError) ?? [];
+  if (errors.length > 0)
+    return problem(errors.map((error) => `${path}: ${lineText(error)}`).join('\n'));
   for (const notice of read.notices ?? []) warn(`${path}: ${lineText(notice)}\n`);
   for (const notice of [
     ...timeoutNotices(read.protocol, read.scenario),

@@ -163,7 +163,6 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
     loaded,
     { ...scenario, nodes },
     checkSettings(values.set),
-    writeError,
   );
   const setup = {
     ...changePlacedSetup(protocol, setupOf(scenario), { nodes, parameters }),

@@ -12,6 +12,7 @@ import type {
   Sweep,
 } from '../../sim/protocol/sweep.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { StoryNotice } from '../../story/story.ts';
 import { checkSimulatedWork, checkSweepSize } from '../jobs/limits.ts';
 import { setUpColumn, storyOf } from '../runs/setup.ts';
 import { defaultWorkload } from '../runs/workload.ts';
@@ -77,11 +78,11 @@ const sourceText = async (
 export const listSourceNotices = async (
   { engineRevision, scenario: source }: Sweep,
   loadProtocol: LoadProtocol,
-): Promise<readonly string[]> => {
+): Promise<readonly StoryNotice[]> => {
   if (engineRevision !== undefined || isStoryBase(source)) return [];
   const text = typeof source === 'string' ? source : JSON.stringify(source);
   const read = await readScenarioFile(text, loadProtocol);
-  return read.kind === 'scenario' ? (read.notices ?? []).map(({ sentence }) => sentence) : [];
+  return read.kind === 'scenario' ? (read.notices ?? []) : [];
 };
 
 const scenarioOf = async (

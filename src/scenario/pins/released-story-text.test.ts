@@ -86,7 +86,7 @@ describe('a description that starts with "Change"', () => {
     ['Change newer-leader to term > trem', 'trem'],
   ])('gets a notice if it may be a mistyped change: %s', async (line, mistake) => {
     expect((await read(line, 'on raft')).notices).toEqual([
-      { line: 2, sentence: expect.stringContaining(mistake) },
+      { line: 2, sentence: expect.stringContaining(mistake), isError: true },
     ]);
   });
 });

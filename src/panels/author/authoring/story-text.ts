@@ -6,7 +6,7 @@ import {
 import { loadProtocol } from '../../../protocols/index.ts';
 import {
   fileVocabulary,
-  lineText,
+  noticeText,
   readRunnableFile,
   type StoryDetails,
   validateFile,
@@ -62,7 +62,7 @@ export const playText = (read: ReadText): readonly StoryProblem[] => {
   try {
     if (protocol.id === session.store.getState().run?.protocol.id) session.rewrite(scenario);
     else session.open(protocol, scenario, details?.opensAtMicros);
-    session.store.setState({ storyDetails: details, notices: notices.map(lineText) });
+    session.store.setState({ storyDetails: details, notices: notices.map(noticeText) });
     return [];
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
