@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { NOT_SECRET } from '../../course/homework/mark-table.ts';
 import {
@@ -8,8 +9,10 @@ import {
 } from '../command.ts';
 import { addPrivateOptions, type PrivateOptions } from '../lab/private.ts';
 import { parseWorkers } from '../lab/selection.ts';
+import { checkOutputs, isEarlierOutput } from '../output/check-outputs.ts';
+import { identityOf, isInside } from '../output/paths.ts';
 import { parseSite } from './feedback.ts';
-import { checkOutputs, isInside, isSameFile, listFiles } from './files.ts';
+import { listFiles } from './files.ts';
 import { parseShard } from './shards.ts';
 import { uploadPaths } from './upload.ts';
 
@@ -20,31 +23,26 @@ type Options = ProtocolOption &
 
 const listSubmissions = (input: string, paths: readonly string[], values: Options) => {
   const { csv, private: privateFiles = [], results, sheet, upload } = values;
-  const inputs = [input, ...privateFiles, ...(sheet === undefined ? [] : [sheet])];
-  const uploads = upload === undefined ? [] : uploadPaths(upload);
+  const inputs = [input, ...privateFiles, ...(values.protocol ?? []), ...(sheet ? [sheet] : [])];
+  const outputs = [
+    ...(upload === undefined ? [] : uploadPaths(upload)),
+    ...(csv === undefined || csv === '-' ? [] : [csv]),
+  ];
   if (results !== undefined && paths.some((path) => isInside(path, results)))
     throw new UsageError(
       `--results needs a folder without submissions, such as ${join(results, 'results')}.`,
     );
   // The folder may also hold the assignment, private checks and the output of an earlier run.
-  const ownFiles = [
-    ...inputs,
-    ...(values.protocol ?? []),
-    ...uploads,
-    ...(csv?.endsWith('.csv') ? [csv] : []),
-  ];
+  const own = new Set(
+    [...inputs.filter(existsSync), ...outputs.filter(isEarlierOutput)].map(identityOf),
+  );
   const files = paths
-    .flatMap((path) => listFiles(path))
-    .filter(({ name }) => !ownFiles.some((own) => isSameFile(name, own)))
+    .flatMap(listFiles)
+    .filter(({ name }) => !existsSync(name) || !own.has(identityOf(name)))
     .filter(({ name }) => results === undefined || !isInside(name, results));
   if (files.length === 0)
     throw new UsageError(`There are no files to mark in ${paths.join(', ')}.`);
-  if (csv?.endsWith('.json'))
-    throw new UsageError(`--csv would overwrite ${csv}. Give it a name such as marks.csv.`);
-  checkOutputs(
-    [...uploads, ...(csv === undefined ? [] : [csv])],
-    [...inputs, ...paths.filter((path) => path !== csv), ...files.map(({ name }) => name)],
-  );
+  checkOutputs(outputs, [...inputs, ...files.map(({ name }) => name)]);
   return files;
 };
 

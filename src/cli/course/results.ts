@@ -1,14 +1,8 @@
-import { createHash, randomUUID } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  writeFileSync,
-} from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { MarkedWork } from '../../course/homework/marking.ts';
+import { writeOutput } from '../output/write-output.ts';
 import { packageRoot } from '../package-info.ts';
 import { listFiles } from '../site/freshness.mjs';
 
@@ -57,13 +51,11 @@ export const openResults = (root: string, settings: unknown): ResultStore => {
       return undefined;
     }
   };
-  // Renaming is atomic, so a job that is killed leaves a whole result or none.
-  const write = (key: string, value: unknown): void => {
-    const temporary = join(folder, `.${randomUUID()}`);
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(temporary, JSON.stringify({ checksum: digestOf([key, value]), value }));
-    renameSync(temporary, join(folder, `${key}.json`));
-  };
+  const write = (key: string, value: unknown): void =>
+    writeOutput(
+      join(folder, `${key}.json`),
+      JSON.stringify({ checksum: digestOf([key, value]), value }),
+    );
   return {
     read,
     write,

@@ -8,7 +8,8 @@ import { chooseColumn, parseGradeSheet } from '../../course/homework/platform/gr
 import type { LoadedCourse } from '../../course/load-course.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
 import { UsageError } from '../command.ts';
-import { inputFile, writeOutput } from './files.ts';
+import { writeOutput } from '../output/write-output.ts';
+import { inputFile } from './files.ts';
 
 /** Returns the files that `--upload` writes. */
 export const uploadPaths = (folder: string) =>

@@ -4,7 +4,7 @@ import { exportCommand } from './command.ts';
 
 it.each([
   [['raft/figure-8'], 'Name the file to write'],
-  [['mine.story', '--html', './mine.story'], 'would overwrite'],
+  [['package.json', '--html', './package.json'], 'would overwrite'],
   [['raft/figure-9', '--html', 'never.html'], 'Did you mean "raft/figure-'],
   [['missing.story', '--html', 'never.html'], 'There is no file missing.story'],
 ])('refuses %j', async (args, message) => {

@@ -5,7 +5,7 @@ import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { loadLab } from '../../labs/load.ts';
 import { pythonStarterOf } from '../../labs/python/starters/index.ts';
-import { writeOutput } from '../course/files.ts';
+import { writeOutput } from '../output/write-output.ts';
 import { packageRoot } from '../package-info.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 import { labCommand } from './command.ts';

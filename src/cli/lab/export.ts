@@ -6,7 +6,9 @@ import { gradeWithPrivateChecks } from '../../labs/grading/private.ts';
 import { withScheme } from '../../labs/grading/skills.ts';
 import { readPyFiles } from '../../labs/python/py-files.ts';
 import { UsageError } from '../command.ts';
-import { checkOutputs, writeOutput } from '../course/files.ts';
+import { checkOutputs } from '../output/check-outputs.ts';
+import { writeFolder } from '../output/write-folder.ts';
+import { writeOutput } from '../output/write-output.ts';
 import { createAutograder } from './autograder.ts';
 import type { MarkingOptions } from './marking.ts';
 import { type OpenLab, parsePrivateChecks } from './private.ts';
@@ -36,7 +38,7 @@ export const exportAutograder = async (open: OpenLab, values: MarkingOptions): P
 
 /** Runs `lab runtime`, which copies the Python package into a folder, and returns its report. */
 export const exportRuntime = (folder: string): string => {
-  for (const [name, text] of Object.entries(readPyFiles('runtime/quorate')))
-    writeOutput(join(folder, 'quorate', `${name}.py`), text);
+  const files = Object.entries(readPyFiles('runtime/quorate'));
+  writeFolder(join(folder, 'quorate'), new Map(files.map(([name, text]) => [`${name}.py`, text])));
   return `Wrote the Python package ${join(folder, 'quorate')}.\n`;
 };

@@ -1,8 +1,9 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { escapeHtml } from '../../course/export/escape-html.ts';
+import { writeOutput } from '../output/write-output.ts';
 
 /** A longer link would push the results off the screen. */
 const MAX_PRINTED_CHARACTERS = 4_000;
@@ -13,7 +14,7 @@ export const printableLink = (url: string): string => {
   try {
     const path = join(mkdtempSync(join(tmpdir(), 'quorate-')), 'failing-run.html');
     const refresh = `<meta http-equiv="refresh" content="0; url=${escapeHtml(url)}">`;
-    writeFileSync(path, `<!doctype html><title>The failing run</title>${refresh}\n`);
+    writeOutput(path, `<!doctype html><title>The failing run</title>${refresh}\n`);
     return pathToFileURL(path).href;
   } catch {
     return url;

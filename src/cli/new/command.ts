@@ -1,9 +1,10 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Command, Option } from 'commander';
 import { protocols } from '../../protocols/index.ts';
 import { idProblem } from '../../protocols/registry.ts';
 import { defineCommand, parseArguments, UsageError } from '../command.ts';
+import { writeOutput } from '../output/write-output.ts';
 import { packageRoot } from '../package-info.ts';
 import { EXAMPLES, exampleTemplate, protocolTemplate, tsconfigTemplate } from './template.ts';
 
@@ -33,16 +34,14 @@ export const newCommand = defineCommand(async (args, { write }) => {
   const problem = idProblem(id, protocols);
   if (problem !== null) throw new UsageError(problem);
   if (existsSync(file)) throw new UsageError(`${file} already exists. Choose another name.`);
-  writeFileSync(file, example ? exampleTemplate(example, id) : protocolTemplate(id), {
-    flag: 'wx',
-  });
+  writeOutput(file, example ? exampleTemplate(example, id) : protocolTemplate(id));
   write(`Created ${file}.\n`);
   if (!existsSync('tsconfig.json')) {
     const types = relative('.', join(packageRoot, 'lib/types/kit/index.d.ts')).replaceAll(
       '\\',
       '/',
     );
-    writeFileSync('tsconfig.json', tsconfigTemplate(`./${types}`), { flag: 'wx' });
+    writeOutput('tsconfig.json', tsconfigTemplate(`./${types}`));
     write('Created tsconfig.json.\n');
   }
   const test = example

@@ -6,8 +6,8 @@ import {
 } from '../command.ts';
 import { loadCustomProtocols } from '../custom/load.ts';
 import { authorWarnings, formatWarnings } from '../custom/warnings.ts';
+import { writeFolder } from '../output/write-folder.ts';
 import { createOverlay, readBuiltSite } from './files.ts';
-import { writeSite } from './write-site.ts';
 
 /** Runs `quorate build`. */
 export const buildCommand = defineCommand(async (args, { write, writeError }) => {
@@ -22,7 +22,9 @@ export const buildCommand = defineCommand(async (args, { write, writeError }) =>
     ...readBuiltSite(),
     ...(custom ? (await createOverlay(custom)).files : []),
   ]);
-  writeSite(values.out, files);
+  // Pages and the service worker name the assets, so a site that is being served gets those first.
+  const assets = [...files].filter(([path]) => path.startsWith('assets/'));
+  writeFolder(values.out, new Map([...assets, ...files]));
   write(`Wrote ${files.size} files to ${values.out}. Upload that folder to any static host.\n`);
   return 0;
 });

@@ -1,9 +1,9 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CUSTOM_SITE_ID, type CustomSite } from '../../custom/site.ts';
 import { UsageError } from '../command.ts';
 import type { CustomProtocols } from '../custom/load.ts';
+import { contentHash } from '../output/write-folder.ts';
 import { packageRoot } from '../package-info.ts';
 import { describeProtocol } from './describe-protocol.ts';
 
@@ -16,10 +16,6 @@ export interface Overlay {
   readonly site: CustomSite;
   readonly files: SiteFiles;
 }
-
-/** Returns a short hash of a file's content. */
-export const contentHash = (content: string | Uint8Array): string =>
-  createHash('sha256').update(content).digest('hex').slice(0, 16);
 
 /** Returns the folder of the built site, which ships with the package. */
 export const builtSiteFolder = (): string => {

@@ -3,8 +3,8 @@
  * times. `npm start` uses it without a TypeScript loader, so it is plain JavaScript.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 
 const INPUT_FOLDERS = ['src', 'public'];
 const INPUT_FILES = [
@@ -16,7 +16,7 @@ const INPUT_FILES = [
 ];
 
 /** @param {string} root */
-const recordFile = (root) => join(root, '.cache', 'site.txt');
+export const recordFile = (root) => join(root, '.cache', 'site.txt');
 
 /**
  * Lists the files below a folder in a fixed order, as relative paths with forward slashes.
@@ -43,7 +43,7 @@ function hashFiles(folder, paths) {
 }
 
 /** @param {string} root */
-const hashInputs = (root) =>
+export const hashInputs = (root) =>
   hashFiles(root, [
     ...INPUT_FILES.filter((path) => existsSync(join(root, path))),
     ...INPUT_FOLDERS.flatMap((folder) =>
@@ -52,7 +52,7 @@ const hashInputs = (root) =>
   ]);
 
 /** @param {string} root */
-const hashSite = (root) => hashFiles(join(root, 'dist'), listFiles(join(root, 'dist')));
+export const hashSite = (root) => hashFiles(join(root, 'dist'), listFiles(join(root, 'dist')));
 
 /**
  * Returns why the site must be built, or undefined if `dist` is exactly what a finished build made from
@@ -65,39 +65,4 @@ export function whyBuild(root) {
   const [inputs, site] = readFileSync(recordFile(root), 'utf8').split('\n');
   if (inputs !== hashInputs(root)) return 'the source has changed';
   return site === hashSite(root) ? undefined : 'dist is incomplete or has changed';
-}
-
-/**
- * Call it before a build, so that an edit made during the build counts as a change.
- * @param {string} root
- * @returns {() => void} records that the build has finished
- */
-export function beginBuild(root) {
-  const inputs = hashInputs(root);
-  return () => {
-    mkdirSync(join(root, '.cache'), { recursive: true });
-    writeFileSync(recordFile(root), `${inputs}\n${hashSite(root)}\n`);
-  };
-}
-
-/**
- * Returns a Vite plugin that records every ordinary build into `dist`. It must be the last one to write.
- * @returns {import('vite').Plugin}
- */
-export function recordBuild() {
-  /** @type {(() => void) | undefined} */
-  let finish;
-  return {
-    name: 'quorate:record-build',
-    apply: 'build',
-    configResolved({ base, build, isProduction, root }) {
-      const isOrdinary =
-        isProduction &&
-        !process.env['QUORATE_SITE'] &&
-        base === './' &&
-        resolve(root, build.outDir) === resolve(root, 'dist');
-      finish = isOrdinary ? beginBuild(root) : undefined;
-    },
-    writeBundle: { order: 'post', sequential: true, handler: () => finish?.() },
-  };
 }

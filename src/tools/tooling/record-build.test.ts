@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, utimesSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { beginBuild, whyBuild } from './freshness.mjs';
+import { whyBuild } from '../../cli/site/freshness.mjs';
+import { beginBuild } from './record-build.mjs';
 
 let root = '';
 
