@@ -5,7 +5,7 @@ import { openLink } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { dragOver } from './settled.ts';
 
-/** Drops a text on the page as a fenced UTF-16 file whose name does not reveal its kind. */
+/** Drops a text on the page as a fenced file whose name does not reveal its kind. */
 const drop = async (page: Page, text: string): Promise<void> => {
   const dataTransfer = await page.evaluateHandle(
     (bytes) => {
@@ -13,7 +13,7 @@ const drop = async (page: Page, text: string): Promise<void> => {
       transfer.items.add(new File([new Uint8Array(bytes)], 'notes.txt'));
       return transfer;
     },
-    [...Buffer.from(`\ufeff\`\`\`\n${text}\n\`\`\``, 'utf16le')],
+    [...Buffer.from(`\ufeff\`\`\`\n${text}\n\`\`\``)],
   );
   await dragOver(page, dataTransfer);
   await page.dispatchEvent('body', 'drop', { dataTransfer });

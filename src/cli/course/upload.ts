@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { CourseError } from '../../course/course.ts';
 import { readInputFile } from '../../course/homework/archives.ts';
 import type { ClassMarks } from '../../course/homework/marking.ts';
 import { createFeedbackZip, recipientsOf } from '../../course/homework/platform/feedback-zip.ts';
@@ -7,6 +6,7 @@ import { fillSheet } from '../../course/homework/platform/fill-sheet.ts';
 import { chooseColumn, parseGradeSheet } from '../../course/homework/platform/grade-sheet.ts';
 import type { LoadedCourse } from '../../course/load-course.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
+import { InputError } from '../../text/input-error.ts';
 import { UsageError } from '../command.ts';
 import { writeOutput } from '../output/write-output.ts';
 import { inputFile } from './files.ts';
@@ -21,7 +21,7 @@ export const openSheet = async (path: string, title: string, column: string | un
     const sheet = parseGradeSheet(await readInputFile(inputFile(path)));
     return { sheet, column: chooseColumn(sheet, title, column) };
   } catch (error) {
-    if (!(error instanceof CourseError)) throw error;
+    if (!(error instanceof InputError)) throw error;
     throw new UsageError(
       `${path}: ${error.message.replace('Choose one of', 'Give --column one of')}`,
     );

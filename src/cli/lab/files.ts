@@ -1,8 +1,8 @@
-import { readFileSync, statSync } from 'node:fs';
-import { decodeText } from '../../scenario/files/decode-text.ts';
+import { statSync } from 'node:fs';
 import { UsageError } from '../command.ts';
+import { readInput } from '../read-input.ts';
 
-/** No file within the limits on code and labs is larger, in any encoding. */
+/** No file within the limits on code and labs is larger. */
 const MAX_FILE_BYTES = 250_000;
 
 /** Reads a solution, a lab file or private checks. */
@@ -11,5 +11,5 @@ export const readText = (path: string): string => {
   if (stats === undefined) throw new UsageError(`There is no file ${path}.`);
   if (stats.isDirectory()) throw new UsageError(`${path} is a folder. Name a file.`);
   if (stats.size > MAX_FILE_BYTES) throw new UsageError(`${path} is larger than 250 kB.`);
-  return decodeText(readFileSync(path));
+  return readInput(path);
 };

@@ -1,10 +1,9 @@
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { formatTruncatedList } from '../../kit/presentation/words.ts';
 import type { Lab } from '../../labs/lab.ts';
 import { pythonStarterOf } from '../../labs/python/starters/index.ts';
 import { UsageError } from '../command.ts';
-import { readText } from './files.ts';
 
 /** In a larger project, a file's name is no evidence that it is the solution. */
 const MAX_FILES = 50;
@@ -38,7 +37,9 @@ export const findSolution = (path: string, lab: Lab): string => {
   const starters = [lab.starter, pythonStarterOf(lab) ?? ''].map(withoutComments);
   const preferences: readonly ((file: string) => boolean)[] = [
     (file) => !/^test_|[._](test|spec|config)\./.test(basename(file)),
-    (file) => statSync(file).size > 100_000 || !starters.includes(withoutComments(readText(file))),
+    (file) =>
+      statSync(file).size > 100_000 ||
+      !starters.includes(withoutComments(readFileSync(file, 'utf8'))),
     (file) =>
       [lab.id, 'solution'].includes(
         basename(file)

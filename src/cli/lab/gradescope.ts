@@ -22,6 +22,9 @@ const format = (results: object): string =>
 /** Returns the results of a submission that earns nothing, because it could not be read or graded. */
 export const gradescopeRefusal = (output: string): string => format({ score: 0, output });
 
+/** Returns results without a score, for a submission that may be right but could not be decoded. */
+export const gradescopeUnmarked = (output: string): string => format({ output });
+
 /**
  * Formats a grade as Gradescope's `results.json`. Students see private checks only once grades are
  * published, so the summary, which they see at once, is about the public checks alone.

@@ -51,11 +51,11 @@ it('does not call a comparison link damaged', async () => {
   expect((await run('#/compare/calm/raft,paxos')).errors).toContain('opens a comparison');
 });
 
-it('keeps the ID, description and opening time of a UTF-16 file with # in its name', async () => {
+it('keeps the ID, description and opening time of a file with # in its name', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const text = '# mine: Café (opens 1 s, ends 2 s)\nA description.\non raft\n';
-  await writeFile(join(folder, 'Lecture #3.txt'), text, 'utf16le');
+  await writeFile(join(folder, 'Lecture #3.txt'), text);
   expect((await run(join(folder, 'Lecture #3.txt'), storyCommand)).out).toBe(
     `${text}with revision 3, engine-revision 2\n`,
   );

@@ -4,7 +4,7 @@ import { unknownMemberWarnings } from '../../kit/diagnosis/members.ts';
 import { scenariosOf } from '../../protocols/free-play.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
 import { crossingNotices } from '../../scenario/crossing-notices.ts';
-import { decodeText } from '../../scenario/files/decode-text.ts';
+import { decodeText, EncodingError } from '../../scenario/files/decode-text.ts';
 import { detectFileKind } from '../../scenario/files/file-kind.ts';
 import {
   fileProblemText,
@@ -152,6 +152,7 @@ const loadFile = async (path: string, warn: Warn): Promise<LoadedScenario> => {
   try {
     text = decodeText(await readFile(path));
   } catch (error) {
+    if (error instanceof EncodingError) return problem(`${path}: ${error.message}`);
     const code = error instanceof Error && 'code' in error ? error.code : null;
     if (code === 'ENOENT') return problem(`There is no file ${path}.`);
     if (code === 'EISDIR') return problem(`${path} is a folder, not a scenario file.`);

@@ -11,7 +11,7 @@ export interface InputFile {
   readonly arrayBuffer: () => Promise<ArrayBuffer | Uint8Array>;
 }
 
-/** Reads a course file or a student's file in any supported encoding. */
+/** Reads a course file or a student's file as text. Throws an `InputError` if that is impossible. */
 export const readInputFile = async (file: InputFile): Promise<string> => {
   checkFileSize(file.size);
   const bytes = await file.arrayBuffer().catch((error: unknown) => {

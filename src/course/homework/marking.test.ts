@@ -50,6 +50,7 @@ test('late answers, forged scores and forbidden moves earn nothing', async () =>
 test.each([
   ['', 'empty'],
   [good.slice(0, 300), 'damaged at line'],
+  [Buffer.from(good, 'utf16le'), 'UTF-8'],
   ['%PDF-1.4', 'not a submission'],
   [good.replace('"version": 1', '"version": 2'), 'newer version'],
   [good.replace('"Student A"', '7'), '"name" is missing'],
@@ -65,7 +66,7 @@ test.each([
 test('copies count once, resubmissions are flagged, and IDs tell namesakes apart', async () => {
   const { students, duplicates } = await mark([
     good,
-    Buffer.from(`\ufeff${good}`, 'utf16le'),
+    `\ufeff${good}`,
     submissionText(course, 'student  a', {}),
     submissionText(course, 'Student B', {}, '1'),
     submissionText(course, 'Student B', {}, '2'),

@@ -1,4 +1,5 @@
-import { CourseError } from '../course.ts';
+import { EncodingError } from '../../scenario/files/decode-text.ts';
+import { InputError } from '../../text/input-error.ts';
 import type { LoadedCourse } from '../load-course.ts';
 import type { Work } from '../work.ts';
 import { type InputFile, isArchive, readInputFile } from './archives.ts';
@@ -20,6 +21,8 @@ export interface HandIn {
   readonly file: StudentFile | { readonly format: 'source' };
   readonly work: Work;
   readonly submitter?: Submitter;
+  /** Another file of this student that may have more work, but is not UTF-8 text. */
+  readonly undecodedFile?: string;
 }
 
 /** A file that has no marks, and why. */
@@ -29,6 +32,8 @@ export interface UnmarkedFile {
   readonly submitter?: Submitter;
   /** Set if it cannot be work on the course, as with a report. */
   readonly isUnrelated?: boolean;
+  /** Set if it is not UTF-8 text. */
+  readonly isUndecoded?: true;
 }
 
 /** The files of a class, before marking. Each appears in exactly one of the lists. */
@@ -46,7 +51,7 @@ export interface ClassFiles {
 
 /** Says why a file has no marks. A student's moves can reach a bug in a lecturer's own protocol. */
 export const reasonOf = (error: unknown): string =>
-  error instanceof CourseError ? error.message : `The replay failed. ${error}`;
+  error instanceof InputError ? error.message : `The replay failed. ${error}`;
 
 /** Returns the name that the student gave a file. */
 const ownName = ({ name, submitter }: Pick<HandIn, 'name' | 'submitter'>): string => {
@@ -84,6 +89,7 @@ const readUpload = async (
       file: name,
       reason: reasonOf(error),
       isUnrelated: !canBeWork(input, fileName, text),
+      ...(error instanceof EncodingError && { isUndecoded: true }),
       ...owner,
     };
   }
@@ -172,12 +178,14 @@ const readStudent = async (
     return original === undefined;
   };
   const libraries = new Set(uploads.flatMap(({ file }) => libraryFolderOf(file) ?? []));
+  const rejected = read.filter((each) => 'reason' in each);
+  const undecoded = rejected.find(({ isUndecoded, isUnrelated }) => isUndecoded && !isUnrelated);
   return {
     handIns: joinPrograms(
       course,
       works.filter((each) => !helpers.includes(each) && isOriginal(each)),
-    ),
-    rejected: read.filter((each) => 'reason' in each),
+    ).map((handIn) => (undecoded ? { ...handIn, undecodedFile: undecoded.file } : handIn)),
+    rejected,
     skipped: [
       ...helpers.map(({ name }) => ({
         file: name,

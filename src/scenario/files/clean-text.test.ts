@@ -1,12 +1,6 @@
 import { expect, it } from 'vitest';
 import { readHistory } from '../../check/recorded/read-history.ts';
 import { cleanText } from '../../text/clean-text.ts';
-import { decodeText } from './decode-text.ts';
-
-it('decodes Windows-1252 with its quotes and dashes, also next to UTF-8', () => {
-  const ansi = Buffer.from('\x93Zur\xfcck\x94 \x96 \x80', 'latin1');
-  expect(decodeText(Buffer.concat([Buffer.from('café\n'), ansi]))).toBe('café\n“Zurück” – €');
-});
 
 it.each([
   '// note\n{"a": [-1, "it’s"]}',

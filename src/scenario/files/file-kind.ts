@@ -19,13 +19,8 @@ export type FileKind =
   | 'diagram'
   | 'link'
   | 'binary'
-  | 'compressed'
   | 'unknown';
 
-/** The first bytes of gzip, bzip2, xz, Zstandard and zip, as decoded. An office document is a zip file too. */
-const COMPRESSED =
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are the formats' signatures
-  /^(?:\x1f[‹\x8b\ufffd]|BZh\d1AY&SY|.7zXZ\0|\(.\/[ý\ufffd]|PK\x03\x04(?!.{0,200}(?:\[Content_Types|mimetype|_rels|word\/|docProps)))/s;
 const LAB_BLOCK = /^(?:`{3,}|~{3,}) ?(?:starter|judge)\b/im;
 const CHAPTER_BLOCK = /^(?:`{3,}|~{3,}) ?(?:question|explain|figure|widget)\b/im;
 const SLIDE_BLOCK = /^[^\S\r\n]*(?:`{3,}|~{3,})\s*slide/im;
@@ -54,7 +49,6 @@ const hasMessage = (text: string): boolean => {
 
 /** Recognises a file by its content, even if it contains errors. */
 export const detectFileKind = (raw: string): FileKind => {
-  if (COMPRESSED.test(raw.slice(0, 300))) return 'compressed';
   if (/^(?:%PDF|\{\\rtf)|\0/.test(raw.slice(0, 2_000))) return 'binary';
   const top = raw.slice(0, 10_000);
   const titled = (['chapter', 'lab'] as const).find((kind) => splitHeading(top, kind) !== null);
@@ -113,7 +107,6 @@ export const wrongKindMessages: Readonly<Record<FileKind, string>> = {
   diagram: 'This file is a message diagram. Drop it on the page to open it in the diagram editor.',
   binary:
     'This is not a plain text file. If it is a Word, RTF or PDF document, save it as plain text (.txt).',
-  compressed: 'This file is compressed. Unzip it first.',
   unknown:
     'This is not a scenario. A story starts with a heading such as "# My story (ends 2 s)", and JSON starts with "{".',
 };

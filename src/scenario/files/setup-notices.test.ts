@@ -1,11 +1,7 @@
-import { gzipSync } from 'node:zlib';
-import { strToU8, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { readHistory } from '../../check/recorded/read-history.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { decodeText } from './decode-text.ts';
 import { formatScenario } from './file.ts';
-import { detectFileKind } from './file-kind.ts';
 import { fileProblemText, lineText, readRunnableFile } from './read-file.ts';
 
 const read = (lines) => readRunnableFile(`# Test (ends 1 s)\n${lines}`, loadProtocol);
@@ -47,14 +43,6 @@ it('warns about the same setting in JSON', async () => {
 it('says that Redis’s min-replicas-to-write is not modelled', async () => {
   const { problem } = await read('on redis\nwith nodes 3, min-replicas-to-write 1');
   expect(fileProblemText(problem)).toContain('min-replicas-to-write is not modelled');
-});
-
-it.each([
-  ['compressed', gzipSync('{:type :invoke, :f :read}')],
-  ['compressed', zipSync({ 'history.edn': strToU8('{:type :invoke}') })],
-  ['binary', zipSync({ '[Content_Types].xml': strToU8('<Types/>') })],
-])('tells a compressed file from a document (%#)', (kind, bytes) => {
-  expect(detectFileKind(decodeText(bytes))).toBe(kind);
 });
 
 it('says that a drawing of a queue is not a register', () => {

@@ -257,14 +257,9 @@ describe('a story file', () => {
       (text) => text.replaceAll('\n', '\r\n'),
       (text) => `\ufeff${text}`,
     ]);
-    const encoders = fc.constantFrom(
-      (text: string) => Buffer.from(text),
-      (text: string) => Buffer.from(text, 'utf16le'),
-      (text: string) => Buffer.from(text, 'utf16le').swap16(),
-    );
     await fc.assert(
-      fc.asyncProperty(anyForm, wrappers, encoders, async (text, changes, encode) => {
-        const bytes = encode(changes.reduce((changed, change) => change(changed), text));
+      fc.asyncProperty(anyForm, wrappers, async (text, changes) => {
+        const bytes = Buffer.from(changes.reduce((changed, change) => change(changed), text));
         expect(await read(decodeText(bytes))).toEqual(clean);
       }),
       { numRuns },

@@ -57,6 +57,15 @@ const UPLOADS = [
   ['', { 'project.zip': 'PK' }],
   ['', { 'abd.py': RIGHT, 'abd (1).py': `${RIGHT}?` }],
   ['', {}],
+  ['', { 'abd.py': Buffer.from(RIGHT, 'utf16le') }],
+  [
+    '',
+    {
+      'work.json': submissionText(course, 'A', {}),
+      'abd.py': Buffer.from(`# é\n${RIGHT}`, 'latin1'),
+    },
+  ],
+  ['10', { 'abd.py': RIGHT, 'report.pdf': Uint8Array.of(0xff, 0) }],
 ];
 const NAMES = [
   'Student A',

@@ -88,7 +88,7 @@ const matchRow = (
   if (cleanName(inFile) !== cleanName(alias) && !canBeSameName(inFile, name))
     return { kind: 'Unmatched', text: `has the number of ${student.file}, but another name` };
   return student.marks.some(({ status }) => status === 'ungraded')
-    ? { kind: 'Not marked', text: 'has code that could not be graded' }
+    ? { kind: 'Not marked', text: 'has work that could not be graded' }
     : student;
 };
 

@@ -115,14 +115,13 @@ const readMoodle = (rows: readonly Row[]): GradeSheet | null => {
 
 /** Reads a grade sheet, also after a spreadsheet has saved it. Throws a `CourseError` for any other text. */
 export const parseGradeSheet = (raw: string): GradeSheet => {
-  if (raw.startsWith('PK\x03\x04'))
-    throw new CourseError('The grade sheet is a workbook or a zip file. Save it as CSV.');
-  const text = raw.replace(/^\ufeff?(sep=.\r?\n)?/, '');
-  const delimiter = /[,;\t]/.exec(text)?.[0] ?? ',';
+  const text = raw.replace(/\r\n?/g, '\n').replace(/^\ufeff?(sep=.\n)?/, '');
+  // Only the heading shows the delimiter, because dates, grades and comments can have more commas.
+  const { delimiter } = Papa.parse(text.trim().replace(/\n.*/s, '')).meta;
   const {
     data: rows,
     errors: [error],
-  } = Papa.parse<string[]>(text, { delimiter, skipEmptyLines: 'greedy' });
+  } = Papa.parse<string[]>(text, { delimiter, newline: '\n', skipEmptyLines: 'greedy' });
   const sheet = readCanvas(rows, delimiter) ?? readMoodle(rows);
   if (sheet === null)
     throw new CourseError(

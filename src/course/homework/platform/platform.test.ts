@@ -116,6 +116,22 @@ describe('Moodle', () => {
     );
   });
 
+  it('loses no row if the line ends are mixed', () => {
+    const ends = fc.array(fc.constantFrom('\n', '\r\n', '\r'), { minLength: rows.length });
+    fc.assert(
+      fc.property(ends, (each) => {
+        const text = rows.map((row, index) => Papa.unparse([row]) + each[index]).join('');
+        expect(fill(text, marks)).toEqual(clean);
+      }),
+      { seed: 1 },
+    );
+  });
+
+  it('finds semicolons among more commas', () => {
+    const text = rows.map((row) => row.with(8, ', and'.repeat(row === rows[0] ? 0 : 30)).join(';'));
+    expect(fill(text.join('\n'), marks).rows[1][4]).toBe('15');
+  });
+
   it.each([
     ['15.00', '15,00'],
     ['Ä', '?'],
@@ -133,7 +149,6 @@ describe('Moodle', () => {
 
   it.each([
     ['a,b\n1,2', /not a grade sheet/],
-    ['PK\x03\x04', /Save it as CSV/],
     [Papa.unparse(rows).replace('Maximum grade', 'Scale'), /grade type to Point/],
     [Papa.unparse(rows).replace('ID number', 'Group'), /group submissions/],
     [Papa.unparse(rows).slice(0, -1), /Row 8/],
