@@ -1,5 +1,6 @@
 import { Option } from 'commander';
 import { escapeControls } from '../check/escape-controls.ts';
+import { findIdleChanges } from '../scenario/idle-changes.ts';
 import { withAwaitedActionsUntil } from '../scenario/stories/pending-stops.ts';
 import { blanksOf } from '../sim/changes/blank.ts';
 import { formulaWarnings, withChange } from '../sim/changes/changes.ts';
@@ -77,4 +78,14 @@ export const applyChanges = (
   for (const warning of formulaWarnings(protocol, changed))
     warn(`Warning: ${escapeControls(warning)}\n`);
   return changed;
+};
+
+/** Throws a UsageError if `--change` retypes a blank whose rule is switched off. */
+export const refuseIdleChanges = async (
+  protocol: Protocol,
+  scenario: Scenario,
+  { change = [] }: ChangeOption,
+): Promise<void> => {
+  const [idle] = change.length === 0 ? [] : await findIdleChanges(protocol, scenario);
+  if (idle !== undefined) throw new UsageError(idle.sentence);
 };

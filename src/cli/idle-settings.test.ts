@@ -2,9 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { loadFigureRun } from '../course/chapters/embeds.ts';
 import { loadProtocol, protocols } from '../protocols/index.ts';
 import { formatScenario } from '../scenario/files/file.ts';
 import { noticeText, readRunnableFile } from '../scenario/files/read-file.ts';
+import { REAL_SYSTEMS, systemSetupOf } from '../scenario/real-systems.ts';
 import { withRevision } from '../scenario/revisions.ts';
 import { findUnmetNeed } from '../sim/protocol/parameter-needs.ts';
 import { parametersOf } from '../sim/world/nodes.ts';
@@ -12,6 +14,7 @@ import { compareCommand } from './compare/command.ts';
 import { exploreCommand } from './explore/command.ts';
 import { huntCommand } from './hunt/command.ts';
 import { simCommand } from './sim/command.ts';
+import { loadScenario } from './sim/load.ts';
 import { sweepCommand } from './sweep/command.ts';
 import { whatIfCommand } from './what-if/command.ts';
 
@@ -37,6 +40,8 @@ const refusal = (pattern) => ({ status: 2, errors: expect.stringMatching(pattern
 it.each([
   ['redis\nwith nodes 3, minInSync 2', /Line 3: "minInSync" has no effect.*set "failover"/],
   ['raft\nwith world virginia n1 | tokyo n2, latency 5 ms', /Line 3: "latency" has no effect/],
+  ['raft\nwith world virginia n1 | tokyo n2, next random', /Line 3: "next" has no effect/],
+  ['raft\nchange second-vote to "false"\nwithout one-vote-a-term', /Line 3: The formula of/],
   ['raft\nwith rules-off-from 900 ms', /Line 3: "rules-off-from" has no effect/],
   ['cassandra\nwith replication_factor=5', /Line 3: .*no longer QUORUM/],
   ['raft\nwith heartbeatInterval 40000', /Line 3: 40000 is read as microseconds/],
@@ -102,5 +107,26 @@ it.each(protocols.map(({ id }) => id))(
       const saved = formatScenario(withRevision(protocol, scenario));
       expect(await run(simCommand, save(saved))).toMatchObject({ status: 0 });
     }
+  },
+);
+
+it.each([huntCommand, exploreCommand])(
+  'refuses a formula whose rule is off (%#)',
+  async (command) => {
+    const flags = ['--change', 'second-vote=false', '--rules-off', 'raft/one-vote-a-term'];
+    expect(
+      await run(command, 'raft/model-check', '--for', 'raft/election-safety', ...flags),
+    ).toEqual(refusal(/"second-vote" has no effect while raft\/one-vote-a-term/));
+  },
+);
+
+it.each(REAL_SYSTEMS)(
+  'runs $id when a link names it, in a command and a chapter',
+  async (system) => {
+    const link = `#/${system.protocol}/free-play?system=${system.id}`;
+    const expected = systemSetupOf(await loadProtocol(system.protocol), system.id);
+    expect((await loadScenario(link)).scenario).toEqual(expected);
+    expect((await loadFigureRun({ source: { kind: 'link', link } })).scenario).toEqual(expected);
+    expect((await loadScenario(`${link}x`)).sentence).toContain('Unknown system');
   },
 );

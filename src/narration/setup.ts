@@ -3,6 +3,7 @@
 export { askAgainInSteps, type Replay, withAllActions } from './experiments/ask-again.ts';
 export { findExperiment, loadExperiments, parseActions } from './experiments/experiment.ts';
 export { withLetteredSetup } from './experiments/lettered.ts';
+export { loadNamedSetup, type NamedSetup } from './experiments/named-setup.ts';
 export { planExperiment } from './experiments/plan.ts';
 export { setUpExperiment } from './experiments/set-up.ts';
 export { isAskedAtOnce } from './experiments/turns.ts';

@@ -1,7 +1,7 @@
 import { causeOf } from '../../check/run/violation-cause.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
 import { wrongExpectation } from '../../scenario/stories/expectations.ts';
-import { applyChanges } from '../changes.ts';
+import { applyChanges, refuseIdleChanges } from '../changes.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { loadCustomProtocols } from '../custom/load.ts';
 import { authorWarnings, formatWarnings } from '../custom/warnings.ts';
@@ -36,6 +36,7 @@ export const simCommand = defineCommand(async (args, { write, writeError, progre
   const { lineOf, protocol } = loaded;
   const changed = applyChanges(loaded, options, writeError);
   const scenario = applySettings(loaded, changed, options.settings);
+  await refuseIdleChanges(loaded.protocol, scenario, options);
   const mistake = wrongExpectation(protocol, scenario);
   if (mistake !== null) {
     throw new UsageError(

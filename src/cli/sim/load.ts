@@ -131,7 +131,11 @@ const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
       return problem('This link names no scenario.');
     case 'problem':
       return problem(resolved.problem.sentence);
-    case 'scenario':
+    case 'scenario': {
+      const { loadNamedSetup } = await import('../../narration/setup.ts');
+      const named = await loadNamedSetup(resolved.protocol, hash);
+      if (typeof named === 'string') return problem(named);
+      if (named) return { ...resolved, scenario: named.scenario, saved: { view } };
       for (const notice of linkNotices(link, decoded, resolved)) warn(`${notice}\n`);
       for (const notice of [
         ...timeoutNotices(resolved.protocol, resolved.scenario),
@@ -144,6 +148,7 @@ const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
         scenario: resolved.scenario,
         saved: { view, ...((view.tab || hasTime) && resolved.position) },
       };
+    }
   }
 };
 

@@ -32,7 +32,7 @@ import type { Tables } from '../../sim/protocol/tables.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { findProtocolId } from '../../story/protocol-names.ts';
 import { slugOf } from '../../text/slug.ts';
-import { applyChanges, type ChangeOption, changeOption } from '../changes.ts';
+import { applyChanges, type ChangeOption, changeOption, refuseIdleChanges } from '../changes.ts';
 import {
   collect,
   defineCommand,
@@ -168,6 +168,7 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
     ...changePlacedSetup(protocol, setupOf(scenario), { nodes, parameters }),
     rulesOff: [...new Set([...(scenario.rulesOff ?? []), ...parseList(values.rulesOff)])],
   };
+  await refuseIdleChanges(protocol, { ...scenario, rulesOff: setup.rulesOff }, values);
   const questions = listQuestions(tables, offersFailures(protocol, setup));
   if (id !== undefined && !questions.some((each) => each.id === id))
     throw new UsageError(

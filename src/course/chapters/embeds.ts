@@ -25,6 +25,8 @@ export interface FigureRun {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
   readonly played: Scenario;
+  /** The error if its link names an unknown system or experiment. A stored figure then shows plain free play. */
+  readonly unknownSetup?: string;
 }
 
 /** Loads a protocol. Throws a `CourseError` if there is none with this ID. */
@@ -58,7 +60,13 @@ const readSource = async (source: FigurePart['source']): Promise<Omit<FigureRun,
   if (link.startsWith('#/pair/'))
     throw new CourseError('A figure shows one run, not a pair. Name a story, or link to one run.');
   const resolved = await resolveLink(decodeLink(link), loadProtocol);
-  if (resolved.kind === 'scenario') return resolved;
+  if (resolved.kind === 'scenario') {
+    if (!/[?&](?:system|try)=/i.test(link)) return resolved;
+    const { loadNamedSetup } = await import('../../narration/setup.ts');
+    const named = await loadNamedSetup(resolved.protocol, link);
+    if (typeof named === 'string') return { ...resolved, unknownSetup: named };
+    return { ...resolved, scenario: (named ?? resolved).scenario };
+  }
   throw new CourseError(
     resolved.kind === 'problem' ? resolved.problem.sentence : 'This link names no story.',
   );
@@ -69,13 +77,13 @@ export const loadFigureRun = async ({
   engineRevision,
   source,
 }: Pick<FigurePart, 'engineRevision' | 'source'>): Promise<FigureRun> => {
-  const { protocol, scenario: read } = await readSource(source);
+  const { protocol, scenario: read, unknownSetup } = await readSource(source);
   const scenario = engineRevision === undefined ? read : { engineRevision, ...read };
   const awaits = scenario.captions?.some((caption) => caption.awaits !== undefined);
   const played = awaits
     ? withAwaitedActionsUntil(protocol, scenario, scenario.untilMicros)
     : scenario;
-  return { protocol, scenario, played };
+  return { protocol, scenario, played, ...(unknownSetup && { unknownSetup }) };
 };
 
 /** Loads the blocks that an algorithm part names, in the order of the listing and without the folded parts that it does not name. Throws a `CourseError`. */

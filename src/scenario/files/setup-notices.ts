@@ -5,6 +5,7 @@ import { isPlaced } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { StoryNotice } from '../../story/story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
+import { findIdleChanges } from '../idle-changes.ts';
 import type { RealSystem } from '../real-systems.ts';
 import type { ScenarioPath } from '../schema/report.ts';
 import {
@@ -46,11 +47,21 @@ const explainIdleLatency = (protocol: Protocol, scenario: Scenario): readonly st
       ];
 };
 
+/** A placed client asks the nearest server. A program that places a run keeps its settings, which is no mistake. */
+const explainIdleRouting = (scenario: Scenario): readonly string[] => {
+  if (!isPlaced(scenario) || (scenario.revision ?? scenario.freePlay) !== undefined) return [];
+  const { firstServer: first = 'all', nextServer: next } = scenario.clientSettings ?? {};
+  return [...(first === 'all' ? [] : ['first']), ...(next === undefined ? [] : ['next'])].map(
+    (name) =>
+      `"${name}" has no effect, because a client in a "world" asks the nearest server. Remove it.`,
+  );
+};
+
 /**
  * Lists the settings of a file that do not do what they say. They are errors, unless the file states a revision: Quorate
  * saves such a file with the values that Setup hides, and its run is the one that its author watched.
  */
-export const listSetupNotices = (setup: FileSetup): readonly FileNotice[] => {
+export const listSetupNotices = async (setup: FileSetup): Promise<readonly FileNotice[]> => {
   const { protocol, scenario, system, lineAt, isGiven, isTyped } = setup;
   const at = (
     path: ScenarioPath,
@@ -59,7 +70,10 @@ export const listSetupNotices = (setup: FileSetup): readonly FileNotice[] => {
   ): readonly FileNotice[] =>
     sentences.map((sentence) => ({ line: lineAt(path), sentence, isError, isAboutSetup: true }));
   const presets = Object.values(vocabularyOf(protocol).settings);
+  const idleChanges = await findIdleChanges(protocol, scenario);
   return [
+    ...idleChanges.flatMap(({ id, sentence }) => at(['changes', id], [sentence])),
+    ...at(['clientSettings'], explainIdleRouting(scenario)),
     ...at(['network', 'latencyMicros'], explainIdleLatency(protocol, scenario)),
     ...at(
       ['parameters', 'N'],

@@ -40,7 +40,7 @@ it('starts an experiment from its link', async () => {
 
 it.each([
   ['#/raft/free-play?try=nothing', /experiment/],
-  ['#/raft/free-play?system=kafka', /models no system/],
+  ['#/raft/free-play?system=kafka', /Unknown system "kafka"/],
   ['#/none/free-play?system=etcd', /no protocol/],
 ])('explains why %s does not open', async (link, sentence) => {
   expect((await open(link)).route.problem.sentence).toMatch(sentence);

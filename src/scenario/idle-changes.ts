@@ -1,0 +1,20 @@
+import { linesOf } from '../kit/algorithm/listing.ts';
+import { loadListing } from '../kit/algorithm/parse.ts';
+import type { Protocol } from '../sim/protocol/protocol.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+
+/** Finds the changed formulas that are never evaluated, because the rule on their line is switched off. */
+export const findIdleChanges = async (
+  protocol: Protocol,
+  { changes = {}, rulesOff = [], rulesOffFromMicros }: Scenario,
+): Promise<readonly { readonly id: string; readonly sentence: string }[]> => {
+  const ids = Object.keys(changes);
+  if (ids.length === 0 || rulesOff.length === 0 || rulesOffFromMicros) return [];
+  const lines = linesOf((await loadListing(protocol)) ?? []);
+  return ids.flatMap((id) => {
+    const line = lines.find(({ slots }) => slots?.some(({ blank }) => blank === id));
+    const rule = line?.rules.find((each) => rulesOff.includes(each));
+    const sentence = `The formula of "${id}" has no effect while ${rule} is switched off. Remove the change, or switch the rule on.`;
+    return rule === undefined ? [] : { id, sentence };
+  });
+};
