@@ -9,7 +9,7 @@ import { formatSeconds, parseSeconds } from './seconds.ts';
 
 /** The steps of two runs, and the one that is shown. */
 export interface PairedView {
-  /** Absent from links made before 1.5, which keep the steps that they had. */
+  /** Absent from links made before 1.5, which show every step and wait for Next. */
   readonly detail?: 'main' | 'all' | undefined;
   /** The actions from this time on are a last step, after the violation. */
   readonly sequelMicros?: Micros | undefined;

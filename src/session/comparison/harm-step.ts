@@ -30,7 +30,7 @@ export const calloutOf = (run: Run, property: string): MarkedHarm | undefined =>
 };
 
 /** Returns when a harm is first shown, before anything repairs it. A reply that is already on its way arrives first. */
-export const firstMicrosOf = (run: Run, harm: Harm): Micros => {
+const firstMicrosOf = (run: Run, harm: Harm): Micros => {
   const arrivals = (run.records.at(harm.atEvent ?? 0)?.sent ?? []).flatMap(
     ({ arrivesAtMicros, to }) => (isServerId(to) ? [] : (arrivesAtMicros ?? [])),
   );
@@ -135,15 +135,13 @@ interface HarmMoment {
   /** The ending of the run with the rule, and its last stop. */
   readonly ending: Stop | undefined;
   readonly last: RunStop;
-  /** Whether that run may be shown at the harm's time instead. */
-  readonly mayStopEarly: boolean;
 }
 
 /** Tells a harm in plain words, beside what the run with the rule has done instead. Each caption ends with the property's name. */
 export const tellHarmStep = (
   runs: RunPair,
   harm: Harm,
-  { ending, harmMicros, last, mayStopEarly }: HarmMoment,
+  { ending, harmMicros, last }: HarmMoment,
 ): readonly [RunStop, RunStop] => {
   const [real, altered] = runs;
   const { nodes = [] } =
@@ -156,8 +154,8 @@ export const tellHarmStep = (
     const flattered = findFlattered(runs);
     const client = callout?.evidence?.findLast(({ node }) => !isServerId(node))?.node;
     const harmed = requestsOf(altered).findLast((each) => each.client === client) ?? flattered;
-    const rivals = mayStopEarly && lookAt(real, harmMicros, () => tellRivals(runs, callout));
-    const atMicros = Math.max(last.atMicros, mayStopEarly ? harmMicros : harm.atMicros);
+    const rivals = lookAt(real, harmMicros, () => tellRivals(runs, callout));
+    const atMicros = Math.max(last.atMicros, harmMicros);
     const text = ending ? dateEnding(ending, last.atMicros, tellEnding(ending, harmed)) : last.text;
     const kept = rivals ? { atMicros: harmMicros, text: rivals } : { ...last, atMicros, text };
     return [

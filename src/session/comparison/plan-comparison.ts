@@ -1,6 +1,5 @@
 import { findFinalHarm } from '../../hunt/safeguards/final-harm.ts';
 import { endingOf, hasAccount } from '../../narration/index.ts';
-import type { PairedView } from '../../scenario/links/paired-view.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
@@ -15,7 +14,7 @@ import { confirmSequel, findConsequence, type Sequel } from './sequel.ts';
 import type { ComparisonStep } from './steps.ts';
 
 /** Two runs to step through, as plain data. */
-export interface PlanRequest extends Pick<PairedView, 'detail'> {
+export interface PlanRequest {
   /** Neither has an action after `untilMicros`. */
   readonly scenarios: readonly [Scenario, Scenario];
   readonly untilMicros: Micros;
@@ -66,7 +65,7 @@ const stepsToEndings = async (one: RecordedRun, other: RecordedRun, partingMicro
 
 const createPlan = async (
   protocol: Protocol,
-  { detail, laterRequests = [], scenarios, sequel, untilMicros }: PlanRequest,
+  { laterRequests = [], scenarios, sequel, untilMicros }: PlanRequest,
   signal?: AbortSignal,
 ): Promise<ComparisonPlan> => {
   const one = await recordRun(protocol, scenarios[0], untilMicros, signal);
@@ -81,8 +80,7 @@ const createPlan = async (
   const harm = rule ? findHarm(...runs, rule.id) : findFinalHarm(...runs);
   if (!harm)
     return { ...(await stepsToEndings(one, other, fromMicros)), partingMicros, endsOnHarm: false };
-  const isReleased = rule !== undefined && detail === undefined;
-  const stepped = await stepsToHarm(one, other.run, harm, fromMicros, isReleased);
+  const stepped = await stepsToHarm(one, other.run, harm, fromMicros);
   const last = stepped.steps.at(-1) ?? [];
   const lastMicros = Math.max(...last.map(({ atMicros }) => atMicros));
   return {
