@@ -3,7 +3,7 @@ import { ScenarioError } from '../sim/scenario/errors.ts';
 import { isPlaced } from '../sim/scenario/regions.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { World } from '../sim/world/world.ts';
-import { ENGINE_REVISION, FIRST_ENGINE_REVISION } from './engine-revision.ts';
+import { ENGINE_REVISION, withCurrentEngine } from './engine-revision.ts';
 import { withAwaitedActionsUntil } from './stories/pending-stops.ts';
 
 /** These keep an hour of heartbeats or of random workload from delaying the opening. */
@@ -24,10 +24,9 @@ const fingerprintOf = (protocol: Protocol, given: Scenario): string | null => {
   }
 };
 
-/** Whether revision 1 of the engine and the current one give a scenario different runs. */
+/** Whether a scenario's own revision of the engine gives another run than the current one. */
 export const differsByEngine = (protocol: Protocol, scenario: Scenario): boolean =>
-  fingerprintOf(protocol, { ...scenario, engineRevision: FIRST_ENGINE_REVISION }) !==
-  fingerprintOf(protocol, { ...scenario, engineRevision: ENGINE_REVISION });
+  fingerprintOf(protocol, scenario) !== fingerprintOf(protocol, withCurrentEngine(scenario));
 
 /** Says what revision 1 of the engine may do differently in a scenario. */
 export const describeFormerEngine = (scenario: Scenario): string => {
@@ -42,13 +41,15 @@ export const describeFormerEngine = (scenario: Scenario): string => {
 export const newerEngineNotice = (source: 'link' | 'file', recorded: number): string =>
   `This ${source} was made with a newer revision of the engine (${recorded}; this is ${ENGINE_REVISION}), so the run may differ. Update Quorate.`;
 
+/** Says that a link runs under revision 1 of the engine. */
+export const formerEngineNotice = (scenario: Scenario): string =>
+  `This link keeps its run from revision 1 of the engine (now ${ENGINE_REVISION}), in which ${describeFormerEngine(scenario)}.`;
+
 /** Returns a notice if a link's run is not the one that the current engine would give. */
 export const engineNotices = (protocol: Protocol, scenario: Scenario): readonly string[] => {
   const { engineRevision = ENGINE_REVISION } = scenario;
   if (engineRevision > ENGINE_REVISION) return [newerEngineNotice('link', engineRevision)];
-  return engineRevision === FIRST_ENGINE_REVISION && differsByEngine(protocol, scenario)
-    ? [
-        `This link keeps its run from revision 1 of the engine (now ${ENGINE_REVISION}), in which ${describeFormerEngine(scenario)}.`,
-      ]
+  return engineRevision < ENGINE_REVISION && differsByEngine(protocol, scenario)
+    ? [formerEngineNotice(scenario)]
     : [];
 };

@@ -72,7 +72,7 @@ export const explainIdleParameter = (
   ];
 };
 
-/** Says so if a story that names a system, but no size, has another number of servers than that system has in the page. */
+/** Says so if a story states no size, and has more servers than its system because it names a further one. */
 export const warnOfDefaultSize = (
   protocol: Protocol,
   { id, name }: RealSystem,
@@ -82,6 +82,6 @@ export const warnOfDefaultSize = (
   return usual === nodes
     ? []
     : [
-        `This story has ${nodes} servers, whereas ${name} has ${usual} in the simulator. Write "with nodes ${usual}" or "with nodes ${nodes}" to choose.`,
+        `This story names a server beyond n${usual}, so it has ${nodes} servers, whereas ${name} has ${usual} in the simulator. Write "with nodes ${usual}" or "with nodes ${nodes}" to choose.`,
       ];
 };

@@ -1,4 +1,5 @@
-import { ENGINE_REVISION } from '../../scenario/engine-revision.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { decodeEngineRevision, ENGINE_REVISION } from '../../scenario/engine-revision.ts';
 import { unusedParameterNotices } from '../../scenario/links/link-query.ts';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
 import { packText, unpackText } from '../../scenario/links/payload.ts';
@@ -20,7 +21,7 @@ export interface SweepView {
  * The URL hash of a sweep. A modified or imported sweep is embedded in full.
  *
  *     #/sweep/raft-split-votes
- *     #/sweep/raft-split-votes?is=1.<payload>
+ *     #/sweep/raft-split-votes?is=2.<payload>
  */
 
 /** The prefix of the links that the page writes. */
@@ -32,7 +33,8 @@ export const SWEEP_PREFIX = /^#\/(?:sweep|experiment)s?(?:\/|$)/;
 /** The name that links use for a user's own sweep. */
 export const CUSTOM_SWEEP_ID = 'own';
 
-const VERSION = 1;
+/** The JSON is the same in both versions, but in version 1 a story that names a real system has five servers. */
+const VERSION = 2;
 
 const DEFAULT_NAME = 'raft-election-times';
 
@@ -43,10 +45,17 @@ const loadOriginal = async (name: string): Promise<Sweep | null> => {
   return sweep;
 };
 
-/** A link's sweep keeps the former engine if it states none, and states none if it has the current one. */
-const restoreEngine = async (sweep: Sweep): Promise<Sweep> => {
-  if (sweep.engineRevision === undefined)
-    return (await import('./former-engine.ts')).keepSweepEngine(sweep);
+const upgradeVersion1 = async ({ engineRevision, ...sweep }: Sweep): Promise<Sweep> => ({
+  ...sweep,
+  ...(typeof sweep.scenario === 'string' && {
+    scenario: (await import('../../scenario/files/former-size.ts')).keepFormerSize(sweep.scenario),
+  }),
+  engineRevision: decodeEngineRevision(engineRevision),
+});
+
+/** Returns the sweep that repeats the runs of a link of some version. It states no engine if it has the current one. */
+const upgradeSweep = async (stored: Sweep, version: number): Promise<Sweep> => {
+  const sweep = version === VERSION ? stored : await upgradeVersion1(stored);
   return sweep.engineRevision === ENGINE_REVISION ? omitEngine(sweep) : sweep;
 };
 
@@ -74,7 +83,7 @@ export const readSweepHash = async (hash: string): Promise<SweepView | string> =
   if (unpacked.kind !== 'text') return 'This link is damaged: its sweep cannot be read.';
   const read = readSweep(unpacked.text);
   if (read.kind === 'problem') return `This link holds no sweep: ${read.sentence}`;
-  const sweep = await restoreEngine(read.sweep);
+  const sweep = await upgradeSweep(read.sweep, Number(written));
   const original = await loadOriginal(name);
   return original === null ? { name: CUSTOM_SWEEP_ID, sweep } : { name, sweep, original };
 };
@@ -85,7 +94,7 @@ export const sweepNotices = async (
   { sweep }: SweepView,
 ): Promise<readonly string[]> => [
   ...(sweep.engineRevision !== undefined
-    ? await (await import('./former-engine.ts')).sweepEngineNotices(sweep)
+    ? await (await import('./sweep.ts')).listEngineNotices(sweep, loadProtocol)
     : []),
   ...unusedParameterNotices(hash, ['is']),
 ];

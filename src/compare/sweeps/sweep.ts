@@ -1,4 +1,5 @@
 import { CUSTOM_PROTOCOL_HINT } from '../../protocols/registry.ts';
+import { formerEngineNotice } from '../../scenario/engine-notices.ts';
 import { restoreEngine } from '../../scenario/engine-revision.ts';
 import { fileProblemText, readScenarioFile } from '../../scenario/files/read-file.ts';
 import { parseScenario } from '../../scenario/schema/schema.ts';
@@ -149,6 +150,17 @@ export const expandCombinations = async (
   );
   if (tooLong !== null) throw new SweepError(tooLong);
   return points;
+};
+
+/** Returns a notice if an earlier revision of the engine runs some of a sweep's trials. */
+export const listEngineNotices = async (
+  sweep: Sweep,
+  loadProtocol: LoadProtocol,
+): Promise<readonly string[]> => {
+  // An invalid sweep still opens, and reports its error when it runs.
+  const points = await expandCombinations(sweep, loadProtocol).catch(() => []);
+  const former = points.find(({ scenario }) => scenario.engineRevision !== undefined);
+  return former ? [formerEngineNotice(former.scenario)] : [];
 };
 
 /** Returns one trial's scenario, with its seed and its randomly drawn times. */

@@ -1,4 +1,5 @@
 import { loadProtocol } from '../../protocols/index.ts';
+import { withCurrentEngine } from '../../scenario/engine-revision.ts';
 import { findProblems } from '../../scenario/files/find-problems.ts';
 import { decodeLink, payloadText } from '../../scenario/links/link.ts';
 import { packText, unpackText } from '../../scenario/links/payload.ts';
@@ -15,6 +16,8 @@ export interface LinkedChallenge extends LoadedChallenge {
   /** The ID of a built-in challenge, or null if the link holds its own. */
   readonly id: string | null;
   readonly moves: readonly string[];
+  /** Set if the link predates the engine's revisions, so that earlier releases played it under the first. */
+  readonly predatesRevisions?: boolean;
 }
 
 /** Returns the end of a challenge's link that holds some moves. */
@@ -34,7 +37,18 @@ export const challengeAddress = (
   return `#/challenge/${path}${movesQuery(moves)}`;
 };
 
-const loadCustom = async (path: string): Promise<LoadedChallenge | string> => {
+/** Whether a link's payload states no revision of the engine. */
+const statesNoEngine = (path: string): boolean => {
+  const unpacked = unpackText(path.slice(path.lastIndexOf('/') + 1));
+  const { g, engineRevision } = unpacked.kind === 'text' ? JSON.parse(unpacked.text) : { g: 0 };
+  return g === undefined && engineRevision === undefined;
+};
+
+/** Loads the challenge in a link. Its moves replay as they were recorded, and a new attempt gets the current engine. */
+const loadCustom = async (
+  path: string,
+  hasMoves: boolean,
+): Promise<Omit<LinkedChallenge, 'id' | 'moves'> | string> => {
   const link = await resolveLink(decodeLink(`#/${path}`), loadProtocol);
   if (link.kind !== 'scenario')
     return link.kind === 'problem' ? link.problem.sentence : 'This link is empty.';
@@ -42,14 +56,22 @@ const loadCustom = async (path: string): Promise<LoadedChallenge | string> => {
   const [problem] = findProblems(protocol, scenario, () => 1);
   if (problem !== undefined) return problem.sentence;
   const { status, reason } = judgeChallenge(protocol, scenario, []);
-  return status === 'invalid' ? reason : { protocol, scenario };
+  if (status === 'invalid') return reason;
+  if (hasMoves || scenario.engineRevision === undefined || !statesNoEngine(path))
+    return { protocol, scenario };
+  const current = withCurrentEngine(scenario);
+  // The author's own script may apply only under the engine that it was written for.
+  return judgeChallenge(protocol, current, []).status === status
+    ? { protocol, scenario: current, predatesRevisions: true }
+    : { protocol, scenario };
 };
 
 /** Reads a normalised challenge link, or returns why it cannot be opened. */
 export const readChallengeAddress = async (hash: string): Promise<LinkedChallenge | string> => {
   const [path = '', query] = hash.replace(/^#\/challenges?\//, '').split('?');
   const id = path.startsWith('s/') ? null : path;
-  const loaded = await (id === null ? loadCustom(path) : loadChallenge(id));
+  const packed = new URLSearchParams(query).get('moves');
+  const loaded = await (id === null ? loadCustom(path, packed !== null) : loadChallenge(id));
   if (loaded === null)
     return unknownName(
       'challenge',
@@ -57,7 +79,6 @@ export const readChallengeAddress = async (hash: string): Promise<LinkedChalleng
       builtInChallenges.map((each) => each.id),
     );
   if (typeof loaded === 'string') return loaded;
-  const packed = new URLSearchParams(query).get('moves');
   if (packed === null) return { ...loaded, id, moves: [] };
   const moves = unpackText(packed);
   return moves.kind === 'text'

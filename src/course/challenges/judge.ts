@@ -1,10 +1,8 @@
 import { isWithheld } from '../../check/changed/requirements.ts';
-import { dependsOnEngine, FIRST_ENGINE_REVISION } from '../../scenario/engine-revision.ts';
 import { withProtection } from '../../scenario/schema/protection.ts';
 import { withoutChanges } from '../../sim/changes/changes.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
-import { omitFields } from '../../sim/scenario/fields.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { excerpt, unknownName } from '../../story/names.ts';
 import { printMove } from '../../story/print-challenge.ts';
@@ -68,24 +66,6 @@ export const judgeChallenge = (
     if (!(error instanceof ScenarioError)) throw error;
     return { status: 'invalid', moveCount: 0, reason: error.message };
   }
-};
-
-/**
- * Returns the scenario under which stored moves are replayed. They state no revision of the engine, so it is the
- * current one unless they win only under revision 1.
- */
-export const withWinningEngine = (
-  protocol: Protocol,
-  scenario: Scenario,
-  moves: readonly string[],
-): Scenario => {
-  const wins = (each: Scenario): boolean => judgeChallenge(protocol, each, moves).status === 'won';
-  const former = { ...scenario, engineRevision: FIRST_ENGINE_REVISION };
-  const run = omitFields(scenario, 'challenge');
-  const mayDiffer = dependsOnEngine(run) || moves.some((move) => move.includes('pause'));
-  return scenario.engineRevision === undefined && mayDiffer && !wins(scenario) && wins(former)
-    ? former
-    : scenario;
 };
 
 /** Returns the moves of a challenge's stored solution, if it has one. */

@@ -1,10 +1,11 @@
-import { FIRST_ENGINE_REVISION } from '../../scenario/engine-revision.ts';
+import { decodeEngineRevision } from '../../scenario/engine-revision.ts';
+import { keepFormerSize } from '../../scenario/files/former-size.ts';
 import { packText, unpackText } from '../../scenario/links/payload.ts';
 import { CourseError, courseLimits } from '../course.ts';
 import { type Chapter, type Part, parseChapter } from './chapter.ts';
 
-/** The text is the same in both versions, but the stories of version 1 run under revision 1 of the engine. */
-const VERSION = 2;
+/** The text is the same in all versions. Version 1 predates the engine's revisions, and version 2 the sizes of real systems. */
+const VERSION = 3;
 
 /** Returns the address that contains a lecturer's own chapter. */
 export const ownChapterAddress = (text: string): string => `#/chapter/${VERSION}/${packText(text)}`;
@@ -25,13 +26,20 @@ const unpackChapter = (version: string, payload: string): string => {
 /** A control can add a pause or a fault to any figure. */
 const underFormerEngine = (part: Part): Part =>
   part.kind === 'figure' && (part.source.kind === 'story' || part.whatIf.controls.length > 0)
-    ? { ...part, engineRevision: FIRST_ENGINE_REVISION }
+    ? { ...part, engineRevision: decodeEngineRevision() }
     : part;
+
+const withFormerSize = (part: Part): Part =>
+  part.kind === 'figure' && part.source.kind === 'story'
+    ? { ...part, source: { ...part.source, text: keepFormerSize(part.source.text) } }
+    : part;
+
+/** The first upgrader reads version 1. */
+const UPGRADERS = [underFormerEngine, withFormerSize];
 
 /** Returns the chapter in such an address. Throws a `CourseError`. */
 export const readOwnChapter = (version: string, payload: string): Chapter => {
   const chapter = parseChapter(unpackChapter(version, payload), 'link');
-  return Number(version) === VERSION
-    ? chapter
-    : { ...chapter, parts: chapter.parts.map(underFormerEngine) };
+  const upgraders = UPGRADERS.slice(Math.max(0, Number(version) - 1));
+  return { ...chapter, parts: upgraders.reduce((parts, each) => parts.map(each), chapter.parts) };
 };

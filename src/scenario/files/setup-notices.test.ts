@@ -15,10 +15,9 @@ it.each([
   ['on redis\nwith nodes 3, min.insync.replicas=2', expect.stringContaining('"minInSync" has no')],
   ['on raft\nwith snapshotAfter 2', expect.stringContaining('while "snapshots" is off')],
   [
-    'on redis',
-    'Line 2: This story has 5 servers, whereas Redis with Sentinel has 3 in the simulator. Write "with nodes 3" or "with nodes 5" to choose.',
+    'on redis\n0.5 s crash n4',
+    'Line 2: This story names a server beyond n3, so it has 5 servers, whereas Redis with Sentinel has 3 in the simulator. Write "with nodes 3" or "with nodes 5" to choose.',
   ],
-  ['on postgresql', expect.stringContaining('has 5 servers')],
 ])('warns about %j', async (lines, notice) => {
   expect(await noticesOf(lines)).toEqual([notice]);
 });
@@ -26,6 +25,7 @@ it.each([
 it.each([
   'on kafka\nwith minInSync 3',
   'on kafka\nwith failover election',
+  'on redis',
   'on redis\nwith nodes 5',
   'on redis\nwith nodes 3, failover order',
   'on raft\nwith snapshotAfter 2\nwith snapshots on',

@@ -4,7 +4,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findProtocolId } from '../../story/protocol-names.ts';
-import { ENGINE_REVISION, FIRST_ENGINE_REVISION, restoreEngine } from '../engine-revision.ts';
+import { decodeEngineRevision, ENGINE_REVISION, restoreEngine } from '../engine-revision.ts';
 import { findUnsafeValue } from '../schema/plain.ts';
 import type { ScenarioReport } from '../schema/report.ts';
 import { sameData } from '../schema/same-data.ts';
@@ -238,9 +238,9 @@ const parsePayload = ([versionText, packed]: readonly string[]): Payload | LinkF
   const unplain = findUnsafeValue(json);
   if (unplain !== null) return invalid(unplain);
   if (typeof json !== 'object' || json === null || Array.isArray(json))
-    return { kind: 'payload', version, json, origin: {}, engineRevision: FIRST_ENGINE_REVISION };
+    return { kind: 'payload', version, json, origin: {}, engineRevision: decodeEngineRevision() };
   const {
-    g: engineRevision = FIRST_ENGINE_REVISION,
+    g: engineRevision = decodeEngineRevision(),
     r: revision,
     ...content
   }: Record<string, unknown> = { ...json };

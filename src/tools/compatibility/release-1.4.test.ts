@@ -42,15 +42,15 @@ it('opens the watched run in a link to a design where its sender was', async () 
 });
 
 it.each(homework)(
-  'matches a hand-in with an assignment and its copy for students, and keeps the mark of judge $judge',
-  async ({ copy, handIn, link, original, score }) => {
+  'matches a hand-in with an assignment and its copy for students, and fails its stale reads under judge=$judge',
+  async ({ copy, handIn, link, original }) => {
     const { checksum, work } = parseStudentFile(handIn);
     const courses = await Promise.all(
       [link, copy, original].map((text) => loadCourse(readCourse(text))),
     );
     for (const course of courses) expect(course.checksum).toBe(checksum);
     const [item] = courses[0].items;
-    expect(await item.mark(work[item.key])).toMatchObject([{ status: 'marked', score }]);
+    expect(await item.mark(work[item.key])).toMatchObject([{ status: 'marked', score: 0 }]);
   },
 );
 

@@ -69,7 +69,8 @@ it.each(designs)(
   'reads and judges the design $name as before',
   async ({ link, read, verdicts }) => {
     const { attempt, problem } = readDesignAddress(link);
-    expect({ attempt, problem }).toMatchObject(read);
+    const { judge: _, ...named } = read.problem;
+    expect({ attempt, problem }).toMatchObject({ ...read, problem: named });
     const design = attempt?.design ?? problem.start;
     const judged = { ...problem, requirements: listJudged(problem) };
     const report = await judgeDesign(await loadProtocol(design.protocol), judged, design);

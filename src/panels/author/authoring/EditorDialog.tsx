@@ -74,7 +74,7 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
   useEffect(
     () =>
       watchStorage(() => {
-        const stored = loadDraft(name)?.['text'];
+        const stored = loadDraft(name) === null ? undefined : unappliedText(name);
         if (!view.current || stored === undefined || stored === view.current.state.doc.toString())
           return;
         isFollowing.current = true;

@@ -1,8 +1,4 @@
-import {
-  findChallengeFlaw,
-  storedSolution,
-  withWinningEngine,
-} from '../../../course/challenges/judge.ts';
+import { findChallengeFlaw } from '../../../course/challenges/judge.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
 import {
   fileVocabulary,
@@ -53,10 +49,7 @@ export const findTextErrors = async (text: string): Promise<readonly StoryProble
 /** Replaces the open scenario with a story from `readText`. Returns the errors that prevent this. */
 export const playText = (read: ReadText): readonly StoryProblem[] => {
   if (read.kind !== 'scenario') return errorsOf(read);
-  const { lineOf, protocol, details, notices = [] } = read;
-  const scenario = read.scenario.challenge?.solution
-    ? withWinningEngine(protocol, read.scenario, storedSolution(read.scenario))
-    : read.scenario;
+  const { lineOf, protocol, scenario, details, notices = [] } = read;
   const flaw = findChallengeFlaw(protocol, scenario);
   if (flaw !== null) return [{ line: lineOf(['challenge', flaw.field]), sentence: flaw.sentence }];
   try {

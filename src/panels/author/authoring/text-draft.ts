@@ -1,5 +1,6 @@
+import { keepFormerSize } from '../../../scenario/files/former-size.ts';
 import { withRevision } from '../../../scenario/revisions.ts';
-import { loadDraft, saveDraft } from '../../../session/storage/drafts.ts';
+import { type FormValues, loadDraft, saveDraft } from '../../../session/storage/drafts.ts';
 import { session } from '../../../session/store.ts';
 import { saveOpenStory } from './story-drafts.ts';
 import { textOfScenario } from './story-text.ts';
@@ -23,21 +24,30 @@ export const textDraftName = (): string => {
 /** Earlier releases kept one draft for all stories. It goes to the first story in which it is edited. */
 const SHARED_DRAFT = 'text';
 
+/** Drafts without a version predate the sizes of real systems. */
+const version = '2';
+
+const textOf = (draft: FormValues | null): string | undefined => {
+  const text = draft?.['text'];
+  return text === undefined || draft?.['version'] ? text : keepFormerSize(text);
+};
+
 /** Returns the open scenario as text. The author's comments and layout are kept while they still describe it. */
 export const currentText = (): string => {
-  const { text, printed } = loadDraft(`applied.${textDraftName()}`) ?? loadDraft('applied') ?? {};
-  return text !== undefined && printed === printOpenScenario(false)
+  const draft = loadDraft(`applied.${textDraftName()}`) ?? loadDraft('applied');
+  const text = textOf(draft);
+  return text !== undefined && draft?.['printed'] === printOpenScenario(false)
     ? text
     : printOpenScenario(true);
 };
 
 /** Returns the text that has been typed but not applied, if any. */
 export const unappliedText = (name: string): string | undefined =>
-  (loadDraft(name) ?? loadDraft(SHARED_DRAFT))?.['text'];
+  textOf(loadDraft(name) ?? loadDraft(SHARED_DRAFT));
 
 /** Stores unapplied text, or deletes it if null. Returns false if the browser refuses. */
 export const saveUnappliedText = (name: string, text: string | null): boolean => {
-  const isSaved = saveDraft(name, text === null ? null : { text });
+  const isSaved = saveDraft(name, text === null ? null : { text, version });
   // The text is found again through its story.
   saveOpenStory();
   if (isSaved) saveDraft(SHARED_DRAFT, null);
@@ -46,6 +56,6 @@ export const saveUnappliedText = (name: string, text: string | null): boolean =>
 
 /** Records that a text has become the open scenario. */
 export const saveAppliedText = (name: string, text: string): void => {
-  saveDraft(`applied.${textDraftName()}`, { text, printed: printOpenScenario(false) });
+  saveDraft(`applied.${textDraftName()}`, { text, version, printed: printOpenScenario(false) });
   saveUnappliedText(name, null);
 };
