@@ -5,9 +5,10 @@ import { readInputFile } from '../../../course/homework/archives.ts';
 import { loadCourse } from '../../../course/load-course.ts';
 import { listDrafts } from '../../../session/course/drafts.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { FileButton } from '../../../ui/FileButton.tsx';
 import { useAction } from '../../common/use-async.ts';
 import frame from './Frame.module.css';
-import { ActionStatus, FileButton } from './Frame.tsx';
+import { ActionStatus } from './Frame.tsx';
 
 /** Opens a lecturer's own course from this device's drafts, a link or a file. */
 export const CourseChooser = ({ onChoose }: { readonly onChoose: (course: Course) => void }) => {

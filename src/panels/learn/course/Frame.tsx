@@ -1,5 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react';
-import { Button, type ButtonProps } from '../../../ui/Button.tsx';
+import { type ReactNode, useEffect } from 'react';
 import { focusHeading } from '../../../ui/focus-heading.ts';
 import { Status } from '../../../ui/Status.tsx';
 import type { Action } from '../../common/use-async.ts';
@@ -67,41 +66,3 @@ export const ActionStatus = ({ status, error }: Action) => (
     <Problem text={error} />
   </>
 );
-
-interface FileButtonProps extends ButtonProps {
-  readonly multiple?: boolean;
-  /** Chooses all files below a folder, named by their paths. */
-  readonly isFolder?: boolean;
-  readonly onFiles: (files: readonly File[]) => void;
-}
-
-/** A button that opens the file chooser. */
-export const FileButton = ({
-  multiple = false,
-  isFolder = false,
-  onFiles,
-  ...button
-}: FileButtonProps) => {
-  const input = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <Button large {...button} onClick={() => input.current?.click()} />
-      <input
-        ref={input}
-        type="file"
-        hidden
-        multiple={multiple}
-        {...(isFolder && { webkitdirectory: '' })}
-        onChange={({ target }) => {
-          onFiles(
-            [...(target.files ?? [])].map((file) =>
-              isFolder ? new File([file], file.webkitRelativePath) : file,
-            ),
-          );
-          // Lets the same file be chosen again.
-          target.value = '';
-        }}
-      />
-    </>
-  );
-};

@@ -7,11 +7,12 @@ import type { LoadedCourse } from '../../../../course/load-course.ts';
 import { formatCount } from '../../../../kit/presentation/words.ts';
 import { shareUrl } from '../../../../session/routing/public-site.ts';
 import { Button } from '../../../../ui/Button.tsx';
+import { FileButton } from '../../../../ui/FileButton.tsx';
 import { Select } from '../../../../ui/Select.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import { fileNameOf, saveFile } from '../../../../ui/save-file.ts';
 import frame from '../Frame.module.css';
-import { Card, FileButton, Problem } from '../Frame.tsx';
+import { Card, Problem } from '../Frame.tsx';
 import { useClassFiles } from '../open-files.ts';
 import type { SheetState } from './use-grade-sheet.ts';
 
