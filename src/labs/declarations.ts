@@ -1,4 +1,4 @@
-/** The types of the module `quorate` and of the globals in the sandbox. `sandbox/guest-api.ts` implements them. */
+/** The types of the module `quorate` in a lab. `sandbox/guest-api.ts` implements them. */
 export const DECLARATIONS = `
 declare module 'quorate' {
   /** Identifies a client's request. A retry has the same client and sequence number. */
@@ -168,7 +168,10 @@ declare module 'quorate' {
   /** The reply to a request that has not taken effect and never will. */
   export function failed(reason: string): Outcome;
 }
+`;
 
+/** The types of the globals that a sandbox adds to the language. */
+export const GLOBAL_DECLARATIONS = `
 /** Prints beside the stage. */
 declare const console: Record<'log' | 'info' | 'warn' | 'error' | 'debug' | 'table' | 'dir', (...values: unknown[]) => void>;
 /** Returns a deep copy. */

@@ -4,7 +4,7 @@ import { loadLab } from '../../../labs/load.ts';
 import { GUEST_API } from '../../../labs/sandbox/guest-api.ts';
 import { createTypeChecker } from './type-checker.ts';
 
-const checker = createTypeChecker();
+const checker = createTypeChecker('lab');
 
 const inHandler = (body: string): string => `import { defineProtocol } from 'quorate';
 type Message = { type: 'ping'; round: number } | { type: 'pong' | 'bye' };

@@ -1,8 +1,10 @@
+import { kitTypes } from 'virtual:kit-types';
 import { createSystem, createVirtualTypeScriptEnvironment } from '@typescript/vfs';
 import ts from 'typescript-5';
-import { DECLARATIONS } from '../../../labs/declarations.ts';
+import { DECLARATIONS, GLOBAL_DECLARATIONS } from '../../../labs/declarations.ts';
 
 const FILE = '/code.ts';
+const AMBIENT_FILE = '/ambient.d.ts';
 
 /** The standard library without the browser's, which the sandbox does not have. */
 const libraries = import.meta.glob<string>(
@@ -12,6 +14,11 @@ const libraries = import.meta.glob<string>(
   ],
   { query: '?raw', import: 'default', eager: true, exhaustive: true },
 );
+
+/** The modules that code can import: a lab's small `quorate`, or the whole kit and `xstate`. */
+export type Imports = 'lab' | 'kit';
+
+const KIT_PATHS = { quorate: ['/quorate/kit/index.d.ts'], xstate: ['/xstate/index.d.ts'] };
 
 /** A position in a version of the code. */
 interface Cursor {
@@ -34,18 +41,20 @@ export type TypeApi = {
   readonly describe: (cursor: Cursor) => Promise<Remark | null>;
 };
 
-/** Creates a TypeScript language service for one file of a student's code. */
-export const createTypeChecker = (): TypeApi => {
+/** Creates a TypeScript language service for one file of a user's code. */
+export const createTypeChecker = (imports: Imports): TypeApi => {
+  const isLab = imports === 'lab';
   const files = new Map([
     ...Object.entries(libraries).map(
       ([path, text]) => [path.slice(path.lastIndexOf('/')), text] as const,
     ),
-    ['/quorate.d.ts', DECLARATIONS],
+    ...(isLab ? [] : kitTypes),
+    [AMBIENT_FILE, (isLab ? DECLARATIONS : '') + GLOBAL_DECLARATIONS],
     [FILE, '\n'],
   ]);
   const environment = createVirtualTypeScriptEnvironment(
     createSystem(files),
-    [FILE, '/quorate.d.ts'],
+    [FILE, AMBIENT_FILE],
     // The package declares its parameter with the types of TypeScript 7, which has no such API.
     ts as never,
     {
@@ -55,6 +64,9 @@ export const createTypeChecker = (): TypeApi => {
       target: ts.ScriptTarget.ES2023,
       lib: ['lib.es2023.d.ts'],
       moduleDetection: ts.ModuleDetectionKind.Force,
+      module: ts.ModuleKind.ESNext,
+      moduleResolution: ts.ModuleResolutionKind.Bundler,
+      paths: isLab ? {} : KIT_PATHS,
       types: [],
     },
   );

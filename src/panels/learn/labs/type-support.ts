@@ -4,10 +4,17 @@ import type { Extension } from '@codemirror/state';
 import { hoverTooltip, keymap, ViewPlugin } from '@codemirror/view';
 import { LIMITS } from '../../../labs/sandbox/limits.ts';
 import { connectWorker } from '../../../workers/connection.ts';
-import type { TypeApi } from './type-checker.ts';
+import type { Imports, TypeApi } from './type-checker.ts';
 
-const startTypeWorker = () => {
-  const worker = new Worker(new URL('./type-worker.ts', import.meta.url), { type: 'module' });
+/** The note for an editor whose type checker is unavailable. */
+export const NO_TYPES =
+  'The type checker could not load, so there is no completion. Your code still runs.';
+
+const startTypeWorker = (imports: Imports) => {
+  const worker = new Worker(new URL('./type-worker.ts', import.meta.url), {
+    type: 'module',
+    name: imports,
+  });
   const connection = connectWorker<TypeApi>(worker, () => worker.terminate());
   worker.addEventListener('error', () => connection.fail(new Error('The type checker failed.')));
   return connection;
@@ -17,10 +24,10 @@ const startTypeWorker = () => {
  * Adds type errors, completion and types on hover to an editor. The type checker loads when the editor is
  * first used. If it cannot load, the editor works without it and calls `onUnavailable`.
  */
-export const typeSupport = (onUnavailable: () => void): Extension => {
+export const typeSupport = (imports: Imports, onUnavailable: () => void): Extension => {
   let worker: ReturnType<typeof startTypeWorker> | null = null;
   const call: ReturnType<typeof startTypeWorker>['call'] = (name, ...args) => {
-    worker ??= startTypeWorker();
+    worker ??= startTypeWorker(imports);
     return worker.call(name, ...args);
   };
   const unavailable = (): null => {

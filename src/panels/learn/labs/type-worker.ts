@@ -13,6 +13,6 @@ const keepOffline = async (): Promise<void> => {
   await cache.put(href, response);
 };
 
-exposeHandlers(createTypeChecker(), self);
+exposeHandlers(createTypeChecker(self.name === 'kit' ? 'kit' : 'lab'), self);
 // Plain http has no caches, and storage can be full. Type checking then needs the network.
 keepOffline().catch(() => {});
