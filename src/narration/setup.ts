@@ -53,6 +53,7 @@ export {
   canChange,
   changeSetup,
   DEFAULT_FAR_MICROS,
+  findSetupProblem,
   isSetupEntry,
   setFormula,
   setParameters,

@@ -52,8 +52,8 @@ const FileDrop = () => {
       {isOver && (
         <div className={styles['over']}>
           <p className={styles['invitation']}>
-            Drop a story, scenario, sweep, history, diagram, lab, chapter, course or homework to
-            open it
+            Drop a story, scenario, protocol, sweep, history, diagram, lab, chapter, course or
+            homework to open it
           </p>
         </div>
       )}

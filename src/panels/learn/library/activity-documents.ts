@@ -70,6 +70,14 @@ export const listActivities = () => [
     weight: 0.5,
   })),
   {
+    href: '#/write',
+    title: 'Write your own protocol',
+    summary: 'Type an XState machine in the page, run it on a cluster, break it and send the link.',
+    category: 'Tool',
+    topics: ['write your own', 'my own protocol', 'custom protocol', 'XState', 'code editor'],
+    body: ['TypeScript JavaScript statechart create new algorithm'],
+  },
+  {
     href: '#/course/diagram',
     title: 'Message diagram editor',
     summary: 'Type or draw a diagram, and get its timestamps, concurrent pairs and cuts.',

@@ -1,0 +1,30 @@
+import { Dialog } from '../../../ui/Dialog.tsx';
+import { Blocks } from '../../common/Markdown.tsx';
+import styles from './Guide.module.css';
+import guide from './guide.md?raw';
+
+const SECTIONS = guide.split(/^(?=## )/m);
+
+/** One screen about writing a machine. */
+export const Guide = ({ onClose }: { readonly onClose: () => void }) => (
+  <Dialog roomy title="Writing a machine" onClose={onClose}>
+    <div className={styles['guide']}>
+      {SECTIONS.map((text) => (
+        <div key={text}>
+          <Blocks text={text} />
+        </div>
+      ))}
+      <p>
+        The manual has a{' '}
+        <a href="#/help/write-a-protocol" target="_blank" rel="noreferrer">
+          tutorial
+        </a>{' '}
+        and the{' '}
+        <a href="#/help/api/machines" target="_blank" rel="noreferrer">
+          whole API
+        </a>
+        .
+      </p>
+    </div>
+  </Dialog>
+);

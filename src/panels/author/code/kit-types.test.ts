@@ -1,0 +1,50 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import * as kit from '../../../kit/index.ts';
+import { STARTER } from '../../../session/own/starter.ts';
+import { createTypeChecker } from '../../learn/labs/type-checker.ts';
+
+const checker = createTypeChecker('kit');
+
+const errorsIn = async (source: string) =>
+  (await checker.findErrors(source)).map(
+    ({ from, to, message }) => `${source.slice(from, to)}: ${message}`,
+  );
+
+const completionsAt = async (marked: string) =>
+  (await checker.complete({ source: marked.replace('^', ''), position: marked.indexOf('^') })).map(
+    ({ label }) => label,
+  );
+
+describe('the type checker of Write your own', () => {
+  it('accepts the starter', async () => expect(await errorsIn(STARTER)).toEqual([]));
+
+  it.each(['election', 'flooding', 'quorum-register'])('accepts the example %s', async (name) =>
+    expect(await errorsIn(readFileSync(`src/examples/${name}.ts`, 'utf8'))).toEqual([]),
+  );
+
+  it.each([
+    ['node.broadcast(', 'node.broadcst(', /^broadcst: .*Did you mean 'broadcast'/],
+    ["{ type: 'copy', values }", "{ type: 'copy' }", /'values' is missing/],
+    ['on: { copy:', 'on: { coppy:', /^coppy: /],
+    ["durable: ['values']", "durable: ['value']", /^'value': /],
+    ["isInState(state, 'primary')", 'state.isPrimary', /^isPrimary: /],
+    ["from 'xstate'", "from 'react'", /^'react': Cannot find module/],
+  ])('reports %s changed to %s at its place', async (right, wrong, expected) =>
+    expect(await errorsIn(STARTER.replace(right, wrong))).toContainEqual(
+      expect.stringMatching(expected),
+    ),
+  );
+
+  it('completes exactly the exports of the kit', async () =>
+    expect((await completionsAt("import * as q from 'quorate'; q.^")).sort()).toEqual(
+      Object.keys(kit).sort(),
+    ));
+
+  it('completes the members of a node and of an event', async () => {
+    expect(await completionsAt(STARTER.replace('node.peers', 'node.^'))).toContain('sendAll');
+    expect(await completionsAt(STARTER.replace('event.values', 'event.^'))).toEqual(
+      expect.arrayContaining(['from', 'values']),
+    );
+  });
+});

@@ -1,0 +1,51 @@
+/* The code that a user has written in the page. A draft's key is the hash of its text, so two tabs never overwrite each other. */
+import * as v from 'valibot';
+import { hashOf } from '../../sim/run/fingerprint.ts';
+import { useDeviceStorage } from '../storage/device.ts';
+import { listStored } from '../storage/local.ts';
+import { loadValue, saveValue } from '../storage/values.ts';
+import { STARTER } from './starter.ts';
+
+const PREFIX = 'quorate.machine.';
+
+const draftSchema = v.object({ source: v.string(), savedAtMillis: v.number() });
+
+/** A file of code in this browser's storage. */
+export type CodeDraft = v.InferOutput<typeof draftSchema>;
+
+const keyOf = (source: string): string => PREFIX + hashOf(source);
+
+const unsavedKeys = (): readonly string[] => Object.keys(useDeviceStorage.getState().unsaved);
+
+/** Lists the drafts, newest first. */
+export const listCodeDrafts = (): readonly CodeDraft[] =>
+  [...new Set([...listStored(), ...unsavedKeys()])]
+    .flatMap((key) => (key.startsWith(PREFIX) && loadValue(key, draftSchema)) || [])
+    .sort((a, b) => b.savedAtMillis - a.savedAtMillis);
+
+/** Stores code as the newest draft, unless it is blank or the starter. Returns false if it is only in memory. */
+export const saveCodeDraft = (source: string, savedAtMillis = Date.now()): boolean =>
+  source.trim() === '' || source === STARTER || saveValue(keyOf(source), { source, savedAtMillis });
+
+/** Deletes the draft that has this code. */
+export const deleteCodeDraft = (source: string): void => void saveValue(keyOf(source), null);
+
+/** An edit that removes this many characters at once, as a paste over the whole file does, begins another draft. */
+const REWRITE_CHARACTERS = 200;
+
+const countRemoved = (before: string, after: string): number => {
+  const shorter = Math.min(before.length, after.length);
+  let [prefix, suffix] = [0, 0];
+  while (prefix < shorter && before[prefix] === after[prefix]) prefix += 1;
+  while (prefix + suffix < shorter && before.at(-1 - suffix) === after.at(-1 - suffix)) suffix += 1;
+  return before.length - prefix - suffix;
+};
+
+/** Stores an edit. It can replace only the draft with exactly the code that was edited. */
+export const saveCodeEdit = (before: string, after: string): void => {
+  const isSaved = saveCodeDraft(after);
+  // A stored draft is not given up for one that is only in memory.
+  const mayReplace = isSaved || unsavedKeys().includes(keyOf(before));
+  const isRewrite = countRemoved(before, after) >= Math.max(REWRITE_CHARACTERS, before.length / 2);
+  if (mayReplace && !isRewrite && before !== after) deleteCodeDraft(before);
+};

@@ -1,0 +1,190 @@
+import fc from 'fast-check';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { useDeviceStorage } from '../storage/device.ts';
+import { listCodeDrafts } from './drafts.ts';
+import { createEditor } from './editor.ts';
+import { declaredIdOf } from './file-name.ts';
+import { STARTER } from './starter.ts';
+
+let isFull = false;
+
+const clearDevice = () => {
+  const stored = {};
+  isFull = false;
+  vi.stubGlobal(
+    'localStorage',
+    Object.setPrototypeOf(stored, {
+      getItem: (key) => stored[key] ?? null,
+      removeItem: (key) => delete stored[key],
+      setItem(key, text) {
+        if (isFull) throw new DOMException('Full', 'QuotaExceededError');
+        stored[key] = text;
+      },
+    }),
+  );
+  useDeviceStorage.setState({ unsaved: {} });
+};
+
+beforeEach(() => {
+  clearDevice();
+  let nowMillis = 0;
+  vi.spyOn(Date, 'now').mockImplementation(() => ++nowMillis);
+});
+
+const MISTAKE = { sentence: 'A mistake.', line: 1 };
+const drafts = () => listCodeDrafts().map(({ source }) => source);
+
+/** A tab whose stage has only code and an undo history. Code that ends in `!` has a mistake. */
+const openTab = () => {
+  let editor = createEditor();
+  let [steps, index] = [[STARTER], 0];
+  const goTo = (wanted: number) => {
+    index = Math.max(0, Math.min(wanted, steps.length - 1));
+    editor.follow(steps[index]);
+  };
+  const show = (source: string) => () => {
+    if (source.endsWith('!')) return MISTAKE;
+    steps = [...steps.slice(0, index + 1), source];
+    goTo(index + 1);
+    return null;
+  };
+  const openLink = (source: string) => {
+    steps = [source];
+    goTo(0);
+  };
+  const tab = {
+    state: () => editor.store.getState(),
+    onStage: () => steps[index],
+    type: (text: string) => editor.edit(tab.state().text + text),
+    pasteOver: (text: string) => editor.edit(text),
+    run(meanwhile = () => {}) {
+      const asked = tab.state();
+      meanwhile();
+      editor.run(asked, show(asked.text));
+    },
+    open: (source: string) => editor.open(source, show(source)),
+    undo: () => goTo(index - 1),
+    redo: () => goTo(index + 1),
+    openLink,
+    reload() {
+      const { ran, text } = tab.state();
+      editor = createEditor();
+      openLink(ran);
+      editor.restore(text);
+    },
+  };
+  goTo(0);
+  tab.open(drafts()[0] ?? STARTER);
+  return tab;
+};
+
+const file = (name: string) => `// ${name} ${'-'.repeat(300)} ${name}\n`;
+
+describe('the code pane', () => {
+  it('keeps one draft while the user types and runs', () => {
+    const tab = openTab();
+    for (const letter of 'abc') {
+      tab.type(letter);
+      tab.run();
+    }
+    expect(drafts()).toEqual([`${STARTER}abc`]);
+  });
+
+  it('keeps the code that Undo takes back, and opens the code that it brings back', () => {
+    const tab = openTab();
+    for (const edit of ['1', '2']) {
+      tab.type(edit);
+      tab.run();
+    }
+    tab.undo();
+    expect(openTab().state().text).toBe(`${STARTER}1`);
+    tab.type('3');
+    tab.run();
+    expect(drafts()).toEqual([`${STARTER}13`, `${STARTER}12`]);
+  });
+
+  it('stores a link’s code only once it is edited, and then beside the user’s own', () => {
+    const tab = openTab();
+    tab.type('mine');
+    tab.openLink(file('theirs'));
+    expect(drafts()).toEqual([`${STARTER}mine`]);
+    tab.type('x');
+    expect(drafts()).toEqual([`${file('theirs')}x`, `${STARTER}mine`]);
+  });
+
+  it('keeps the stored draft and the last edit while the storage is full', () => {
+    const tab = openTab();
+    tab.type('a');
+    isFull = true;
+    for (const letter of 'bcd') tab.type(letter);
+    expect(drafts()).toEqual([`${STARTER}abcd`, `${STARTER}a`]);
+  });
+
+  it('loses no edit in two tabs, whatever is pressed in whatever order', () => {
+    const kinds = fc.constantFrom(
+      ...['type', 'type', 'typeMistake', 'pasteOver', 'run', 'run', 'typeInRun', 'undoInRun'],
+      ...['undo', 'redo', 'new', 'openDraft', 'openFile', 'link', 'ownLink', 'reload', 'reopen'],
+    );
+    const presses = fc.array(fc.tuple(kinds, fc.nat(1), fc.nat()), { size: 'medium' });
+    const property = fc.property(presses, (list) => {
+      clearDevice();
+      const tabs = [openTab(), openTab()];
+      const [typed, linked] = [[] as string[], [STARTER]];
+      list.forEach(([kind, which, choice], step) => {
+        const tab = tabs[which];
+        const pick = (texts: readonly string[]) => texts[choice % texts.length] ?? STARTER;
+        const type = (end = '') => {
+          tab.type(` edit${step}${end}`);
+          typed.push(tab.state().text);
+        };
+        const { text: before } = tab.state();
+        ({
+          type: () => type(),
+          typeMistake: () => type('!'),
+          pasteOver() {
+            tab.pasteOver(`${step}${String.fromCodePoint(0x100 + step).repeat(300)}`);
+            typed.push(tab.state().text);
+          },
+          run() {
+            tab.run();
+            expect(tab.state().text).toBe(before);
+            expect(tab.onStage() === before).toBe(tab.state().refusal === null);
+          },
+          typeInRun() {
+            tab.run(type);
+            expect(tab.state().text).toBe(typed.at(-1));
+          },
+          undoInRun: () => tab.run(tab.undo),
+          undo: tab.undo,
+          redo: tab.redo,
+          new() {
+            tab.open(STARTER);
+            expect(tab.state()).toEqual({ ran: STARTER, text: STARTER, refusal: null });
+          },
+          openDraft: () => tab.open(pick(drafts())),
+          openFile: () => tab.open(file(`file${step}`) + (choice % 2 ? '!' : '')),
+          link: () => tab.openLink(file(`link${step}`)),
+          ownLink: () => tab.openLink(pick(linked)),
+          reload() {
+            tab.reload();
+            expect(tab.state().text).toBe(before);
+          },
+          reopen: () => tabs.splice(which, 1, openTab()),
+        })[kind]();
+        linked.push(tabs[which].onStage());
+        expect(tabs[which].state().ran).toBe(tabs[which].onStage());
+        // Typing only appends, so whatever was typed must be the start of a draft.
+        const stored = drafts();
+        expect(typed.filter((text) => !stored.some((each) => each.startsWith(text)))).toEqual([]);
+      });
+    });
+    fc.assert(property, { numRuns: 60 });
+  });
+});
+
+it.each([
+  [STARTER, 'my-protocol'],
+  ['createMachine({ id: \'server\' }); defineProtocol<T>({ id: "ring" })', 'ring'],
+  ["const id = 'vote'; defineProtocol({ id, rules: [{ id: 'one' }] })", 'vote'],
+  ['defineProtocol({ initialState: ({ id }) => ({}) })', null],
+])('reads the ID that a file declares: %#', (source, id) => expect(declaredIdOf(source)).toBe(id));

@@ -1,0 +1,79 @@
+/* Carries a run's setup and actions over to another version of its code. */
+import { advanceInSteps, type Task } from '../../narration/index.ts';
+import {
+  askAgainInSteps,
+  differencesOf,
+  findSetupProblem,
+  isSetupEntry,
+  type Replay,
+  setupOf,
+} from '../../narration/setup.ts';
+import { freePlayOf, isFreePlay, libraryIdOf } from '../../protocols/free-play.ts';
+import { runOptions } from '../../scenario/run-options.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findStaleInSteps, switchedOffText } from '../branches/stale-interventions.ts';
+import { MAX_REPLAYED_EVENTS } from '../setup/last-ending.ts';
+
+/** A run of new code, and the moment at which to show it. */
+export type CodeReplay = Omit<Replay, 'authored'>;
+
+/** Starts a run without actions, by default of free play. */
+export const startAfresh = (
+  protocol: Protocol,
+  scenario: Scenario = freePlayOf(protocol).scenario,
+): CodeReplay => ({ run: Run.start(protocol, scenario, runOptions), atMicros: 0, gaps: [] });
+
+/** Keeps a setup that the user has changed, if the new code accepts it. Otherwise the code's own applies. */
+const carrySetup = (protocol: Protocol, shown: Run) => {
+  const own = setupOf(shown.scenario);
+  const usual = freePlayOf(protocol).scenario;
+  const isChanged =
+    !isFreePlay(own) ||
+    differencesOf(shown.protocol, own, freePlayOf(shown.protocol).scenario).length > 0;
+  const problem = isChanged ? findSetupProblem(protocol, own) : null;
+  return {
+    setup: isChanged && problem === null ? own : usual,
+    gaps: problem === null ? [] : [`The setup was reset, because it does not fit. ${problem}`],
+  };
+};
+
+/** Repeats the actions at their own times, which needs no step of the old code. */
+function* replayByTime(protocol: Protocol, shown: Run, setup: Scenario): Task<CodeReplay> {
+  const actions = shown.scenario.script.filter((entry) => !isSetupEntry(entry));
+  const wanted = { ...setup, script: [...setup.script, ...actions] };
+  const stale = yield* findStaleInSteps(protocol, wanted);
+  const script = wanted.script.filter((entry) => !stale.includes(entry));
+  const run = Run.start(protocol, { ...wanted, script }, runOptions);
+  yield* advanceInSteps(run, Math.min(shown.nowMicros, script.at(-1)?.atMicros ?? 0));
+  return { run, atMicros: run.nowMicros, gaps: stale.length > 0 ? [switchedOffText(stale)] : [] };
+}
+
+function* replayActions(protocol: Protocol, shown: Run, setup: Scenario): Task<CodeReplay> {
+  if (shown.scenario.script.every(isSetupEntry)) return startAfresh(protocol, setup);
+  try {
+    if (isFreePlay(shown.scenario) && shown.records.length <= MAX_REPLAYED_EVENTS)
+      return yield* askAgainInSteps(shown, setup, protocol);
+  } catch (error) {
+    // Following the phases also runs the old code, whose mistake may be the one that is being fixed.
+    if (!(error instanceof ScenarioError && endsRunEarly(error))) throw error;
+  }
+  return yield* replayByTime(protocol, shown, setup);
+}
+
+/**
+ * Replays the user's actions on new code. A story opens again from its new text, and a protocol with another ID
+ * starts afresh.
+ * @throws ScenarioError if the new code fails before the last action
+ */
+export function* replayOn(protocol: Protocol, shown: Run): Task<CodeReplay> {
+  if (protocol.id !== shown.protocol.id) return startAfresh(protocol);
+  const storyId = !isFreePlay(shown.scenario) && libraryIdOf(shown.protocol, shown.scenario);
+  if (storyId)
+    return startAfresh(protocol, protocol.scenarios.find(({ id }) => id === storyId)?.scenario);
+  const { gaps, setup } = carrySetup(protocol, shown);
+  const replay = yield* replayActions(protocol, shown, setup);
+  return { ...replay, gaps: [...gaps, ...replay.gaps] };
+}
