@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { startingGrade } from '../../labs/grading/grade.ts';
 import type { GradeCode } from '../../labs/grading/grader.ts';
-import { pointsText, scoreOf } from '../../labs/grading/points.ts';
+import { newCreditOf, pointsText, scoreOf } from '../../labs/grading/points.ts';
 import { gradeWithPrivateChecks } from '../../labs/grading/private.ts';
 import { withScheme } from '../../labs/grading/skills.ts';
 import { readPyFiles } from '../../labs/python/py-files.ts';
@@ -18,7 +18,11 @@ const listChecks: GradeCode = async (lab) => ({ ...startingGrade(lab), outcome: 
 
 /** Runs `lab export`, and returns its report. */
 export const exportAutograder = async (open: OpenLab, values: MarkingOptions): Promise<string> => {
-  const { credit = 'skills', gradescope: path, private: privateFiles = [] } = values;
+  const {
+    credit = newCreditOf(open.lab, open.source),
+    gradescope: path,
+    private: privateFiles = [],
+  } = values;
   if (!path?.endsWith('.zip'))
     throw new UsageError(
       'lab export needs the name of a zip file, as in --gradescope autograder.zip.',

@@ -83,7 +83,7 @@ const checkFormat = (results) => {
 describe('lab check --gradescope', () => {
   it('gives partial credit, and tells students nothing about private checks', async () => {
     const { out, results, status } = await lab(
-      'lab.md volatile.ts --private private.md --seed 9 --gradescope out/results.json',
+      'lab.md volatile.ts --private private.md --seed 9 --credit partial --gradescope out/results.json',
     );
     expect([status, results.score, results.output]).toEqual([
       1,
@@ -102,7 +102,9 @@ describe('lab check --gradescope', () => {
   });
 
   it('gives 0 points and the line to code that does not compile', async () => {
-    const { results, status } = await lab('lab.md broken.ts --gradescope out/results.json');
+    const { results, status } = await lab(
+      'lab.md broken.ts --credit partial --gradescope out/results.json',
+    );
     expect([status, results.score, results.tests.length]).toEqual([2, 0, 2]);
     expect(results.output).toMatch(/does not compile.\nLine 2: Syntax error/);
   });
@@ -150,9 +152,16 @@ it('adds the manual’s private checks to a built-in lab', async () => {
 });
 
 it('warns about a lab that a silent server passes', async () => {
-  const { error, out } = await lab('weak.md durable.ts --json');
+  const { error, out } = await lab('weak.md durable.ts --credit partial --json');
   expect(error).toMatch(/Warning: The starter code passes.*\nWarning: A silent server/);
   expect(JSON.parse(out)).toMatchObject({ passed: true, points: 1, maxPoints: 1 });
+});
+
+it.each(['lab.md', 'stated.md'])('gives %s the same points in check and export', async (name) => {
+  const files = { 'stated.md': labWith(check('points 7', 'Reads', '')) };
+  const { maxPoints } = JSON.parse((await lab(`${name} durable.ts --json`, files)).out);
+  const { out } = await run(labCommand, `export ${name} --gradescope a.zip`, files);
+  expect(out).toContain(`autograder ${maxPoints} points`);
 });
 
 it('prints the lab file of a built-in lab that has one', async () => {

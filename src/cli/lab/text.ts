@@ -1,13 +1,7 @@
 import { escapeControls } from '../../check/escape-controls.ts';
 import { formatCount, formatInteger } from '../../kit/presentation/words.ts';
 import { failureLink } from '../../labs/grading/failure-link.ts';
-import {
-  estimateBySkill,
-  newCreditOf,
-  pointsText,
-  scoreOf,
-  scoreSentence,
-} from '../../labs/grading/points.ts';
+import { pointsText, scoreOf, scoreSentence } from '../../labs/grading/points.ts';
 import {
   type CheckResult,
   type Failure,
@@ -104,23 +98,6 @@ export const progressText = ({ checks, search: { of, runs } }: Grade): string =>
     : `Searched ${formatInteger(runs)} of ${formatInteger(of)} runs`;
 };
 
-/** Points by check are the released default, but new assignments go by skill. */
-const skillScoreOf = ({ grade, lab, submission }: LabReport) =>
-  lab.credit === undefined &&
-  newCreditOf(lab, submission.lab) === 'skills' &&
-  grade.outcome !== 'invalid'
-    ? estimateBySkill(lab, grade)
-    : null;
-
-const skillLines = (report: LabReport): readonly string[] => {
-  const score = skillScoreOf(report);
-  return score === null
-    ? []
-    : [
-        `By skill, as in new assignments (--credit skills): ${score.isExact ? '' : 'at most '}${score.points} of ${pointsText(score.maxPoints)}.`,
-      ];
-};
-
 /** Formats a grade for a person. Sentences can quote the student's values, so control characters are escaped. */
 export const gradeText = (report: LabReport): string => {
   const { file, grade, lab, printed = [] } = report;
@@ -157,7 +134,6 @@ export const gradeText = (report: LabReport): string => {
       ? ['The first failing run is too long for a link.']
       : []),
     ...(link ? [`To watch the first failure, start "quorate serve" and open ${link}`] : []),
-    ...skillLines(report),
     ...(score === null || outcome === 'invalid' ? [] : [scoreSentence(score)]),
     VERDICTS[outcome],
   ];
@@ -183,5 +159,5 @@ export const gradeJson = (report: LabReport): string => {
     link: linkOf(report, { ...check, failure }),
   }));
   const passed = outcome === 'passed';
-  return `${JSON.stringify({ lab: lab.id, outcome, passed, points, maxPoints, skills: lab.credit && score?.skills, problem, checks, runs: search.runs, printed, bySkill: skillScoreOf(report) ?? undefined })}\n`;
+  return `${JSON.stringify({ lab: lab.id, outcome, passed, points, maxPoints, skills: lab.credit && score?.skills, problem, checks, runs: search.runs, printed })}\n`;
 };

@@ -2,7 +2,7 @@ import { sum } from '../../sim/data/arithmetic.ts';
 import type { Lab, LabCheck, Skill } from '../lab.ts';
 import type { LabLink } from '../link.ts';
 import { type CheckResult, type Grade, SEARCH, type Weight } from './result.ts';
-import { groupBySkill, SKILLS, type SkillGroup, withScheme } from './skills.ts';
+import { groupBySkill, SKILLS, type SkillGroup } from './skills.ts';
 
 type Graded = Pick<Lab, 'checks' | 'search' | 'credit' | 'keyChecks' | 'skillPoints'>;
 
@@ -137,35 +137,6 @@ export const scoreOf = (lab: Graded, grade: Grade): Score | null => {
     failedRequirement: failed?.title ?? null,
     limit: bySkill.limit,
   };
-};
-
-/**
- * Returns the points by skill for a grade that was made by check. Such a grade skips its searches after any failure, so
- * the points can be an upper bound.
- */
-export const estimateBySkill = (
-  lab: Graded,
-  grade: Grade,
-): (Points & { readonly isExact: boolean }) | null => {
-  const isSuperseded = ({ id }: CheckResult): boolean =>
-    lab.checks.some((check) => check.story === id && check.isSuperseded);
-  const scoreIfSearches = (status: CheckResult['status']): Score | null =>
-    scoreOf(withScheme(lab, { credit: 'skills' }), {
-      ...grade,
-      checks: grade.checks
-        .filter((check) => !isSuperseded(check))
-        .map((check) =>
-          check.kind === 'search' && check.status === 'skipped' ? { ...check, status } : check,
-        ),
-    });
-  const [best, worst] = [scoreIfSearches('passed'), scoreIfSearches('failed')];
-  return (
-    best && {
-      points: best.points,
-      maxPoints: best.maxPoints,
-      isExact: best.points === worst?.points,
-    }
-  );
 };
 
 /** Returns the share of the points that a grade earns, from 0 to 1. */
