@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import type { MarkedStudent } from '../../course/homework/marked-student.ts';
 import { UsageError } from '../command.ts';
+import { isFile, readInput } from '../read-input.ts';
 import { DEFAULT_PORT } from '../site/address.ts';
 import { digestOf } from './results.ts';
 
@@ -14,6 +15,13 @@ export const parseSite = (text = LOCAL_SITE): string => {
     `--site must be an address such as https://example.org/quorate/, not "${text}".`,
   );
 };
+
+/** A link to a page of some site, alone on its line or as an item of a course. */
+const HOSTED_LINK = /^[\s<*-]*(https?:\/\/[^\s#?]+?)(?:\?[^\s#]*#|#|%23)(?:\/|%2f)/im;
+
+/** Returns the site in an assignment's link, or in the first link that its file lists. */
+export const siteOfAssignment = (input: string): string | undefined =>
+  HOSTED_LINK.exec(isFile(input) ? readInput(input) : input)?.[1];
 
 /** Returns the name of a student's page. Its hash tells namesakes and resubmissions apart. */
 export const feedbackFileName = (

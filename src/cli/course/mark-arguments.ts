@@ -11,13 +11,15 @@ import { addPrivateOptions, type PrivateOptions } from '../lab/private.ts';
 import { parseWorkers } from '../lab/selection.ts';
 import { checkOutputs, isEarlierOutput } from '../output/check-outputs.ts';
 import { identityOf, isInside } from '../output/paths.ts';
-import { parseSite } from './feedback.ts';
+import { parseSite, siteOfAssignment } from './feedback.ts';
 import { listFiles } from './files.ts';
 import { parseShard } from './shards.ts';
 import { uploadPaths } from './upload.ts';
 
 type Options = ProtocolOption &
-  PrivateOptions & { readonly merge?: boolean } & Partial<
+  PrivateOptions &
+  Partial<Record<'merge' | 'replaceGrades', boolean>> &
+  Partial<
     Record<'column' | 'csv' | 'results' | 'sheet' | 'upload' | 'shard' | 'site' | 'workers', string>
   >;
 
@@ -71,9 +73,10 @@ export const parseMarkArguments = (args: readonly string[]) => {
       '--column <title>',
       'the column of a Canvas gradebook (default: the assignment’s title)',
     )
+    .option('--replace-grades', 'also replace grades in the sheet that differ from the new marks')
     .option(
       '--site <url>',
-      'the site that the links in feedback open (default: that of quorate serve)',
+      'the site that the links in feedback open (default: that of the assignment’s link, or of quorate serve)',
     )
     .option('--shard <I/N>', 'mark only part I of N into --results, counting from 1')
     .option('--merge', 'mark nothing: make the table from --results, or name the missing shards')
@@ -87,6 +90,8 @@ export const parseMarkArguments = (args: readonly string[]) => {
       throw new UsageError(`--${flag} needs --results FOLDER.`);
   if ('sheet' in values && !values.upload) throw new UsageError('--sheet needs --upload FOLDER.');
   if ('column' in values && !values.sheet) throw new UsageError('--column needs --sheet FILE.');
+  if (values.replaceGrades && !values.sheet)
+    throw new UsageError('--replace-grades needs --sheet FILE.');
   for (const flag of ['merge', 'csv', 'upload'])
     if (flag in values && 'shard' in values)
       throw new UsageError(
@@ -96,7 +101,7 @@ export const parseMarkArguments = (args: readonly string[]) => {
     ...values,
     input,
     shard: values.shard === undefined ? null : parseShard(values.shard),
-    site: parseSite(values.site),
+    site: parseSite(values.site ?? siteOfAssignment(input)),
     workers: parseWorkers(values),
     files: listSubmissions(input, paths, values),
   };

@@ -2,13 +2,14 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parseCourse } from '../../course/course-text.ts';
+import { formatProgress } from '../../course/homework/jobs.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { HOMEWORK, perfectWork, submissionText } from '../../course/testing/homework.ts';
 import { readLabAddress } from '../../labs/link.ts';
 import { loadLab } from '../../labs/load.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 import { courseCommand } from './command.ts';
-import { formatProgress } from './jobs.ts';
+import { siteOfAssignment } from './feedback.ts';
 
 const course = await loadCourse(parseCourse(HOMEWORK));
 const perfect = Object.entries(await perfectWork(course));
@@ -98,6 +99,16 @@ test('feedback links each failed check to its run, and keeps a name as text', as
     run: expect.any(String),
   });
   expect((await markInto('--merge', '--seed', '5')).status).toBe(1);
+});
+
+test.each([
+  ['https://example.org/q/#/course/1/abc', 'https://example.org/q/'],
+  ['<https://example.org/index.html?embed#/course/1/abc>', 'https://example.org/index.html'],
+  ['# Assignment: A\n- https://example.org/q/#/labs/abd', 'https://example.org/q/'],
+  ['# Assignment: A\nRead https://example.org/#/2\n- labs/abd', undefined],
+])('feedback for %j leads to %s', (text, site) => {
+  expect(siteOfAssignment(text)).toBe(site);
+  expect(siteOfAssignment(join(temporaryFolder({ a: text }), 'a'))).toBe(site);
 });
 
 test.each([

@@ -1,13 +1,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { MarkedWork } from '../../course/homework/marking.ts';
+import type { Result, ResultStore } from '../../course/homework/jobs.ts';
 import { writeOutput } from '../output/write-output.ts';
 import { packageRoot } from '../package-info.ts';
 import { listFiles } from '../site/freshness.mjs';
-
-/** The result of marking one piece of work, or the reason why it has no marks. */
-export type Result = MarkedWork | { readonly reason: string };
 
 /** Returns a hash of JSON data. */
 export const digestOf = (value: unknown): string =>
@@ -24,11 +21,8 @@ const graderDigest = (): string => {
   return hash.digest('hex');
 };
 
-/** The stored results for one assignment, grader and set of options. Any number of processes can share them. */
-export interface ResultStore {
-  /** Returns a result, unless it is missing or damaged. */
-  readonly read: (key: string) => Result | undefined;
-  readonly write: (key: string, result: Result) => void;
+/** The stored results for one assignment, grader and set of options. Any number of processes can share them. A damaged result counts as missing. */
+export interface ResultFolder extends ResultStore {
   /** Returns the number of shards in the latest run that had any. */
   readonly readShardCount: () => number | undefined;
   readonly writeShardCount: (count: number) => void;
@@ -37,7 +31,7 @@ export interface ResultStore {
 }
 
 /** Opens the results in a folder. `settings` is everything but the grader that can change a mark. */
-export const openResults = (root: string, settings: unknown): ResultStore => {
+export const openResults = (root: string, settings: unknown): ResultFolder => {
   const name = `marks-${digestOf([graderDigest(), settings]).slice(0, 16)}`;
   const folder = join(root, name);
   mkdirSync(root, { recursive: true });
@@ -56,9 +50,17 @@ export const openResults = (root: string, settings: unknown): ResultStore => {
       join(folder, `${key}.json`),
       JSON.stringify({ checksum: digestOf([key, value]), value }),
     );
+  // Other processes can add results, but one run must see the same ones throughout.
+  const seen = new Map<string, Result | undefined>();
   return {
-    read,
-    write,
+    get: (key) => {
+      if (!seen.has(key)) seen.set(key, read(digestOf(key)));
+      return seen.get(key);
+    },
+    set: (key, result) => {
+      write(digestOf(key), result);
+      seen.set(key, result);
+    },
     readShardCount: () => read('shards'),
     writeShardCount: (count) => write('shards', count),
     hasOthers: readdirSync(root).some((each) => /^marks-[\da-f]{16}$/.test(each) && each !== name),

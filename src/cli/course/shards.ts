@@ -1,7 +1,7 @@
+import type { Job } from '../../course/homework/jobs.ts';
 import { formatCount, formatTruncatedList } from '../../kit/presentation/words.ts';
 import { UsageError } from '../command.ts';
-import type { Job } from './jobs.ts';
-import type { ResultStore } from './results.ts';
+import { digestOf, type ResultFolder } from './results.ts';
 
 /** One of the parts into which a class is divided. They are numbered from 1. */
 export interface Shard {
@@ -19,12 +19,15 @@ export const parseShard = (text: string): Shard => {
 };
 
 /** Returns a job's shard. It depends only on the work, so a late or renamed file moves no other. */
-export const shardOf = ({ key }: Job, count: number): number =>
-  1 + (Number.parseInt(key.slice(0, 8), 16) % count);
+export const shardOf = ({ work }: Job, count: number): number =>
+  1 + (Number.parseInt(digestOf(work).slice(0, 8), 16) % count);
 
 /** Explains which files a merge lacks, and which shards mark them. */
-export const describeMissing = (missing: readonly Job[], store: ResultStore): readonly string[] => {
-  const count = store.readShardCount();
+export const describeMissing = (
+  missing: readonly Job[],
+  folder: ResultFolder,
+): readonly string[] => {
+  const count = folder.readShardCount();
   const nameFiles = (jobs: readonly Job[]): string => {
     const files = jobs.flatMap((job) => job.files);
     return `${formatCount(files.length, 'file')} (${formatTruncatedList(files, 3)})`;

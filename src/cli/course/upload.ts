@@ -28,32 +28,42 @@ export const openSheet = async (path: string, title: string, column: string | un
   }
 };
 
+interface UploadOptions {
+  readonly folder: string;
+  readonly replaceGrades: boolean;
+  readonly site: string;
+}
+
 /** Writes the files for Moodle or Canvas. Returns a report, and whether every mark has found its student. */
 export const writeUpload = (
   course: LoadedCourse,
   marks: ClassMarks,
   opened: Awaited<ReturnType<typeof openSheet>> | null,
-  { folder, site }: { readonly folder: string; readonly site: string },
+  { folder, replaceGrades, site }: UploadOptions,
 ): { readonly lines: readonly string[]; readonly isComplete: boolean } => {
   const [sheetPath, zipPath] = uploadPaths(folder);
-  const recipients = recipientsOf(marks);
-  const left = marks.students.filter((student) => !recipients.includes(student));
-  writeOutput(zipPath, createFeedbackZip(course, marks, site));
+  const filled = opened ? fillSheet(opened.sheet, opened.column, marks, replaceGrades) : undefined;
+  const identified = recipientsOf(marks);
+  const left = marks.students.filter((student) => !identified.includes(student));
+  writeOutput(zipPath, createFeedbackZip(course, marks, site, filled));
   const lines = [
-    `Wrote ${zipPath} for ${formatCount(recipients.length, 'student')}.`,
+    `Wrote ${zipPath} for ${formatCount(recipientsOf(marks, filled).length, 'student')}.`,
     ...left.map(
       ({ file, submitter }) =>
         `${file}: No feedback, because ${submitter ? 'its student is present twice' : 'its name has no ID from Moodle or Canvas'}.`,
     ),
   ];
-  if (opened === null) return { lines, isComplete: left.length === 0 };
-  const { csv, notes, summary } = fillSheet(opened.sheet, opened.column, marks);
+  if (filled === undefined) return { lines, isComplete: left.length === 0 };
+  const { csv, notes, summary } = filled;
   writeOutput(sheetPath, csv);
   return {
     lines: [
       ...lines,
       `Wrote ${sheetPath}. ${summary}`,
       ...notes.map(({ kind, text }) => `${kind}: ${text}`),
+      ...(notes.some(({ kind }) => kind === 'Kept')
+        ? ['To replace the grades that were kept, add --replace-grades.']
+        : []),
     ],
     isComplete: !notes.some(({ kind }) => kind === 'Unmatched' || kind === 'Present twice'),
   };

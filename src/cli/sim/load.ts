@@ -1,4 +1,4 @@
-import { readFile, stat } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { unknownMemberWarnings } from '../../kit/diagnosis/members.ts';
 import { scenariosOf } from '../../protocols/free-play.ts';
@@ -30,6 +30,7 @@ import { findName, unknownName } from '../../story/names.ts';
 import { findProtocolId } from '../../story/protocol-names.ts';
 import { cleanText } from '../../text/clean-text.ts';
 import { packageRoot } from '../package-info.ts';
+import { isFile } from '../read-input.ts';
 
 /** A scenario with its protocol, or an error message. */
 export type LoadedScenario =
@@ -179,17 +180,11 @@ const loadFile = async (path: string, warn: Warn): Promise<LoadedScenario> => {
   return read;
 };
 
-const isFile = (path: string): Promise<boolean> =>
-  stat(path).then(
-    (found) => found.isFile(),
-    () => false,
-  );
-
 /** Returns the path of a protocol's scenario for model checking, which the package ships, or undefined. */
-const findModelCheckFile = async (protocolId: string): Promise<string | undefined> => {
+const findModelCheckFile = (protocolId: string): string | undefined => {
   for (const extension of ['story', 'json']) {
     const path = join(packageRoot, 'src/protocols', protocolId, `model-check.${extension}`);
-    if (await isFile(path)) return path;
+    if (isFile(path)) return path;
   }
   return undefined;
 };
@@ -204,11 +199,10 @@ export const loadScenario = async (
 ): Promise<LoadedScenario> => {
   const [, protocolName = '', storyName = ''] = LIBRARY_NAME.exec(input) ?? [];
   const protocolId = findProtocolId(protocolName, protocols);
-  if (protocolId !== protocolName && (await isFile(input))) return loadFile(input, warn);
+  if (protocolId !== protocolName && isFile(input)) return loadFile(input, warn);
   if (protocolName === 'pair' && protocolId === undefined)
     return loadLink(`#/pair/${storyName}`, warn);
-  const example =
-    protocolId && storyName === 'model-check' && (await findModelCheckFile(protocolId));
+  const example = protocolId && storyName === 'model-check' && findModelCheckFile(protocolId);
   if (example) return loadFile(example, warn);
   if (protocolId !== undefined || storyName !== '')
     return loadNamed(protocolId ?? protocolName, storyName);

@@ -16,3 +16,6 @@ export interface MarkedStudent {
   /** The note that says that the student has other files. */
   readonly repeatNote?: string;
 }
+
+/** The marks for a piece of work, which do not depend on whose it is. */
+export type MarkedWork = Pick<MarkedStudent, 'marks' | 'notes'>;

@@ -113,6 +113,23 @@ test('an answers file in the released wording is marked again', async () => {
   ]);
 });
 
+test('a late file marks only itself, and gives the table of a fresh run', async () => {
+  const texts = [good, submissionText(course, 'Student B', {})];
+  const late = submissionText(course, 'Student C', answerAll(course.items, 1));
+  const [store, totals] = [new Map(), []];
+  const markKept = (all) =>
+    markClass(
+      course,
+      all.map((text, index) => new File([text], `${index}.json`)),
+      (_, total) => totals.push(total),
+      undefined,
+      store,
+    );
+  await markKept(texts);
+  expect(await markKept([...texts, late])).toEqual(await mark([...texts, late]));
+  expect(totals).toEqual([2, 2, 1]);
+});
+
 test('a replay that throws does not stop the class', async () => {
   const items = [
     {

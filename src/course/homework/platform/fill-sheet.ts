@@ -15,7 +15,7 @@ import { FOR_GROUPS } from './moodle-columns.ts';
 import { canBeSameName, cleanName } from './names.ts';
 import { platformIdOf } from './submitter.ts';
 
-/** Something to check before the upload. Only `Replaced`, `Draft or late` and `Partly marked` come with a new grade. */
+/** Something to check before the upload. Only `Replaced`, `Draft or late` and `Partly marked` can come with a new grade. */
 export interface SheetNote {
   readonly kind:
     | 'Missing'
@@ -24,6 +24,7 @@ export interface SheetNote {
     | 'Not marked'
     | 'Partly marked'
     | 'Locked'
+    | 'Kept'
     | 'Draft or late'
     | 'Replaced';
   readonly text: string;
@@ -38,12 +39,16 @@ export interface FilledSheet {
   readonly students: ReadonlyMap<string, FilledRow>;
 }
 
-/** One student's new grade, and the notes about it, which omit the name. */
+/** One student's new or kept grade, and the notes about it, which omit the name. */
 export interface FilledRow {
   readonly name: string;
   readonly grade: string | undefined;
   readonly notes: readonly SheetNote[];
 }
+
+/** Whether a row keeps an earlier grade that differs from its mark. */
+export const isKept = (row: FilledRow | undefined): boolean =>
+  row?.notes.some(({ kind }) => kind === 'Kept') ?? false;
 
 /** Throws a `CourseError` if Moodle has named a folder after a group, whose number could equal a participant's. */
 export const checkNoGroups = (
@@ -92,11 +97,33 @@ const matchRow = (
     : student;
 };
 
+/**
+ * Decides between a row's earlier grade and its mark. A grade that differs may have been given by hand, so it stays,
+ * unless the lecturer asks or the student has handed in since.
+ */
+const compareGrades = (
+  { isResubmitted }: SheetStudent,
+  former: string,
+  grade: string,
+  replaceGrades: boolean,
+): SheetNote | null => {
+  if (former === '' || former === '-' || parseGrade(former) === Number(grade)) return null;
+  if (isResubmitted)
+    return { kind: 'Replaced', text: `had ${former}, has handed in since, and now has ${grade}` };
+  return replaceGrades
+    ? { kind: 'Replaced', text: `had ${former}, and now has ${grade}` }
+    : {
+        kind: 'Kept',
+        text: `keeps ${former} and gets no new feedback, although marking gives ${grade}`,
+      };
+};
+
 /** Enters each mark, scaled to the column's maximum, in the row with the ID from the download. Names never make a match. */
 export const fillSheet = (
   sheet: GradeSheet,
   column: GradeColumn,
   marks: ClassMarks,
+  replaceGrades = false,
 ): FilledSheet => {
   const { platform, rows, students } = sheet;
   checkNoGroups(sheet, marks.students);
@@ -126,14 +153,15 @@ export const fillSheet = (
       note('Locked', isLocked ? 'has a grade that cannot be changed' : `keeps ${quoted(former)}`);
     else {
       const grade = formatPoints((column.maximum * match.points) / (match.marks.length || 1));
-      grades.set(row, grade);
-      if (former !== '' && parseGrade(former) !== Number(grade))
-        note('Replaced', `had ${former}, and now has ${grade}`);
+      const difference = compareGrades(student, former, grade, replaceGrades);
+      if (difference !== null) own.push(difference);
+      if (difference?.kind !== 'Kept') grades.set(row, grade);
       const lost = rejected.filter(({ isUnrelated }) => !isUnrelated);
       if (lost.length > 0) note('Partly marked', `has a grade without ${listFiles(lost)}`);
       if (status) note('Draft or late', `has the status “${status}”`);
     }
-    filled.set(platformIdOf({ id, platform }), { name, grade: grades.get(row), notes: own });
+    const grade = grades.get(row) ?? (own[0]?.kind === 'Kept' ? former : undefined);
+    filled.set(platformIdOf({ id, platform }), { name, grade, notes: own });
     notes.push(...own.map(({ kind, text }) => ({ kind, text: `${name} (${id}) ${text}.` })));
   }
   for (const each of marks.students) {

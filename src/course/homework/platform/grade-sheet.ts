@@ -2,6 +2,7 @@ import Papa from 'papaparse';
 import { quoted } from '../../../scenario/wording.ts';
 import { CourseError } from '../../course.ts';
 import { FOR_GROUPS, GROUP_HEADING, readLocks, readUnusualStatus } from './moodle-columns.ts';
+import { isSubmittedSinceGrade } from './moodle-dates.ts';
 import type { Platform } from './submitter.ts';
 
 type Row = readonly string[];
@@ -16,6 +17,8 @@ export interface SheetStudent {
   readonly isLocked: boolean;
   /** Moodle's status, if the work is a draft or late. */
   readonly status?: string;
+  /** Whether Moodle's dates show that the work is newer than its grade. */
+  readonly isResubmitted?: boolean;
 }
 
 /** An assignment's column of a grade sheet. */
@@ -104,11 +107,16 @@ const readMoodle = (rows: readonly Row[]): GradeSheet | null => {
   const lockColumn = named('grade can be changed');
   // A marking workflow adds a column after the maximum.
   const locks = readLocks(body, lockColumn < 0 ? [maxColumn + 1, maxColumn + 2] : [lockColumn]);
+  const dateColumns = [
+    named('last modified (submission)'),
+    named('last modified (grade)'),
+  ] as const;
   const students = participants.map(({ cells, ...student }, at) => ({
     ...student,
     name: cells[nameColumn] ?? '',
     isLocked: locks[at] ?? false,
     status: readUnusualStatus(cells, statusColumn),
+    isResubmitted: isSubmittedSinceGrade(cells, dateColumns),
   }));
   return { platform: 'Moodle', rows, delimiter: ',', students, columns: [column] };
 };

@@ -27,9 +27,9 @@ const mark = (files, assignment = course) => {
   return markClass(assignment, [download], undefined, gradeByWord);
 };
 
-const fill = (text, marks, column?) => {
+const fill = (text, marks, column?, replaceGrades?) => {
   const sheet = parseGradeSheet(text);
-  const filled = fillSheet(sheet, chooseColumn(sheet, course.title, column), marks);
+  const filled = fillSheet(sheet, chooseColumn(sheet, course.title, column), marks, replaceGrades);
   return { ...filled, rows: Papa.parse(filled.csv, { skipEmptyLines: true }).data };
 };
 
@@ -168,6 +168,54 @@ describe('Moodle', () => {
   });
 });
 
+describe('a grade that differs from its mark', () => {
+  const ENGLISH = 'Last modified (submission),Last modified (grade)';
+  const fillB = (former, dates, heading = ENGLISH, replaceGrades = false) =>
+    fill(
+      `Identifier,Full name,Grade,Maximum grade,${heading}\n${Papa.unparse([['Participant 2', 'Student B', former, '100', ...dates]])}`,
+      fromMoodle,
+      undefined,
+      replaceGrades,
+    );
+
+  it.each(['70.00', '20,5', '0.00'])('stays at %s without feedback, unless asked', (former) => {
+    const kept = fillB(former, ['-', '-']);
+    expect(kept.rows[1][2]).toBe(former);
+    expect(kept.notes[0]).toEqual({
+      kind: 'Kept',
+      text: expect.stringMatching(`Student B .* keeps ${former} .* gives 50`),
+    });
+    expect(
+      Object.keys(unzipSync(createFeedbackZip(course, fromMoodle, '', kept))).join(),
+    ).not.toContain('Student B');
+    expect(fillB(former, ['-', '-'], ENGLISH, true).rows[1][2]).toBe('50');
+  });
+
+  it('is replaced exactly if the student has handed in since', () => {
+    const minutes = fc.integer({ min: 29_000_000, max: 31_000_000 });
+    const gaps = fc.oneof(fc.integer({ min: -900, max: 900 }), fc.integer({ min: -1e6, max: 1e6 }));
+    const locales = fc.constantFrom('en-AU', 'en-US', 'en-GB', 'de', 'fr', 'es');
+    const format = (minute, locale) =>
+      [{ dateStyle: 'full' }, { timeStyle: 'short' }]
+        .map((style) =>
+          new Date(minute * 60_000).toLocaleString(locale, { ...style, timeZone: 'UTC' }),
+        )
+        .join(', ');
+    fc.assert(
+      fc.property(minutes, gaps, locales, (graded, gap, locale) => {
+        const dates = [format(graded + gap, locale), format(graded, locale)];
+        const { rows } = fillB('70', dates, locale.startsWith('en') ? ENGLISH : 'Abgabe,Bewertung');
+        expect(rows[1][2]).toBe(gap > 0 ? '50' : '70');
+      }),
+      { seed: 1, numRuns: 200 },
+    );
+  });
+
+  it('stays if the dates are ambiguous', () => {
+    expect(fillB('70', ['02/01/2027 10:00', '01/02/2027 10:00']).rows[1][2]).toBe('70');
+  });
+});
+
 const fromCanvas = await mark({
   'astudent_LATE_11_901_abd.py': 'right 1',
   'bstudent_12_902_abd-1.py': 'right 2',
@@ -183,7 +231,8 @@ describe('Canvas', () => {
 `;
 
   it('fills in the assignment’s column, and keeps an excused student', () => {
-    const { csv, notes } = fill(text, marks);
+    expect(fill(text, marks).notes.map(({ kind }) => kind)).toEqual(['Kept', 'Locked']);
+    const { csv, notes } = fill(text, marks, undefined, true);
     expect(csv).toContain('"A, Student",11,a,One,5,,30.00\r\n"B, Student",12,b,One,EX,,\r\n');
     expect(notes.map(({ kind }) => kind)).toEqual(['Replaced', 'Locked']);
     expect(marks.students[0].notes).toEqual(['Submitted late.']);

@@ -48,3 +48,20 @@ it('lists each student of the sheet once, those who need attention first, and gr
   await page.user.click(page.getByRole('radio', { name: /new.json/ }));
   expect(column(1)).toEqual(['4', '–', '8']);
 });
+
+it('keeps a grade that differs until the lecturer asks to replace it', async () => {
+  const text = 'Student,ID,Week 1 (1)\nPoints Possible,,5\nA,1,3';
+  useClassFiles.setState({ sheet: new File([text], 'grades.csv') });
+  const students = [marked('a', '1', 'a.json', 1)];
+  const page = mount(
+    <MarkTable
+      course={{ title: 'Week 1', items: [] }}
+      result={{ students, rejected: [], skipped: [], duplicates: [] }}
+    />,
+  );
+  const grade = () => page.getAllByRole('row')[1].children[1].textContent;
+  await page.findByText(/Kept: keeps 3/);
+  expect(grade()).toBe('3');
+  await page.user.click(page.getByRole('checkbox', { name: /^Replace/ }));
+  expect(grade()).toBe('5');
+});

@@ -21,8 +21,8 @@ interface ReturnProps {
   readonly marks: ClassMarks;
 }
 
-const saveFeedback = ({ course, marks }: ReturnProps): void => {
-  const zip = createFeedbackZip(course, marks, shareUrl('').replace(/[?#].*/, ''));
+const saveFeedback = ({ course, marks }: ReturnProps, sheet: SheetState['filled']): void => {
+  const zip = createFeedbackZip(course, marks, shareUrl('').replace(/[?#].*/, ''), sheet);
   saveFile(
     `${fileNameOf(`${course.title} feedback`)}.zip`,
     new Blob([new Uint8Array(zip)], { type: 'application/zip' }),
@@ -44,10 +44,12 @@ export const ReturnMarks = ({
   file,
   filled,
   onColumn,
+  onReplaceGrades,
+  replaceGrades,
   sheet,
 }: ReturnProps & SheetState) => {
   const platform = marks.students.find(({ submitter }) => submitter)?.submitter?.platform;
-  const { length } = recipientsOf(marks);
+  const { length } = recipientsOf(marks, filled);
   if (platform === undefined && file === null) return null;
   const columns = (sheet?.columns ?? []).map(({ title }) => ({ value: title, label: title }));
   const source = platform === 'Canvas' ? 'the exported gradebook' : 'the grading worksheet';
@@ -70,13 +72,27 @@ export const ReturnMarks = ({
         >
           Download grade sheet
         </Button>
-        <Button large disabled={length === 0} onClick={() => saveFeedback({ course, marks })}>
+        <Button
+          large
+          disabled={length === 0}
+          onClick={() => saveFeedback({ course, marks }, filled)}
+        >
           Download feedback
         </Button>
         <FileButton onFiles={([chosen]) => chosen && useClassFiles.setState({ sheet: chosen })}>
           {file ? 'Replace grade sheet' : 'Choose grade sheet'}
         </FileButton>
       </div>
+      {(replaceGrades || filled?.notes.some(({ kind }) => kind === 'Kept')) && (
+        <label>
+          <input
+            type="checkbox"
+            checked={replaceGrades}
+            onChange={({ target }) => onReplaceGrades(target.checked)}
+          />{' '}
+          Replace the sheet’s grades that differ from these marks
+        </label>
+      )}
       <Status>
         {file ? filled?.summary : `Add ${source} to have its grades filled in.`} Feedback is ready
         for {formatCount(length, 'student')}.

@@ -16,6 +16,8 @@ export interface SheetState {
   readonly sheet: GradeSheet | null | undefined;
   readonly column: string;
   readonly onColumn: (title: string) => void;
+  readonly replaceGrades: boolean;
+  readonly onReplaceGrades: (replaceGrades: boolean) => void;
   readonly filled?: FilledSheet;
   readonly error: string | undefined;
 }
@@ -25,6 +27,7 @@ const fill = (
   title: string,
   chosen: string,
   marks: ClassMarks,
+  replaceGrades: boolean,
 ): Partial<SheetState> => {
   try {
     const column = chooseColumn(
@@ -32,7 +35,7 @@ const fill = (
       title,
       sheet.columns.find((each) => each.title === chosen)?.title,
     );
-    return { column: column.title, filled: fillSheet(sheet, column, marks) };
+    return { column: column.title, filled: fillSheet(sheet, column, marks, replaceGrades) };
   } catch (error) {
     return { error: messageOf(error) };
   }
@@ -42,12 +45,16 @@ const fill = (
 export const useGradeSheet = (title: string, marks: ClassMarks): SheetState => {
   const file = useClassFiles((state) => state.sheet);
   const [column, onColumn] = useState('');
+  // The request is for one sheet, so that it cannot replace the grades of a later one.
+  const [replaced, setReplaced] = useState<File | null>(null);
+  const replaceGrades = file !== null && replaced === file;
+  const onReplaceGrades = (isOn: boolean): void => setReplaced(isOn ? file : null);
   const { value: sheet, error } = useAsync(
     useCallback(async () => file && parseGradeSheet(await readInputFile(file)), [file]),
   );
   const result = useMemo(
-    () => sheet && fill(sheet, title, column, marks),
-    [column, marks, sheet, title],
+    () => sheet && fill(sheet, title, column, marks, replaceGrades),
+    [column, marks, replaceGrades, sheet, title],
   );
-  return { file, sheet, column, onColumn, error, ...result };
+  return { file, sheet, column, onColumn, replaceGrades, onReplaceGrades, error, ...result };
 };

@@ -1,10 +1,15 @@
-import { markWork } from '../../course/homework/marking.ts';
-import type { HandIn } from '../../course/homework/read-class.ts';
-import { reasonOf } from '../../course/homework/read-class.ts';
-import type { LoadedCourse } from '../../course/load-course.ts';
-import type { Work } from '../../course/work.ts';
-import type { GradeCode } from '../../labs/grading/grader.ts';
-import { digestOf, type Result } from './results.ts';
+import type { Work } from '../work.ts';
+import type { MarkedWork } from './marked-student.ts';
+import type { HandIn } from './read-class.ts';
+
+/** The result of marking one piece of work, or the reason why it has no marks. */
+export type Result = MarkedWork | { readonly reason: string };
+
+/** The results for one assignment, by `keyOf`. The page keeps them in a `Map`, and the command in a folder. */
+export interface ResultStore {
+  readonly get: (key: string) => Result | undefined;
+  readonly set: (key: string, result: Result) => void;
+}
 
 /** A piece of work to mark, and the files that contain it. */
 export interface Job {
@@ -13,29 +18,27 @@ export interface Job {
   readonly files: readonly string[];
 }
 
+/** Returns a key that is the same for equal work, whoever handed it in. */
+export const keyOf = (work: Work): string => JSON.stringify(work);
+
 /** Returns one job for each distinct piece of work. */
 export const jobsOf = (handIns: readonly HandIn[]): readonly Job[] => {
   const jobs = new Map<string, Job>();
   for (const { name, work } of handIns) {
-    const key = digestOf(work);
+    const key = keyOf(work);
     jobs.set(key, { key, work, files: [...(jobs.get(key)?.files ?? []), name] });
   }
   return [...jobs.values()];
 };
 
-/** Whether there is a result that another attempt cannot change. A time limit depends on the machine. */
-export const isFinal = (result: Result | undefined): boolean =>
+const isFinal = (result: Result | undefined): boolean =>
   result !== undefined &&
   'marks' in result &&
   result.marks.every(({ status }) => status !== 'ungraded');
 
-/** Marks a piece of work. */
-export const runJob = (
-  course: LoadedCourse,
-  { work }: Job,
-  gradeCode: GradeCode,
-): Promise<Result> =>
-  markWork(course, work, gradeCode).catch((error) => ({ reason: reasonOf(error) }));
+/** Returns the jobs without a result, or with one that another attempt can change. A time limit depends on the machine. */
+export const pendingJobs = (jobs: readonly Job[], store: ResultStore): readonly Job[] =>
+  jobs.filter(({ key }) => !isFinal(store.get(key)));
 
 /** Describes the progress of this run's jobs, with an estimate from the time that the finished ones took. */
 export const formatProgress = (done: number, total: number, elapsedMillis: number): string => {
