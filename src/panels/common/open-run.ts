@@ -1,5 +1,6 @@
 import type { Opening } from '../../compare/runs/opening.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
+import { goTo } from '../../session/routing/opening.ts';
 import { session } from '../../session/store.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
@@ -9,6 +10,6 @@ export const openRun = (protocol: Protocol, { atMicros, scenario }: Opening): vo
     { scenario, atMicros, eventCount: null, revision: protocol.revision },
     protocol.scenarios,
   );
-  if (link.kind === 'link') location.hash = link.hash;
+  if (link.kind === 'link') goTo(link.hash);
   else session.open(protocol, scenario, atMicros, { isPausePressed: false });
 };

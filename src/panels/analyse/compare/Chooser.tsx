@@ -254,7 +254,7 @@ export const Chooser = ({ onClose, shown }: ChooserProps) => {
         setMistake(wrong);
         if (wrong !== null) return;
         onClose();
-        location.hash = comparisonHash(form);
+        goTo(comparisonHash(form));
       },
     );
   return (

@@ -5,6 +5,7 @@ import { listShownSources } from '../../../compare/table/claims.ts';
 import type { Comparison, ComparisonSpec } from '../../../compare/table/comparison.ts';
 import { legend } from '../../../compare/table/format.ts';
 import { registerGlobal } from '../../../runtime/stores.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 import { sweepsAddress } from '../../../session/routing/page-links.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -88,7 +89,7 @@ const SeedChoice = ({ onSeeds, shown }: Pick<MeasuredTableProps, 'onSeeds' | 'sh
       onChange={(count) => {
         const seeds = { first, last: first + Number(count) - 1 };
         if (onSeeds) onSeeds(seeds);
-        else location.hash = comparisonHash({ ...shown, order: { ...order, seeds } });
+        else goTo(comparisonHash({ ...shown, order: { ...order, seeds } }));
       }}
     />
   );

@@ -1,4 +1,5 @@
 import { createGlobalStore } from '../../../runtime/stores.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 
 /** The editor's address, without a diagram. */
 const DIAGRAM_ADDRESS = '#/course/diagram';
@@ -11,5 +12,5 @@ export const useDroppedDiagram = createGlobalStore<{ readonly text: string | nul
 /** Opens a text in the diagram editor, which shows any mistake beside it. */
 export const openDiagramText = (text: string): void => {
   useDroppedDiagram.setState({ text });
-  if (!location.hash.startsWith(DIAGRAM_ADDRESS)) location.hash = DIAGRAM_ADDRESS;
+  if (!location.hash.startsWith(DIAGRAM_ADDRESS)) goTo(DIAGRAM_ADDRESS);
 };

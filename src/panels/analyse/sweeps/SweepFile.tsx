@@ -11,6 +11,7 @@ import {
   stateEngine,
 } from '../../../compare/sweeps/sweep-file.ts';
 import { decodeText } from '../../../scenario/files/decode-text.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 import { useTextDraft } from '../../../session/storage/drafts.ts';
 import { hashOf } from '../../../sim/run/fingerprint.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -51,7 +52,7 @@ const FileDialog = ({ onClose, shown }: FileDialogProps) => {
     if (read.kind === 'problem') return;
     setText(original);
     onClose();
-    if (isOther) location.hash = sweepHash({ name: CUSTOM_SWEEP_ID, sweep: read.sweep });
+    if (isOther) goTo(sweepHash({ name: CUSTOM_SWEEP_ID, sweep: read.sweep }));
     else changeSweep({ ...shown, sweep: omitEngine(shown.sweep) }, read.sweep);
   };
   return (

@@ -5,6 +5,7 @@ import {
   sweepPath,
 } from '../../../compare/sweeps/sweep-address.ts';
 import { crossProtocolGroup } from '../../../compare/sweeps/sweeps.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 import { catalogue } from '../../common/catalogue.ts';
 import styles from './Sweeps.module.css';
 
@@ -88,7 +89,7 @@ export const SweepList = ({ shown }: { readonly shown: SweepView }) => {
         aria-label="Sweep"
         value={name}
         onChange={({ currentTarget }) => {
-          location.hash = hashOf(currentTarget.value);
+          goTo(hashOf(currentTarget.value));
         }}
       >
         {[...listed, ...folded].map((group) => (

@@ -1,11 +1,12 @@
 import { type SweepView, sweepHash } from '../../../compare/sweeps/sweep-address.ts';
 import { replaceAddress } from '../../../session/routing/browser-history.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 import { session } from '../../../session/store.ts';
 import type { Drawn, Sweep } from '../../../sim/protocol/sweep.ts';
 
 /** Shows a changed sweep in a new browser history entry, so that Back undoes the change. */
 export const changeSweep = (shown: SweepView, changes: Partial<Sweep>): void => {
-  location.hash = sweepHash({ ...shown, sweep: { ...shown.sweep, ...changes } });
+  goTo(sweepHash({ ...shown, sweep: { ...shown.sweep, ...changes } }));
 };
 
 /** Changes the chart without adding a browser history entry. */

@@ -1,6 +1,7 @@
 import { useEffect, useSyncExternalStore } from 'react';
 import { challengeAddress } from '../../../course/challenges/address.ts';
 import { isAssignedItem, useCourseContext } from '../../../session/course/context.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 import { watchStorage } from '../../../session/storage/watch-storage.ts';
 import { useSession } from '../../../session/store.ts';
 import { setAuthoring, useAuthoring } from '../../../session/story/authoring.ts';
@@ -61,10 +62,7 @@ export const AuthoringBar = () => {
   return (
     <section className={styles['bar']} aria-label="Authoring">
       {scenario?.challenge && (
-        <Button
-          look="accent"
-          onClick={() => location.assign(challengeAddress(scenario, [], revision))}
-        >
+        <Button look="accent" onClick={() => goTo(challengeAddress(scenario, [], revision))}>
           Play challenge
         </Button>
       )}

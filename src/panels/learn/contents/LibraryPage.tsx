@@ -1,4 +1,5 @@
 import { type MouseEvent, useEffect, useRef, useState } from 'react';
+import { goTo } from '../../../session/routing/opening.ts';
 import { libraryAddress } from '../../../session/routing/page-links.ts';
 import type { Route } from '../../../session/routing/route.ts';
 import { session } from '../../../session/store.ts';
@@ -26,7 +27,7 @@ const skipToTitle = (event: MouseEvent): void => {
 };
 
 const openProtocol = (id: string): void => {
-  location.hash = libraryAddress(id);
+  goTo(libraryAddress(id));
 };
 
 /** Puts a query in the route, and so in the address, so that Back and a copied link return to its results. */

@@ -5,13 +5,14 @@ import { listBuiltInLectures } from '../../../course/lecture/library.ts';
 import { countSlides } from '../../../course/lecture/text-slides.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
 import { copyLecture, listLectures } from '../../../session/lecture/stored-lectures.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { LectureFileButton } from '../../author/share/LectureFileButton.tsx';
 import frame from './Frame.module.css';
 import { PresentButton } from './PresentButton.tsx';
 
 const editCopy = (course: Course): void => {
-  location.hash = courseAddress(copyLecture(course), 'edit');
+  goTo(courseAddress(copyLecture(course), 'edit'));
 };
 
 const Tile = ({ children, course }: { readonly course: Course; readonly children: ReactNode }) => (

@@ -5,6 +5,7 @@ import { introduce } from '../../../session/design/goal-view.ts';
 import type { Help, Score } from '../../../session/design/score-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
 import { viewExit } from '../../../session/page/step-key.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 import { Button } from '../../../ui/Button.tsx';
 
 interface DesignStepsProps extends Help {
@@ -37,7 +38,7 @@ export const DesignSteps = (props: DesignStepsProps) => {
   const leave = (): void => {
     const exit = viewExit();
     if (exit) exit('next');
-    else location.assign(nextInCourse ?? (next ? designAddress({ problem: next }) : '#/design'));
+    else goTo(nextInCourse ?? (next ? designAddress({ problem: next }) : '#/design'));
   };
   const onward = nextInCourse ? 'Continue' : next ? 'Next problem' : 'All problems';
   const help = offersSolution ? () => onShowSolution(solution) : hasHint && onHint;

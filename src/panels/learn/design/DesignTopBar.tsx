@@ -4,6 +4,7 @@ import { PROBLEMS } from '../../../course/design/problems.ts';
 import { loadResult } from '../../../session/course/results.ts';
 import { introduce } from '../../../session/design/goal-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
+import { goTo } from '../../../session/routing/opening.ts';
 import { Menu } from '../../../ui/Menu.tsx';
 import type { SharedPage } from '../../author/share/SharePage.tsx';
 import { SharePageButton } from '../../author/share/SharePageButton.tsx';
@@ -14,7 +15,7 @@ const listProblems = () =>
   PROBLEMS.map((problem, index) => ({
     label: `${index + 1}. ${problem.title}`,
     detail: loadResult(designKey(problem))?.score === 1 ? 'Solved ✓' : undefined,
-    onSelect: () => location.assign(designAddress({ problem })),
+    onSelect: () => goTo(designAddress({ problem })),
   }));
 
 /** The top bar of a design problem, whose title leads to the others. */
