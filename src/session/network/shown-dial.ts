@@ -24,11 +24,11 @@ export const parseDial = (name = ''): ShownDial | null => {
 };
 
 /** Whether a run has a dial's nodes, and a fault on its links now or at the end of its script. One that is turned to 0 counts. */
-const canTurn = ({ network, scenario, world }: Run, { ends }: Dial): boolean =>
+const canTurn = ({ scenario, world }: Run, { ends }: Dial): boolean =>
   ends.every((id) => world.nodeIds.includes(id)) &&
   [
     ...linkChangesInForce(scenario.script.map((each) => each.intervention)),
-    ...network.linkChanges,
+    ...world.linkChanges,
   ].some((each) => !isScenery(scenario, each));
 
 const isObsolete = ({ companion, dial: shown, run, tree }: SessionState): boolean => {
