@@ -27,7 +27,7 @@ export class CheckScheduler {
   readonly #number: RunNumber;
   readonly #run: CheckedRun;
   readonly #page: SchedulerHost;
-  readonly #increments: Increments;
+  #increments: Increments;
   #question = 0;
   /** The request that the worker has not answered yet, or null. */
   #open: number | null = null;
@@ -68,6 +68,14 @@ export class CheckScheduler {
     if (judged.run !== this.#number || judged.question !== this.#open) return;
     this.#open = null;
     if (judged.eventCount <= this.#run.eventCount) this.#page.onVerdicts(judged);
+    if (!this.#isSuspended) this.look(this.#isPlaying);
+  }
+
+  /** Starts again with a new worker, which knows nothing of the run. */
+  restart(): void {
+    this.#increments = new Increments(this.#number);
+    this.#open = null;
+    this.#askedEventCount = -1;
     if (!this.#isSuspended) this.look(this.#isPlaying);
   }
 
