@@ -17,7 +17,7 @@ import {
   type StoryProblem,
 } from './story.ts';
 import { type Attempt, type Draft, emptyDraft, type Line, readLines } from './story-line.ts';
-import { MissingLineError, StorySyntaxError } from './tokens.ts';
+import { MissingLineError, StoryLimitError, StorySyntaxError } from './tokens.ts';
 import { type Vocabulary, vocabularyOf } from './vocabulary.ts';
 
 /** The stories in a text, or all its errors sorted by line. */
@@ -156,6 +156,9 @@ const parseParagraph = (
           problems.some(({ line }) => line >= error.sinceLine)
         )
           return;
+        const isRepeated = ({ sentence }: StoryProblem): boolean =>
+          sentence.startsWith(error.message);
+        if (error instanceof StoryLimitError && problems.some(isRepeated)) return;
         problems.push({ line: number, sentence: error.message + hint });
       }
     };

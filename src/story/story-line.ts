@@ -4,6 +4,7 @@ import type { StorySettings } from '../sim/protocol/story-words.ts';
 import type { Challenge } from '../sim/scenario/challenge.ts';
 import type { ScriptEntry } from '../sim/scenario/intervention.ts';
 import type { Caption, ExpectedValue } from '../sim/scenario/scenario.ts';
+import { MAX_SCRIPT_ENTRIES } from '../sim/scenario/scenario.ts';
 import { type ActionContext, actionVerbs, readAction } from './action-words.ts';
 import { CHANGE_HINT, endsLikeProse, findChangeMistake, readChange } from './change-text.ts';
 import { type ExpectationItem, readExpectation } from './expectation-text.ts';
@@ -27,6 +28,7 @@ import { readTime } from './time-text.ts';
 import {
   MissingLineError,
   Reader,
+  StoryLimitError,
   StorySyntaxError,
   splitAtCommas,
   type Token,
@@ -364,8 +366,13 @@ const readActionIn = (reader: Reader, context: ActionContext): ReturnType<typeof
   }
 };
 
-/** Bounds what `all` and ranges expand to. It equals the limit of the scenario format. */
-const MAX_ACTIONS = 2_000;
+/** Bounds what `all` and ranges expand to. */
+const checkLength = ({ script }: Draft): void => {
+  if (script.length > MAX_SCRIPT_ENTRIES)
+    throw new StoryLimitError(
+      'With this line, the story has more than 2,000 actions. Shorten it, or split it into several.',
+    );
+};
 
 const readEvent: LineReader = (tokens, draft, attempt, vocabulary) => {
   const parts = splitAtCommas(
@@ -398,8 +405,7 @@ const readEvent: LineReader = (tokens, draft, attempt, vocabulary) => {
       reader.take('and');
       reader.take('then', 'caption', 'say');
       if (reader.peek()?.kind === 'text') break;
-      if (draft.script.length > MAX_ACTIONS)
-        throw new StorySyntaxError('The story has more than 2,000 actions.');
+      checkLength(draft);
       for (const intervention of readActionIn(
         reader,
         actionContext(draft, vocabulary, when.atMicros),
@@ -407,6 +413,7 @@ const readEvent: LineReader = (tokens, draft, attempt, vocabulary) => {
         draft.script.push({ ...when, intervention });
         draft.lines.script.push(draft.line);
       }
+      checkLength(draft);
     } while (reader.take('and', 'then'));
     keepNotices(draft, reader);
     if (reader.keyword() === 'for')
@@ -544,7 +551,8 @@ const readChallengeLine = (
     for (const [field, value] of Object.entries(changes)) {
       noteLine(draft, `challenge ${field}`);
       if (!Array.isArray(value)) continue;
-      if (value.length > MAX_ACTIONS) throw new StorySyntaxError('The challenge is too long.');
+      if (value.length > MAX_SCRIPT_ENTRIES)
+        throw new StorySyntaxError('The challenge is too long.');
       noteLine(draft, `challenge ${field} ${value.length - 1}`);
     }
     challenge = { ...challenge, ...changes };

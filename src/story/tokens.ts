@@ -410,3 +410,6 @@ export const findChoice = <Choice extends string>(
   }
   return undefined;
 };
+
+/** A story is too long. Every later line fails in the same way, so only the first is reported. */
+export class StoryLimitError extends StorySyntaxError {}
