@@ -1,4 +1,5 @@
 import { STORAGE_WARNING } from '../storage/device.ts';
+import { askBeforeUnload } from '../storage/page-hidden.ts';
 import { useWorkStorage, type WorkStorage } from './storage.ts';
 
 /** Returns a warning if the student's work is at risk, or else null. */
@@ -10,13 +11,8 @@ export const storageProblemOf = ({
   isOnPlatform || Object.keys(pendingRows).length === 0 ? platformProblem : STORAGE_WARNING;
 
 /** Makes the browser ask before it unloads a page whose work the platform has refused. Returns a function that stops. */
-export const guardUnsavedWork = (): (() => void) => {
-  const ask = (event: BeforeUnloadEvent): void => {
-    if (useWorkStorage.getState().hasUnsentWork) event.preventDefault();
-  };
-  window.addEventListener('beforeunload', ask);
-  return () => window.removeEventListener('beforeunload', ask);
-};
+export const guardUnsavedWork = (): (() => void) =>
+  askBeforeUnload(() => useWorkStorage.getState().hasUnsentWork);
 
 /** Calls a listener when work changes in this tab or another. Returns a function that stops. */
 export const subscribeToWork = (listener: () => void): (() => void) => {

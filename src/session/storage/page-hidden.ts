@@ -13,3 +13,12 @@ export const saveWhenHidden = (save: () => void): (() => void) => {
     for (const type of EVENTS) window.removeEventListener(type, listener, true);
   };
 };
+
+/** Makes the browser ask before it unloads the page, whenever that would lose work. Returns a function that stops. */
+export const askBeforeUnload = (wouldLoseWork: () => boolean): (() => void) => {
+  const ask = (event: BeforeUnloadEvent): void => {
+    if (wouldLoseWork()) event.preventDefault();
+  };
+  window.addEventListener('beforeunload', ask);
+  return () => window.removeEventListener('beforeunload', ask);
+};
