@@ -1,5 +1,5 @@
 import type { TextSlide } from '../../standalone/slides.ts';
-import { type Course, itemBlocksOf } from '../course.ts';
+import { type Course, itemBlocksOf, paragraphsOf } from '../course.ts';
 import { splitSlide } from './slide-block.ts';
 
 /** Lists a lecture's text slides. Its own title gets one if it has an introduction. */
@@ -11,7 +11,7 @@ export const textSlidesOf = ({ description, title, units }: Course): readonly Te
     const part = unit.title === '' ? {} : ({ opensPart: true } as const);
     slides.push({ title: unit.title, paragraphs: [], itemCount, ...part });
     for (const block of unit.blocks) {
-      if (block.kind === 'text') slides.at(-1)?.paragraphs.push(block.text);
+      if (block.kind === 'text') slides.at(-1)?.paragraphs.push(...paragraphsOf(block.text));
       if (block.kind === 'item') slides.push({ title: '', paragraphs: [], itemCount: ++itemCount });
       if (block.kind !== 'slide') continue;
       const { markdown, title: ownTitle } = splitSlide(block.text);

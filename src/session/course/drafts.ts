@@ -6,6 +6,9 @@ import { parseValue, saveValue } from '../storage/values.ts';
 const STORAGE_KEY = 'quorate.courses';
 const MAX_DRAFTS = 40;
 
+/** Leaves room for the number in the longest title that a course may have. */
+const MAX_NUMBERED_CHARACTERS = 190;
+
 const draftSchema = v.object({
   title: v.string(),
   text: v.string(),
@@ -46,15 +49,16 @@ export const listVersions = (id: string): readonly Draft[] =>
 
 const numbered = (name: string, taken: readonly string[]): string => {
   let unused = name;
-  for (let copy = 2; taken.includes(unused); copy++) unused = `${name} (${copy})`;
+  for (let copy = 2; taken.includes(unused); copy++)
+    unused = `${name.slice(0, MAX_NUMBERED_CHARACTERS)} (${copy})`;
   return unused;
 };
 
-/** Numbers a title if a draft has it. Assignments with one title would share their students' work. */
-export const unusedTitle = (title: string): string =>
+/** Numbers a title if another draft has it. Assignments with one title would share their students' work. */
+export const unusedTitle = (title: string, ownId?: string): string =>
   numbered(
     title,
-    listDrafts().map((draft) => draft.title),
+    listDrafts().flatMap((draft) => (idOf(draft) === ownId ? [] : draft.title)),
   );
 
 /** Returns an ID for a draft that is no version of a stored one. */
@@ -95,4 +99,14 @@ export const createDraftSaver = (
       addedText = versions.some(({ text }) => text === draft.text) ? null : draft.text;
     writeDrafts(key, [{ ...draft, id }, ...others]);
   };
+};
+
+/** Deletes every version of a course. Returns a function that brings them back. */
+export const deleteDrafts = (id: string): (() => void) => {
+  const versions = listVersions(id);
+  writeDrafts(
+    STORAGE_KEY,
+    readDrafts().filter((draft) => idOf(draft) !== id),
+  );
+  return () => writeDrafts(STORAGE_KEY, [...versions, ...readDrafts()]);
 };

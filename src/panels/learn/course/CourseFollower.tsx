@@ -25,7 +25,13 @@ const leave = (): void => {
 /** Keeps the course's context in step with the screen. Returns the position, and that of the item that was open last. */
 const usePositions = (): readonly [now: Position | null, last: Position | null] => {
   const context = useCourseContext(
-    useShallow(({ course, lesson, opened, scope }) => ({ course, lesson, opened, scope })),
+    useShallow(({ course, isDetour = false, lesson, opened, scope }) => ({
+      course,
+      isDetour,
+      lesson,
+      opened,
+      scope,
+    })),
   );
   const screen = useSession((state) => screenKey(state, context.course, context.lesson));
   const isOpeningLink = useSession((state) => state.isOpeningLink);

@@ -4,7 +4,12 @@ import type { Course } from '../../../course/course.ts';
 import { listBuiltInLectures } from '../../../course/lecture/library.ts';
 import { countSlides } from '../../../course/lecture/text-slides.ts';
 import { formatCount } from '../../../kit/presentation/words.ts';
-import { copyLecture, listLectures } from '../../../session/lecture/stored-lectures.ts';
+import { deleteDrafts } from '../../../session/course/drafts.ts';
+import {
+  copyLecture,
+  listLectures,
+  type StoredLecture,
+} from '../../../session/lecture/stored-lectures.ts';
 import { goTo } from '../../../session/routing/opening.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { LectureFileButton } from '../../author/share/LectureFileButton.tsx';
@@ -15,14 +20,24 @@ const editCopy = (course: Course): void => {
   goTo(courseAddress(copyLecture(course), 'edit'));
 };
 
-const Tile = ({ children, course }: { readonly course: Course; readonly children: ReactNode }) => (
+interface TileProps {
+  readonly course: Course;
+  readonly isDeleted?: boolean;
+  readonly children: ReactNode;
+}
+
+const Tile = ({ children, course, isDeleted = false }: TileProps) => (
   <section className={frame['card']} aria-label={course.title}>
     <h3>
       <b>{course.title}</b>
     </h3>
     <div>
       <p>{course.description}</p>
-      <p className={frame['note']}>{formatCount(countSlides(course), 'slide')}</p>
+      <p className={frame['note']} data-spoken="on-change">
+        {isDeleted
+          ? 'Deleted. You can undo this until you leave the page.'
+          : formatCount(countSlides(course), 'slide')}
+      </p>
     </div>
     <div className={frame['row']}>{children}</div>
   </section>
@@ -57,6 +72,33 @@ export const BuiltInLectures = () => {
   );
 };
 
+/** A deleted lecture keeps its tile while the page is open, and Undo takes the place of Delete. */
+const OwnLecture = ({ course, id }: StoredLecture) => {
+  const [deletion, setDeletion] = useState<{ readonly undo: () => void } | null>(null);
+  const toggle = (): void => {
+    deletion?.undo();
+    setDeletion(deletion ? null : { undo: deleteDrafts(id) });
+  };
+  return (
+    <Tile course={course} isDeleted={deletion !== null}>
+      {!deletion && countSlides(course) > 0 && (
+        <>
+          <PresentButton address={courseAddress(course)} look="plain" />
+          <a href={courseAddress(course, 'read')}>Read or print</a>
+        </>
+      )}
+      {!deletion && <a href={courseAddress(course, 'edit')}>Edit or download</a>}
+      <Button
+        large
+        look={deletion ? 'plain' : 'bare'}
+        onClick={({ detail }) => detail < 2 && toggle()}
+      >
+        {deletion ? 'Undo' : 'Delete'}
+      </Button>
+    </Tile>
+  );
+};
+
 /** The lectures that are stored on this device. */
 export const OwnLectures = () => {
   const [lectures] = useState(listLectures);
@@ -65,16 +107,8 @@ export const OwnLectures = () => {
       <h2>Your lectures</h2>
       {lectures.length > 0 && (
         <div className={`${frame['tiles']} ${frame['wideTiles']}`}>
-          {lectures.map(({ course, id }) => (
-            <Tile key={id} course={course}>
-              {countSlides(course) > 0 && (
-                <>
-                  <PresentButton address={courseAddress(course)} look="plain" />
-                  <a href={courseAddress(course, 'read')}>Read or print</a>
-                </>
-              )}
-              <a href={courseAddress(course, 'edit')}>Edit or download</a>
-            </Tile>
+          {lectures.map((lecture) => (
+            <OwnLecture key={lecture.id} {...lecture} />
           ))}
         </div>
       )}

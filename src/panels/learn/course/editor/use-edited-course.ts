@@ -17,12 +17,12 @@ export const useEditedCourse = (opened: Course) => {
   useEffect(() => watchStorage(editor.followStorage), [editor]);
   const { latest: loaded, error } = useAsync(
     useCallback(async () => {
-      const parsed = parseCourse(formatCourse(course));
+      const parsed = parseCourse(formatCourse(editor.withUnusedTitle(course)));
       // Another tab can save while this one is on its way to the next page.
       if (location.hash.startsWith('#/course/edit'))
         replaceAddress(courseAddress(parsed, 'edit'), { state: null });
       return loadCourse(parsed);
-    }, [course]),
+    }, [course, editor]),
   );
   return { editor, course, change: editor.change, canUndo: past.length > 0, loaded, error };
 };
