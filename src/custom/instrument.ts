@@ -1,22 +1,30 @@
+import { findIgnoredKeys } from '../kit/diagnosis/ignored-keys.ts';
+import { findUnknownMembers } from '../kit/diagnosis/members.ts';
+import { checkStateName, listStateNames } from '../kit/diagnosis/state-names.ts';
+import { strictInvariant } from '../kit/diagnosis/strict-invariant.ts';
+import { STRICT_METHODS } from '../kit/diagnosis/strict-node.ts';
+import { findUnknownNames } from '../kit/diagnosis/unknown-names.ts';
 import * as kit from '../kit/index.ts';
 import { StepContext } from '../kit/node/step-context.ts';
+import type { NodeTypes } from '../kit/node/types.ts';
+import type { ProtocolOptions } from '../kit/protocol/definition.ts';
 import { asHandlers } from '../kit/statechart/as-handlers.ts';
 import { withStateChanges } from '../kit/statechart/state-changes.ts';
 import { formatValue } from '../sim/data/format-value.ts';
 import { isObject } from '../sim/data/type-guards.ts';
 import { CONSOLE_NOTE } from '../sim/machine/console-notes.ts';
-import { WITH_MACHINE } from '../sim/machine/statechart.ts';
+import { statechartOf, WITH_MACHINE } from '../sim/machine/statechart.ts';
+import {
+  inactiveWatch,
+  type Monitor,
+  type MonitorSetup,
+  type MonitorWatch,
+} from '../sim/protocol/monitor.ts';
+import type { Protocol } from '../sim/protocol/protocol.ts';
+import { InvariantError, type Mistake } from '../sim/scenario/errors.ts';
 
 /** The members of a definition that hold code which runs in or after a step. */
-const CODE_MEMBERS = [
-  'initialState',
-  'fresh',
-  'start',
-  'enter',
-  'states',
-  'inEveryState',
-  'invariants',
-];
+const CODE_MEMBERS = ['initialState', 'start', 'enter', 'states', 'inEveryState', 'invariants'];
 
 const CAPTURED_METHODS: readonly PropertyKey[] = ['log', 'info', 'debug', 'warn', 'error'];
 
@@ -35,10 +43,16 @@ const wrapFunctions = (value: unknown, wrap: (inner: AnyFunction) => AnyFunction
 /**
  * Returns the kit and the console as a user's files see them. A handler's console output becomes notes of its
  * step. Its exception passes through `locate` and carries that output, since a failed step has no record.
+ * A protocol lists the `mistakes` in its definition, and its steps and invariants are checked as they run.
+ * @param readCode returns the user's code, as source or compiled
  */
 export const instrument = (
   locate: (error: unknown) => unknown,
+  readCode: () => string,
 ): { readonly kit: object; readonly console: Console } => {
+  const machines: Protocol['machine'][] = [];
+  let stateNames = listStateNames(machines);
+  const nodeMistakes = new Map<unknown, readonly Mistake[]>();
   let step: { readonly node: StepContext; readonly lines: string[] } | null = null;
   const wrap =
     (inner: AnyFunction): AnyFunction =>
@@ -46,7 +60,8 @@ export const instrument = (
       const [node] = args;
       const outer = step;
       const lines: string[] = [];
-      step = node instanceof StepContext ? { node, lines } : null;
+      step =
+        node instanceof StepContext ? { node: Object.assign(node, STRICT_METHODS), lines } : null;
       try {
         return inner(...args);
       } catch (error) {
@@ -75,13 +90,64 @@ export const instrument = (
       ...(withMachine && { [WITH_MACHINE]: (variant: unknown) => wrapCode(withMachine(variant)) }),
     } as never; // the definition keeps its type, whatever that is
   };
+  const locateInMonitor = ({ watch, ...monitor }: Monitor): Monitor => {
+    const start = (setup: MonitorSetup): MonitorWatch => {
+      const observe = watch(setup);
+      return observe === inactiveWatch
+        ? observe
+        : Object.assign(wrap(observe as never) as MonitorWatch, observe);
+    };
+    return { ...monitor, watch: Object.assign(start, watch) };
+  };
+  /** Defines a node or protocol. If that fails, a misspelt member is the likely cause. */
+  const define = <Defined extends { readonly machine: Protocol['machine'] }>(
+    caller: 'defineNode' | 'defineProtocol',
+    definition: object,
+  ): readonly [Defined, readonly Mistake[]] => {
+    const unknownMembers = findUnknownMembers(definition, caller);
+    try {
+      const create: (definition: never) => object =
+        caller === 'defineNode' ? kit.defineNode : kit.defineProtocol;
+      const defined = create(wrapCode(definition)) as Defined; // the caller's own result
+      machines.push(defined.machine);
+      stateNames = listStateNames(machines);
+      return [defined, unknownMembers];
+    } catch (error) {
+      const [first] = unknownMembers;
+      throw first ? Object.assign(new InvariantError(first.message), first) : error;
+    }
+  };
+  const defineNode = (definition: object): object => {
+    const [node, mistakes] = define('defineNode', definition);
+    nodeMistakes.set(node, mistakes);
+    return node;
+  };
+  const defineProtocol = (
+    definition: ProtocolOptions<NodeTypes> & { node?: unknown },
+  ): Protocol => {
+    const invariants = definition.invariants?.map((each) =>
+      strictInvariant(each, () => stateNames, readCode),
+    );
+    const [protocol, unknownMembers] = define<Protocol>('defineProtocol', {
+      ...definition,
+      ...(invariants && { invariants }),
+      ...(definition.monitors && { monitors: definition.monitors.map(locateInMonitor) }),
+    });
+    const chart = statechartOf(protocol.machine);
+    const mistakes = [
+      ...(chart ? findIgnoredKeys(chart) : []),
+      ...(nodeMistakes.get(definition.node) ?? []),
+      ...unknownMembers,
+      ...findUnknownNames(protocol, readCode()),
+    ];
+    return withStateChanges(Object.assign(protocol, mistakes.length > 0 && { mistakes }));
+  };
+  const isInState: typeof kit.isInState = (state, name) => {
+    checkStateName(name, stateNames);
+    return kit.isInState(state, name);
+  };
   return {
-    kit: {
-      ...kit,
-      defineNode: (definition: object) => kit.defineNode(wrapCode(definition)),
-      defineProtocol: (definition: object) =>
-        withStateChanges(kit.defineProtocol(wrapCode(definition))),
-    },
+    kit: { ...kit, defineNode, defineProtocol, isInState },
     console: new Proxy(console, {
       get: (real, name) =>
         step !== null && CAPTURED_METHODS.includes(name) ? log : Reflect.get(real, name),

@@ -17,7 +17,7 @@ export type ProtocolBundle = ((
 export const registerBundle = (bundle: ProtocolBundle, script: string): readonly Protocol[] => {
   const exports: Parameters<ProtocolBundle>[1] = {};
   const locate = (error: unknown) => withLocation(error, script, bundle.origins);
-  const globals = instrument(locate);
+  const globals = instrument(locate, () => String(bundle));
   try {
     bundle(() => globals.kit, exports, globals.console);
   } catch (error) {

@@ -43,6 +43,7 @@ export class RunObserver {
 
   readonly observe = (record: EventRecord): void => {
     this.#monitoring.observe(record);
+    if (this.#monitoring.failure) throw this.#monitoring.failure;
     this.#operations.observe(record);
     if (record.kind === 'intervention') this.#interventions.push(record);
     this.#durability?.observe(record);

@@ -12,7 +12,7 @@ import {
   parserWithProtocols,
   UsageError,
 } from '../command.ts';
-import { loadWithWarnings } from '../custom/load.ts';
+import { loadCustomProtocols } from '../custom/load.ts';
 import {
   parseDuration,
   parseInteger,
@@ -153,12 +153,9 @@ const parseStoryId = (name: string | undefined): string => {
 };
 
 /** Parses the arguments of `compare`, loading the custom protocols that they can refer to. */
-export const parseCompareArguments = async (
-  args: readonly string[],
-  writeError: (text: string) => void,
-): Promise<CompareArguments> => {
+export const parseCompareArguments = async (args: readonly string[]): Promise<CompareArguments> => {
   const { values } = parseArguments<Options>(createParser(), args);
-  const custom = await loadWithWarnings(values.protocol, writeError);
+  const custom = await loadCustomProtocols(values.protocol);
   const story = parseStoryId(values.story);
   const contenders = parseList(values.protocols).map(parseContender);
   if (contenders.length === 0)

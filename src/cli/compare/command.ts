@@ -112,10 +112,10 @@ const refuseIdleSettings = async (order: Comparison['order']): Promise<void> => 
 export const compareCommand = defineCommand(
   async (
     args,
-    { catchInterrupt, progress, write, writeError },
+    { catchInterrupt, progress, write },
     startWorkers: typeof startThreads<CompareApi> = startThreads,
   ) => {
-    const options = await parseCompareArguments(args, writeError);
+    const options = await parseCompareArguments(args);
     const { form, order } = options;
     const mistake = await validateComparison(order, loadProtocol);
     if (mistake !== null) throw new UsageError(mistake);

@@ -282,25 +282,15 @@ describe('nested states', () => {
   });
 
   it.each([
-    ["state.role === 'primary'", /reads "role".*never "primary".*isInState\(state, 'primary'\)/],
-    ["state.stateValue === 'primary'", /compares "stateValue" as a whole/],
-    ["matchesState('primary', state.stateValue)", /its path is "duty.primary"/],
-  ])('cause a warning about %s, but no failure', async (test, warning) => {
-    const out: string[] = [];
-    const file = fileOf(FAILOVER.replace(IS_PRIMARY, test));
-    const terminal = { write: () => {}, writeError: (text: string) => void out.push(text) };
-    expect(await quorateCommand(['test', '--seeds', '0', file], terminal)).toBe(0);
-    expect(out.join('')).toMatch(warning);
-  });
-
-  it.each([
     FAILOVER,
     FAILOVER.replace(IS_PRIMARY, "matchesState('duty.primary', state.stateValue)"),
     exampleTemplate('election', 'mine').replaceAll(
       "isInState(state, 'leader')",
       "state.role === 'leader'",
     ),
-  ])('cause no warning about a test that works (%#)', async (source) => {
-    expect(await authorWarnings(await load(source))).toEqual([]);
+  ])('cause no error about a test that works (%#)', async (source) => {
+    const protocol = await load(source);
+    expect(await authorWarnings(protocol)).toEqual([]);
+    expect((await play(protocol, '')).run.broken).toEqual([]);
   });
 });

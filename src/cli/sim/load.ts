@@ -1,6 +1,5 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { unknownMemberWarnings } from '../../kit/diagnosis/members.ts';
 import { scenariosOf } from '../../protocols/free-play.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
 import { crossingNotices } from '../../scenario/crossing-notices.ts';
@@ -65,12 +64,7 @@ const loadNamed = async (protocolId: string, storyName: string): Promise<LoadedS
   } catch (error) {
     // Stories are parsed on first use.
     if (!(error instanceof InvariantError)) throw error;
-    return problem(
-      [
-        `In the stories of ${protocolId}: ${error.message}`,
-        ...unknownMemberWarnings(protocol),
-      ].join('\n'),
-    );
+    return problem(`In the stories of ${protocolId}: ${error.message}`);
   }
 };
 

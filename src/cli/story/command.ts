@@ -14,7 +14,7 @@ import {
   SCENARIO_HELP,
   UsageError,
 } from '../command.ts';
-import { loadWithWarnings } from '../custom/load.ts';
+import { loadCustomProtocols } from '../custom/load.ts';
 import { loadScenario } from '../sim/load.ts';
 
 /** Formats stories so that each can be saved as a separate file. */
@@ -37,7 +37,7 @@ export const storyCommand = defineCommand(async (args, { write, writeError }) =>
     values,
     positionals: [input = ''],
   } = parseArguments<ProtocolOption & ChangeOption>(parser, args);
-  await loadWithWarnings(values.protocol, writeError);
+  await loadCustomProtocols(values.protocol);
   const [protocolId = '', id = null] = input.toLowerCase().split('/');
   const ofLibrary = await loadProtocol(protocolId);
   if (ofLibrary !== null && values.change === undefined) {

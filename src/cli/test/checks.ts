@@ -49,9 +49,9 @@ const play = (request: RunRequest): Run => {
 const expectationProblems = (request: RunRequest): readonly string[] => {
   const { asExpected, stopped, verdicts } = runAndReport(request);
   if (stopped !== null) return [stopped];
-  if (asExpected) return [];
-  // A malformed expectation comes first, since it may be why the verdicts after it are unexpected.
+  // A malformed expectation checks nothing. It comes first, since it may be why the verdicts after it are unexpected.
   const mistake = wrongExpectation(request.protocol, request.scenario);
+  if (asExpected && mistake === null) return [];
   const failed = verdicts
     .filter(({ fails }) => fails)
     .map(({ id, sentence, status }) => `${id} (${status}): ${sentence}`);
@@ -120,13 +120,6 @@ export const checksOf = (protocol: Protocol): readonly ProtocolCheck[] => [
     },
   })),
 ];
-
-/** Lists the expectations that check nothing because they name no property. A story that fails reports its own. */
-export const expectationWarnings = (protocol: Protocol): readonly string[] =>
-  protocol.scenarios.flatMap(({ id, scenario }) => {
-    const mistake = wrongExpectation(protocol, scenario);
-    return mistake === null ? [] : `${protocol.id}/${id}: ${mistake}`;
-  });
 
 /** Lists the rules, notes and lines of pseudocode that the stories do not connect. Call it once the checks pass. */
 export const coverageWarnings = async (protocol: Protocol): Promise<readonly string[]> => {

@@ -72,14 +72,6 @@ it('passes the guide’s story, but only with the guide’s fix', async () => {
   expect((await run('test --seeds 0', patch(unfixed, fix))).out).toMatch(/^(pass .*\n)+$/);
 });
 
-it('reports a story’s error together with the unknown member behind it', async () => {
-  const result = await run('sim mine/playground', election.replace('invariants:', 'invariant:'));
-  expect(result).toEqual({
-    status: 2,
-    out: expect.stringMatching(/no invariants.*unknown member/s),
-  });
-});
-
 it('model checks a machine', async () => {
   const line = 'explore mine/playground --timers 2 --crashes 0 --rules-off mine/one-vote';
   expect(await run(line, election)).toEqual({
@@ -90,13 +82,15 @@ it('model checks a machine', async () => {
 
 it.each([
   ['post: (node', 'onPost: (node', /No state handles the message "post".*"onPost"/, flooding],
-  [
-    'heartbeat: { guard',
-    'heartbeet: { guard',
-    /No state handles the message "heartbeat"/,
-    election,
-  ],
-  ['replicas:', 'replica:', /unknown member "replica".*"replicas"/, flooding],
+  ['heartbeat: { guard', 'heartbeet: { guard', /handles the message "heartbeat"/, election],
+])('refuses a protocol in which %s becomes %s', async (right, wrong, problem, source) => {
+  expect(await run('sim mine/playground --until 1s', source.replace(right, wrong))).toEqual({
+    status: 2,
+    out: expect.stringMatching(problem),
+  });
+});
+
+it.each([
   ['@note relay', '@note realy', /names the note "realy".*"relay"/, flooding],
   ['{ deliver:', '{ delivr:', /A chart names the note "delivr"/, flooding],
   ['@on request', '@on reqest', /Unknown event "reqest"/, flooding],
@@ -111,7 +105,7 @@ const withExpectation = (line: string, holds: boolean): string => `
   import { defineProtocol, invariant } from 'quorate';
   export default defineProtocol({
     id: 'mine', initialState: () => ({}), states: { running: {} },
-    invariants: [invariant('all-up', (nodes) => ${holds} || nodes.every(({ state }) => state.role === 'other'))],
+    invariants: [invariant('all-up', (nodes) => ${holds} || nodes.length === 0)],
     stories: '# trial: Trial (ends 1 s)\\nA trial.\\n${line}',
   });`;
 
@@ -126,9 +120,9 @@ it.each([
   });
 });
 
-it('warns of a misspelt property in a story that passes', async () => {
+it('fails a story that names a misspelt property', async () => {
   expect(await run('test --seeds 0', withExpectation('expect mine/all-upp', true))).toEqual({
-    status: 0,
-    out: expect.stringMatching(/mine\/trial: .*names mine\/all-upp.*Did you mean "mine\/all-up"/),
+    status: 1,
+    out: expect.stringMatching(/names mine\/all-upp.*Did you mean "mine\/all-up"/),
   });
 });

@@ -17,7 +17,7 @@ import { authorWarnings, formatWarnings } from '../custom/warnings.ts';
 import { parseInteger } from '../option-values.ts';
 import type { Terminal } from '../terminal.ts';
 import { startThreads } from '../threads/start.ts';
-import { checksOf, coverageWarnings, expectationWarnings, type ProtocolCheck } from './checks.ts';
+import { checksOf, coverageWarnings, type ProtocolCheck } from './checks.ts';
 
 const DEFAULT_SEEDS = 60;
 
@@ -104,9 +104,7 @@ export const testCommand = defineCommand(async (args, terminal) => {
     terminal.writeError(
       formatWarnings([
         ...(await authorWarnings(protocol)),
-        ...(passes
-          ? [...expectationWarnings(protocol), ...(await coverageWarnings(protocol))]
-          : []),
+        ...(passes ? await coverageWarnings(protocol) : []),
       ]),
     );
   }

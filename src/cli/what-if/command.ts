@@ -41,7 +41,7 @@ import {
   parserWithProtocols,
   UsageError,
 } from '../command.ts';
-import { loadWithWarnings } from '../custom/load.ts';
+import { loadCustomProtocols } from '../custom/load.ts';
 import { checkSettings, parseInteger, parseList } from '../option-values.ts';
 import { applySettings } from '../settings.ts';
 import { type LoadedScenario, loadScenario } from '../sim/load.ts';
@@ -146,7 +146,7 @@ export const whatIfCommand = defineCommand(async (args, { progress, write, write
     values,
     positionals: [input = ''],
   } = parseArguments<Options>(createParser(), args);
-  await loadWithWarnings(values.protocol, writeError);
+  await loadCustomProtocols(values.protocol);
   const loaded = await loadSetup(input, writeError);
   if (loaded.kind === 'problem') throw new UsageError(loaded.sentence);
   const { protocol } = loaded;

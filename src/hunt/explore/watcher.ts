@@ -5,6 +5,7 @@ import type {
   MonitorWatch,
   Violation,
 } from '../../sim/protocol/monitor.ts';
+import { propertyError } from '../../sim/run/monitoring.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Model } from './model.ts';
 
@@ -79,9 +80,16 @@ export class Watcher {
   judge(steps: readonly number[]): { readonly found: Violation | null; readonly memory: unknown } {
     const watch = this.monitor.watch({ ...this.#setup });
     let found: Violation | null = null;
-    for (const record of this.#opening) found ??= watch(record);
+    const observe = (record: EventRecord): Violation | null => {
+      try {
+        return watch(record);
+      } catch (error) {
+        throw propertyError(this.monitor, record, error);
+      }
+    };
+    for (const record of this.#opening) found ??= observe(record);
     for (const step of steps)
-      for (const record of this.#model.steps[step]?.records ?? []) found ??= watch(record);
+      for (const record of this.#model.steps[step]?.records ?? []) found ??= observe(record);
     return { found, memory: watch.memory?.() };
   }
 

@@ -57,9 +57,11 @@ export class Walk {
     for (const move of moves) this.take(move);
   }
 
-  /** Whether a monitor is violated or a handler has thrown. Further moves are then ignored. */
+  /** Whether a monitor is violated or the protocol's code has thrown. Further moves are then ignored. */
   get isOver(): boolean {
-    return this.#hasThrown || this.#monitoring.found.length > 0;
+    return (
+      this.#hasThrown || this.#monitoring.failure !== null || this.#monitoring.found.length > 0
+    );
   }
 
   /** Returns the ID of the violated property, `EXCEPTION`, or null. */

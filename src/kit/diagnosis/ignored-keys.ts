@@ -1,95 +1,145 @@
 /* Finds the parts of a machine that XState 5 skips without a word. Its development build reports only a few, and Quorate uses the production build. */
 
-import type { AnyStateNode } from 'xstate';
+import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { isObject } from '../../sim/data/type-guards.ts';
-import { statechartOf, statesIn } from '../../sim/machine/statechart.ts';
-import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { closestName } from '../../story/names.ts';
+import { statesIn } from '../../sim/machine/statechart.ts';
+import type { Mistake } from '../../sim/scenario/errors.ts';
+import { closestName, unknownName } from '../../story/names.ts';
+import { nameState } from '../statechart/structure.ts';
 
 interface Keys {
   readonly known: readonly string[];
-  /** What to write in place of a key of XState 4, or of one that belongs elsewhere. */
-  readonly replacements: ReadonlyMap<string, string>;
+  /** The fix for a key of XState 4, or for one that belongs elsewhere. */
+  readonly fixes: ReadonlyMap<string, string>;
+  readonly otherwise: string;
 }
 
-const IN_SETUP = (key: string): readonly [string, string] => [key, `setup({ ${key} })`];
+/** A mistake whose message completes "The state has…". */
+type Problem = Required<Pick<Mistake, 'message' | 'keys'>>;
 
-const STATE_KEYS: Keys = {
-  known: [
-    ...'after always context description entry exit history id initial invoke meta on onDone'.split(
+const sameFix = (keys: string, fix: (key: string) => string) =>
+  keys.split(' ').map((key) => [key, fix(key)] as const);
+
+const ROOT_ONLY = 'context options schemas types version';
+
+const MACHINE_KEYS: Keys = {
+  known:
+    `after always description entry exit history id initial invoke meta on onDone order output route states tags target type ${ROOT_ONLY}`.split(
       ' ',
     ),
-    ...'options order output route schemas states tags target type types version'.split(' '),
-    // XState 4 needed these for its types, or to behave as XState 5 does.
-    ...'predictableActionArguments preserveActionOrder schema tsTypes'.split(' '),
-  ],
-  replacements: new Map([
-    ['onEntry', '"entry"'],
-    ['onExit', '"exit"'],
-    ['activities', '"after" or "entry"'],
-    ['parallel', "type: 'parallel'"],
-    ['data', '"output"'],
-    ['key', '"id"'],
-    ['actions', '"entry", or setup({ actions }) to name them'],
-    ...['guards', 'delays'].map(IN_SETUP),
+  fixes: new Map([
+    ['onEntry', 'Use "entry"'],
+    ['onExit', 'Use "exit"'],
+    ['activities', 'Use "after" or "entry"'],
+    ['parallel', "Use type: 'parallel'"],
+    ['data', 'Use "output"'],
+    ['key', 'Use "id"'],
+    ['schema', 'Use setup({ types })'],
+    ['actions', 'Use "entry", or setup({ actions }) to name them'],
+    ...sameFix('guards delays', (key) => `Use setup({ ${key} })`),
+    ...sameFix('cond guard', () => 'Use "guard" in a transition'),
+    ...sameFix(
+      'delimiter predictableActionArguments preserveActionOrder services strict tsTypes',
+      () => 'Remove it',
+    ),
+  ]),
+  otherwise: 'Remove it, or move it into "meta"',
+};
+
+const STATE_KEYS: Keys = {
+  ...MACHINE_KEYS,
+  fixes: new Map([
+    ...MACHINE_KEYS.fixes,
+    ...sameFix(ROOT_ONLY, () => 'Move it to the top of the machine'),
   ]),
 };
 
 const TRANSITION_KEYS: Keys = {
   known: ['actions', 'description', 'guard', 'meta', 'reenter', 'target'],
-  replacements: new Map([
-    ['cond', '"guard"'],
-    ['guards', '"guard"'],
-    ['in', '"guard" with stateIn(…)'],
-    ['action', '"actions"'],
-    ['internal', '"reenter", which means the opposite'],
-    ['delay', "after: { 100: 'next' }"],
+  fixes: new Map([
+    ...sameFix('cond guards', () => 'Use "guard"'),
+    ['in', 'Use "guard" with stateIn(…)'],
+    ['action', 'Use "actions"'],
+    ['internal', 'Use "reenter", which means the opposite'],
+    ['delay', "Use after: { 100: 'next' }"],
+    ['event', "Use on: { ping: 'next' }"],
   ]),
+  otherwise: MACHINE_KEYS.otherwise,
 };
 
-const describeKeys = (config: object, { known, replacements }: Keys): readonly string[] =>
-  Object.entries(config).flatMap(([key, value]) => {
-    if (known.includes(key) || value === undefined) return [];
+/** XState 4 took the arguments of an action or guard beside its `type`. */
+const REFERENCE_KEYS: Keys = {
+  known: ['type', 'params'],
+  fixes: new Map(sameFix('exec predicate', () => 'Use the function in place of the object')),
+  otherwise: 'Move it into "params"',
+};
+
+const STATE_TYPES = ['atomic', 'compound', 'final', 'history', 'parallel'];
+
+const checkKeys = (owner: string, config: unknown, keys: Keys): readonly Problem[] =>
+  Object.entries(isObject(config) ? config : {}).flatMap(([key, value]) => {
+    const { fixes, known, otherwise } = keys;
+    if (value === undefined || (known.includes(key) && !fixes.has(key))) return [];
     const closest = closestName(key, known);
-    const remedy = replacements.get(key) ?? (closest && `"${closest}"`);
-    return `"${key}", which XState 5 ignores. ${remedy ? `Use ${remedy}` : 'Remove it, or move it into "meta"'}.`;
+    const fix = fixes.get(key) ?? (closest ? `Use "${closest}"` : otherwise);
+    return { message: `${owner}"${key}", which XState 5 ignores. ${fix}.`, keys: [key] };
   });
+
+const checkActions = (actions: unknown): readonly Problem[] =>
+  [actions].flat().flatMap((action) => checkKeys('an action with ', action, REFERENCE_KEYS));
+
+const checkTransitions = (transitions: unknown): readonly Problem[] =>
+  [transitions]
+    .flat()
+    .flatMap((transition) => [
+      ...checkKeys('a transition with ', transition, TRANSITION_KEYS),
+      ...checkKeys('a guard with ', Object(transition).guard, REFERENCE_KEYS),
+      ...checkActions(Object(transition).actions),
+    ]);
 
 /** XState 4 took lists here. XState 5 reads their positions as the keys. */
 const LISTS = {
-  after:
-    "whose positions XState 5 reads as delays of 0 ms, 1 ms and so on. Write after: { 100: 'next' }.",
-  on: "whose positions XState 5 reads as the names of events. Write on: { ping: 'next' }.",
+  after: "delays of 0 ms, 1 ms and so on. Write after: { 100: 'next' }.",
+  on: "the names of events. Write on: { ping: 'next' }.",
 } as const;
 
-/** A wildcard is a whole descriptor, or its last part. */
-const isMisplacedWildcard = (descriptor: string): boolean =>
-  descriptor.replace(/(?:^|\.)\*$/, '').includes('*');
+/** Returns the fix for an event descriptor that matches nothing, or null. */
+const fixOfDescriptor = (descriptor: string): string | null => {
+  if (descriptor.startsWith('done.state.')) return 'Use "onDone"';
+  // A wildcard is a whole descriptor, or its last part.
+  return descriptor.replace(/(?:^|\.)\*$/, '').includes('*') ? 'Write "*" or "vote.*"' : null;
+};
 
-const describeState = ({ config }: AnyStateNode): readonly string[] => {
-  const lists = (['after', 'on'] as const).filter((key) => Array.isArray(config[key]));
-  const keyed = [config.after, config.on].flatMap((each) =>
-    each === undefined || Array.isArray(each) ? [] : Object.values(each),
-  );
-  const transitions = [...keyed, config.always, config.onDone, config.initial].flat();
-  return [
-    ...describeKeys(config, STATE_KEYS),
-    ...lists.map((key) => `a list as "${key}", ${LISTS[key]}`),
-    ...transitions
-      .filter(isObject)
-      .flatMap((transition) => describeKeys(transition, TRANSITION_KEYS))
-      .map((problem) => `a transition with ${problem}`),
-    ...Object.keys(config.on ?? {})
-      .filter(isMisplacedWildcard)
-      .map((event) => `the event "${event}", which matches nothing. Write "*" or "vote.*".`),
+const checkState = ({ config, parent, type }: AnyStateNode): readonly Problem[] => {
+  const problems = [
+    ...checkKeys('', config, parent ? STATE_KEYS : MACHINE_KEYS),
+    ...checkActions([config.entry, config.exit].flat()),
+    ...[config.always, config.onDone, config.initial].flatMap(checkTransitions),
   ];
+  const add = (key: string, message: string) => problems.push({ message, keys: [key] });
+  if (!STATE_TYPES.includes(type))
+    add(type, `a wrong type. ${unknownName('type', type, STATE_TYPES)}`);
+  if (config.target !== undefined && type !== 'history')
+    add('target', '"target", which XState 5 ignores here. Move it into a transition.');
+  for (const key of ['after', 'on'] as const) {
+    if (Array.isArray(config[key]))
+      add(key, `a list as "${key}", whose positions XState 5 reads as ${LISTS[key]}`);
+    else problems.push(...Object.values(config[key] ?? {}).flatMap(checkTransitions));
+  }
+  for (const event of Object.keys(config.on ?? {})) {
+    const fix = fixOfDescriptor(event);
+    if (fix !== null) add(event, `the event "${event}", which matches nothing. ${fix}.`);
+  }
+  return problems;
 };
 
-/** Returns a warning for each key of a protocol's machine that has no effect, with its spelling in XState 5. */
-export const ignoredKeyWarnings = ({ machine }: Protocol): readonly string[] => {
-  const root = statechartOf(machine)?.root;
-  return (root ? statesIn(root) : []).flatMap((state) => {
-    const subject = state.parent ? `The state "${state.path.join('.')}"` : 'The machine';
-    return [...new Set(describeState(state))].map((problem) => `${subject} has ${problem}`);
-  });
-};
+/** Returns a mistake for each key of a machine that has no effect, with its spelling in XState 5. */
+export const findIgnoredKeys = ({ root }: AnyStateMachine): readonly Mistake[] =>
+  statesIn(root).flatMap((state) =>
+    [...new Map(checkState(state).map(({ keys, message }) => [message, keys]))].map(
+      ([message, keys]) => ({
+        message: `${nameState(state.path)} has ${message}`,
+        keys: [...state.path, ...keys],
+      }),
+    ),
+  );

@@ -1,6 +1,7 @@
 import { statechartOf } from '../../sim/machine/statechart.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
+import type { Mistake } from '../../sim/scenario/errors.ts';
 import { closestName } from '../../story/names.ts';
 import type { Context } from '../statechart/actions.ts';
 import { statesIn } from '../statechart/structure.ts';
@@ -37,21 +38,21 @@ const similarName = (type: string, names: readonly string[]): string | undefined
 };
 
 /**
- * Returns a warning for each type of message or timer that occurred and has no handler in any state. To
- * ignore an event in only some states is normal, so that is not reported.
+ * Finds each type of message or timer that occurred and has no handler in any state. To ignore an event in
+ * only some states is normal, so that is not reported. `keys` names a handler that was probably meant for it.
  */
-export const unhandledEventWarnings = (
+export const findUnhandledEvents = (
   steps: readonly EventRecord[],
   machine: Protocol['machine'],
   handlers: readonly string[] = machine.events,
-): readonly string[] => {
+): readonly Mistake[] => {
   const handled = new Set(handlers);
   const prefixes = statesIn((statechartOf(machine) ?? machine).root)
     .flatMap(({ transitions }) => [...transitions.keys()])
     .flatMap((type) => (type.endsWith('*') ? type.slice(0, -1) : []));
   const used = new Set(steps.flatMap(namesIn));
   const unused = [...handled].filter((name) => name !== 'request' && !used.has(name));
-  const warnings = new Map<string, string>();
+  const warnings = new Map<string, Mistake>();
   for (const step of steps) {
     const type = typeOf(step);
     if (type === null || handled.has(type) || warnings.has(type)) continue;
@@ -59,7 +60,15 @@ export const unhandledEventWarnings = (
     const similar = similarName(type, unused);
     const advice =
       similar === undefined ? '' : ` The handler "${similar}" never ran. Should the names match?`;
-    warnings.set(type, describeIgnored(step, type) + advice);
+    warnings.set(type, {
+      message: describeIgnored(step, type) + advice,
+      ...(similar && { keys: [similar] }),
+    });
   }
   return [...warnings.values()];
 };
+
+/** Returns the messages of `findUnhandledEvents`. */
+export const unhandledEventWarnings = (
+  ...args: Parameters<typeof findUnhandledEvents>
+): readonly string[] => findUnhandledEvents(...args).map(({ message }) => message);

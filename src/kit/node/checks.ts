@@ -112,6 +112,6 @@ export const checkSynchronous = (returned: unknown): void => {
   // The rest of the handler will fail too; the error below is the one to report.
   returned.catch(() => {});
   throw new InvariantError(
-    'Handlers cannot be async. To wait, set a timer or handle the reply in another handler.',
+    'Code cannot be async. To wait, set a timer ("after" in a machine), or send a message and handle its reply when it arrives.',
   );
 };

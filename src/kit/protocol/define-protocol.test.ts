@@ -39,11 +39,12 @@ it('reports the first event that violates an invariant, and shows it crashes and
   ]);
 });
 
-it('reports an invariant that throws', () => {
-  const run = play(
-    defineProtocol({ ...idle, invariants: [invariant('bad', () => JSON.parse(''))] }),
-  );
-  expect(run.broken[0]?.violation.sentence).toMatch(/"bad" threw .*SyntaxError/);
+it('stops a run whose invariant throws', () => {
+  const protocol = defineProtocol({
+    ...idle,
+    invariants: [invariant('bad', () => JSON.parse(''))],
+  });
+  expect(() => play(protocol)).toThrow(/“Bad” could not be checked at 0 s: SyntaxError/);
 });
 
 it('compares replicas regardless of insertion order', () => {

@@ -60,6 +60,6 @@ it('keeps the usable part of a list of evidence, without repeats', () => {
   expect(violationWith({ at }).at).toEqual([{ node: 'n1' }]);
 });
 
-it('does not name the harm if the predicate only threw an exception', () => {
-  expect(violationWith({ label: 'Wrong value' }, fail).label).toBeUndefined();
+it('does not name the harm if a lab’s predicate only threw an exception', () => {
+  expect(violationWith({ label: 'Wrong value', blamesState: true }, fail).label).toBeUndefined();
 });

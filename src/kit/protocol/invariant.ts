@@ -38,6 +38,11 @@ export interface Invariant<State> extends Partial<Pick<Monitor, 'title' | 'claim
   readonly at?: (nodes: readonly NodeSnapshot<State>[]) => readonly EvidencePlace[];
 }
 
+/** An invariant of a lab. An exception violates it instead of stopping the run: usually the student's state is malformed. */
+export interface LabInvariant<State> extends Invariant<State> {
+  readonly blamesState?: true;
+}
+
 /**
  * Declares a predicate that must hold after every event. Its ID is `<protocol>/<name>`.
  * @example invariant('one-leader', (nodes) => nodes.filter((n) => n.up && n.state.leads).length <= 1)
@@ -73,7 +78,7 @@ const markOf = <State>(
 };
 
 const check = <State>(
-  declared: Invariant<State>,
+  declared: LabInvariant<State>,
   nodes: readonly NodeSnapshot<State>[],
   record: EventRecord,
 ): Omit<Violation, 'nodes'> | null => {
@@ -86,6 +91,7 @@ const check = <State>(
       explain?.(nodes) ?? `The invariant "${name}" is violated after ${nameStep(record)}.`;
     return { sentence, ...markOf(declared, nodes, record) };
   } catch (error) {
+    if (!declared.blamesState) throw error;
     const origin = locationOf(error);
     const source = origin === null ? '' : ` (${origin.file}:${origin.line})`;
     return {

@@ -1,7 +1,8 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { InvariantError, invariant } from '../../sim/scenario/errors.ts';
 import { unknownName } from '../../story/names.ts';
-import { statesIn } from './structure.ts';
+import { combinationOf } from './references.ts';
+import { nameState, statesIn } from './structure.ts';
 
 const CHILD_ACTOR =
   'a child actor runs outside the simulation, so the run could not be replayed. Use a nested or parallel state. To wait, use "after", or send a message and handle its reply.';
@@ -18,35 +19,53 @@ const REFUSALS: Readonly<Record<string, string>> = {
     'emit: it has no listeners. Use context.node.send(to, message) for a message, or context.node.note(text) for the reader.',
 };
 
+/** Returns an error that is also a `Mistake`, so that a loader can find the line of its word. */
+const mistakeIn = ({ path }: AnyStateNode, word: string, problem: string): InvariantError =>
+  Object.assign(new InvariantError(`${nameState(path)} ${problem}`), { keys: [...path, word] });
+
 /** Throws if a feature of XState has no meaning in a replayable run. */
-export const refuseUnsupported = (feature: string, subject = 'A server'): void => {
-  if (Object.hasOwn(REFUSALS, feature))
-    throw new InvariantError(`${subject} cannot use ${REFUSALS[feature]}`);
+export const refuseUnsupported = (feature: string, state?: AnyStateNode): void => {
+  if (!Object.hasOwn(REFUSALS, feature)) return;
+  const problem = `cannot use ${REFUSALS[feature]}`;
+  throw state
+    ? mistakeIn(state, feature.replace('xstate.', ''), problem)
+    : new InvariantError(`A server ${problem}`);
 };
 
 const typeOf = (value: unknown): string =>
   typeof value === 'string' ? value : ((value as { type?: string } | undefined)?.type ?? '');
 
 const checkState = (state: AnyStateNode, { implementations }: AnyStateMachine): void => {
-  const subject = state.parent ? `The state "${state.path.join('.')}"` : 'The machine';
   const resolve = (noun: 'action' | 'guard' | 'delay', used: unknown): unknown => {
     if (typeof used !== 'string' && typeof used !== 'object') return used;
     const known: Readonly<Record<string, unknown>> = implementations[`${noun}s`];
     const name = typeOf(used);
     if (known[name] !== undefined) return known[name];
-    throw new InvariantError(
-      `${subject} uses a name that setup() does not define. ${unknownName(noun, name, Object.keys(known))}`,
+    throw mistakeIn(
+      state,
+      name,
+      `uses a name that setup() does not define. ${unknownName(noun, name, Object.keys(known))}`,
     );
   };
-  if (state.invoke.length > 0) refuseUnsupported('invoke', subject);
+  if (state.invoke.length > 0) refuseUnsupported('invoke', state);
+  const { initial } = state.config;
+  const children = Object.keys(state.states);
+  if (typeof initial === 'string' && !children.includes(initial))
+    throw mistakeIn(
+      state,
+      initial,
+      `has a wrong "initial". ${unknownName('state', initial, children)}`,
+    );
   const transitions = [...[...state.transitions.values()].flat(), ...(state.always ?? [])];
   for (const action of [
     ...state.entry,
     ...state.exit,
     ...transitions.flatMap(({ actions }) => actions),
   ])
-    refuseUnsupported(typeOf(resolve('action', action)), subject);
-  for (const { guard } of transitions) resolve('guard', guard);
+    refuseUnsupported(typeOf(resolve('action', action)), state);
+  const resolveGuard = (guard: unknown): void =>
+    combinationOf(resolve('guard', guard))?.operands.forEach(resolveGuard);
+  for (const { guard } of transitions) resolveGuard(guard);
   for (const { delay } of state.after) resolve('delay', delay);
 };
 

@@ -174,9 +174,17 @@ it.each([
   [/Unknown delay "soon"/, { after: { soon: {} } }],
   [/"node" is reserved/, { context: { node: 1 } }],
   [/entry action/, { context: ({ input }) => ({ drawn: input.node.random() }) }],
+  [/self\.getSnapshot/, { entry: ({ self }) => self.getSnapshot() }],
+  [
+    /event\.from could be the sender/,
+    {
+      entry: ({ context }) => context.node.broadcast({ type: 'hi', from: 7 }),
+      on: { hi: { guard: ({ event }) => event.from } },
+    },
+  ],
   [/Infinite loop/, { initial: 'a', states: { a: { always: 'b' }, b: { always: 'a' } } }],
 ])('refuses a machine with the advice %s', (advice, config) => {
-  expect(() => stateAt(start(config), 1)).toThrow(advice);
+  expect(() => stateAt(start(config), 50)).toThrow(advice);
 });
 
 it.each([
@@ -234,8 +242,6 @@ const later = (id?: string) => raise({ type: 'go' }, { delay: 5, id });
 it.each([
   [/cancel\("go"\)/, [later(), cancel('go')]],
   [/raise with the ID "one"/, [later('one'), later('one')]],
-  [/event\.from is the sender/, ({ context }) => context.node.broadcast({ type: 'hi', from: 7 })],
-  [/self\.getSnapshot/, ({ self }) => self.getSnapshot()],
   [/^$/, [later('go'), cancel('go'), later('go')]],
 ])('names the difference from XState %s', (warning, entry) => {
   const run = start({ entry });

@@ -7,9 +7,10 @@ import {
   createMachine,
   type StateValue,
 } from 'xstate';
+import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { AnyState, NodeContext, NodeTypes } from '../node/types.ts';
 import { actionExecutor, type Context, schedule, takeDelayedEvent } from './actions.ts';
-import { noteDifference } from './differences.ts';
+import { transitionOf } from './guard-errors.ts';
 import { StepNode, storeContext } from './machine-node.ts';
 import { refuseUnsupported } from './refusals.ts';
 import { rolesOf, statesIn, timersOf } from './structure.ts';
@@ -56,16 +57,21 @@ const createScope = (timers: ReadonlyMap<string, string>): AnyActorScope => {
   };
 };
 
-/** Returns a message's event. The message's own fields come first, except for `from` and `message`. */
-const messageEvent = (delivery: AnyEventObject, { node }: Context): AnyEventObject => {
+/** Returns a message's event. A field named `from` or `message` would be hidden, so reading that name throws. */
+const messageEvent = (delivery: AnyEventObject): AnyEventObject => {
   const { from, message, type } = delivery;
+  const event = { ...delivery, ...message, type, from, message };
   for (const [name, meaning] of RESERVED_FIELDS)
     if (name in message && message[name] !== delivery[name])
-      noteDifference(
-        node,
-        `event.${name} is ${meaning}, not the field "${name}" of "${type}". Read event.message.${name}, or rename the field.`,
-      );
-  return { ...delivery, ...message, type, from, message };
+      Object.defineProperty(event, name, {
+        enumerable: false,
+        get() {
+          throw new InvariantError(
+            `event.${name} could be ${meaning} or the field "${name}" of "${type}". Rename the field.`,
+          );
+        },
+      });
+  return event;
 };
 
 /** Returns handlers that run a machine with XState's pure functions, keeping its snapshot in the server's state. */
@@ -83,7 +89,7 @@ export const createStepper = ({ config, implementations }: AnyStateMachine) => {
   const timers = timersOf(machine.root);
   const hasHistory = statesIn(machine.root).some(({ type }) => type === 'history');
   const scope = createScope(timers);
-  const emptySnapshot = scope.self.getSnapshot();
+  const transition = transitionOf(machine);
 
   const configurations = new Map<string, Configuration>();
   const configurationOf = (value: StateValue): Configuration => {
@@ -123,7 +129,7 @@ export const createStepper = ({ config, implementations }: AnyStateMachine) => {
     context: Context,
     { timeouts }: Configuration,
   ): AnyEventObject => {
-    if ('message' in event) return messageEvent(event, context);
+    if ('message' in event) return messageEvent(event);
     const type = timeouts.get(event.type);
     return type === undefined
       ? (takeDelayedEvent(context, event.type) ?? event)
@@ -143,11 +149,9 @@ export const createStepper = ({ config, implementations }: AnyStateMachine) => {
 
   const begin = (context: Context): AnyMachineSnapshot => {
     scope.self.getSnapshot = () => {
-      noteDifference(
-        context.node,
+      throw new InvariantError(
         'self.getSnapshot() has no state while the machine starts. Read context, or use the guard stateIn.',
       );
-      return emptySnapshot;
     };
     return machine.getInitialSnapshot(scope, context);
   };
@@ -164,7 +168,7 @@ export const createStepper = ({ config, implementations }: AnyStateMachine) => {
         typeof given === 'function' ? given({ ...scope, context, event }, undefined) : given;
       schedule(context, { event: { type }, id: type, delay }, timers);
     }
-    return machine.transition(snapshot, event, scope);
+    return transition(snapshot, event, scope);
   };
 
   return {
@@ -181,7 +185,7 @@ export const createStepper = ({ config, implementations }: AnyStateMachine) => {
       const context = contextOf(step);
       const role = store(
         step,
-        machine.transition(restore(context, before), eventFor(event, context, before), scope),
+        transition(restore(context, before), eventFor(event, context, before), scope),
         before,
       );
       if (role !== step.role) step.become(role);

@@ -31,6 +31,7 @@ export const guestOptions = (
   };
   const invariants = definition.invariants?.map(({ at, explain, label, ...invariant }, index) => ({
     ...invariant,
+    blamesState: true,
     holds: (nodes: Nodes) => Boolean(call(index, 'holds', nodes)),
     ...(explain && { explain: (nodes: Nodes) => String(call(index, 'explain', nodes)) }),
     label: label === '$function' ? (nodes: Nodes) => call(index, 'label', nodes) : label,

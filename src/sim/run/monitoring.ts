@@ -14,7 +14,9 @@ import {
   type Violation,
 } from '../protocol/monitor.ts';
 import type { Protocol } from '../protocol/protocol.ts';
+import { isUserProtocol } from '../protocol/state-changes.ts';
 import { unreachableReason } from '../protocol/unreachable.ts';
+import { ProtocolError } from '../scenario/errors.ts';
 import type { ScriptEntry } from '../scenario/intervention.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { parametersOf, serverIds } from '../world/nodes.ts';
@@ -38,6 +40,21 @@ export const monitorSetupOf = (protocol: Protocol, scenario: Scenario): MonitorS
   conditions: scenario,
   ...(isChanged(scenario) && { isChanged: true }),
 });
+
+/** Describes an exception in a property's code. The property is unknown if a shared reader threw. */
+export const propertyError = (
+  monitor: Monitor | undefined,
+  { atMicros, kind, node }: EventRecord,
+  cause: unknown,
+): ProtocolError =>
+  new ProtocolError(
+    node ?? '',
+    { type: kind },
+    atMicros,
+    cause,
+    `${monitor ? `“${monitor.title}”` : 'A property'} could not be checked`,
+    'The run stops here.',
+  );
 
 interface Watching {
   readonly monitor: Monitor;
@@ -92,6 +109,9 @@ export class Monitoring {
   /** The evidence of monitors that do not count their own cases; null if all do. */
   #stateChanges: Tally | null = null;
   #eventCount = 0;
+  #current: Monitor | undefined;
+  /** Set once the code of a user's property has thrown. No later event is observed, and no property holds. */
+  failure: ProtocolError | null = null;
 
   constructor(protocol: Protocol, scenario: Scenario) {
     const setup = monitorSetupOf(protocol, scenario);
@@ -136,6 +156,7 @@ export class Monitoring {
 
   /** Returns why a monitor checked nothing in the first `eventCount` events, or null if it did check. */
   uncheckedReason(id: string, eventCount: number): string | null {
+    if (this.failure !== null) return 'the code of a property has a mistake';
     return this.#uncheckedReasons.get(id)?.(eventCount) ?? null;
   }
 
@@ -157,6 +178,7 @@ export class Monitoring {
   }
 
   observe(record: EventRecord): void {
+    if (this.failure !== null) return;
     this.#eventCount = record.index + 1;
     if (this.#stateChanges !== null && changesServer(record)) this.#stateChanges.count(record);
     if (record.kind === 'intervention') {
@@ -164,16 +186,23 @@ export class Monitoring {
       this.#interventions.push(record.entry);
     }
     const known = this.#found.length;
-    this.#tell(this.#all, record, undefined);
+    try {
+      this.#tell(this.#all, record, undefined);
+    } catch (error) {
+      if (!isUserProtocol(this.#protocol)) throw error;
+      this.failure = propertyError(this.#current, record, error);
+    }
     if (this.#found.length > known + 1) this.#sortFrom(known);
   }
 
   #tell(group: Group, record: EventRecord, read: readonly unknown[] | undefined): void {
     for (const watching of group.watching) {
+      this.#current = watching.monitor;
       const violation = watching.watch(record, read);
       if (violation !== null) this.#find(group, watching.monitor, violation, record);
     }
     for (const each of group.within) {
+      this.#current = undefined;
       const narrower = each.read(record);
       if (narrower.length > 0) this.#tell(each, record, narrower);
     }

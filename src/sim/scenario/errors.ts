@@ -77,6 +77,14 @@ export interface SourceLocation {
   readonly column: number;
 }
 
+/** A mistake in a user's definition, which has no stack frame to show where it is. */
+export interface Mistake {
+  readonly message: string;
+  /** The keys that lead to it in the source, the wrong word last. */
+  readonly keys?: readonly string[];
+  readonly location?: SourceLocation | null;
+}
+
 /** Returns the `location` that a loader has attached to an exception, or to the one that it wraps. */
 export const locationOf = (error: unknown): SourceLocation | null => {
   const thrown = error instanceof InvariantError ? (error.cause ?? error) : error;
@@ -94,7 +102,7 @@ const formatConsoleLines = (error: unknown): string => {
   return ` It had just logged ${quoted.join(', ')}.`;
 };
 
-/** A node's handler has thrown, or has asked for something impossible. `cause` is the original error. */
+/** A node's handler or a property has thrown, or has asked for something impossible. `cause` is the original error. */
 export class ProtocolError extends ScenarioError {
   readonly node: string;
   /** The message type, the timer name, or `start`. */
@@ -108,15 +116,16 @@ export class ProtocolError extends ScenarioError {
     event: { readonly type: string; readonly from?: string },
     atMicros: number,
     cause: unknown,
+    failure = `${node} failed while handling "${event.type}"${event.from === undefined ? '' : ` from ${event.from}`}`,
+    remedy = 'The run stops before this event.',
   ) {
-    const sender = event.from === undefined ? '' : ` from ${event.from}`;
     const reason = cause instanceof InvariantError ? cause.message : String(cause);
     const origin = locationOf(cause);
     const source = origin === null ? '' : ` (${origin.file}:${origin.line})`;
     super({
       problem: 'protocol-error',
-      what: `${node} failed while handling "${event.type}"${sender} at ${atMicros / 1_000_000} s${source}: ${reason.replace(/\.?$/, '.')}${formatConsoleLines(cause)}`,
-      remedy: 'The run stops before this event.',
+      what: `${failure} at ${atMicros / 1_000_000} s${source}: ${reason.replace(/[^.?]$/, '$&.')}${formatConsoleLines(cause)}`,
+      remedy,
     });
     this.node = node;
     this.event = event.type;

@@ -1,0 +1,62 @@
+/* The engine would report these slips later, at another server or without a line, or not at all. */
+
+import { formatValue } from '../../sim/data/format-value.ts';
+import { InvariantError } from '../../sim/scenario/errors.ts';
+import { StepContext } from '../node/step-context.ts';
+
+type Test = (value: unknown) => boolean;
+
+const isServer: Test = (value) => typeof value === 'string' && /^[nc]\d+$/.test(value);
+const isMessage: Test = (value) => typeof Object(value).type === 'string';
+const isRequest: Test = (value) => isServer(Object(value).client);
+const isOutcome: Test = (value) => ['ok', 'fail', 'redirect'].includes(Object(value).kind);
+
+const MESSAGE = "a message with a type, such as { type: 'PING' }";
+const REQUEST = 'the request that it answers, such as event.request';
+
+/** What the first arguments of each method must be. */
+const PARAMETERS = {
+  send: [
+    [isServer, "the recipient, such as 'n2'"],
+    [isMessage, MESSAGE],
+  ],
+  sendAll: [
+    [
+      (value) => Array.isArray(value) && value.every(isServer),
+      "a list of recipients, such as ['n2']",
+    ],
+    [isMessage, MESSAGE],
+  ],
+  broadcast: [[isMessage, MESSAGE]],
+  reply: [
+    [isRequest, REQUEST],
+    [isOutcome, 'done, found(value) or failed(reason)'],
+  ],
+  redirect: [
+    [isRequest, REQUEST],
+    [Array.isArray, "a list of servers, such as ['n1']"],
+  ],
+  setTimer: [[(value) => typeof value === 'string', "the timer’s name, such as 'tick'"]],
+} satisfies Partial<Record<keyof StepContext, readonly (readonly [Test, string])[]>>;
+
+const quote = (value: unknown): string =>
+  typeof value === 'string' ? `"${value}"` : formatValue(value, 3);
+
+/** The methods of a step's node that check their arguments. Assign them to a `StepContext`. */
+export const STRICT_METHODS: object = Object.fromEntries(
+  Object.entries(PARAMETERS).map(([name, parameters]) => [
+    name,
+    function (this: StepContext, ...args: unknown[]): void {
+      for (const [index, [test, expected]] of parameters.entries())
+        if (!test(args[index]))
+          throw new InvariantError(
+            `The ${index === 0 ? 'first' : 'second'} argument of node.${name} is ${quote(args[index])}. It must be ${expected}.`,
+          );
+      if (name === 'send' && args[0] === this.id)
+        throw new InvariantError(
+          `${this.id} cannot send a message to itself. Handle that case directly, or use raise in a machine.`,
+        );
+      Reflect.get(StepContext.prototype, name).apply(this, args);
+    },
+  ]),
+);

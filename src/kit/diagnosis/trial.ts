@@ -1,0 +1,47 @@
+import { isServerId } from '../../sim/data/identifiers.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { unhandledEventWarnings } from './unhandled-events.ts';
+
+/** Keeps the trial of a long scenario short enough to precede every command. */
+const TRIAL_EVENTS = 2_000;
+/** The page takes its steps in a sandbox, on the thread that draws. */
+const PAGE_TRIAL_EVENTS = 150;
+
+/** Plays the beginning of a scenario and returns the servers' steps. */
+export const trialSteps = (
+  protocol: Protocol,
+  scenario: Scenario,
+  maxEvents = TRIAL_EVENTS,
+): readonly EventRecord[] => {
+  const steps: EventRecord[] = [];
+  const onNewRecord = (record: EventRecord): void => {
+    if (record.node !== null && isServerId(record.node)) steps.push(record);
+  };
+  try {
+    Run.start(protocol, scenario, { monitors: false, onNewRecord }).advanceSome(
+      scenario.untilMicros,
+      maxEvents,
+    );
+  } catch (error) {
+    // The run that the user asked for reports it.
+    if (!(error instanceof ScenarioError)) throw error;
+  }
+  return steps;
+};
+
+/** Returns what the page says when a user's protocol opens: its mistakes, and the events that no state handles. */
+export const listCodeNotices = (protocol: Protocol): readonly string[] => {
+  const playground = protocol.scenarios.find(({ id }) => id === 'playground')?.scenario;
+  const steps = playground ? trialSteps(protocol, playground, PAGE_TRIAL_EVENTS) : [];
+  return [
+    ...(protocol.mistakes ?? []).map(
+      ({ location: at, message }) =>
+        `Error${at ? ` on line ${at.line} of the code` : ''}: ${message}`,
+    ),
+    ...unhandledEventWarnings(steps, protocol.machine),
+  ];
+};
