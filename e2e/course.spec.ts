@@ -78,7 +78,7 @@ test('a new question is assigned, solved on a phone by keyboard, handed in and m
   await expect(page.getByRole('row', { name: '=<b>Student</b> 2 1 1' })).toBeVisible();
   expect(await seriousAxeViolations(page)).toEqual([]);
   const csv = await download(page, () => button(page, 'Download CSV').click());
-  expect(String(csv.buffer)).toContain("'=<b>Student</b>,,2,2,1,1");
+  expect(String(csv.buffer)).toContain(`"'=<b>Student</b>",,2,2,1,1`);
 });
 
 test('300 dropped files are marked with progress shown, and a damaged one is named', async ({

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
-import { csvFile, csvTable, escapeMarkdown } from './table.ts';
+import { csvFile, csvTable } from './csv.ts';
+import { escapeMarkdown } from './table.ts';
 
 it.each(['=1+1', '+2 nodes', '-1+2', '@SUM(A1)', ' =A1', '\t1'])(
   'keeps %j from being evaluated by a spreadsheet',
   (text) => {
-    expect(csvTable([[text]])).toBe(`'${text}\r\n`);
+    expect(csvTable([[text]])).toBe(`"'${text}"\r\n`);
   },
 );
 

@@ -30,20 +30,3 @@ export const markdownTable = (
 /** Escapes plain text for one line of Markdown, such as a table cell. */
 export const escapeMarkdown = (text: string): string =>
   text.replace(/[\\`*_[\]<>|~&$]/g, '\\$&').replace(/[\r\n]+/g, ' ');
-
-const isFormula = (text: string): boolean =>
-  /^(?:\s*[=+\-@]|[\t\r])/.test(text) && !/^-\d+(?:\.\d+)?(?:e[+-]?\d+)?$/.test(text);
-
-const csvCell = (text: string): string => {
-  const inert = isFormula(text) ? `'${text}` : text;
-  // Spreadsheets in many locales split on semicolons.
-  return /[",;\r\n]/.test(inert) ? `"${inert.replaceAll('"', '""')}"` : inert;
-};
-
-/** Formats rows as CSV (RFC 4180). Text that a spreadsheet would evaluate gets a leading apostrophe. */
-export const csvTable = (rows: readonly (readonly string[])[]): string =>
-  rows.map((row) => `${row.map(csvCell).join(',')}\r\n`).join('');
-
-/** Returns a CSV file to save. Excel needs the byte-order mark to recognise UTF-8. */
-export const csvFile = (rows: readonly (readonly string[])[]): Blob =>
-  new Blob(['\ufeff', csvTable(rows)], { type: 'text/csv;charset=utf-8' });

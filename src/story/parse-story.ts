@@ -1,3 +1,4 @@
+import { memoize } from 'es-toolkit/function';
 import type { LibraryScenario, RuleScenario } from '../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { StoryWords } from '../sim/protocol/story-words.ts';
@@ -278,12 +279,6 @@ export const parseStory = (text: string, vocabulary: Vocabulary): ParsedStory =>
   return parsed === null || problems.length > 0
     ? { kind: 'problems', problems }
     : { kind: 'story', story: parsed.story, lines: parsed.lines };
-};
-
-/** Memoises a function without arguments. */
-const memoize = <Value extends object>(make: () => Value): (() => Value) => {
-  let cached: Value | null = null;
-  return () => (cached ??= make());
 };
 
 const toError = (problems: readonly StoryProblem[]): InvariantError =>

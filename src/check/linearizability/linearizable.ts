@@ -1,3 +1,4 @@
+import { memoize } from 'es-toolkit/function';
 import { writtenValues } from '../durability/written-values.ts';
 import {
   byObject,
@@ -186,7 +187,7 @@ export const combineKeys = (judgements: ReadonlyMap<string, KeyJudgement>): Crit
   const [first] = silent;
   if (first !== undefined && silent.length === judgements.size)
     return { kind: 'doesNotApply', reason: first.reason };
-  const effects = once(() =>
+  const effects = memoize(() =>
     ordered.flatMap((effectsOfKey) => effectsOfKey()).sort((a, b) => a.atMicros - b.atMicros),
   );
   // Computed lazily: for a long history the verdict alone takes half the time.
@@ -230,7 +231,7 @@ export const judgeKey = (
     case 'undecided':
       return { kind: 'undecided', steps: found.steps };
     case 'ordered':
-      return { kind: 'holds', effects: once(() => effectsOf(operations, found.order)) };
+      return { kind: 'holds', effects: memoize(() => effectsOf(operations, found.order)) };
     case 'impossible':
       return explainKey(operations, model, initial, found, budget);
   }
@@ -432,7 +433,7 @@ const explainKey = (
   };
   const quick = initial.kind === 'unknown' ? null : found.unique;
   /** The first direct contradiction, unless another violation precedes it. */
-  const contradiction = once((): Contradiction | null => {
+  const contradiction = memoize((): Contradiction | null => {
     if (operations.length <= SHOWN_WHOLE) return null;
     const name = nameOfKey({ model, operations });
     const first = findContradiction(operations, model, initial, name);
@@ -440,7 +441,7 @@ const explainKey = (
     const { kind } = search(historyBefore(operations, first.atMicros));
     return kind === 'impossible' ? null : first;
   });
-  const brokenAtMicros = once(() => {
+  const brokenAtMicros = memoize(() => {
     const known = quick?.brokenAtMicros ?? contradiction()?.atMicros;
     if (known !== undefined) return known;
     // Refuting the prefix takes about as many steps as refuting the whole history did.
@@ -452,12 +453,12 @@ const explainKey = (
       found.leastMicros,
     );
   });
-  const effectsBefore = once(() => {
+  const effectsBefore = memoize(() => {
     const before = historyBefore(operations, brokenAtMicros());
     const decision = search(before);
     return decision.kind === 'ordered' ? effectsOf(before, decision.order) : null;
   });
-  const violation = once((): Violation => {
+  const violation = memoize((): Violation => {
     const atMicros = brokenAtMicros();
     const onItsFace = contradiction();
     const startsSo = (start: string): boolean =>
@@ -555,15 +556,6 @@ const clustersOf = (
     ({ operation }, index) =>
       kept.has(index) || (operation.kind === 'put' && values.has(operation.value)),
   );
-};
-
-/** Computes a value on first use and caches it. */
-const once = <Value>(work: () => Value): (() => Value) => {
-  let known: { readonly value: Value } | null = null;
-  return () => {
-    known ??= { value: work() };
-    return known.value;
-  };
 };
 
 /** Truncates the history just before the responses at this instant. */

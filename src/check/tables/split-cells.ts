@@ -14,20 +14,10 @@ export interface Row {
 }
 
 const MAX_CELLS = 5_000_000;
-const MAX_LINES_IN_CELL = 20;
 const BRACKETS = /\([^()]{0,500}\)|\[[^[\]]{0,500}\]/g;
 /** Hides a separator between brackets, since people type `W(x,1)` without quotes. */
 const MASK = '\ue000';
 const NAMES = /^\s*(?:(?:time|step|t|#)\s+)?(?:(?:\p{L}_?\d+|\p{L}):?(?:\s+|$)){2,}$/iu;
-
-/** Returns the fields of a record, or null if its quotes do not match. */
-const parseFields = (text: string, delimiter: string): readonly string[] | null => {
-  const masked = text
-    .replace(BRACKETS, (part) => part.replaceAll(delimiter, MASK))
-    .replaceAll(`${delimiter} "`, `${delimiter}"`);
-  const { data, errors } = Papa.parse<string[]>(masked, { delimiter, newline: '\n' });
-  return errors.length > 0 ? null : data.flat().map((field) => field.replaceAll(MASK, delimiter));
-};
 
 const cellsOf = (field: string, line: number): readonly Cell[] => {
   const [, columns, content = ''] =
@@ -43,23 +33,31 @@ const splitAligned = (line: Line): Row => {
   return { line, cells: [...parts].map((part) => createCell(part[0], line.number, part.index)) };
 };
 
+const maskBrackets = ({ text }: Line, delimiter: string): string =>
+  text
+    .replace(/ $/, '')
+    .replace(BRACKETS, (part) => part.replaceAll(delimiter, MASK))
+    .replaceAll(`${delimiter} "`, `${delimiter}"`);
+
 /** Splits lines into cells. A quoted cell may go on for several lines, which become its statements. */
 export const splitRows = (lines: readonly Line[], separator: Separator): readonly Row[] => {
   if (separator === ' ') return lines.map(splitAligned);
+  const text = lines.map((line) => maskBrackets(line, separator)).join('\n');
+  const { data, errors } = Papa.parse<string[]>(text, { delimiter: separator, newline: '\n' });
+  const malformed = new Set(errors.map(({ row }) => row));
   let next = 0;
-  return lines.flatMap((line, index) => {
-    if (index < next) return [];
-    let fields = parseFields(line.text.replace(/ $/, ''), separator);
-    if (fields === null && line.text.split('"').length % 2 === 0) {
-      const texts = lines.slice(index, index + MAX_LINES_IN_CELL).map(({ text }) => text);
-      const count = 1 + texts.findIndex((text, at) => at > 0 && text.split('"').length % 2 === 0);
-      fields = count === 0 ? null : parseFields(texts.slice(0, count).join('; '), separator);
-      if (fields !== null) next = index + count;
-    }
-    const cells = (fields ?? line.text.split(separator)).flatMap((field) =>
-      cellsOf(field, line.number),
-    );
-    return { line, cells };
+  return data.flatMap((record, index) => {
+    const start = next;
+    next += record.join().split('\n').length;
+    const [line, ...others] = lines.slice(start, next);
+    if (line === undefined) return [];
+    // A stray quotation mark, as in a title, must not swallow the rows below it.
+    if (malformed.has(index) && others.length > 0)
+      return [line, ...others].flatMap((each) => splitRows([each], separator));
+    const fields = malformed.has(index)
+      ? line.text.split(separator)
+      : record.map((field) => field.replaceAll(MASK, separator).replaceAll('\n', '; '));
+    return { line, cells: fields.flatMap((field) => cellsOf(field, line.number)) };
   });
 };
 

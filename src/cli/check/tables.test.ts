@@ -32,6 +32,7 @@ describe('a table of a schedule', () => {
     '| # | T1 | T2 |\n| 1. | R(A) | |\n| 2. | | W(A) |\n| 3. | W(A) | |',
     'Time | T1 | T2 | Notes\nt=1 | R(A) | | T1 reads 5\nt=2 | | W(A) |\nt=3 | W(A) | | lost: T2’s write',
     'T1 | T2\na = read(A) |\n | A := A + 1; write(A)\nA = a * 1.1<br>write(A) |',
+    '"Lost update" again\n"T1","T2"\n"R(A)",""\n"","W(A)"\n"W(A)",""',
     'T1,T2\n"read_item(A);\nA := A - N;",\n,write_item(A);\nwrite_item(A);,',
     'T1          T2          A\n                        25\nREAD(A,t)\nt := t+100\n            WRITE(A,s)  50\nWRITE(A,t)              125',
     'Transaction T | Transaction U\nbal = A.getBalance() |\n | A.setBalance(5)\nA.setBalance(bal*1.1) |',

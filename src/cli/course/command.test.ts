@@ -28,7 +28,7 @@ test('marks a folder, names a damaged file and keeps names as text', async () =>
   expect(status).toBe(1);
   expect(text.match(/\w+\.\w+(?=: Not marked)/g)).toEqual(['c.json']);
   expect(text).not.toContain('\u001b');
-  expect(readFileSync(csv, 'utf8')).toContain("\r\n'=1+1,,5,5,1,1,1,1,1,");
+  expect(readFileSync(csv, 'utf8')).toContain(`\r\n"'=1+1",,5,5,1,1,1,1,1,`);
 });
 
 test('exports a course given as a link', async () => {

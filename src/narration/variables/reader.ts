@@ -1,3 +1,4 @@
+import { memoize } from 'es-toolkit/function';
 import { type Listing, variantOf } from '../../kit/algorithm/listing.ts';
 import { recoverState } from '../../kit/node/durability.ts';
 import type { AnyState } from '../../kit/node/types.ts';
@@ -38,14 +39,9 @@ type Settings = Parameters<typeof variantOf>[1];
 
 const MAX_FIELD_ITEMS = 20;
 
-const memoize = <Key extends object, Result>(compute: (key: Key) => Result) => {
-  const cache = new WeakMap<Key, Result>();
-  return (key: Key): Result => {
-    const result = cache.get(key) ?? compute(key);
-    cache.set(key, result);
-    return result;
-  };
-};
+/** Keeps a result only as long as its key is in use. `memoize` needs neither `size` nor `clear` of its cache. */
+const memoizeWeakly = <Key extends object, Result>(compute: (key: Key) => Result) =>
+  memoize(compute, { cache: new WeakMap() as Map<Key, Result> });
 
 const readFields = (protocol: Protocol, state: NodeState): readonly Variable[] => {
   const { fields } = descriptionOf(protocol, state);
@@ -76,7 +72,7 @@ interface Declared {
 }
 
 const declaredReader = ({ listing, variables }: Declared) => {
-  const declaredWith = memoize((parameters: Settings) =>
+  const declaredWith = memoizeWeakly((parameters: Settings) =>
     declarationsOf(variantOf(listing, parameters)),
   );
   return ({ context }: NodeState): readonly Variable[] => {

@@ -1,5 +1,5 @@
+import { base64urlnopad } from '@scure/base';
 import { deflateSync, inflateSync } from 'fflate';
-import { fromBase64url, toBase64url } from './base64url.ts';
 import { dictionary } from './dictionary.ts';
 
 /** The maximum size of an inflated payload. */
@@ -27,7 +27,8 @@ const checksum = (bytes: Uint8Array): Uint8Array => {
 const encoder = new TextEncoder();
 
 /** Returns a 24-bit checksum as four characters. */
-export const textChecksum = (text: string): string => toBase64url(checksum(encoder.encode(text)));
+export const textChecksum = (text: string): string =>
+  base64urlnopad.encode(checksum(encoder.encode(text)));
 
 /** Whether a text is small enough for `unpackText` to accept its payload. */
 export const fitsPayload = (text: string): boolean =>
@@ -39,7 +40,7 @@ export const packText = (text: string): string => {
   const packed = new Uint8Array(CHECKSUM_BYTES + deflated.length);
   packed.set(checksum(deflated));
   packed.set(deflated, CHECKSUM_BYTES);
-  return toBase64url(packed);
+  return base64urlnopad.encode(packed);
 };
 
 type Inflated =
@@ -73,8 +74,11 @@ const intactLength = (packed: Uint8Array): number => {
 const unpackAsGiven = (payload: string): UnpackedPayload => {
   const [digits = ''] = /^[\w-]*/.exec(payload) ?? [];
   const cutShort = { kind: digits === payload ? 'truncated' : 'garbled' } as const;
-  const packed = fromBase64url(digits) ?? fromBase64url(digits.slice(0, -1));
-  if (packed === null || packed.length <= CHECKSUM_BYTES) return cutShort;
+  // The decoder refuses a last group that is cut short or has stray characters, so zeros complete it.
+  const packed = base64urlnopad
+    .decode(digits.padEnd(4 * Math.ceil(digits.length / 4), 'A'))
+    .subarray(0, Math.floor((3 * digits.length) / 4));
+  if (packed.length <= CHECKSUM_BYTES) return cutShort;
   const length = intactLength(packed);
   const inflated = inflateBounded(packed.subarray(CHECKSUM_BYTES).subarray(0, length || undefined));
   if (inflated.kind === 'early-end') return cutShort;

@@ -1,6 +1,7 @@
 import type { Comparison } from '../../../compare/table/comparison.ts';
 import { tableOf } from '../../../compare/table/format.ts';
-import { csvFile, csvTable, escapeMarkdown, markdownTable } from '../../../scenario/table.ts';
+import { csvFile, csvTable } from '../../../scenario/csv.ts';
+import { escapeMarkdown, markdownTable } from '../../../scenario/table.ts';
 import { element, textElement, translateGroup } from '../../inspect/diagram/export/svg.ts';
 
 /** The table's export formats, by file extension. */

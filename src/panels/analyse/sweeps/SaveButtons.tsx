@@ -1,5 +1,5 @@
 import { trialsTable } from '../../../compare/sweeps/trials-table.ts';
-import { csvFile } from '../../../scenario/table.ts';
+import { csvFile } from '../../../scenario/csv.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 import { chartFile } from './chart-file.ts';

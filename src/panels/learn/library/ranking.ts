@@ -1,3 +1,4 @@
+import { memoize } from 'es-toolkit/function';
 import MiniSearch from 'minisearch';
 import { sum } from '../../../sim/data/arithmetic.ts';
 import { contentWords, indexedWords, relatedWords, stem, variablesIn } from './query-words.ts';
@@ -84,15 +85,6 @@ export interface TextIndex {
   readonly match: (word: string, isPrefix: boolean) => Matches;
   readonly stemsOf: (text: string) => readonly string[];
 }
-
-const memoize = <Value>(compute: (key: string) => Value): ((key: string) => Value) => {
-  const cache = new Map<string, Value>();
-  return (key) => {
-    const value = cache.get(key) ?? compute(key);
-    cache.set(key, value);
-    return value;
-  };
-};
 
 const fieldsOf = ({ document: { title, ...fields }, passage }: Entry): object =>
   passage ?? {

@@ -1,4 +1,5 @@
-import { useEffect, useRef } from 'react';
+import { debounce } from 'es-toolkit/function';
+import { useEffect, useMemo } from 'react';
 import type { ScenarioChanges } from '../../../narration/setup.ts';
 import { applySetup } from '../../../session/setup/apply-setup.ts';
 import { useOwnSession } from '../../../session/store.ts';
@@ -9,19 +10,19 @@ const TYPING_MILLIS = 500;
 /** Applies the latest change of setup after a pause in typing, or on `flush`. Scheduling null withdraws it, and so does unmounting. */
 export const useDeferredSetup = () => {
   const own = useOwnSession();
-  const pending = useRef<ScenarioChanges | null>(null);
-  const timer = useRef(0);
-  useEffect(() => () => window.clearTimeout(timer.current), []);
-  /** Returns false if the change was refused. */
-  const flush = (): boolean => {
-    const { current: changes } = pending;
-    pending.current = null;
-    return changes === null || applySetup(own, changes);
-  };
-  const schedule = (changes: ScenarioChanges | null): void => {
-    pending.current = changes;
-    window.clearTimeout(timer.current);
-    timer.current = window.setTimeout(flush, TYPING_MILLIS);
-  };
-  return { flush, schedule };
+  const deferred = useMemo(() => {
+    let isAccepted = true;
+    const schedule = debounce((changes: ScenarioChanges | null): void => {
+      isAccepted = changes === null || applySetup(own, changes);
+    }, TYPING_MILLIS);
+    /** Returns false if the change was refused. */
+    const flush = (): boolean => {
+      isAccepted = true;
+      schedule.flush();
+      return isAccepted;
+    };
+    return { flush, schedule };
+  }, [own]);
+  useEffect(() => deferred.schedule.cancel, [deferred]);
+  return deferred;
 };

@@ -14,7 +14,7 @@ import {
 import type { LoadedCourse } from '../../../../course/load-course.ts';
 import { formatPoints } from '../../../../course/progress.ts';
 import { formatCount } from '../../../../kit/presentation/words.ts';
-import { csvFile } from '../../../../scenario/table.ts';
+import { csvFile } from '../../../../scenario/csv.ts';
 import { Button, tipAttributes } from '../../../../ui/Button.tsx';
 import { Dialog } from '../../../../ui/Dialog.tsx';
 import { Status } from '../../../../ui/Status.tsx';
