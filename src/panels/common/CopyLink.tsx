@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import { copyText } from '../../session/page/copy-text.ts';
 import { replaceAddress } from '../../session/routing/browser-history.ts';
 import { isLocal, shareUrl } from '../../session/routing/public-site.ts';
 import { Button, type ButtonProps } from '../../ui/Button.tsx';
-import { copyText } from '../../ui/copy-text.ts';
 import { useAction } from './use-async.ts';
 
 interface CopyLinkProps extends Pick<ButtonProps, 'look' | 'large'> {

@@ -1,3 +1,4 @@
+import { copyText } from '../page/copy-text.ts';
 import { session } from '../store.ts';
 import { linkTo } from './address.ts';
 import { describeCopied, isLocal } from './public-site.ts';
@@ -11,15 +12,10 @@ export const copyLink = async (): Promise<boolean> => {
   const { ownWords, run } = session.store.getState();
   if (run === null) return false;
   const link = await linkTo(sharedViewOf(session));
-  if (link.kind === 'link' && !ownWords?.isOutdated) {
-    try {
-      await navigator.clipboard.writeText(link.url);
-      session.linkCopied();
-      if (isLocal(link.url)) session.announce(describeCopied(link.url));
-      return true;
-    } catch {
-      // The clipboard is blocked or missing, so the user copies the link from the dialog.
-    }
+  if (link.kind === 'link' && !ownWords?.isOutdated && (await copyText(link.url))) {
+    session.linkCopied();
+    if (isLocal(link.url)) session.announce(describeCopied(link.url));
+    return true;
   }
   session.openDialog('share');
   return false;

@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useState } from 'react';
+import { copyText } from '../../../session/page/copy-text.ts';
 import { describeCopied, shareUrl } from '../../../session/routing/public-site.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { copyText } from '../../../ui/copy-text.ts';
 import { useAction } from '../../common/use-async.ts';
 import { type ProblemPage, problemAddress, type TypedProblem } from './problem-link.ts';
 import styles from './TypedProblem.module.css';
