@@ -122,13 +122,14 @@ test('in a strict sandbox, the page names the permission that it needs', async (
   await expect(page.frameLocator('iframe').getByRole('alert')).toContainText('allow-same-origin');
 });
 
-/** Opens a reveal.js deck whose slides are made from the embed code that Share gives for a link. */
+/** Opens a reveal.js deck whose slides are made from the code that Slides gives for a link. */
 const openDeck = async (page, host, link, slidesWith, options = '') => {
   await page.goto(host.url + link);
   await waitForRun(page);
   await page.getByRole('button', { name: 'Share' }).click();
-  await page.getByRole('button', { name: 'Embed' }).click();
-  const code = await page.getByLabel('Embed code').inputValue();
+  await page.getByRole('button', { name: 'Slides' }).click();
+  await page.getByRole('button', { name: 'Code for reveal.js' }).click();
+  const code = await page.getByRole('textbox', { name: 'Code for reveal.js' }).inputValue();
   for (const name of ['reveal.js', 'reveal.css', 'plugin/notes.js'])
     host.files.set(
       name,

@@ -27,15 +27,21 @@ const REMOTE_EFFECTS = {
   paused: 'plays on from this moment',
 } as const;
 
-/** The code that embeds a link in a slide or a web page. */
-export const EmbedField = (link: SharedLink) => {
-  const { embeds, hash, embeddedHash = hash, isStale = false, title } = link;
+/** The code that embeds a link in a web page, or in a reveal.js deck. */
+export const EmbedField = (link: SharedLink & { readonly isForDeck?: boolean }) => {
+  const { embeds, hash, embeddedHash = hash, isForDeck = false, isStale = false, title } = link;
   const [start, setStart] = useState<keyof EmbedLinks>('play');
   const url = shareUrl(embeds?.[start] ?? embeddedHash, usePublicSite().site);
   return (
     <>
-      <CopyField label="Embed code" text={embedCode(url, title)} isStale={isStale}>
-        {`Paste this into a web page or a slide. In reveal.js your remote ${REMOTE_EFFECTS[embeds ? start : 'link']} and then turns the slide.`}
+      <CopyField
+        label={isForDeck ? 'Code for reveal.js' : 'Embed code'}
+        text={embedCode(url, title, isForDeck)}
+        isStale={isStale}
+      >
+        {isForDeck
+          ? `Paste this into a reveal.js slide. Your remote ${REMOTE_EFFECTS[embeds ? start : 'link']} and then turns the slide.`
+          : 'Paste this into a web page’s HTML. In Moodle, use the editor’s source view. The code for reveal.js is under Slides.'}
       </CopyField>
       {embeds && (
         <StartChoice

@@ -8,6 +8,7 @@ import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { pictureMenu } from '../../common/SavePicture.tsx';
 import { shownPictures } from '../../common/shown-pictures.ts';
 import type { Action } from '../../common/use-async.ts';
+import { useDeckCode } from '../print/deck-code.ts';
 import { EmbedField, type SharedLink } from './EmbedField.tsx';
 import styles from './SharePopover.module.css';
 import type { SharedPicture } from './shared-picture.ts';
@@ -40,12 +41,17 @@ interface FormatsProps extends Shareable, Pick<Action, 'run'> {
 /** Share's six formats, above the one that is open. */
 export const Formats = (props: FormatsProps) => {
   const { isFromStart = false, link, onSaveFile, onSlides, picture, run, url } = props;
-  const [shown, setShown] = useState<'diagram' | 'embed' | 'qr' | null>(null);
+  const [shown, setShown] = useState<'diagram' | 'deck' | 'embed' | 'qr' | null>(null);
   const toggle = (format: typeof shown) => ({
     disabled: !link,
     'aria-expanded': shown === format,
     onClick: () => setShown(shown === format ? null : format),
   });
+  const deckCode = link ? <EmbedField {...link} isForDeck /> : null;
+  const openSlides = (): void => {
+    useDeckCode.setState(deckCode, true);
+    onSlides?.();
+  };
   return (
     <>
       <div className={styles['formats']} role="group" aria-label="Formats">
@@ -64,9 +70,8 @@ export const Formats = (props: FormatsProps) => {
           <DiagramIcon /> Diagram
         </Button>
         <Button
-          tip="A page for each step, as a PDF, PNG files or a handout"
-          disabled={!onSlides}
-          onClick={onSlides}
+          tip={`${onSlides ? 'A page for each step as a PDF, PNG files or a handout, or a' : 'A'} live slide for reveal.js`}
+          {...(onSlides ? { onClick: openSlides } : toggle('deck'))}
         >
           <GalleryThumbnails /> Slides
         </Button>
@@ -88,6 +93,7 @@ export const Formats = (props: FormatsProps) => {
         />
       )}
       {link && shown === 'embed' && <EmbedField {...link} />}
+      {shown === 'deck' && deckCode}
       {link && shown === 'qr' && <QrCode url={url} />}
       {shown === 'qr' && isLocal(url) && (
         <p className={styles['modified']}>A phone cannot open this code without a public site.</p>

@@ -7,6 +7,11 @@ it('shows the same moment, embedded', () => {
   );
 });
 
+it('has a script only for reveal.js', () => {
+  expect(embedCode('https://example.org/#/raft', 'Raft')).not.toContain('onload');
+  expect(embedCode('https://example.org/#/raft', 'Raft', true)).toContain('onload');
+});
+
 it('escapes the title attribute', () => {
   expect(embedCode('https://example.org/#/raft', '"><script>')).toContain(
     'title="&quot;>&lt;script>"',

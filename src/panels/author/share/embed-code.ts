@@ -47,10 +47,11 @@ const JOIN_DECK = `
   else if (isShown()) send('slide:start');
 `.replace(/\n */g, '');
 
-/** Returns the HTML that embeds a link's moment in a page or a slide. */
-export const embedCode = (url: string, title: string): string => {
+/** Returns the HTML that embeds a link's moment in a page, or in a reveal.js deck. */
+export const embedCode = (url: string, title: string, isForDeck = false): string => {
   const address = new URL(url);
   // URLSearchParams would add an equals sign.
   address.search = '?embed';
-  return `<iframe src="${escapeAttribute(address.href)}" title="${escapeAttribute(title)}" width="960" height="600" style="border:0;max-width:100%" onload="${escapeAttribute(JOIN_DECK)}"></iframe>`;
+  const script = isForDeck ? ` onload="${escapeAttribute(JOIN_DECK)}"` : '';
+  return `<iframe src="${escapeAttribute(address.href)}" title="${escapeAttribute(title)}" width="960" height="600" style="border:0;max-width:100%"${script}></iframe>`;
 };
