@@ -58,6 +58,17 @@ test('every numeric GIFT answer has a tolerance, without which Moodle refuses 0'
   expect(answers.filter((answer) => !/^#\d+:0$/.test(answer))).toEqual([]);
 });
 
+test('GIFT asks for each number by itself, and names it', async () => {
+  const sizes = await loadCourse(createAssignment('Sizes', ['#/exercise/quorum-sizes?seed=1']));
+  const parts = parse(await formatGift(sizes)).filter(({ stem }) => /enter only/.test(stem?.text));
+  expect(
+    parts.map(({ stem, choices }) => [/only (.*?)\./.exec(stem.text)[1], choices.number]),
+  ).toEqual([
+    ['number 1 of 2 (W)', 10],
+    ['number 2 of 2 (R)', 7],
+  ]);
+});
+
 test('a question without a caption is printed once, with the faults and requests that it is about', async () => {
   const text = OWN_STORY.replace(
     'crash n1 "n1 crashes."',

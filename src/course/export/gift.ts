@@ -12,6 +12,17 @@ const richText = (text: string): string =>
     escapeHtml(text).replace(/^[%[]|\/(?=\/)/g, (character) => `&#${character.charCodeAt(0)};`),
   );
 
+/** Asks for each number by itself, because a platform would compare a list of them as text. */
+const splitNumbers = (field: PrintedField): readonly PrintedField[] => {
+  const numbers = field.answer.split(', ');
+  if (field.options.length > 0 || numbers.length === 1) return [field];
+  return numbers.map((answer, index) => {
+    const name = field.quantities?.[index];
+    const part = `number ${index + 1} of ${numbers.length}${name ? ` (${name})` : ''}`;
+    return { ...field, label: `${field.label} In this question, enter only ${part}.`, answer };
+  });
+};
+
 const answerLines = ({ options, answer }: PrintedField): readonly string[] => {
   if (options.length > 0)
     return options.map(
@@ -19,11 +30,7 @@ const answerLines = ({ options, answer }: PrintedField): readonly string[] => {
         `${text === answer ? '=' : '~'}${richText(text)}${feedback ? `#${richText(feedback)}` : ''}`,
     );
   // Moodle takes a bare 0 for a missing answer and then imports nothing, so every number states its tolerance.
-  if (/^\d+$/.test(answer)) return [`#${answer}:0`];
-  // A short answer is compared as text, so the usual ways to write a vector are listed.
-  return [', ', ',', ' ']
-    .map((separator) => answer.replaceAll(', ', separator))
-    .flatMap((text) => [`=${text}`, `=(${text})`, `=[${text}]`]);
+  return [`#${answer}:0`];
 };
 
 const formatItem = ({ item, questions }: PrintedItem): readonly string[] =>
@@ -36,14 +43,16 @@ const formatItem = ({ item, questions }: PrintedItem): readonly string[] =>
           contextHtml(place < index ? { ...question, tables: [] } : question),
         )
         .join('');
-      return fields.map((field) =>
-        [
-          `[html]${escapeGift(context + textElement('strong', field.label))} {`,
-          ...answerLines(field),
-          ...(field.explanation === '' ? [] : [`####${richText(field.explanation)}`]),
-          '}',
-        ].join('\n'),
-      );
+      return fields
+        .flatMap(splitNumbers)
+        .map((field) =>
+          [
+            `[html]${escapeGift(context + textElement('strong', field.label))} {`,
+            ...answerLines(field),
+            ...(field.explanation === '' ? [] : [`####${richText(field.explanation)}`]),
+            '}',
+          ].join('\n'),
+        );
     })
     .map((body, index) => `::${richText(item.title)} (${index + 1})::${body}`);
 

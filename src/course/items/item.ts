@@ -44,6 +44,8 @@ export interface PrintedField {
   /** Empty if the answer is typed. */
   readonly options: readonly { readonly text: string; readonly feedback?: string }[];
   readonly answer: string;
+  /** The name of each number in `answer`, if they are separate quantities. */
+  readonly quantities?: readonly string[];
   readonly explanation: string;
 }
 
