@@ -79,6 +79,58 @@ test('under Moodle’s rules, a student below the pass mark takes a break, impro
   await expect(frame.getByText('0 of 2 done')).toBeVisible();
 });
 
+test('a package fits a frame below Moodle’s heading, keeps code through a login, and stops when stale', async ({
+  page,
+  host,
+}) => {
+  test.slow();
+  const course = await loadCourse(
+    createAssignment('Week 2', [await storyLink(OWN_STORY), '#/labs/unique-ids']),
+  );
+  const site = new Map([...host.files].map(([path, content]) => [path, Buffer.from(content)]));
+  for (const [path, bytes] of Object.entries(unzipSync(createScormPackage(course, site))))
+    host.files.set(`package/${path}`, Buffer.from(bytes));
+  host.files.set(
+    'moodle.html',
+    `<!doctype html><script>window.moodle = (${moodleActivity})()</script>
+    <nav style="position:fixed;inset:0 0 auto;height:60px"></nav><main style="padding:260px 0"></main>`,
+  );
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await page.goto(`${host.url}moodle.html`);
+  const enter = () =>
+    page.locator('main').evaluate((main) => {
+      window.API = window.moodle.enter();
+      main.innerHTML = '<iframe src="package/index.html" width="952" height="666"></iframe>';
+    });
+  const frame = excludeSpeech(page.frameLocator('iframe'));
+  const openLab = () => link(frame, /Unique IDs/).click();
+  const editor = frame.locator('.cm-content');
+
+  await enter();
+  await expect(frame.getByText('0 of 2 done')).toBeVisible();
+  await expect(frame.getByText('Choosing a design')).toBeHidden();
+  await expect(page.locator('iframe')).toBeInViewport({ ratio: 0.99 });
+  await openLab();
+  await expect(frame.locator('[data-split=true]')).toBeVisible();
+  await editor.click();
+  await page.keyboard.insertText('/* my own comment */');
+  await link(frame, /^Back to/).click();
+  await expect(frame.getByText('0 of 2 done')).toBeVisible();
+
+  await page.evaluate(() => {
+    document.querySelector('iframe').remove();
+    window.moodle.logIn(localStorage);
+    window.moodle.stored()['cmi.suspend_data'] = '';
+  });
+  await enter();
+  await openLab();
+  await expect(editor).toContainText('my own comment');
+
+  await page.clock.setFixedTime(Date.now() + 6 * 60_000);
+  await editor.press('End');
+  await expect(frame.getByRole('dialog', { name: /Reopen the activity/ })).toBeVisible();
+});
+
 test('a SCORM package from the page reports its score and resumes', async ({ page, host }) => {
   test.slow();
   const assignment = createAssignment('Week 1', [
@@ -197,7 +249,7 @@ test('overlapping visits lose nothing, and another student receives nothing', as
       setItem: (key, text) => stored.set(key, text),
     };
     if (window.name.startsWith('elsewhere'))
-      Object.defineProperty(window, 'localStorage', { value });
+      Object.defineProperties(window, { localStorage: { value }, indexedDB: { value: undefined } });
   });
   await page.goto(`${host.url}moodle.html`);
   const enter = async (name, done) => {

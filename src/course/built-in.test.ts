@@ -1,16 +1,20 @@
 import { challengeIndex, labIndex, storyIndex } from 'virtual:story-index';
+import { strFromU8, unzipSync } from 'fflate';
 import { parse } from 'gift-pegjs';
 import { expect, test } from 'vitest';
 import { LABS } from '../labs/catalogue.ts';
-import { readCourse, readCourseAddress } from './address.ts';
+import { courseAddress, readCourse, readCourseAddress } from './address.ts';
 import { COURSE_HOME } from './built-in-address.ts';
 import { storedSolution } from './challenges/judge.ts';
 import { loadChallenge } from './challenges/library.ts';
 import { assessments } from './checks/objectives.ts';
 import { scoreByChecks } from './checks/score.ts';
 import { itemsOfUnit } from './course.ts';
+import { parseNumbers } from './exercises/notation.ts';
 import { formatGift } from './export/gift.ts';
+import { createScormPackage } from './export/scorm-package.ts';
 import { summariseItem } from './items/item.ts';
+import { ROLE_PLAY_ITEMS } from './items/role-play.ts';
 import { lessons } from './lessons/library.ts';
 import { loadLesson } from './lessons/load-lesson.ts';
 import { listCourse } from './listing.ts';
@@ -56,14 +60,23 @@ test.each(lessons)(
   },
 );
 
-test('a GIFT parser reads every question, with one correct choice each', async () => {
+test('a GIFT parser reads every question, with one correct choice or one number each', async () => {
   const printed = await Promise.all(course.items.map((item) => item.print?.() ?? []));
-  const fields = printed.flat().flatMap((question) => question.fields);
+  const fields = printed
+    .flat()
+    .flatMap((question) => question.fields)
+    .flatMap(({ options, answer }) =>
+      (options.length > 0 ? [answer] : parseNumbers(answer)).map((each) => ({
+        options,
+        answer: each,
+      })),
+    );
   const parsed = parse(await formatGift(course)).filter(({ type }) => type !== 'Category');
   expect(parsed).toHaveLength(fields.length);
   for (const [index, { options, answer }] of fields.entries()) {
     const { type, choices } = parsed[index];
-    if (options.length === 0) expect(type).toBe(answer.includes(',') ? 'Short' : 'Numerical');
+    if (options.length === 0)
+      expect([type, choices]).toMatchObject(['Numerical', { number: answer, range: 0 }]);
     else
       expect(choices.map(({ isCorrect }) => isCorrect)).toEqual(
         options.map(({ text }) => text === answer),
@@ -71,8 +84,15 @@ test('a GIFT parser reads every question, with one correct choice each', async (
   }
 });
 
+test('a package of the course has its address, and stores work under the keys of earlier packages', async () => {
+  const zip = createScormPackage(course, new Map([['index.html', '<html>']]));
+  expect(strFromU8(unzipSync(zip)['index.html'])).toContain(`data-scorm="${COURSE_HOME}"`);
+  const earlier = await loadCourse(readCourseAddress(courseAddress(course)));
+  expect(earlier.items.map(({ key }) => key)).toEqual(course.items.map(({ key }) => key));
+});
+
 test('SCORM’s 4,096 characters hold every answer, response and move of the finished course', async () => {
-  const items = savedItems;
+  const items = [...savedItems, ...ROLE_PLAY_ITEMS.values()];
   const work = {};
   for (const [index, item] of items.entries()) {
     const { key, kind, print } = item;
@@ -87,7 +107,7 @@ test('SCORM’s 4,096 characters hold every answer, response and move of the fin
       };
     else work[key] = answerAll([item], index % 2)[key] ?? {};
   }
-  const state = encodeState(items, work);
+  const { state } = encodeState(items, work);
   expect(state.length).toBeLessThanOrEqual(4_096);
   expect(decodeState(items, state)).toEqual(work);
 });

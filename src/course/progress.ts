@@ -76,13 +76,14 @@ export const measureProgress = async (
   };
 };
 
+const isPending = ({ answer, status }: Answer): boolean => status === 'open' && answer !== null;
+
 /** Treats answers that could still be changed as predictions, as marking does. */
 export const withFinalAnswers = (work: Work): Work =>
   Object.fromEntries(
     Object.entries(work).map(([key, each]) => {
       const answers = each.answers?.map(
-        (answer): Answer =>
-          answer.status === 'open' ? { ...answer, status: 'predicted' } : answer,
+        (answer): Answer => (isPending(answer) ? { ...answer, status: 'predicted' } : answer),
       );
       return [key, answers === undefined ? each : { answers }];
     }),
@@ -92,7 +93,7 @@ export const withFinalAnswers = (work: Work): Work =>
 export const countPendingAnswers = (work: Work): number =>
   Object.values(work)
     .flatMap(({ answers = [] }) => answers)
-    .filter(({ answer, status }) => status === 'open' && answer !== null).length;
+    .filter(isPending).length;
 
 /** Formats points with at most two decimals. */
 export const formatPoints = (points: number): string => String(Math.round(points * 100) / 100);

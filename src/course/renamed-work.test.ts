@@ -20,7 +20,7 @@ test('a hand-in keeps its marks when the lecturer renames a story', async () => 
 });
 
 test('a platform’s saved state survives the renaming too', () => {
-  expect(Object.values(decodeState(after.items, encodeState(before.items, work)))).toEqual(
+  expect(Object.values(decodeState(after.items, encodeState(before.items, work).state))).toEqual(
     Object.values(work),
   );
 });

@@ -1,8 +1,10 @@
 import { strFromU8, strToU8, zipSync } from 'fflate';
 import { isPlainFile } from '../../scenario/links/plain-paths.ts';
 import { courseAddress } from '../address.ts';
+import { COURSE_HOME, loadBuiltInCourse } from '../built-in-address.ts';
 import { CourseError } from '../course.ts';
 import type { LoadedCourse } from '../load-course.ts';
+import { checksumOf } from '../student-copy.ts';
 import { escapeHtml } from './escape-html.ts';
 import { textElement } from './html.ts';
 
@@ -45,6 +47,10 @@ ${paths.map((path) => `      <file href="${escapeHtml(path)}"/>`).join('\n')}
 </manifest>
 `;
 
+/** The built-in course keeps its own address, and with it its units' paths. */
+const addressInPackage = (course: LoadedCourse): string =>
+  course.checksum === checksumOf(loadBuiltInCourse()) ? COURSE_HOME : courseAddress(course);
+
 /** Reads a pass mark in per cent, such as `60` or `60 %`. Empty text means none. */
 export const parsePassMark = (text: string): number | null => {
   if (text.trim() === '') return null;
@@ -72,7 +78,7 @@ export const createScormPackage = (
   const html = strFromU8(page)
     .replace(
       /<html(?: data-(?:scorm|pass-mark|python)="[^"]*")*/,
-      `<html data-scorm="${courseAddress(course)}"${mark}${hasLab(course) ? '' : ' data-python="absent"'}`,
+      `<html data-scorm="${addressInPackage(course)}"${mark}${hasLab(course) ? '' : ' data-python="absent"'}`,
     )
     // A page from "quorate serve" polls its server for changes.
     .replace(/,"statusUrl":"[^"]*"/, '')

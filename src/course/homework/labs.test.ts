@@ -132,7 +132,7 @@ test('a lab is done only when it has passed, and a platform keeps its code', asy
   for (const [score, status] of ['started', 'done'].entries()) {
     const work = { [KEY]: { code: solution, score } };
     expect((await measureProgress(course.items, work)).items).toEqual([{ status, points: score }]);
-    expect(decodeState(course.items, encodeState(course.items, work))).toEqual(work);
+    expect(decodeState(course.items, encodeState(course.items, work).state)).toEqual(work);
   }
 });
 
@@ -148,7 +148,7 @@ test('work on a lecturer’s own lab survives its renaming', async () => {
   expect(after[0].key).not.toBe(before[0].key);
   const moved = { [after[0].key]: work };
   expect(await withRenamedWork(after, { [before[0].key]: work })).toEqual(moved);
-  expect(decodeState(after, encodeState(before, { [before[0].key]: work }))).toEqual(moved);
+  expect(decodeState(after, encodeState(before, { [before[0].key]: work }).state)).toEqual(moved);
 });
 
 test.each(['#/labs', '#/labs/blank', '#/labs/nothing'])('%s cannot be assigned', async (link) => {

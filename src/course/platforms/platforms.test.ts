@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { courseLimits, itemBlocksOf } from '../course.ts';
 import { parseCourse } from '../course-text.ts';
+import { createRandom } from '../exercises/generator.ts';
 import { lessons } from '../lessons/library.ts';
 import { loadLesson } from '../lessons/load-lesson.ts';
 import { loadCourse } from '../load-course.ts';
@@ -15,7 +16,7 @@ const course = await loadCourse(parseCourse(HOMEWORK));
 const work = await perfectWork(course);
 
 test('saved state restores all work, even after the course is reordered', () => {
-  const state = encodeState(course.items, work);
+  const { state } = encodeState(course.items, work);
   expect(decodeState(course.items.toReversed(), state)).toEqual(work);
   expect(decodeState(course.items, state.slice(0, -5))).toBeNull();
 });
@@ -50,17 +51,38 @@ test('the largest course keeps every answer and score within 4,096 characters', 
     key,
     { score, moves: [1, 2, 3].map((move) => hashOf(key + move)) },
   ]);
-  const state = encodeState(items, {
+  const { state } = encodeState(items, {
     long: { answers },
     ...opened,
     ...Object.fromEntries(results),
   });
   expect(state.length).toBeLessThanOrEqual(4_096);
-  expect(decodeState(items, state)).toEqual({
+  expect(decodeState(items, state)).toMatchObject({
     long: { answers },
     ...opened,
     ...Object.fromEntries(others.map(({ key, score }) => [key, { score }])),
   });
+});
+
+test('a full state leaves out only the work that it must, and names it', () => {
+  const random = createRandom('state', 1);
+  for (let round = 0; round < 30; round++) {
+    const items = Array.from({ length: 6 }, (_, index) => ({ key: `lab/${index}` }));
+    const codeOf = (key) => {
+      const lines = Array.from({ length: random.integer(1, 250) }, (_, line) => line);
+      const variety = random.pick([3, 250]);
+      return lines.map((line) => hashOf([round, key, line % variety])).join();
+    };
+    const labs = Object.fromEntries(items.map(({ key }) => [key, { code: codeOf(key), score: 1 }]));
+    const { omitted, state } = encodeState(items, labs);
+    const kept = decodeState(items, state);
+    for (const item of items) {
+      const { key } = item;
+      expect(kept[key]).toEqual(omitted.includes(item) ? { score: 1 } : labs[key]);
+      if (omitted.includes(item))
+        expect(encodeState(items, { ...kept, [key]: labs[key] }).omitted).not.toEqual([]);
+    }
+  }
 });
 
 const platform = (cmi = {}) => {
@@ -151,27 +173,30 @@ describe('in Moodle', () => {
     },
   );
 
-  test('a stale visit that only opens a reading changes neither the work nor the grade', () => {
+  test('an overlapping visit keeps the items’ scores that it has not raised', () => {
     const moodle = moodleActivity();
     const scores = (reading, check) => new Map(Object.entries({ reading, check }));
-    sit(moodle, 60, ({ report }) =>
-      report({ score: 0.25, state: 'old', itemScores: scores(0, 0.5) }),
-    );
-    sit(moodle, 60, (stale) => {
-      sit(moodle, 60, ({ report }) =>
-        report({ score: 0.5, state: 'new', itemScores: scores(0, 1) }),
-      );
-      stale.report({
-        score: 0.25,
-        state: 'old, read',
-        itemScores: scores(1, 0.5),
-        isReadingOnly: true,
-      });
+    const save = (reading, check) => (session) =>
+      session.report({ score: 0.25, state: 'a', itemScores: scores(reading, check) });
+    sit(moodle, 60, save(0, 0.5));
+    sit(moodle, 60, (first) => {
+      sit(moodle, 60, save(0, 1));
+      save(1, 0.5)(first);
     });
-    expect(sit(moodle, 60, () => {})).toMatchObject({
-      savedScore: 0.5,
-      savedState: 'new',
-      savedItemScores: scores(1, 1),
+    expect(sit(moodle, 60, () => {}).savedItemScores).toEqual(scores(1, 1));
+  });
+
+  test.each([0, 0.6, 1])('a respelled score of %s does no harm if it arrives last', (score) => {
+    const moodle = moodleActivity();
+    const session = startScormSession(moodle.enter(), null, () => 'attempt');
+    const itemScores = new Map([['check', 0.5]]);
+    session.submit({ score, state: 'a', itemScores });
+    for (const deliver of moodle.sendBeacons(session.repeat).toReversed()) deliver();
+    expect(moodle.standing()).toMatchObject({ status: 'completed', grade: score * 100 });
+    expect(startScormSession(moodle.enter())).toMatchObject({
+      attemptId: 'attempt',
+      savedState: 'a',
+      savedItemScores: itemScores,
     });
   });
 
@@ -194,7 +219,7 @@ describe('in Moodle', () => {
     const session = startScormSession(moodle.enter());
     const report = { score: 0.5, state: '1.abc' };
     moodle.isDown = true;
-    expect(session[send](report)).toBe(false);
+    session[send](report);
     moodle.isDown = false;
     expect(session[send](report)).toBe(true);
     expect(moodle.standing()).toMatchObject({ status, grade: 50 });

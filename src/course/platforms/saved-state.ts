@@ -1,3 +1,4 @@
+import { sortBy } from 'es-toolkit';
 import * as v from 'valibot';
 import { fitsPayload, packText, textChecksum, unpackText } from '../../scenario/links/payload.ts';
 import { formerKeyOf } from '../former-keys.ts';
@@ -5,7 +6,7 @@ import type { Item } from '../items/item.ts';
 import { type Answer, EDITION, type ItemWork, itemWorkSchema, type Work } from '../work.ts';
 
 /** The size of `cmi.suspend_data` in SCORM 1.2. */
-export const MAX_STATE_CHARACTERS = 4_096;
+const MAX_STATE_CHARACTERS = 4_096;
 
 const VERSION_PREFIX = '1.';
 const STATUSES = ['open', 'predicted', 'late'] as const;
@@ -58,34 +59,52 @@ const decodeAnswers = ({ story }: Item, codes: string): readonly Answer[] =>
     };
   });
 
+const scoreOnly = ({ edition, score }: ItemWork): ItemWork => ({
+  ...(edition !== undefined && { edition }),
+  ...(score !== undefined && { score: Number(score.toFixed(4)) }),
+});
+
 /**
- * Encodes work in at most 4,096 characters. If it does not fit, the longest moves and responses are left out and
- * only their scores are kept. The limits of a course ensure that answers and scores always fit.
+ * Encodes work in under 4,096 characters, which leaves room to respell it. If it does not fit, as few items as needed
+ * keep only their scores, the longest first. The limits of a course ensure that answers and scores always fit.
  */
-export const encodeState = (items: readonly Item[], work: Work): string => {
-  for (const maxDetail of [Number.POSITIVE_INFINITY, 1_000, 300, 100, 50, 0]) {
-    const compact = (each: ItemWork): ItemWork | string => {
-      if (each.answers !== undefined) return each.answers.map(encodeAnswer).join('');
-      const { edition, score } = each;
-      return JSON.stringify(each).length <= maxDetail
-        ? each
-        : {
-            ...(edition !== undefined && { edition }),
-            ...(score !== undefined && { score: Number(score.toFixed(4)) }),
-          };
-    };
-    const entries = items.flatMap((item) => {
-      const each = work[item.key];
-      return each === undefined ? [] : [[shortKey(item, items), compact(each)]];
-    });
-    const json = JSON.stringify(Object.fromEntries(entries));
+export const encodeState = (
+  items: readonly Item[],
+  work: Work,
+): { readonly state: string; readonly omitted: readonly Item[] } => {
+  const entries = items.flatMap((item) => {
+    const each = work[item.key];
+    return each === undefined ? [] : { item, key: shortKey(item, items), each };
+  });
+  const pack = (omitted: ReadonlySet<Item>): string | null => {
+    const stored = entries.map(({ each, item, key }) => [
+      key,
+      each.answers?.map(encodeAnswer).join('') ?? (omitted.has(item) ? scoreOnly(each) : each),
+    ]);
+    const json = JSON.stringify(Object.fromEntries(stored));
     const state = VERSION_PREFIX + packText(json);
-    if (state.length <= MAX_STATE_CHARACTERS && fitsPayload(json)) return state;
+    return state.length < MAX_STATE_CHARACTERS && fitsPayload(json) ? state : null;
+  };
+  const longestFirst = sortBy(
+    entries.filter(({ each }) => each.answers === undefined),
+    [({ each }) => -JSON.stringify(each).length],
+  );
+  const omitted = new Set<Item>();
+  let state = pack(omitted);
+  for (const { item } of longestFirst) state ??= pack(omitted.add(item));
+  if (state === null)
+    throw new RangeError(`The saved state exceeds ${MAX_STATE_CHARACTERS} characters.`);
+  // Long work can take less room than shorter work, once it is compressed.
+  for (const item of [...omitted].slice(0, -1)) {
+    omitted.delete(item);
+    const fuller = pack(omitted);
+    if (fuller === null) omitted.add(item);
+    else state = fuller;
   }
-  throw new RangeError(`The saved state exceeds ${MAX_STATE_CHARACTERS} characters.`);
+  return { state, omitted: items.filter((item) => omitted.has(item)) };
 };
 
-/** Decodes the result of `encodeState`. Returns null if it is damaged or has another version. */
+/** Decodes the state from `encodeState`. Returns null if it is damaged or has another version. */
 export const decodeState = (items: readonly Item[], state: string): Work | null => {
   if (state === '') return {};
   if (!state.startsWith(VERSION_PREFIX) || state.length > MAX_STATE_CHARACTERS) return null;

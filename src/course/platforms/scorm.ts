@@ -1,6 +1,7 @@
+import { mapValues } from 'es-toolkit';
 import { formatPoints } from '../progress.ts';
-import { objectiveElements, readObjectives } from './objectives.ts';
-import { type ItemScores, MAX_STATE_CHARACTERS } from './saved-state.ts';
+import { ID_PADDING, objectiveElements, readObjectives } from './objectives.ts';
+import type { ItemScores } from './saved-state.ts';
 
 /** The SCORM 1.2 run-time calls that Quorate makes. Success is the string "true". */
 export interface ScormApi {
@@ -17,8 +18,8 @@ export interface PlatformReport {
   readonly score: number;
   readonly state: string;
   readonly itemScores?: ItemScores;
-  /** Whether only readings have changed, which `itemScores` records without `state`. */
-  readonly isReadingOnly?: boolean;
+  /** The titles of the items of which `state` has only the score, for lack of room. */
+  readonly omittedTitles?: readonly string[];
 }
 
 /** One visit to a SCORM package. */
@@ -38,22 +39,22 @@ export interface ScormSession {
   readonly wasSubmitted: boolean;
   /** Whether the platform gets the score only with the finished attempt. */
   readonly withholdsScore: boolean;
-  /** Saves and commits a report, and leaves the attempt open. Returns false if the platform refused it. */
+  /** Sends a whole report, and leaves the attempt open. Returns false if it is refused. True does not prove that it arrived. */
   readonly report: (report: PlatformReport) => boolean;
   /** Like `report`, but finishes the attempt as passed, failed or completed. */
   readonly submit: (report: PlatformReport) => boolean;
-  /** In the review of a finished attempt, sends a result that another visit has overwritten. */
+  /** In the review of a finished attempt, sends a result that the platform lacks. */
   readonly repair: (report: PlatformReport) => boolean;
+  /** Sends the last report a second time, from a page that is hidden or closing. A third could undo another device's work. */
+  readonly repeat: () => void;
   /** Ends the session. Later calls do nothing. */
   readonly finish: (elapsedMillis: number) => void;
 }
 
-const HELD_ELEMENTS = [
-  'suspend_data',
-  'core.lesson_location',
-  'core.lesson_status',
-  'core.score.raw',
-];
+/** Values by their elements' names after `cmi.`. */
+type Elements = Readonly<Record<string, string>>;
+
+const STATUS = 'core.lesson_status';
 
 const formatSessionTime = (millis: number): string =>
   [Math.min(9_999, millis / 3_600_000), (millis / 60_000) % 60, (millis / 1_000) % 60]
@@ -63,20 +64,21 @@ const formatSessionTime = (millis: number): string =>
 /** Some platforms return a boolean instead of the string. */
 const succeeded = (result: string): boolean => String(result) === 'true';
 
-/** Returns a report with slightly different values, so that a platform sees both it and the next report as changes. */
-const respelled = (values: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    Object.entries(values).map(([name, value]) => {
-      if (name === 'suspend_data') return [name, `${value} `.slice(0, MAX_STATE_CHARACTERS)];
-      if (name === 'core.exit') return [name, 'suspend'];
-      if (name === 'core.lesson_status') return [name, 'incomplete'];
-      // A score becomes a number in Moodle, where another spelling is no change.
-      return [
-        name,
-        name.includes('.score.') ? Math.abs(Number(value) - 0.001).toFixed(3) : `${value}_`,
-      ];
-    }),
-  );
+/** A gradebook rounds this away. Moodle compares scores as numbers, so another spelling would be no change. */
+const SCORE_NUDGE = 0.000_001;
+
+/**
+ * Returns other values with the same meaning. Moodle sends only changed values, and counts them as sent even if the
+ * request fails, so these go first. They can also arrive last, or alone, and must then do no harm.
+ */
+const respelled = (values: Elements): Elements =>
+  mapValues(values, (value, name) => {
+    if (name.includes('.score.'))
+      return (Number(value) + (value === '100' ? -SCORE_NUDGE : SCORE_NUDGE)).toFixed(6);
+    if (name === 'core.exit') return 'suspend';
+    if (name === STATUS) return value;
+    return name.endsWith('.id') ? value + ID_PADDING : `${value} `;
+  });
 
 /** The status of a finished attempt. */
 export type FinalStatus = 'passed' | 'failed' | 'completed';
@@ -101,69 +103,51 @@ export const startScormSession = (
   const isReadOnly = ['review', 'browse'].includes(get('core.lesson_mode'));
   const platformPassMark = Number.parseFloat(get('student_data.mastery_score'));
   const passMark = Number.isNaN(platformPassMark) ? packagePassMark : platformPassMark;
-  const status = get('core.lesson_status');
+  const status = get(STATUS);
   // A finished attempt must not become incomplete again.
   let isSubmitted = ['passed', 'failed', 'completed'].includes(status);
+  const isFirstVisit = ['', 'not attempted'].includes(status);
+  let hasScore = get('core.score.raw') !== '';
   // A platform with its own pass mark judges any score that it holds when the student leaves.
-  const withholdsScore = !Number.isNaN(platformPassMark) && get('core.score.raw') === '';
+  const withholdsScore = !Number.isNaN(platformPassMark) && !hasScore;
   let isFinished = false;
-  let hasFailed = false;
   const [studentId, savedState] = [get('core.student_id'), get('suspend_data').trimEnd()];
-  const attemptId = get('core.lesson_location') || (isReadOnly ? '' : nameAttempt(studentId));
+  const attemptId =
+    get('core.lesson_location').trimEnd() || (isReadOnly ? '' : nameAttempt(studentId));
   const objectives = readObjectives(get);
-  let keepsObjectives = objectives !== null;
-  /** The values that the platform is known to have. Sending one again could undo another visit's change. */
-  const held = new Map(HELD_ELEMENTS.map((name) => [name, get(name)]));
-  const set = ([name, value]: readonly [string, string]): boolean => {
-    const isSet = succeeded(api.LMSSetValue(`cmi.${name}`, value));
-    if (isSet || !name.startsWith('objectives')) return isSet;
-    // Objectives are optional, and a platform may limit their number.
-    keepsObjectives = false;
-    return true;
-  };
-  const send = (values: Readonly<Record<string, string>>): boolean =>
+  // Objectives are optional, and a platform may limit their number.
+  const set = ([name, value]: readonly [string, string]): boolean =>
+    succeeded(api.LMSSetValue(`cmi.${name}`, value)) || name.startsWith('objectives');
+  const send = (values: Elements): boolean =>
     [...Object.entries(values).map(set), succeeded(api.LMSCommit(''))].every(Boolean);
-  const commit = (values: Readonly<Record<string, string>>): boolean => {
-    const changes = Object.entries(values).filter(([name, value]) => held.get(name) !== value);
-    if (changes.length === 0) return true;
-    // Moodle sends only changed values, and counts them as sent even if the request fails.
-    if (hasFailed) send(respelled(Object.fromEntries(changes)));
-    hasFailed = !send(Object.fromEntries(changes));
-    for (const [name, value] of changes)
-      if (hasFailed) held.delete(name);
-      else held.set(name, value);
-    return !hasFailed;
-  };
-  const save = (
-    { isReadingOnly, itemScores, score, state }: PlatformReport,
-    exit: 'suspend' | '',
-  ): boolean => {
+  let latest: Elements | null = null;
+  const save = ({ itemScores, score, state }: PlatformReport, exit: 'suspend' | ''): boolean => {
     if (isFinished) return false;
     // A first score of 0 says nothing, and could replace one from another device.
-    const sendsScore =
-      isSubmitted || (!withholdsScore && (score > 0 || held.get('core.score.raw') !== ''));
-    const scores = {
-      'core.score.min': '0',
-      'core.score.max': '100',
-      'core.score.raw': formatPoints(score * 100),
-    };
-    return commit({
-      ...(!(isReadingOnly && keepsObjectives) && { suspend_data: state }),
+    hasScore ||= isSubmitted || (!withholdsScore && score > 0);
+    latest = {
+      suspend_data: state,
       ...(objectives && itemScores && objectiveElements(objectives, itemScores)),
-      ...(sendsScore && scores),
+      ...(hasScore && {
+        'core.score.min': '0',
+        'core.score.max': '100',
+        'core.score.raw': formatPoints(score * 100),
+      }),
       'core.lesson_location': attemptId,
-      'core.lesson_status': isSubmitted ? finalStatusOf(score, passMark) : 'incomplete',
+      [STATUS]: isSubmitted ? finalStatusOf(score, passMark) : 'incomplete',
       'core.exit': exit,
-    });
+    };
+    // A status has no second spelling, so it returns to that of the launch.
+    send({ ...respelled(latest), [STATUS]: isFirstVisit ? 'incomplete' : status });
+    return send(latest);
   };
-  const isFirstVisit = ['', 'not attempted'].includes(status);
   // Moodle turns "not attempted" into "completed" on exit, and platforms may discard state unless suspended.
   // Its first commit also sends every objective back, which is harmless only while they are fresh.
   if (!isReadOnly)
-    commit({
+    send({
       'core.exit': 'suspend',
       'core.lesson_location': attemptId,
-      ...(isFirstVisit && { 'core.lesson_status': 'incomplete' }),
+      ...(isFirstVisit && { [STATUS]: 'incomplete' }),
     });
   return {
     savedState,
@@ -181,6 +165,13 @@ export const startScormSession = (
       return isReadOnly || save(report, '');
     },
     repair: (report) => isSubmitted && save(report, ''),
+    repeat: () => {
+      if (latest === null || isFinished) return;
+      // These go as beacons, in any order, so the status stays as it is.
+      send(respelled(latest));
+      send(latest);
+      latest = null;
+    },
     finish: (elapsedMillis) => {
       if (isFinished) return;
       isFinished = true;

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 
 import { challengeIndex, labIndex, storyIndex } from 'virtual:story-index';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { COURSE_HOME, loadBuiltInCourse } from '../../course/built-in-address.ts';
 import { listCourse } from '../../course/listing.ts';
 import { contentsOf, membersOf } from '../../course/unit-path.ts';
@@ -81,13 +81,8 @@ it('returns from a further exercise to the one on the path', () => {
   });
 });
 
-it.each([
-  ['a lecturer’s copy', '#/course/1/copy', false],
-  ['a SCORM package', COURSE_HOME, true],
-])('keeps the stored order in %s', (_, address, isPackaged) => {
-  const { dataset } = document.documentElement;
-  if (isPackaged) dataset.scorm = '#/course/1/copy';
-  onTestFinished(() => void delete dataset.scorm);
+it('keeps the stored order in a lecturer’s copy', () => {
+  const address = '#/course/1/copy';
   const { steps } = follow(address);
   expect(linksAt(steps[0].match)).toMatchObject({
     place: 'Unit 1 · 1 of 11',

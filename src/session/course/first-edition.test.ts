@@ -18,7 +18,7 @@ const courseOf = (list) =>
 const course = await courseOf(ids);
 
 const scoreOf = async (scored = course) => {
-  const work = decodeState(scored.items, encodeState(scored.items, readWork(scored.items)));
+  const work = decodeState(scored.items, encodeState(scored.items, readWork(scored.items)).state);
   return scoreByChecks(scored, await measureProgress(scored.items, work)).score;
 };
 const take = (list, score) => {

@@ -51,7 +51,7 @@ const withoutLessons = (index: number): number =>
 
 const INDEXES = UNFOLDED_INDEXES.map(withoutLessons);
 
-/** Returns the number by which an address names the item at an index. A packaged course can be longer than the built-in one. */
+/** Returns the number by which an address names the item at an index. */
 export const itemNumberAt = (courseAddress: string, index: number): number =>
   isBuiltIn(courseAddress) ? INDEXES.indexOf(index) + 1 || index + FOLDED.size + 1 : index + 1;
 

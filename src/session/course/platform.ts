@@ -8,9 +8,6 @@ import { useWorkStorage } from './storage.ts';
 import { mergeWork, readWork } from './stored-work.ts';
 import { watchWork } from './watch-work.ts';
 
-/** Platforms store a percentage with two decimals. */
-export const SCORE_ROUNDING = 0.0001;
-
 /** Switches from the device's own progress to the state that a platform saved for its student. */
 export const restoreFromPlatform = (
   items: readonly Item[],
@@ -28,8 +25,6 @@ interface ReportOptions {
   readonly countsOpenAnswers?: boolean;
   /** The score that the platform holds, if it is known. */
   readonly savedScore?: number | null;
-  /** Whether the page has work that the platform lacks. */
-  readonly hasRecoveredWork?: boolean;
 }
 
 /** Returns the report of the present work on `savedItems`. These include the items inside lessons, which earn no points. */
@@ -47,33 +42,30 @@ export const measureReport = async (
     (total === 0 ? progress.done / items.length : progress.points / total);
   // The platform may hold a score that was earned before the course had checks. Best attempts never fall.
   const lowestScore = isScoredByChecks(course) ? (savedScore ?? 0) : 0;
+  const { omitted, state } = encodeState(savedItems, work);
   return {
-    state: encodeState(savedItems, work),
+    state,
+    omittedTitles: omitted.map(({ title }) => title),
     itemScores: encodeScores(savedItems, work),
     score: Math.max(earned, lowestScore),
   };
 };
 
-/**
- * Sends a report whenever the work on `savedItems` changes. Opening a course reports only if work was recovered or is
- * worth more than `savedScore`, which a failed save can leave behind.
- */
+/** Sends a report whenever the work on `savedItems` changes. Returns a function that stops. */
 export const reportChanges = (
   course: LoadedCourse,
   savedItems: readonly Item[],
   send: (report: PlatformReport) => void,
   options: ReportOptions = {},
 ): (() => void) => {
-  const { hasRecoveredWork = false, savedScore = null } = options;
-  let latest = encodeState(savedItems, readWork(savedItems));
-  const report = async (isOpening = false): Promise<void> => {
-    const state = encodeState(savedItems, readWork(savedItems));
-    if (state === latest && !isOpening) return;
-    latest = state;
+  const describeWork = (): string => JSON.stringify(readWork(savedItems));
+  let latest = describeWork();
+  const report = async (): Promise<void> => {
+    const work = describeWork();
+    if (work === latest) return;
+    latest = work;
     const measured = await measureReport(course, savedItems, options);
-    const isWorthMore = measured.score > (savedScore ?? 1) + SCORE_ROUNDING;
-    if (state === latest && (!isOpening || hasRecoveredWork || isWorthMore)) send(measured);
+    if (work === latest) send(measured);
   };
-  if (savedScore !== null) void report(true).catch(reportError);
   return watchWork(() => void report().catch(reportError));
 };

@@ -4,9 +4,11 @@ import * as v from 'valibot';
 import type { Item } from '../../course/items/item.ts';
 import { decodeScores } from '../../course/platforms/saved-state.ts';
 import type { ScormSession } from '../../course/platforms/scorm.ts';
+import { withFinalAnswers } from '../../course/progress.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { writeStored } from '../storage/local.ts';
 import { loadValue } from '../storage/values.ts';
+import { backUpWork } from './backup.ts';
 import { restoreFromPlatform } from './platform.ts';
 import { useWorkStorage } from './storage.ts';
 import { mergeWork, readWork } from './stored-work.ts';
@@ -36,13 +38,24 @@ export const nameAttempt = (studentId: string): string => {
 export const markAttemptUsed = ({ studentId }: ScormSession): void =>
   void writeStored(unusedKey(studentId), null);
 
-/** Merges all that the platform holds into the device's copy of this student's attempt. */
-export const openAttempt = (scorm: ScormSession, items: readonly Item[]): void => {
+/**
+ * Merges all that the platform holds into the device's copy of this student's attempt, and keeps that copy safe from
+ * the platform's logins until the signal aborts.
+ */
+export const openAttempt = async (
+  scorm: ScormSession,
+  items: readonly Item[],
+  signal: AbortSignal,
+): Promise<void> => {
   const { attemptId, savedItemScores, savedState, studentId } = scorm;
-  useWorkStorage.setState({ learner: hashOf(studentId).slice(0, 8) });
+  const [learner, scope] = [hashOf(studentId).slice(0, 8), scopeOf(studentId, attemptId)];
+  await backUpWork([scope, `.${learner}`], signal);
+  useWorkStorage.setState({ learner });
   if (scorm.wasSubmitted) markAttemptUsed(scorm);
-  restoreFromPlatform(items, savedState, attemptId === '' ? null : scopeOf(studentId, attemptId));
+  restoreFromPlatform(items, savedState, attemptId === '' ? null : scope);
   mergeWork(items, decodeScores(items, savedItemScores));
+  // The platform's score has counted an option that was only chosen, so the page must count it too.
+  mergeWork(items, withFinalAnswers(readWork(items)));
 };
 
 /** Goes on in memory, so that practice after the attempt never counts as part of it. */

@@ -1,6 +1,7 @@
+import { isEqual } from 'es-toolkit';
 import type { Item } from '../../course/items/item.ts';
 import type { LoadedCourse } from '../../course/load-course.ts';
-import { decodeState, encodeState } from '../../course/platforms/saved-state.ts';
+import { decodeState } from '../../course/platforms/saved-state.ts';
 import {
   finalStatusOf,
   type PlatformReport,
@@ -8,17 +9,22 @@ import {
 } from '../../course/platforms/scorm.ts';
 import { formatPoints } from '../../course/progress.ts';
 import { createGlobalStore } from '../../runtime/stores.ts';
-import { measureReport, reportChanges, SCORE_ROUNDING } from './platform.ts';
+import { saveWhenHidden } from '../storage/page-hidden.ts';
+import { measureReport, reportChanges } from './platform.ts';
 import { closeAttempt, markAttemptUsed } from './recovery.ts';
+import { STALE_MINUTES, watchStaleness } from './stale-visit.ts';
 import { readTable, useWorkStorage, writeRow } from './storage.ts';
-import { readWork } from './stored-work.ts';
 import { watchWork } from './watch-work.ts';
 
 /** A student's attempt at a SCORM package, which stays open until they finish it. */
 export interface Attempt {
   /** Says how the attempt stands. */
   readonly summary: string;
-  /** Null once the student has finished. */
+  /** The items whose work stays in this browser, because the platform has room only for their scores. */
+  readonly omittedTitles?: readonly string[] | undefined;
+  /** Set once the visit has stopped writing, because it may have missed work on another device. */
+  readonly isStale?: boolean;
+  /** Null once the student has finished, or the visit is stale. */
   readonly finishing: {
     /** Says what finishing now would mean, in paragraphs. */
     readonly explain: () => Promise<readonly string[]>;
@@ -31,47 +37,44 @@ export const useAttempt = createGlobalStore<{ readonly attempt: Attempt | null }
   attempt: null,
 }));
 
-const NOT_SAVED =
-  'The learning platform did not save your last answer. Keep this page open: it is sent again every few seconds.';
-const NOT_SUBMITTED =
-  'The learning platform did not receive your finished attempt. Keep this page open: it is sent again every few seconds.';
+/** Platforms store a percentage with two decimals. */
+const SCORE_ROUNDING = 0.0001;
+const RETRY_MILLIS = 10_000;
+
+const IF_STILL_REFUSED =
+  'It is sent again every few seconds. If this warning stays while you are online, log in and open the activity again in this browser.';
+const NOT_SAVED = `The learning platform did not receive your last answer. ${IF_STILL_REFUSED}`;
+const NOT_SUBMITTED = `The learning platform did not receive your finished attempt. ${IF_STILL_REFUSED}`;
+/** Explains why a stale visit has stopped writing. */
+export const STALE_WARNING = `This page was not used for ${STALE_MINUTES} minutes, so it has stopped saving to the learning platform, which may have newer work from another device. Reopen the activity to continue. Your work stays in this browser, and is sent then.`;
 const REOPENED =
   'You have finished this attempt, but the platform lets you go on. New work updates your result.';
 const FINISHED = 'You have finished this attempt, so nothing more is recorded.';
 const NOT_RECORDED =
   'The learning platform has opened this for review. Nothing that you do in this visit is recorded.';
 const REPAIRED =
-  'A visit on another device had lowered your result, so it was sent again. If your grade is still too low, export your progress and send the file to your lecturer.';
+  'The platform’s score was lower than your result, so it was sent again. If your grade is still too low, export your progress and send the file to your lecturer.';
 
 /** The row that tells the attempt's other tabs that it has been finished. */
 const FINISH_COUNT = 'finishes';
 
 const countFinishes = (): number => Number(readTable('results').get(FINISH_COUNT)) || 0;
 
-/** Returns what a saved state holds apart from readings, as a text to compare. */
-const answersIn = (items: readonly Item[], state: string): string =>
-  JSON.stringify(
-    Object.entries(decodeState(items, state) ?? {}).filter(
-      ([, work]) => Object.keys(work).length > 0,
-    ),
-  );
+const exceedsPlatform = ({ score }: PlatformReport, { savedScore }: ScormSession): boolean =>
+  score > savedScore + SCORE_ROUNDING;
 
-const hasRecoveredWork = ({ savedState }: ScormSession, items: readonly Item[]): boolean =>
-  answersIn(items, encodeState(items, readWork(items))) !== answersIn(items, savedState);
-
-/** Opens a finished attempt for review. If a visit that was left open has overwritten its result, that is sent again. */
+/** Opens a finished attempt for review. If the platform's score is too low, the result is sent again. */
 export const reviewAttempt = async (
   scorm: ScormSession,
   course: LoadedCourse,
   savedItems: readonly Item[],
 ): Promise<void> => {
   closeAttempt(savedItems);
-  useWorkStorage.setState({ platformProblem: NOT_RECORDED });
-  if (!scorm.wasSubmitted || !hasRecoveredWork(scorm, savedItems)) return;
-  const report = await measureReport(course, savedItems, { countsOpenAnswers: true });
-  if (report.score <= scorm.savedScore + SCORE_ROUNDING) return;
-  scorm.repair(report);
-  useWorkStorage.setState({ platformProblem: `${NOT_RECORDED} ${REPAIRED}` });
+  const report = await measureReport(course, savedItems);
+  const isRepaired = exceedsPlatform(report, scorm) && scorm.repair(report);
+  useWorkStorage.setState({
+    platformProblem: isRepaired ? `${NOT_RECORDED} ${REPAIRED}` : NOT_RECORDED,
+  });
 };
 
 const describeResult = (score: number, passMark: number | null): string => {
@@ -84,51 +87,67 @@ const describeResult = (score: number, passMark: number | null): string => {
 const describeOpenAttempt = ({ passMark, withholdsScore }: ScormSession): string =>
   [
     'Your work is saved, and you can leave and continue as often as you like.',
-    'Before you change devices, exit the activity. If work is ever missing, open the activity again on the device where you did it.',
+    'Before you change devices, exit the activity.',
     withholdsScore
       ? 'The platform gets your score only when you finish, so finish before the deadline.'
       : 'The platform has your current score, and shows the attempt as incomplete until you finish.',
     ...(passMark === null ? [] : [`The pass mark is ${passMark}%.`]),
   ].join(' ');
 
-/**
- * Reports the student's work until they finish the attempt, and offers finishing in `useAttempt`. Returns a function
- * that sends again whatever the platform has refused.
- */
-export const recordAttempt = (
-  scorm: ScormSession,
-  course: LoadedCourse,
-  savedItems: readonly Item[],
-): (() => void) => {
-  // A student may close the window straight after the last answer.
-  const options = {
-    countsOpenAnswers: true,
-    savedScore: scorm.savedScore,
-    hasRecoveredWork: hasRecoveredWork(scorm, savedItems),
-  };
-  let savedAnswers: string | null = answersIn(savedItems, scorm.savedState);
-  let unsent: (() => void) | null = null;
+const updateAttempt = (changes: Partial<Attempt>): void =>
+  useAttempt.setState(({ attempt }) => ({ attempt: attempt && { ...attempt, ...changes } }));
+
+/** Returns a function that sends a report. Until the signal aborts, it sends the last one again whenever that may be lost. */
+const createSender = (scorm: ScormSession, signal: AbortSignal) => {
+  let resend = (): void => {};
+  let isDelivered = false;
+  const isStale = watchStaleness(() => {
+    if (isDelivered) return;
+    useWorkStorage.setState({ platformProblem: STALE_WARNING, hasUnsentWork: false });
+    updateAttempt({
+      summary: 'To continue or finish, reopen the activity.',
+      finishing: null,
+      isStale: true,
+    });
+  }, signal);
   const send = (report: PlatformReport, isFinal = false): void => {
     markAttemptUsed(scorm);
-    const answers = answersIn(savedItems, report.state);
-    const isSaved = isFinal
-      ? scorm.submit(report)
-      : scorm.report({ ...report, isReadingOnly: answers === savedAnswers });
-    savedAnswers = isSaved ? answers : null;
-    unsent = isSaved ? null : () => send(report, isFinal);
+    if (isStale()) return;
+    resend = () => send(report, isFinal);
+    // Moodle accepts a commit that it cannot send.
+    const isSaved = (isFinal ? scorm.submit(report) : scorm.report(report)) && navigator.onLine;
     const [saved, refused] = isFinal ? [FINISHED, NOT_SUBMITTED] : [null, NOT_SAVED];
     useWorkStorage.setState({
       platformProblem: isSaved ? saved : refused,
       hasUnsentWork: !isSaved,
     });
+    updateAttempt({ omittedTitles: report.omittedTitles });
     if (!isFinal) return;
+    isDelivered = isSaved;
     const result = describeResult(report.score, scorm.passMark);
     const summary = isSaved ? `You finished with ${result}.` : `Sending ${result}.`;
-    useAttempt.setState({ attempt: { summary, finishing: null } });
+    updateAttempt({ summary, finishing: null });
   };
-  let isOpen = true;
-  // A report can still be in progress when the student finishes.
-  reportChanges(course, savedItems, (report) => isOpen && send(report), options);
+  const timer = setInterval(() => {
+    if (!isStale() && useWorkStorage.getState().hasUnsentWork) resend();
+  }, RETRY_MILLIS);
+  signal.addEventListener('abort', () => clearInterval(timer));
+  window.addEventListener('online', () => resend(), { signal });
+  const stopRepeating = saveWhenHidden(() => isStale() || scorm.repeat());
+  signal.addEventListener('abort', stopRepeating);
+  return send;
+};
+
+/** Reports the student's work until they finish the attempt or the signal aborts, and offers finishing in `useAttempt`. */
+export const recordAttempt = async (
+  scorm: ScormSession,
+  course: LoadedCourse,
+  savedItems: readonly Item[],
+  signal: AbortSignal,
+): Promise<void> => {
+  // A student may close the window straight after the last answer.
+  const options = { countsOpenAnswers: true, savedScore: scorm.savedScore };
+  const send = createSender(scorm, signal);
   const explain = async (): Promise<readonly string[]> => {
     const { score } = await measureReport(course, savedItems, options);
     return [
@@ -137,6 +156,7 @@ export const recordAttempt = (
       'To take a break, just leave: you do not need to finish.',
     ];
   };
+  let isOpen = true;
   const finishCount = countFinishes();
   const confirm = async (): Promise<void> => {
     isOpen = false;
@@ -144,12 +164,25 @@ export const recordAttempt = (
     closeAttempt(savedItems);
     send(await measureReport(course, savedItems, options), true);
   };
-  watchWork(() => {
-    if (isOpen && countFinishes() > finishCount) confirm().catch(reportError);
-  });
   const attempt = scorm.wasSubmitted
     ? { summary: REOPENED, finishing: null }
     : { summary: describeOpenAttempt(scorm), finishing: { explain, confirm } };
   useAttempt.setState({ attempt });
-  return () => unsent?.();
+
+  const opening = await measureReport(course, savedItems, options);
+  const [own, saved] = [opening.state, scorm.savedState].map((each) =>
+    decodeState(savedItems, each),
+  );
+  updateAttempt({ omittedTitles: opening.omittedTitles });
+  if (exceedsPlatform(opening, scorm) || !isEqual(own, saved ?? {}))
+    send({ ...opening, score: Math.max(opening.score, scorm.savedScore) });
+
+  // A report can still be in progress when the student finishes.
+  const stopReports = reportChanges(course, savedItems, (each) => isOpen && send(each), options);
+  const stopWatching = watchWork(() => {
+    const isFinishedElsewhere = isOpen && countFinishes() > finishCount;
+    if (isFinishedElsewhere && !useAttempt.getState().attempt?.isStale)
+      confirm().catch(reportError);
+  });
+  for (const stop of [stopReports, stopWatching]) signal.addEventListener('abort', stop);
 };

@@ -1,48 +1,65 @@
 import { COURSE_HOME } from '../../course/built-in-address.ts';
+import { ROLE_PLAY_ITEMS } from '../../course/items/role-play.ts';
 import { loadSavedItems } from '../../course/load-course.ts';
 import { type ScormApi, startScormSession } from '../../course/platforms/scorm.ts';
 import { readClock } from '../../runtime/clock.ts';
 import { replaceAddress } from '../routing/browser-history.ts';
-import { saveWhenHidden } from '../storage/page-hidden.ts';
 import { enterCourse, loadCourseAt } from './enter.ts';
+import { fitFrame } from './platform-frame.ts';
 import { nameAttempt, openAttempt } from './recovery.ts';
 import { recordAttempt, reviewAttempt } from './scorm-attempt.ts';
 import { useWorkStorage } from './storage.ts';
 
-const findApi = (frame: Window | null): ScormApi | null => {
-  if (frame === null) return null;
+type Player = Window & { readonly API: ScormApi };
+
+const hasApi = (frame: Window): frame is Player => {
   try {
-    const api: ScormApi | undefined = Reflect.get(frame, 'API');
-    if (typeof api?.LMSInitialize === 'function') return api;
+    return typeof Reflect.get(frame, 'API')?.LMSInitialize === 'function';
   } catch {
     // This frame has another origin, but one above it may not.
+    return false;
   }
-  return frame.parent === frame ? null : findApi(frame.parent);
 };
+
+const findPlayerAbove = (frame: Window | null): Player | null => {
+  if (frame === null || hasApi(frame)) return frame;
+  return frame.parent === frame ? null : findPlayerAbove(frame.parent);
+};
+
+/** Returns the platform's page that has the SCORM API. */
+const findPlayer = (): Player | null =>
+  findPlayerAbove(window) ?? findPlayerAbove(window.top?.opener ?? null);
+
+/** Starts a new visit. Reloading only the package would read the values of the old one. */
+export const reopenActivity = (): void => findPlayer()?.location.reload();
 
 const NOT_CONNECTED =
   'No learning platform is connected. Your work stays on this device and your score is not reported.';
-const RETRY_MILLIS = 10_000;
 
 /** Connects a SCORM package to its platform and restores the student's work. Call it before routing starts. */
 export const connectScorm = async (): Promise<void> => {
-  if (location.hash === '') replaceAddress(COURSE_HOME, { state: null });
-  const api = findApi(window) ?? findApi(window.top?.opener ?? null);
-  const passMark = Number(document.documentElement.dataset['passMark']) || null;
-  const scorm = api && startScormSession(api, passMark, nameAttempt);
-  const course = await loadCourseAt(COURSE_HOME);
+  const { passMark, scorm: address = COURSE_HOME } = document.documentElement.dataset;
+  if (location.hash === '') replaceAddress(address, { state: null });
+  fitFrame();
+  window.addEventListener('hashchange', fitFrame);
+  const api = findPlayer()?.API ?? null;
+  const scorm = api && startScormSession(api, Number(passMark) || null, nameAttempt);
+  const course = await loadCourseAt(address);
   if (scorm === null) useWorkStorage.setState({ platformProblem: NOT_CONNECTED });
   else {
-    const savedItems = await loadSavedItems(course);
-    openAttempt(scorm, savedItems);
+    const visit = new AbortController();
+    const savedItems = [
+      ...(await loadSavedItems(course)),
+      ...(address === COURSE_HOME ? ROLE_PLAY_ITEMS.values() : []),
+    ];
+    await openAttempt(scorm, savedItems, visit.signal);
     if (scorm.isReadOnly) await reviewAttempt(scorm, course, savedItems);
-    const resend = scorm.isReadOnly ? () => {} : recordAttempt(scorm, course, savedItems);
-    setInterval(resend, RETRY_MILLIS);
-    saveWhenHidden(resend);
+    else await recordAttempt(scorm, course, savedItems, visit.signal);
     window.addEventListener('pagehide', ({ persisted }) => {
-      resend();
-      if (!persisted) scorm.finish(readClock());
+      if (persisted) return;
+      scorm.finish(readClock());
+      visit.abort();
     });
   }
-  enterCourse(course, COURSE_HOME);
+  enterCourse(course, address);
 };

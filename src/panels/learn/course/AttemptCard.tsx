@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { quoted } from '../../../scenario/wording.ts';
 import { type Attempt, useAttempt } from '../../../session/course/scorm-attempt.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
@@ -49,10 +50,17 @@ const FinishButton = ({ finishing: { confirm, explain } }: FinishProps) => {
 /** How the student's attempt on a learning platform stands, and the way to finish it. */
 export const AttemptCard = () => {
   const attempt = useAttempt((state) => state.attempt);
+  const omitted = attempt?.omittedTitles ?? [];
   return (
     attempt && (
       <Card title="Your attempt">
         <Status>{attempt.summary}</Status>
+        {omitted.length > 0 && (
+          <p>
+            The platform is out of room, so your work on {omitted.map(quoted).join(', ')} stays in
+            this browser. Another device shows only the score. To keep a copy, press Export.
+          </p>
+        )}
         {attempt.finishing && <FinishButton finishing={attempt.finishing} />}
       </Card>
     )

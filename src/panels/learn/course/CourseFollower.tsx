@@ -8,11 +8,17 @@ import { guardOpenQuestions } from '../../../session/course/open-question.ts';
 import { findPosition, type Position, screenKey } from '../../../session/course/position.ts';
 import { useWorkStorage } from '../../../session/course/storage.ts';
 import { guardUnsavedWork, storageProblemOf } from '../../../session/course/watch-work.ts';
+import { enterFullScreen } from '../../../session/page/full-screen.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { loadAnswers } from '../../../session/story/answers.ts';
+import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { BackLink, OnwardLinks } from '../../shell/top-bar/CourseLinks.tsx';
 import styles from './CourseStrip.module.css';
+
+const AttemptNotices = lazyComponent(
+  async () => (await import('./AttemptNotices.tsx')).AttemptNotices,
+);
 
 const leave = (): void => {
   useCourseContext.setState(NO_COURSE);
@@ -62,10 +68,14 @@ const useBar = (): CourseBar | null => {
   return useMemo(() => {
     if (position === null) return null;
     const label = `Leave ${position.path.units ? 'the course' : position.path.title}`;
+    const fullScreen = document.fullscreenEnabled && {
+      label: 'Full screen',
+      onSelect: enterFullScreen,
+    };
     return {
       ...courseLinksAt(position, { isAssigned, isOnPlatform, last }),
       problem,
-      leave: !isOnPlatform && { label, onSelect: leave },
+      menuItem: isOnPlatform ? fullScreen : { label, onSelect: leave },
     };
   }, [position, isAssigned, isOnPlatform, last, problem]);
 };
@@ -81,6 +91,7 @@ export const CourseFollower = () => {
     useCourseBar.setState(isEmbedded ? null : bar, true);
     return () => useCourseBar.setState(null, true);
   }, [bar, isEmbedded]);
+  if ('scorm' in document.documentElement.dataset && !isEmbedded) return <AttemptNotices />;
   if (bar === null || !isEmbedded || isPresenting) return null;
   return (
     <div className={styles['strip']}>

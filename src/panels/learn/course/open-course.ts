@@ -12,8 +12,7 @@ export interface OpenCourse extends ListedCourse {
 }
 
 const isBuiltIn = (address: string): boolean =>
-  address.startsWith('#/lesson/') ||
-  (address === COURSE_HOME && !('scorm' in document.documentElement.dataset));
+  address.startsWith('#/lesson/') || address === COURSE_HOME;
 
 /** Lists a built-in course or lesson, without loading its protocols. */
 export const listBuiltIn = async (source: Course): Promise<OpenCourse> => ({

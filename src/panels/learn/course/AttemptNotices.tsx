@@ -1,0 +1,56 @@
+import { useState } from 'react';
+import { COURSE_HOME } from '../../../course/built-in-address.ts';
+import { STALE_WARNING, useAttempt } from '../../../session/course/scorm-attempt.ts';
+import { reopenActivity } from '../../../session/course/scorm-page.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Dialog } from '../../../ui/Dialog.tsx';
+import { CrossIcon } from '../../../ui/icons.tsx';
+import styles from './CourseStrip.module.css';
+
+const ReopenDialog = () => {
+  const [isOpen, setOpen] = useState(true);
+  const close = (): void => setOpen(false);
+  const foot = (
+    <>
+      <Button large onClick={close}>
+        Not now
+      </Button>
+      <Button large look="accent" onClick={reopenActivity}>
+        Reopen
+      </Button>
+    </>
+  );
+  return (
+    isOpen && (
+      <Dialog narrow title="Reopen the activity to continue" foot={foot} onClose={close}>
+        <p>{STALE_WARNING}</p>
+      </Dialog>
+    )
+  );
+};
+
+const LocalWorkStrip = ({ titles }: { readonly titles: string }) => {
+  const [isOpen, setOpen] = useState(true);
+  return (
+    isOpen && (
+      <div className={styles['strip']} role="status">
+        <a href={COURSE_HOME}>Not sent to your other devices: {titles}</a>
+        <button type="button" aria-label="Dismiss" onClick={() => setOpen(false)}>
+          <CrossIcon />
+        </button>
+      </div>
+    )
+  );
+};
+
+/** On every page of a SCORM package, asks to reopen a stale visit, and names the work that stays in this browser. */
+export const AttemptNotices = () => {
+  const isStale = useAttempt(({ attempt }) => attempt?.isStale);
+  const titles = useAttempt(({ attempt }) => attempt?.omittedTitles?.join(', '));
+  return (
+    <>
+      {isStale && <ReopenDialog />}
+      {titles && <LocalWorkStrip key={titles} titles={titles} />}
+    </>
+  );
+};

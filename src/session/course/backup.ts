@@ -1,0 +1,44 @@
+/* Moodle clears local storage at each login, and leaves IndexedDB alone. */
+
+import { createStore, del, entries, set } from 'idb-keyval';
+import { useDeviceStorage } from '../storage/device.ts';
+import { listStored, readStored, writeStored } from '../storage/local.ts';
+import { useWorkStorage } from './storage.ts';
+
+/** A browser that refuses the backup still has local storage, and the platform has its own copy. */
+const ignoreRefusal = (): [] => [];
+
+/**
+ * Copies the keys that contain one of `names` to IndexedDB as they change, until the signal aborts. It puts them back
+ * whenever local storage has been cleared. Call it before anything else watches the work, which must never seem empty.
+ */
+export const backUpWork = async (names: readonly string[], signal: AbortSignal): Promise<void> => {
+  const isOwn = (key: string): boolean => names.some((name) => key.includes(name));
+  const store = createStore('quorate', 'backup');
+  const stored = await Promise.resolve()
+    .then(() => entries<string, string>(store))
+    .catch(ignoreRefusal);
+  const backup = new Map(stored.filter(([key]) => isOwn(key)));
+  // Without this key, a missing one was cleared by the platform, and not deleted by the student.
+  const marker = `quorate.backed-up${names.join('')}`;
+  const update = (): void => {
+    if (readStored(marker) === null) {
+      const restored = [...backup].map(([key, text]) => writeStored(key, readStored(key) ?? text));
+      if (!restored.every(Boolean) || !writeStored(marker, '')) return;
+    }
+    for (const key of new Set([...listStored().filter(isOwn), ...backup.keys()])) {
+      const text = readStored(key);
+      if (key === marker || text === backup.get(key)) continue;
+      if (text === null) backup.delete(key);
+      else backup.set(key, text);
+      Promise.resolve()
+        .then(() => (text === null ? del(key, store) : set(key, text, store)))
+        .catch(ignoreRefusal);
+    }
+  };
+  update();
+  // A login in another tab clears the storage of a running visit.
+  for (const type of ['storage', 'pageshow']) window.addEventListener(type, update, { signal });
+  for (const stop of [useDeviceStorage.subscribe(update), useWorkStorage.subscribe(update)])
+    signal.addEventListener('abort', stop);
+};

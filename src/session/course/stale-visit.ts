@@ -1,0 +1,25 @@
+/** A visit that has had no input for this long may have missed work on another device. A hidden page has none. */
+export const STALE_MINUTES = 5;
+
+const INPUT_EVENTS = ['keydown', 'pointerdown', 'pointermove', 'wheel'];
+
+/**
+ * Watches a visit's input, and returns a function that says whether the visit is stale. A stale visit stays so. It
+ * reads the time of day, because timers stop while a device sleeps.
+ */
+export const watchStaleness = (onStale: () => void, signal: AbortSignal): (() => boolean) => {
+  let usedAtMillis = Date.now();
+  let wasStale = false;
+  const isStale = (): boolean => {
+    if (wasStale || Date.now() - usedAtMillis < STALE_MINUTES * 60_000) return wasStale;
+    wasStale = true;
+    onStale();
+    return true;
+  };
+  const noteInput = (): void => {
+    if (!isStale()) usedAtMillis = Date.now();
+  };
+  for (const type of INPUT_EVENTS)
+    window.addEventListener(type, noteInput, { capture: true, passive: true, signal });
+  return isStale;
+};
