@@ -50,6 +50,7 @@ export const linkNotices = (text: string, link: DecodedLink, run: OpenedRun): re
     't',
     'e',
     'r',
+    ...(run.protocol.code ? ['code'] : []),
     ...(link.kind === 'tree' ? ['view', 'steps', 'then', 'at'] : []),
     ...(hasFreeActions(run.scenario) ? ['before'] : []),
   ]),

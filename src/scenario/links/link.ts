@@ -13,6 +13,7 @@ import { CURRENT_VERSION, OLDEST_DIFFERENCE_VERSION, upgrade } from '../schema/v
 import { withoutCopiedId } from '../stories/story-titles.ts';
 import { uncapitalised } from '../wording.ts';
 import { parseTree, plainTree, type SharedTree } from './branch-tree.ts';
+import { withCode } from './code.ts';
 import { type Difference, differenceBetween, parseDifference } from './difference.ts';
 import { type LinkFailure, libraryChanged, linkFailure } from './link-problem.ts';
 import { salvageQuery } from './link-query.ts';
@@ -112,7 +113,7 @@ export const encodeLink = (
   }: LinkQuery & { readonly scenario: Scenario },
   library: readonly LibraryScenario[],
 ): EncodedLink => {
-  const query = queryOf(position);
+  const query = withCode(queryOf(position), scenario.protocol);
   // Search lazily, because library stories are parsed on first access.
   const same = library.find((entry) => sameData(entry.scenario, scenario));
   if (same !== undefined) {
@@ -157,7 +158,8 @@ export const encodeTreeLink = ({
   const tooLarge = linkFailure('too-large', 'These branches are too large for one link.');
   const text = payloadText(plainTree(parsed.tree), position.revision);
   if (!fitsPayload(text)) return tooLarge;
-  const hash = `${rootOf(tree.branches[0]?.scenario.protocol ?? '')}/b/${CURRENT_VERSION}/${packText(text)}${queryOf(position)}`;
+  const protocol = tree.branches[0]?.scenario.protocol ?? '';
+  const hash = `${rootOf(protocol)}/b/${CURRENT_VERSION}/${packText(text)}${withCode(queryOf(position), protocol)}`;
   return hash.length <= MAXIMUM_LINK_CHARACTERS ? { kind: 'link', hash } : tooLarge;
 };
 

@@ -4,6 +4,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { PREPARED_PAIRS, type PreparedPair } from '../prepared-pairs.ts';
+import { withCode } from './code.ts';
 import { decodeLink, type EncodedLink, encodeLink, MAXIMUM_LINK_CHARACTERS } from './link.ts';
 import { linkNotices } from './link-notices.ts';
 import { type LinkFailure, linkFailure } from './link-problem.ts';
@@ -37,12 +38,13 @@ export const withPartner = (
 ): EncodedLink => {
   const own = encodeLink({ scenario, revision, atMicros: 0, eventCount: null }, []);
   if (own.kind === 'problem') return own;
-  const whole = [
+  const parts = [
     hash,
     `opposite=${opposite.map((id) => id.slice(1)).join('.')}`,
     ...(prepared ? [`pair=${prepared.id}`] : []),
     `with=${own.hash.slice('#/'.length, own.hash.indexOf('?'))}`,
-  ].join('&');
+  ];
+  const whole = withCode(parts.join('&'), scenario.protocol);
   return whole.length <= MAXIMUM_LINK_CHARACTERS
     ? { kind: 'link', hash: whole }
     : linkFailure('too-large', 'These two runs are too large for one link.');

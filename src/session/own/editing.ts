@@ -1,7 +1,7 @@
 /* Connects the code pane to the page's run. */
 import { delay } from 'es-toolkit';
-import { ownCode } from '../../custom/own-code.ts';
 import { lazy } from '../../kit/protocol/lazy.ts';
+import { loadSource } from '../../labs/own/register.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { pageLayout, usePageLayout } from '../page/layout.ts';
@@ -12,17 +12,14 @@ import type { OpenOptions } from '../routing/navigation.ts';
 import { session } from '../store.ts';
 import { listCodeDrafts } from './drafts.ts';
 import { createEditor, type ShowCode } from './editor.ts';
-import { load, problemOf } from './own-protocol.ts';
+import { problemOf } from './own-protocol.ts';
 import { type CodeReplay, replayOn, startAfresh } from './replay.ts';
 import { STARTER } from './starter.ts';
 import { recallPane, rememberPane } from './tab-memory.ts';
 
 const SLICE_MILLIS = 30;
 
-const sourceOnStage = (): string | undefined => {
-  const { run } = session.store.getState();
-  return run ? ownCode.of.get(run.protocol)?.source : undefined;
-};
+const sourceOnStage = (): string | undefined => session.store.getState().run?.protocol.code?.source;
 
 /** Returns the page's code pane. From the first call on, it follows the stage, also while it is closed. */
 export const pageEditor = lazy(() => {
@@ -63,7 +60,7 @@ const prepare = async (
   options: OpenOptions,
 ): Promise<ShowCode> => {
   try {
-    const { atMicros, eventCount = null, gaps, run } = await makeRun(await load(source));
+    const { atMicros, eventCount = null, gaps, run } = await makeRun(await loadSource(source));
     return () => {
       try {
         session.open(run.protocol, run.scenario, atMicros, {

@@ -28,7 +28,7 @@ export const startAfresh = (
 
 /** Keeps a setup that the user has changed, if the new code accepts it. Otherwise the code's own applies. */
 const carrySetup = (protocol: Protocol, shown: Run) => {
-  const own = setupOf(shown.scenario);
+  const own = { ...setupOf(shown.scenario), protocol: protocol.id };
   const usual = freePlayOf(protocol).scenario;
   const isChanged =
     !isFreePlay(own) ||
@@ -69,7 +69,7 @@ function* replayActions(protocol: Protocol, shown: Run, setup: Scenario): Task<C
  * @throws ScenarioError if the new code fails before the last action
  */
 export function* replayOn(protocol: Protocol, shown: Run): Task<CodeReplay> {
-  if (protocol.id !== shown.protocol.id) return startAfresh(protocol);
+  if (protocol.code?.declaredId !== shown.protocol.code?.declaredId) return startAfresh(protocol);
   const storyId = !isFreePlay(shown.scenario) && libraryIdOf(shown.protocol, shown.scenario);
   if (storyId)
     return startAfresh(protocol, protocol.scenarios.find(({ id }) => id === storyId)?.scenario);

@@ -7,7 +7,7 @@ import { Reader, signed, unsigned, Writer } from './wasm-bytes.ts';
  *   The module traps when none is left, even inside a built-in function of the interpreter.
  * - Every write sets the byte for its page in a map at the top of the memory, whose size becomes fixed.
  *
- * An instruction that is not known here is refused, so no write can escape the map.
+ * An instruction that is not known here is refused, so no write can escape the map. `meter` only counts.
  */
 
 /** The size of a page of the map, as a power of two. */
@@ -28,6 +28,7 @@ const [LOCAL_GET, LOCAL_SET, LOCAL_TEE, GLOBAL_GET, GLOBAL_SET] = [0x20, 0x21, 0
 const [FIRST_STORE, STORE_BYTE, CONST, F32_CONST, F64_CONST] = [0x36, 0x3a, 0x41, 0x43, 0x44];
 const [LESS, ADD, SUBTRACT, SHIFT_RIGHT, NO_RESULT] = [0x48, 0x6a, 0x6b, 0x76, 0x40];
 const [MEMORY_COPY, MEMORY_FILL] = [10, 11];
+const HAS_MAXIMUM = 1;
 
 /** The added locals: an address, a length, and then a stored value of each type. */
 const SCRATCH = [I32, I32, I32, I64, F32, F64];
@@ -86,10 +87,16 @@ const TO_PAGE = [CONST, PAGE_BITS, SHIFT_RIGHT];
 const MARK = [...TO_PAGE, CONST, 1, STORE_BYTE, 0, ...unsigned(MAP_ADDRESS)];
 
 /** Returns the code that surrounds the instructions of a function whose added locals start at an index. */
-const additionsFor = (firstLocal: number, fuel: readonly number[]) => {
+const additionsFor = (firstLocal: number, fuel: readonly number[], marks: boolean) => {
   const local = (opcode: number, index: number) => [opcode, ...unsigned(firstLocal + index)];
   const [address, length] = [local(LOCAL_GET, 0), local(LOCAL_GET, 1)];
+  const markRange = [
+    ...[...address, ...TO_PAGE, CONST, ...signed(MAP_ADDRESS), ADD, CONST, 1],
+    ...[...address, ...length, ADD, ...TO_PAGE, ...address, ...TO_PAGE, SUBTRACT, CONST, 1, ADD],
+    ...[PREFIX, MEMORY_FILL, 0],
+  ];
   return {
+    marks,
     address,
     beforeStore: SCRATCH.map((_, value) =>
       [local(LOCAL_SET, value), local(LOCAL_TEE, 0), local(LOCAL_GET, value)].flat(),
@@ -101,12 +108,7 @@ const additionsFor = (firstLocal: number, fuel: readonly number[]) => {
       local(LOCAL_GET, 2),
       length,
     ].flat(),
-    afterRange: [
-      ...[...address, ...TO_PAGE, CONST, ...signed(MAP_ADDRESS), ADD, CONST, 1],
-      ...[...address, ...length, ADD, ...TO_PAGE, ...address, ...TO_PAGE, SUBTRACT, CONST, 1, ADD],
-      ...[PREFIX, MEMORY_FILL, 0],
-      ...burn(fuel, [...length, CONST, 4, SHIFT_RIGHT]),
-    ],
+    afterRange: [...(marks ? markRange : []), ...burn(fuel, [...length, CONST, 4, SHIFT_RIGHT])],
   };
 };
 
@@ -131,6 +133,7 @@ const instrumentInstructions = (
     if (stored) {
       reader.integer();
       const offset = reader.integer();
+      if (!added.marks) continue;
       copyUpTo(start, added.beforeStore[STORED[opcode - FIRST_STORE] ?? 0] ?? []);
       copyUpTo(reader.offset, added.address);
       if (offset > 0) out.write([CONST].concat(signed(offset), ADD));
@@ -153,6 +156,7 @@ const instrumentCode = (
   section: Uint8Array,
   parameters: readonly number[],
   fuel: readonly number[],
+  marks: boolean,
 ): Uint8Array => {
   const [bodies, code, body] = [new Reader(section), new Writer(), new Writer()];
   const tick = burn(fuel, [CONST, 1]);
@@ -162,7 +166,7 @@ const instrumentCode = (
     const reader = new Reader(bodies.sized());
     const locals = reader.vector(() => [reader.integer(), reader.byte()] as const);
     const firstLocal = locals.reduce((sum, [count]) => sum + count, parameterCount);
-    const added = additions.get(firstLocal) ?? additionsFor(firstLocal, fuel);
+    const added = additions.get(firstLocal) ?? additionsFor(firstLocal, fuel, marks);
     additions.set(firstLocal, added);
     body.length = 0;
     body.write(unsigned(locals.length + SCRATCH.length));
@@ -183,8 +187,7 @@ const appended = (section: Uint8Array, item: readonly number[]): Uint8Array => {
   return out.bytes;
 };
 
-/** Returns a module that counts its work and marks its writes. It may import only functions and globals. */
-export const instrument = (module: Uint8Array): Uint8Array<ArrayBuffer> => {
+const rewriteModule = (module: Uint8Array, marks: boolean): Uint8Array<ArrayBuffer> => {
   const file = new Reader(module.subarray(8));
   const sections: (readonly [id: number, content: Uint8Array])[] = [];
   while (!file.isDone) sections.push([file.byte(), file.sized()]);
@@ -200,7 +203,8 @@ export const instrument = (module: Uint8Array): Uint8Array<ArrayBuffer> => {
   const parameters = functions.vector(() => signatures[functions.integer()]?.[1] ?? 0);
   const importedGlobals = imports.vector(() => {
     const [, , kind] = [imports.sized(), imports.sized(), imports.byte()];
-    if (kind !== 0 && kind !== 3)
+    const isMemory = kind === 2 && !marks && imports.byte() === HAS_MAXIMUM;
+    if (kind !== 0 && kind !== 3 && !isMemory)
       throw new Error('The interpreter imports a memory, table or tag.');
     skipIntegers(imports, kind === 0 ? 1 : 2, kind);
     return kind === 3;
@@ -214,7 +218,7 @@ export const instrument = (module: Uint8Array): Uint8Array<ArrayBuffer> => {
       return appended(content, [I32, 1, CONST, ...signed(2 ** 31 - 1), END]);
     if (id === SECTION.export)
       return appended(content, [4, ...new TextEncoder().encode('fuel'), 3, ...fuel]);
-    return id === SECTION.code ? instrumentCode(content, parameters, fuel) : content;
+    return id === SECTION.code ? instrumentCode(content, parameters, fuel, marks) : content;
   };
   const out = new Writer();
   out.write(module, 0, 8);
@@ -224,3 +228,10 @@ export const instrument = (module: Uint8Array): Uint8Array<ArrayBuffer> => {
   }
   return out.bytes;
 };
+
+/** Returns a module that counts its work and marks its writes. It may import only functions and globals. */
+export const instrument = (module: Uint8Array): Uint8Array<ArrayBuffer> =>
+  rewriteModule(module, true);
+
+/** Returns a module that only counts its work. It must import its memory. */
+export const meter = (module: Uint8Array): Uint8Array<ArrayBuffer> => rewriteModule(module, false);

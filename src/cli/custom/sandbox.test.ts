@@ -1,0 +1,98 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { judgeRun } from '../../check/run/judge-run.ts';
+import { loadSource } from '../../labs/own/register.ts';
+import { EVERYTHING } from '../../labs/own/testing/everything.ts';
+import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { protocols } from '../../protocols/index.ts';
+import { randomFaultScript } from '../../scenario/random-faults.ts';
+import { STARTER } from '../../session/own/starter.ts';
+import { seconds } from '../../sim/data/time.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { protocolTemplate } from '../new/template.ts';
+import { temporaryFolder } from '../testing/temporary-folder.ts';
+import { loadCustomProtocols } from './load.ts';
+
+// Test files share the registry.
+const builtInCount = protocols.length;
+afterEach(() => void (protocols as unknown[]).splice(builtInCount));
+
+const read = (path: string): string => readFileSync(path, 'utf8');
+
+const inManual = ['api', 'write-a-protocol'].flatMap((page) =>
+  [...read(`src/docs/${page}.md`).matchAll(/```ts\n(.*?)```/gs)]
+    .filter(([, code]) => code.includes('export default defineProtocol'))
+    .map(([, code], index) => [`example ${index + 1} of ${page}.md`, code]),
+);
+
+const FILES = [
+  ...readdirSync('src/examples').map((name) => [name, read(`src/examples/${name}`)]),
+  ...inManual,
+  ['the file of "quorate new"', protocolTemplate('mine')],
+  ['the starter', STARTER],
+  ['a file with every kind of member', EVERYTHING],
+];
+
+const SEEDS = [1, 2, 3];
+
+const loadBoth = async (source: string): Promise<readonly Protocol[]> => {
+  const folder = temporaryFolder({ 'file.ts': source });
+  const { protocols: native } = await loadCustomProtocols([join(folder, 'file.ts')]);
+  const both = [native[0], await loadSource(source)];
+  await Promise.all(both.map(loadGuide));
+  return both;
+};
+
+const scenariosOf = (protocol: Protocol): readonly Scenario[] => {
+  const { scenario: playground } = protocol.scenarios.find(({ id }) => id === 'playground');
+  const stories = [
+    ...protocol.scenarios.filter(({ id }) => id !== 'playground'),
+    ...protocol.ruleScenarios(),
+  ];
+  const faulty = (scenario: Scenario, seed: number) => ({
+    ...scenario,
+    clients: playground.clients,
+    seed,
+    script: randomFaultScript(seed, scenario.nodes, seconds(2)),
+    untilMicros: seconds(3),
+  });
+  return [
+    ...stories.map(({ scenario }) => scenario),
+    ...SEEDS.map((seed) => faulty(playground, seed)),
+    faulty(freePlayOf(protocol).scenario, 4),
+  ];
+};
+
+const resultOf = (protocol: Protocol, scenario: Scenario) => {
+  const run = Run.start(protocol, scenario);
+  run.advanceTo(scenario.untilMicros);
+  const { state } = run.world.node('n1');
+  const holdings = protocol.holdings?.(state);
+  return {
+    fingerprint: run.fingerprint(),
+    state,
+    description: { ...protocol.describeNode(state) },
+    holdings: [holdings?.copies, holdings?.ownsKey('x'), holdings?.ownsKey('y')],
+    verdicts: judgeRun(run).map(({ id, sentence, status }) => [id, status, sentence]),
+    captions: listRunStops(run).map(({ text }) => text),
+  };
+};
+
+describe('a protocol file in the sandbox', () => {
+  it('is taken from the manual too', () => {
+    expect(inManual.length).toBeGreaterThanOrEqual(3);
+  });
+
+  it.each(FILES)('has the command’s fingerprints, verdicts and captions: %s', async (_, source) => {
+    const [native, sandboxed] = await loadBoth(source);
+    const [expected, found] = [native, sandboxed].map((protocol) =>
+      scenariosOf(protocol).map((scenario) => resultOf(protocol, scenario)),
+    );
+    expect(found).toEqual(expected);
+    expect(new Set(found.map(({ fingerprint }) => fingerprint)).size).toBeGreaterThan(SEEDS.length);
+  });
+});

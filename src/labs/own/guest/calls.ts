@@ -1,0 +1,99 @@
+/* Lets the page call the functions of a definition, and those that they return, without giving them any of its own. */
+import { combinationOf } from '../../../kit/statechart/references.ts';
+import {
+  inactiveWatch,
+  type MonitorSetup,
+  type MonitorWatch,
+} from '../../../sim/protocol/monitor.ts';
+import { decodeTrusted, encode } from '../codec.ts';
+import { withPlainNote } from '../plain-note.ts';
+import { TextCache } from '../text-cache.ts';
+import type { Address, Callback } from '../wire.ts';
+import { withBudget } from './budget.ts';
+import { stateOf } from './states.ts';
+
+type AnyFunction = (...args: never[]) => unknown;
+
+const CACHED_CHARACTERS = 100_000;
+
+/** The functions of the definition, and those in the results of recent calls. */
+const defined: AnyFunction[] = [];
+const returned = new TextCache<readonly AnyFunction[]>(CACHED_CHARACTERS);
+
+/** Numbers a function of the definition, and keeps what a chart shows of a guard or action. */
+export const outlineDefined = (given: AnyFunction): object => {
+  const { type, event, delay, stateValue } = given as unknown as Record<string, unknown>;
+  const shown = Object.entries({ type, event, delay, stateValue }).filter(([, each]) => each);
+  return { index: defined.push(given) - 1, ...combinationOf(given), ...Object.fromEntries(shown) };
+};
+
+const functionAt = ({ index, call: text }: Address): AnyFunction | undefined => {
+  if (text === undefined) return defined[index];
+  if (returned.get(text) === undefined) call(text);
+  return returned.get(text)?.[index];
+};
+
+/**
+ * Makes the call that a text encodes. If the function calls one in its arguments, and the text lacks that
+ * answer, the reply is `?` and the question. The page then repeats the call with the answer.
+ */
+export const call = (text: string): string => {
+  const state: { question?: string } = {};
+  const revive = (callback: Callback): unknown => {
+    if ('where' in callback)
+      return (test: (server: unknown) => boolean) =>
+        callback.where.filter(({ state }) => test(state)).map(({ id }) => id);
+    return (...given: readonly unknown[]) => {
+      const question = encode([callback.index, given]);
+      if (question in answers) return answers[question];
+      state.question ??= question;
+      throw new Error('The page has yet to answer.');
+    };
+  };
+  const [address, args, answers] = decodeTrusted(text, { revive, expand: stateOf }) as [
+    Address,
+    never[],
+    Record<string, unknown>,
+  ];
+  const callee = functionAt(address);
+  const functions: AnyFunction[] = [];
+  const outline = (each: AnyFunction) => ({ index: functions.push(each) - 1 });
+  try {
+    const reply = withBudget(() => encode(callee?.(...args), { outline, replace: withPlainNote }));
+    if (functions.length > 0) returned.set(text, functions);
+    return state.question === undefined ? reply : `?${state.question}`;
+  } catch (error) {
+    if (state.question === undefined) throw error;
+    return `?${state.question}`;
+  }
+};
+
+/** The observers of the page's runs. They are the only thing that the sandbox remembers. */
+const watches = new Map<number, MonitorWatch>();
+
+const METHODS = {
+  observe: (watch, record) => watch(record),
+  memory: (watch) => watch.memory?.(),
+  hears: (watch, record) => watch.hears?.(record),
+  uncheckedReason: (watch, eventCount) => watch.uncheckedReason?.(eventCount),
+  after: (watch, eventCount) => watch.tally?.after(eventCount),
+  findOverdue: (watch, nowMicros) => watch.tally?.findOverdue(nowMicros),
+} satisfies Record<string, (watch: MonitorWatch, argument: never) => unknown>;
+
+/** The requests that run a protocol's own monitors. */
+export const monitorRequests = {
+  /** Creates an observer and returns its members, after dropping the observers of runs that are gone. */
+  watch({ index }: Address, handle: number, setup: MonitorSetup, dropped: readonly number[]) {
+    for (const each of dropped) watches.delete(each);
+    const watch = withBudget(() => defined[index]?.(setup as never)) as MonitorWatch;
+    if (watch === inactiveWatch) return encode(null);
+    watches.set(handle, watch);
+    return encode(Object.keys(watch).filter((name) => Reflect.get(watch, name) !== undefined));
+  },
+  observe: (handle: number, method: keyof typeof METHODS, argument: never) =>
+    withBudget(() =>
+      encode(METHODS[method](watches.get(handle) as MonitorWatch, argument), {
+        replace: withPlainNote,
+      }),
+    ),
+};

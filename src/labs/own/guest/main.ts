@@ -1,0 +1,164 @@
+/* The entry point of the script that runs inside the sandbox, bundled with the real kit and the real XState. */
+import './globals.ts';
+import * as xstate from 'xstate';
+import { instrument } from '../../../custom/instrument.ts';
+import { findUnknownMembers } from '../../../kit/diagnosis/members.ts';
+import type { AnyDefinition } from '../../../kit/node/types.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { unknownName } from '../../../story/names.ts';
+import { decodeTrusted, encode } from '../codec.ts';
+import { MACHINE_LIMITS } from '../limits.ts';
+import { tick, withBudget } from './budget.ts';
+import { call, monitorRequests, outlineDefined } from './calls.ts';
+import { finishLoading, noteInexact, watchMaths } from './inexact-maths.ts';
+import { stateOf } from './states.ts';
+import { createSteps } from './steps.ts';
+
+/** The members of a definition that stay here, where the steps run. */
+const NODE_MEMBERS =
+  'machine node initialState durable unstored restore initial start enter states inEveryState serves channels'.split(
+    ' ',
+  );
+
+const globals = instrument(
+  (error) => error,
+  () => String(Reflect.get(globalThis, '$$module')),
+);
+const kit = globals.kit as { defineProtocol: (given: object) => Protocol };
+const definitions = new Map<unknown, object>();
+const modules: Readonly<Record<string, object>> = {
+  xstate,
+  quorate: {
+    ...kit,
+    defineProtocol(given: object) {
+      const protocol = kit.defineProtocol(given);
+      definitions.set(protocol, given);
+      return protocol;
+    },
+  },
+};
+
+watchMaths();
+Object.assign(globalThis, {
+  console: globals.console,
+  structuredClone: (value: unknown) => decodeTrusted(encode(value)),
+});
+
+const importName = (name: string | undefined, from: string): unknown => {
+  const module = modules[from] ?? {};
+  if (name === undefined) return module;
+  if (name in module) return Reflect.get(module, name);
+  const [other] = Object.entries(modules).find(([, each]) => name in each) ?? [];
+  throw new Error(
+    other === undefined
+      ? unknownName('import', name, Object.keys(module))
+      : `"${from}" has no ${name}. Import it from "${other}".`,
+  );
+};
+
+/** The functions that the compiler's guards call. Constants are not frozen, because XState caches in its machines. */
+const constants = {
+  second: (_: unknown, value: unknown) => value,
+  isFrozen: () => false,
+  freeze: () => {},
+  power: noteInexact,
+  refuse(): never {
+    throw new Error(
+      'In the page, a step cannot assign to a variable outside functions, which all servers would share. Keep it in the server’s state.',
+    );
+  },
+};
+
+/** Evaluates the author's module, and returns the protocol that it exports. */
+const evaluate = (): Protocol => {
+  const exports = {};
+  const module = Reflect.get(globalThis, '$$module');
+  withBudget(() => module(exports, importName, tick, undefined, constants.second, constants));
+  finishLoading();
+  const [protocol, second] = new Set(
+    Object.values<Protocol>(exports).filter((each) => definitions.has(each)),
+  );
+  if (protocol === undefined)
+    throw new Error('The code exports no protocol. Add: export default defineProtocol({ … }).');
+  if (second !== undefined)
+    throw new Error(
+      'In the page, a file can export only one protocol. Remove one, or use the command: quorate serve --protocol FILE.',
+    );
+  return protocol;
+};
+
+/** A machine leaves as its configuration, with the guards and delays that it names. */
+const outlineMachine = (value: object): object =>
+  value instanceof xstate.StateMachine
+    ? {
+        config: { ...value.config, context: undefined },
+        guards: value.implementations.guards,
+        delays: value.implementations.delays,
+      }
+    : value;
+
+const mapValues = (record: object, convert: (value: never) => unknown): object =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, convert(value as never)]));
+
+const targetsOf = (handlers: object): object =>
+  mapValues(handlers, (entry) => (Array.isArray(entry) ? entry[1] : {}));
+
+/** An unknown member is one of the protocol's `mistakes`, and is otherwise ignored. */
+const isForPage = ([name, value]: readonly [string, unknown]): boolean =>
+  !NODE_MEMBERS.includes(name) &&
+  findUnknownMembers({ [name]: value }, 'defineProtocol').every(
+    ({ keys }) => keys?.at(-1) !== name,
+  );
+
+/** Encodes what the page needs to define the same protocol. */
+const outlineProtocol = (protocol: Protocol): string => {
+  const definition: AnyDefinition = protocol.machine.config.meta.definition;
+  const { durable, inEveryState = {}, initial, serves, statechart, states, updates } = definition;
+  const given = Object.entries(definitions.get(protocol) ?? {});
+  return encode(
+    {
+      ...Object.fromEntries(given.filter(isForPage)),
+      // The kit has added its checks to these.
+      invariants: Reflect.get(protocol, 'invariants'),
+      updates,
+      mistakes: protocol.mistakes?.slice(0, MACHINE_LIMITS.mistakes),
+      node: {
+        initial,
+        durable,
+        serves,
+        states: mapValues(states, targetsOf),
+        inEveryState: targetsOf(inEveryState),
+        statechart,
+      },
+    },
+    { outline: outlineDefined, replace: outlineMachine },
+  );
+};
+
+const requests: Record<string, (...args: never[]) => string> = {
+  ...monitorRequests,
+  load() {
+    const protocol = evaluate();
+    Object.assign(requests, createSteps(protocol));
+    return outlineProtocol(protocol);
+  },
+};
+
+const encodeError = (thrown: unknown): string => {
+  const { cause, consoleLines, keys, line, message, name, stack } = Object(thrown);
+  const text = thrown === null ? 'out of memory' : String(message ?? thrown);
+  const prefix = /^(Type|Reference|Range)Error$/.test(name) ? `${name}: ` : '';
+  const frames = `${Object(cause).stack}${stack}`;
+  return `!${JSON.stringify({ message: prefix + text, keys, line, stack: frames, output: consoleLines })}`;
+};
+
+/** Answers a request. A reply that starts with `!` is an error. */
+export const serve = (request: string): string => {
+  try {
+    if (request.startsWith('(')) return call(request.slice(1));
+    const [name, ...args] = decodeTrusted(request, { expand: stateOf }) as [string, ...never[]];
+    return requests[name]?.(...args) ?? '';
+  } catch (thrown) {
+    return encodeError(thrown);
+  }
+};
