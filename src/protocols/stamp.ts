@@ -20,3 +20,6 @@ export const stampIn = (id: string): string | undefined => /-code-([\da-f]{12})$
 /** Returns the stamped ID that a normalised link names, as its protocol or as its second cluster's. */
 export const findStampedId = (hash: string): string | undefined =>
   /(?:^#\/|[?&]with=)([a-z\d-]{1,46}-code-[\da-f]{12})(?=[/?&]|$)/.exec(hash)?.[1];
+
+/** Returns whether a text has a stamped ID anywhere in it. */
+export const mentionsStamp = (text: string): boolean => /-code-[\da-f]{12}(?![\w-])/i.test(text);

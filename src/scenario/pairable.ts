@@ -1,3 +1,5 @@
+import type { Protocol } from '../sim/protocol/protocol.ts';
+
 /** The protocols that replicate a key at several servers and need no regions. Others with `put` keep it at one, write transactions or mine blocks. */
 export const STORES: readonly string[] = [
   'raft',
@@ -20,6 +22,10 @@ export const STORES: readonly string[] = [
   'crdt',
   'gossip',
 ];
+
+/** Whether a protocol can be paired with the stores. One that runs in the sandbox can if it serves writes and reads. */
+export const isStore = ({ code, id, operations }: Protocol): boolean =>
+  code ? operations.includes('put') && operations.includes('get') : STORES.includes(id);
 
 /** The atomic commit protocols, and the idea in which each differs. */
 export const COMMIT_DESIGNS = [

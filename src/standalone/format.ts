@@ -10,12 +10,15 @@ export const PAYLOAD_ID = 'payload';
 export interface BundleParts {
   readonly entry: string;
   readonly shared: readonly string[];
-  /** The further files of each built-in protocol, `CUSTOM`, `COMPARISONS`, `SLIDE_BLOCKS` and `rolePlayPart`. */
+  /** The further files of each built-in protocol, `CUSTOM`, `SANDBOX`, `COMPARISONS`, `SLIDE_BLOCKS` and `rolePlayPart`. */
   readonly protocols: Readonly<Record<string, readonly string[]>>;
 }
 
 /** Stands for any custom protocol. No protocol can have this ID. */
 export const CUSTOM = '*';
+
+/** Stands for the sandbox, which runs a protocol from a link. */
+export const SANDBOX = ':sandbox';
 
 /** Stands for the page that compares protocols. */
 export const COMPARISONS = ':compare';
@@ -49,4 +52,5 @@ export interface Payload extends Opening {
   readonly workerModules: readonly string[];
   readonly css: string;
   readonly notices: string;
+  readonly sources: readonly string[];
 }

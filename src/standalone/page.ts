@@ -38,6 +38,8 @@ export interface Opening {
 export interface Standalone extends Opening {
   /** The licences of the bundled packages. */
   readonly notices: string;
+  /** The files of the protocols that run in the sandbox. */
+  readonly sources: readonly string[];
   readonly startWorker: (name: string) => Worker;
 }
 

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { scenariosOf } from '../../protocols/free-play.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
+import { findStampedId } from '../../protocols/stamp.ts';
 import { crossingNotices } from '../../scenario/crossing-notices.ts';
 import { decodeText, EncodingError } from '../../scenario/files/decode-text.ts';
 import { detectFileKind } from '../../scenario/files/file-kind.ts';
@@ -108,6 +109,19 @@ const loadFirstCluster = async (hash: string, warn: Warn): Promise<LoadedScenari
     : loadLink(withoutPartner(hash), warn);
 };
 
+/** Loads a link's code into the sandbox, and never into this process. A mistake in it is refused as in a `--protocol` file. */
+const findCodeProblem = async (hash: string): Promise<string | null> => {
+  const id = findStampedId(hash);
+  if (id === undefined) return null;
+  const failure = await (await import('../../labs/own/register.ts')).loadLinkedCode(hash);
+  if (failure !== null) return failure.problem.sentence;
+  const mistakes = ((await loadProtocol(id))?.mistakes ?? []).map(
+    ({ location, message }) =>
+      `This link’s code has a mistake${location ? ` at line ${location.line}` : ''}. ${message}`,
+  );
+  return mistakes.length === 0 ? null : mistakes.join('\n');
+};
+
 const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
   const page = /^#\/(compare|sweep|experiment)s?(?:[/?]|$)/.exec(normalizeLink(link))?.[1];
   if (page !== undefined) {
@@ -116,6 +130,8 @@ const loadLink = async (link: string, warn: Warn): Promise<LoadedScenario> => {
     );
   }
   const hash = normalizeLink(link);
+  const codeProblem = await findCodeProblem(hash);
+  if (codeProblem !== null) return problem(codeProblem);
   if (hasPartner(hash) || findPreparedPair(hash)) return loadFirstCluster(hash, warn);
   const view = readView(hash);
   const decoded = decodeLink(link);

@@ -2,16 +2,18 @@ import { workerData } from 'node:worker_threads';
 import { runJob } from '../../compare/jobs/run-job.ts';
 import { createDesignHandlers } from '../../hunt/design/handler.ts';
 import { createHuntHandlers } from '../../hunt/handler.ts';
+import { registerSource } from '../../labs/own/register.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { exposeHandlers } from '../../workers/connection.ts';
 import { evaluateBundle } from '../custom/evaluate.ts';
 import { runSeed } from '../sim/run-seed.ts';
 import type { ThreadApi, ThreadData } from './start.ts';
 
-const { customCode, port }: ThreadData = workerData;
+const { customCode, port, sources }: ThreadData = workerData;
 if (customCode !== undefined) evaluateBundle(customCode);
+for (const source of sources) registerSource(source);
 
-// Only grading needs the sandbox.
+// Only grading needs the labs.
 const loadLabs = async () => (await import('../../labs/grading/handlers.ts')).labHandlers;
 
 const handlers: ThreadApi = {

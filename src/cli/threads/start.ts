@@ -4,6 +4,7 @@ import type { CompareApi } from '../../compare/jobs/jobs.ts';
 import type { DesignApi } from '../../hunt/design/messages.ts';
 import type { HuntApi } from '../../hunt/messages.ts';
 import type { LabApi } from '../../labs/grading/handlers.ts';
+import { listSources } from '../../protocols/index.ts';
 import { connectWorker } from '../../workers/connection.ts';
 import type { Handlers, PoolWorker } from '../../workers/pool.ts';
 import type { SeedApi } from '../sim/run-seed.ts';
@@ -16,6 +17,8 @@ export interface ThreadData {
   readonly port: MessagePort;
   /** The compiled `--protocol` files. Passing code, not paths, gives every thread the same version. */
   readonly customCode: string | undefined;
+  /** The code from links, which runs only in the sandbox. */
+  readonly sources: readonly string[];
 }
 
 /** Starts `count` threads, or one per core. `Api` is the part of the script's handlers that the caller uses. */
@@ -27,7 +30,7 @@ export const startThreads = <Api extends Handlers>(
   Array.from({ length: count ?? availableParallelism() }, () => {
     const { port1, port2 } = new MessageChannel();
     const thread = new Worker(script, {
-      workerData: { port: port2, customCode } satisfies ThreadData,
+      workerData: { port: port2, customCode, sources: listSources() } satisfies ThreadData,
       // The DOM's and Node's types describe the same class.
       transferList: [port2 as unknown as TransferListItem],
       // Runs allocate many short-lived objects; a larger young generation copies fewer of them.

@@ -1,4 +1,4 @@
-import { CUSTOM_PROTOCOL_HINT } from '../../protocols/registry.ts';
+import { customProtocolHint } from '../../protocols/registry.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
@@ -43,7 +43,7 @@ export const validateComparison = async (
   for (const contender of order.contenders) {
     const protocol = await loadProtocol(contender.protocol);
     if (protocol === null)
-      return `There is no protocol ${contender.protocol}. ${CUSTOM_PROTOCOL_HINT}`;
+      return `There is no protocol ${contender.protocol}. ${customProtocolHint(contender.protocol)}`;
     if (protocol.operations.length === 0)
       return `${protocol.title} serves no client requests, so there is nothing to compare.`;
     if (storyOf(order) === null) return `There is no story ${order.story}.`;

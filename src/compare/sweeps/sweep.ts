@@ -1,4 +1,4 @@
-import { CUSTOM_PROTOCOL_HINT } from '../../protocols/registry.ts';
+import { customProtocolHint } from '../../protocols/registry.ts';
 import { formerEngineNotice } from '../../scenario/engine-notices.ts';
 import { restoreEngine } from '../../scenario/engine-revision.ts';
 import { fileProblemText, readScenarioFile } from '../../scenario/files/read-file.ts';
@@ -112,7 +112,7 @@ const scenarioOf = async (
   const protocol = await loadProtocol(id);
   const story = storyOf(staging, protocol ?? undefined);
   if (protocol === null)
-    throw new SweepError(`There is no protocol ${id}. ${CUSTOM_PROTOCOL_HINT}`);
+    throw new SweepError(`There is no protocol ${id}. ${customProtocolHint(id)}`);
   if (story === null) throw new SweepError(`There is no story ${source.story}.`);
   return (await setUpColumn(staging, { protocol: id }, loadProtocol)).scenario;
 };

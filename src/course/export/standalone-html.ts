@@ -1,5 +1,6 @@
 import { strFromU8 } from 'fflate';
 import { CUSTOM_SITE_ID, type CustomSite } from '../../custom/site.ts';
+import { sourceOf } from '../../protocols/index.ts';
 import {
   type BundleParts,
   COMPARISONS,
@@ -9,6 +10,7 @@ import {
   PAYLOAD_ID,
   type Payload,
   rolePlayPart,
+  SANDBOX,
   SLIDE_BLOCKS,
 } from '../../standalone/format.ts';
 import { withoutPreloads } from '../../standalone/link-modules.ts';
@@ -73,7 +75,9 @@ export const exportHtml = async (source: ExportSource, opening: Opening): Promis
     strFromU8(await source.read(MANIFEST_PATH)),
   );
   const { hasComparisons, protocols, rolePlays = [], slides, title } = opening;
+  const sources = protocols.flatMap((id) => sourceOf(id) ?? []);
   const ids = [
+    ...(sources.length > 0 ? [SANDBOX] : []),
     ...protocols.map((id) =>
       source.custom?.catalogue.some((each) => each.id === id) ? CUSTOM : id,
     ),
@@ -86,6 +90,7 @@ export const exportHtml = async (source: ExportSource, opening: Opening): Promis
   const scripts = new Set([...scriptsOf(page, ids), ...workerModules]);
   const payload: Payload = {
     ...opening,
+    sources,
     modules: Object.fromEntries(
       (await readTexts(source, [...scripts])).map(([name, code]) => [name, withoutPreloads(code)]),
     ),
@@ -95,7 +100,7 @@ export const exportHtml = async (source: ExportSource, opening: Opening): Promis
     css: await readCss(source, filesOf(page, ids)),
     notices: strFromU8(await source.read('notices.txt')),
   };
-  const scriptSources = `'${loader.hash}' blob:${custom ? ' data:' : ''}`;
+  const scriptSources = `'${loader.hash}' blob:${custom ? ' data:' : ''}${sources.length > 0 ? " 'wasm-unsafe-eval'" : ''}`;
   // Apart from the title, the author's text is only in the payload, where the HTML parser cannot see it.
   return `<!doctype html>
 <html lang="en">

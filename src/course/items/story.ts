@@ -1,5 +1,5 @@
 import { lazy } from '../../kit/protocol/lazy.ts';
-import { loadProtocol } from '../../protocols/index.ts';
+import { loadProtocol, withCode } from '../../protocols/index.ts';
 import { findProblems } from '../../scenario/files/find-problems.ts';
 import { withoutFreePlayPrefix } from '../../scenario/free-play-label.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
@@ -28,7 +28,7 @@ export const linkFromStart = (protocol: Protocol, scenario: Scenario): string =>
     protocol.scenarios,
   );
   if (link.kind === 'problem') throw new CourseError(link.problem.sentence);
-  return link.hash.replace(/^(#\/[^/]+\/[^/?]+)\?.*/, '$1');
+  return withCode(link.hash.replace(/^(#\/[^/]+\/[^/?]+)\?.*/, '$1'), protocol.id);
 };
 
 /** Returns the key of a story that is not in the library. It survives edits that keep the title. */
@@ -129,7 +129,7 @@ export const loadStoryItem = async (link: string, newTitle: string): Promise<Ite
       story: { protocol, scenario: resolved.scenario, asks: [], correctOption: () => null },
     };
   }
-  const start = id === null ? linkFromStart(protocol, scenario) : `#/${id}`;
+  const start = id === null ? linkFromStart(protocol, scenario) : withCode(`#/${id}`, protocol.id);
   const story: ItemStory = {
     protocol,
     scenario,

@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/data/time.ts';
-import type { Run } from '../../sim/run/run.ts';
+import { eventsPerSlice, type Run } from '../../sim/run/run.ts';
 
 /** A computation that yields wherever a frame may interrupt it. */
 export type Task<Result> = Generator<void, Result>;
@@ -16,5 +16,5 @@ const EVENTS_PER_STEP = 50;
 
 /** Advances a run to a time. */
 export function* advanceInSteps(run: Run, toMicros: Micros): Task<void> {
-  while (!run.advanceSome(toMicros, EVENTS_PER_STEP)) yield;
+  while (!run.advanceSome(toMicros, eventsPerSlice(run.protocol, EVENTS_PER_STEP))) yield;
 }

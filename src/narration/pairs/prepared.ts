@@ -9,7 +9,7 @@ import {
   withoutPartner,
 } from '../../scenario/links/partner-link.ts';
 import { type ResolvedLink, resolveLink } from '../../scenario/links/resolve-link.ts';
-import { canPair } from '../../scenario/pairable.ts';
+import { canPair, isStore } from '../../scenario/pairable.ts';
 import { findPreparedPair, type PreparedPair } from '../../scenario/prepared-pairs.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -162,7 +162,8 @@ const prepare = async (
 ): ReturnType<typeof loadPartner> => {
   const other = await resolveLink(decodeLink(`#/${id}/free-play`), loadProtocol);
   if (other.kind !== 'scenario') return other.kind === 'problem' ? other : NO_FIRST;
-  if (!prepared && !canPair(first.protocol.id, other.protocol.id))
+  const areStores = id !== first.protocol.id && [first.protocol, other.protocol].every(isStore);
+  if (!prepared && !areStores && !canPair(first.protocol.id, id))
     return linkFailure(
       'invalid',
       `${first.protocol.title} cannot be paired with ${other.protocol.title}. Choose two different stores or two different commit protocols.`,

@@ -3,16 +3,11 @@
  *
  *     #/ring-code-0123456789ab/free-play?t=1.5&code=1/PAYLOAD
  */
-import { sourceOf } from '../../protocols/index.ts';
 import { normalizeLink } from './link-text.ts';
 import { packText, type UnpackedPayload, unpackText } from './payload.ts';
 
-/** Adds a protocol's code, if it has any and the link lacks it, to the hash of one of its pages. */
-export const withCode = (hash: string, protocol: string): string => {
-  const source = sourceOf(protocol);
-  if (source === undefined || /[?&]code=/.test(hash)) return hash;
-  return `${hash}${hash.includes('?') ? '&' : '?'}code=1/${packText(source)}`;
-};
+/** Returns the value of `code` for a protocol file. */
+export const packCode = (source: string): string => `1/${packText(source)}`;
 
 /** Returns the code in a link or the kind of damage to it, or null if it has none. */
 export const readCode = (link: string): UnpackedPayload | null => {

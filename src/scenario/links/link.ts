@@ -1,5 +1,5 @@
 import { formatInteger } from '../../kit/presentation/words.ts';
-import { protocols, revisionOf } from '../../protocols/index.ts';
+import { protocols, revisionOf, withCode } from '../../protocols/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -13,7 +13,6 @@ import { CURRENT_VERSION, OLDEST_DIFFERENCE_VERSION, upgrade } from '../schema/v
 import { withoutCopiedId } from '../stories/story-titles.ts';
 import { uncapitalised } from '../wording.ts';
 import { parseTree, plainTree, type SharedTree } from './branch-tree.ts';
-import { withCode } from './code.ts';
 import { type Difference, differenceBetween, parseDifference } from './difference.ts';
 import { type LinkFailure, libraryChanged, linkFailure } from './link-problem.ts';
 import { salvageQuery } from './link-query.ts';

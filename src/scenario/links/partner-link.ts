@@ -1,10 +1,11 @@
 import { isFreePlay } from '../../protocols/free-play.ts';
+import { withCode } from '../../protocols/index.ts';
+import { findStampedId } from '../../protocols/stamp.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { PREPARED_PAIRS, type PreparedPair } from '../prepared-pairs.ts';
-import { withCode } from './code.ts';
 import { decodeLink, type EncodedLink, encodeLink, MAXIMUM_LINK_CHARACTERS } from './link.ts';
 import { linkNotices } from './link-notices.ts';
 import { type LinkFailure, linkFailure } from './link-problem.ts';
@@ -51,8 +52,11 @@ export const withPartner = (
 };
 
 /** Returns the link of a pair's first cluster alone. */
-export const withoutPartner = (hash: string): string =>
-  hash.replace(/(?<=[?&])(?:opposite|pair|with)=[^&]*&?/g, '').replace(/[?&]$/, '');
+export const withoutPartner = (hash: string): string => {
+  const alone = hash.replace(/(?<=[?&])(?:opposite|pair|with)=[^&]*&?/g, '');
+  const hasOwnCode = findStampedId(alone) !== undefined;
+  return (hasOwnCode ? alone : alone.replace(/(?<=[?&])code=[^&]*&?/, '')).replace(/[?&]$/, '');
+};
 
 /** Returns the second protocol of a link that only names two, such as `#/raft/free-play?with=dynamo`. */
 export const findNamedPartner = (hash: string): string | undefined =>

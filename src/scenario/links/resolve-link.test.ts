@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CUSTOM_PROTOCOL_HINT } from '../../protocols/registry.ts';
+import { customProtocolHint } from '../../protocols/registry.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { firstElection, library, oldLeader, typicalScenario } from '../testing/example.ts';
 import { decodeLink, encodeLink } from './link.ts';
@@ -84,12 +84,12 @@ describe('a link that cannot be resolved', () => {
     [
       '#/chord/join',
       'unknown-protocol',
-      `This version of Quorate has no protocol called "chord". ${CUSTOM_PROTOCOL_HINT}`,
+      `This version of Quorate has no protocol called "chord". ${customProtocolHint('chord')}`,
     ],
     [
       hashOf({ ...typicalScenario, protocol: 'chord' }),
       'unknown-protocol',
-      `This version of Quorate has no protocol called "chord". ${CUSTOM_PROTOCOL_HINT}`,
+      `This version of Quorate has no protocol called "chord". ${customProtocolHint('chord')}`,
     ],
     ['#/raft/figure-9', 'unknown-scenario', 'The library has no story called "figure-9" for Raft.'],
   ])('%s', async (link, code, sentence) => {

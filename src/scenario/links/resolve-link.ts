@@ -1,5 +1,5 @@
 import { scenariosOf } from '../../protocols/free-play.ts';
-import { CUSTOM_PROTOCOL_HINT } from '../../protocols/registry.ts';
+import { customProtocolHint } from '../../protocols/registry.ts';
 import type { LibraryScenario } from '../../sim/protocol/parts/teaching.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
@@ -163,7 +163,7 @@ export const resolveLink = async (
   if (protocol === null) {
     return linkFailure(
       'unknown-protocol',
-      `This version of Quorate has no protocol called ${quoted(id)}. ${CUSTOM_PROTOCOL_HINT}`,
+      `This version of Quorate has no protocol called ${quoted(id)}. ${customProtocolHint(id)}`,
     );
   }
   const found = await scenarioOf(link, protocol);

@@ -16,6 +16,7 @@ import { problemOf } from './own-protocol.ts';
 import { type CodeReplay, replayOn, startAfresh } from './replay.ts';
 import { STARTER } from './starter.ts';
 import { recallPane, rememberPane } from './tab-memory.ts';
+import { markWrittenHere } from './written-here.ts';
 
 const SLICE_MILLIS = 30;
 
@@ -60,7 +61,12 @@ const prepare = async (
   options: OpenOptions,
 ): Promise<ShowCode> => {
   try {
-    const { atMicros, eventCount = null, gaps, run } = await makeRun(await loadSource(source));
+    const {
+      atMicros,
+      eventCount = null,
+      gaps,
+      run,
+    } = await makeRun(markWrittenHere(await loadSource(source)));
     return () => {
       try {
         session.open(run.protocol, run.scenario, atMicros, {

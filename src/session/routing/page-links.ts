@@ -1,3 +1,5 @@
+import { withCode } from '../../protocols/index.ts';
+
 /** Protocols that differ in all that the textbooks' table is about. */
 const contrasts = [
   'raft',
@@ -23,7 +25,8 @@ export const comparisonIn = (story: string, protocol: string): string =>
 export const INTRODUCTION = 'first-visit';
 
 /** Returns the link to a library story. */
-export const storyAddress = (protocol: string, story: string): string => `#/${protocol}/${story}`;
+export const storyAddress = (protocol: string, story: string): string =>
+  withCode(`#/${protocol}/${story}`, protocol);
 
 /** Returns the link to a page of the library, by default its map, or to a search made there. */
 export const libraryAddress = (

@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, normalizePath, type Plugin } from 'vite';
 import { root as repository } from '../tooling/process.mjs';
+import { sandboxAssets } from '../tooling/sandbox-assets.mjs';
 import { findCounterpart } from './counterpart.ts';
 
 /** Creates a temporary folder for `use`. It is inside the repository so that packages resolve. */
@@ -63,8 +64,9 @@ export const buildMeasurer = async (checkout: string, folder: string): Promise<s
     root: repository,
     publicDir: false,
     logLevel: 'error',
-    plugins: isOther ? [importFrom(checkout)] : [],
-    ssr: { noExternal: true },
+    plugins: [sandboxAssets() as Plugin, isOther && importFrom(checkout)],
+    // QuickJS's loader is written for its own folder.
+    ssr: { noExternal: true, external: ['@jitl/quickjs-wasmfile-release-sync'] },
     build: {
       ssr: fileURLToPath(new URL('./measure.ts', import.meta.url)),
       outDir: folder,

@@ -25,6 +25,7 @@ const loaders: Readonly<Record<NodeSection, () => Promise<readonly BenchCase[]>>
   hunt: async () => (await import('./hunt.ts')).huntCases,
   actions: async () => (await import('./actions.ts')).actionCases,
   failures: async () => (await import('./failures.ts')).failureCases,
+  sandbox: async () => (await import('./sandbox.ts')).sandboxCases,
   play: async () => (await import('./play.ts')).playCases,
 };
 

@@ -25,6 +25,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
   election: { steps: ['^Crash'], millis: 6_500 },
   partition: { steps: ['^Partition', FIRST_ITEM, 1_300, '^Write', 300, FIRST_ITEM], millis: 6_000 },
   dial: { before: ['^Partition', 'item:^Slow network', 1_500], steps: ['^Write'], millis: 5_000 },
+  starter: { ...FIRST_WRITE, hash: '#/write' },
   pair: { hash: '#/pair/who-answers?t=1', steps: ['^Play$'], millis: 6_500 },
 };
 

@@ -10,6 +10,7 @@ export const nodeSections = {
   hunt: { title: 'Random search in Raft, per CPU second', turns: 1 },
   actions: { title: 'A write in free play, CPU time', turns: 1 },
   failures: { title: 'The table of failures, CPU time', turns: 1 },
+  sandbox: { title: 'A protocol from a link, CPU time', turns: 1 },
   play: { title: 'Play to the ending, counted in frames', turns: 1 },
 } as const;
 

@@ -1,4 +1,4 @@
-import type { MouseEventHandler } from 'react';
+import type { MouseEventHandler, ReactNode } from 'react';
 import { directionOf } from '../../../text/direction.ts';
 import { type Tip, tipAttributes } from '../../../ui/Button.tsx';
 import { ChevronIcon } from '../../../ui/icons.tsx';
@@ -10,6 +10,8 @@ interface TitleButtonProps extends Tip {
   /** Whether the context is a warning. */
   readonly isCaution?: boolean;
   readonly title: string;
+  /** Stands beside the title, which is shortened to make room for it. */
+  readonly badge?: ReactNode;
   /** What the button does, for screen readers. */
   readonly action?: string;
   readonly popup?: 'dialog' | 'menu';
@@ -21,6 +23,7 @@ export const TitleButton = ({
   context,
   isCaution = false,
   title,
+  badge,
   action,
   popup = 'dialog',
   onClick,
@@ -36,6 +39,7 @@ export const TitleButton = ({
   >
     <span className={styles['title']}>
       <span dir={directionOf(title)}>{title}</span>
+      {badge}
       <ChevronIcon />
     </span>
     <span className={styles['context']} dir={directionOf(context)}>

@@ -2,6 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { judgeRun } from '../../check/run/judge-run.ts';
+import { loadCustomProtocols } from '../../cli/custom/load.ts';
+import { protocolTemplate } from '../../cli/new/template.ts';
+import { temporaryFolder } from '../../cli/testing/temporary-folder.ts';
 import { loadSource } from '../../labs/own/register.ts';
 import { EVERYTHING } from '../../labs/own/testing/everything.ts';
 import { listRunStops, loadGuide } from '../../narration/index.ts';
@@ -13,9 +16,6 @@ import { seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { protocolTemplate } from '../new/template.ts';
-import { temporaryFolder } from '../testing/temporary-folder.ts';
-import { loadCustomProtocols } from './load.ts';
 
 // Test files share the registry.
 const builtInCount = protocols.length;

@@ -1,0 +1,108 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { courseAddress } from '../src/course/address.ts';
+import { parseCourse } from '../src/course/course-text.ts';
+import { machineFile } from '../src/labs/own/testing/machine-file.ts';
+import { stampedId } from '../src/protocols/stamp.ts';
+import { packCode } from '../src/scenario/links/code.ts';
+import { STARTER } from '../src/session/own/starter.ts';
+import { choose, openLink, stageOf, waitForRun } from './cluster.ts';
+import { expect, test } from './fixtures.ts';
+import { openOffline } from './navigation.ts';
+
+test.describe.configure({ timeout: 300_000 });
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const linkTo = (source: string, id: string, path: string): string =>
+  `#/${stampedId(id, source)}/${path}${path.includes('?') ? '&' : '?'}code=${packCode(source)}`;
+
+const example = (id: string, path: string): string =>
+  linkTo(readFileSync(`src/examples/${id}.ts`, 'utf8'), id, path);
+
+const starter = (path: string): string => linkTo(STARTER, /id: '(.*)'/.exec(STARTER)![1], path);
+
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true });
+const labelOf = (page: Page) => page.getByText('From a link', { exact: true });
+
+/** Starts a search, whose workers need the code too. */
+const findViolation = async (page: Page): Promise<void> => {
+  await choose(page, 'More', 'Find a violation');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: /^(Search|Start)/ }).click();
+  await expect(dialog).toContainText(/[1-9][\d,]* (of [\d,]+ )?runs?|Found/);
+};
+
+test('a link with code has States, What if, a search and Present', async ({ page }) => {
+  await openLink(page, starter('free-play?t=1&tab=states'));
+  await expect(labelOf(page)).toBeVisible();
+  await expect(page.getByText('Each server runs this machine')).toBeVisible();
+  await page.getByRole('tab', { name: 'What if' }).click();
+  await expect(page.getByRole('table').getByRole('link').first()).toHaveAttribute('href', /code=1/);
+  await findViolation(page);
+  await page.keyboard.press('Escape');
+  await button(page, 'Present').click();
+  await expect(button(page, 'Share')).toBeHidden();
+  await expect(labelOf(page)).toBeVisible();
+});
+
+test('it pairs with a built-in store, and the pair’s link opens afresh', async ({ page }) => {
+  await openLink(page, starter('free-play?t=1'));
+  await button(page, /^Compare with/).click();
+  await page.getByRole('dialog').getByRole('button', { name: /^Raft/ }).first().click();
+  await expect(page).toHaveURL(/code=1.*with=raft/);
+  await page.reload();
+  await expect(page.getByRole('banner')).toContainText(/and Raft.*From a link/);
+});
+
+test('its phases and monitors work in an embed', async ({ page }) => {
+  await page.goto(`?embed${example('flooding', 'duplicates?t=0.4')}`);
+  await waitForRun(page);
+  await expect(labelOf(page)).toBeVisible();
+  await expect(stageOf(page)).toContainText('One message delivered twice');
+});
+
+test('its exported file plays and searches without a network', async ({ page }, info) => {
+  await openLink(page, example('election', 'leader-crashes?t=1.5'));
+  await button(page, 'Share').click();
+  const download = page.waitForEvent('download');
+  await button(page, /^HTML$/).click();
+  await (await download).saveAs(info.outputPath('run.html'));
+  await openOffline(page, info.outputPath('run.html'));
+  await waitForRun(page);
+  await expect(labelOf(page)).toBeVisible();
+  await expect(stageOf(page)).toContainText('Leader');
+  await findViolation(page);
+});
+
+test('a lecture steps through its runs', async ({ page }) => {
+  const items = [example('election', 'two-votes'), example('flooding', 'detour?t=0.3&tab=states')];
+  const lecture = parseCourse(`# Course: Mine\n\n${items.map((link) => `- ${link}`).join('\n')}\n`);
+  await page.goto(`?present${courseAddress(lecture)}?item=1`);
+  await waitForRun(page);
+  await expect(labelOf(page).locator('..')).toContainText('Election');
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(labelOf(page).locator('..')).toContainText('Flooding', { timeout: 1_000 });
+  }).toPass();
+  await page.reload();
+  await expect(labelOf(page).locator('..')).toContainText('Flooding');
+});
+
+test('its markup stays text, and nothing is fetched or stored for it', async ({ page }) => {
+  const markup = '<img src="/probe"> [link](/probe) <b>x</b>';
+  const citation = `{ paper: '${markup}', section: '1', url: '/probe' }`;
+  const source = machineFile({
+    action: `node.broadcast({ type: '${markup}' });`,
+    members: `title: '${markup}', paper: ${citation}, rules: [{ id: 'small/r', title: '${markup}', claim: 'c', citation: ${citation} }],
+      invariants: [invariant('i', () => false, { label: '${markup}' })],`,
+  });
+  const requests: string[] = [];
+  page.on('request', (request) => requests.push(request.url()));
+  await openLink(page, linkTo(source, 'small', 'free-play?t=0.305'));
+  await expect(page.getByRole('banner')).toContainText(markup);
+  await expect(labelOf(page)).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[src*=probe], [href$=probe]')).toHaveCount(0);
+  expect(requests.filter((url) => url.endsWith('probe'))).toEqual([]);
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('small');
+});

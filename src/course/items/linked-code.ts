@@ -1,0 +1,17 @@
+import { mentionsStamp } from '../../protocols/stamp.ts';
+import { type Course, CourseError } from '../course.ts';
+
+/** Throws if a link, a slide or an ID needs code from a link, unless it is in a lecture or course. Marking runs no such code. */
+export const refuseCodeIn = ({ kind }: Pick<Course, 'kind'>, text: string): void => {
+  if (kind !== 'course' && mentionsStamp(text))
+    throw new CourseError(
+      'Homework cannot use a protocol whose code is in a link. Show it in a lecture, or publish a site that has it: quorate build --protocol FILE.',
+    );
+};
+
+/** Loads the protocol that a link defines, if any. Throws a `CourseError` if its code is damaged or fails. */
+export const loadCodeOf = async (link: string): Promise<void> => {
+  if (!mentionsStamp(link)) return;
+  const failure = await (await import('../../labs/own/register.ts')).loadLinkedCode(link);
+  if (failure !== null) throw new CourseError(failure.problem.sentence);
+};

@@ -1,0 +1,87 @@
+import { readFileSync } from 'node:fs';
+import { compileFunction } from 'node:vm';
+import { transform } from 'sucrase';
+import * as xstate from 'xstate';
+import { instrument } from '../../custom/instrument.ts';
+import { connectProtocol } from '../../labs/own/load.ts';
+import { startSandbox } from '../../labs/own/sandbox.ts';
+import { fillTable } from '../../narration/run-cases.ts';
+import { DEFAULT_QUESTION, loadTables, tableRequestOf } from '../../narration/what-if.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { randomFaultScript } from '../../scenario/random-faults.ts';
+import { STARTER } from '../../session/own/starter.ts';
+import { seconds } from '../../sim/data/time.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { Run } from '../../sim/run/run.ts';
+import { type BenchCase, cpuMillis, rowCase } from './case.ts';
+
+const EXAMPLES = ['election', 'flooding', 'quorum-register'];
+const SEEDS_IN_TURN = 3;
+
+/** Runs a file in this process, with the kit that the command gives it. */
+const loadNatively = (source: string): Protocol => {
+  const { kit } = instrument(
+    (error) => error,
+    () => source,
+  );
+  const exports: { default?: Protocol } = {};
+  const { code } = transform(source, { transforms: ['typescript', 'imports'] });
+  compileFunction(code, ['require', 'exports'])(
+    (name: string) => (name === 'xstate' ? xstate : kit),
+    exports,
+  );
+  return exports.default as Protocol;
+};
+
+/** Each sandbox starts with nothing in its caches. */
+const loadInSandbox = async (source: string): Promise<Protocol> =>
+  connectProtocol(await startSandbox(source), source);
+
+/** Returns the CPU time of 1,000 events of the playground under random faults, with its monitors. */
+const measureEvents = (protocol: Protocol, firstSeed: number): number => {
+  const playground = protocol.scenarios.find(({ id }) => id === 'playground')?.scenario;
+  if (!playground) throw new Error(`${protocol.title} has no playground.`);
+  const start = cpuMillis();
+  let events = 0;
+  for (let seed = firstSeed; seed < firstSeed + SEEDS_IN_TURN; seed++) {
+    const script = randomFaultScript(seed, playground.nodes, seconds(10));
+    const run = Run.start(protocol, { ...playground, seed, script });
+    run.advanceTo(seconds(20));
+    events += run.eventCount;
+  }
+  return ((cpuMillis() - start) * 1_000) / events;
+};
+
+const measureTable = async (protocol: Protocol): Promise<number> => {
+  const tables = await loadTables(protocol);
+  const request = tableRequestOf(protocol, freePlayOf(protocol).scenario, DEFAULT_QUESTION, tables);
+  const start = cpuMillis();
+  await fillTable(protocol, request, () => {});
+  return cpuMillis() - start;
+};
+
+const compare = (native: number, sandboxed: number) =>
+  ({
+    Command: [native, 'ms'],
+    Sandbox: [sandboxed, 'ms'],
+    Ratio: [sandboxed / native, 'ratio'],
+  }) as const;
+
+const eventCase = (name: string, source: string): BenchCase =>
+  rowCase(`1,000 events of ${name}`, async () => {
+    const native = loadNatively(source);
+    // Both engines first compile their code on other seeds, in a sandbox that is then dropped.
+    for (const protocol of [native, await loadInSandbox(source)]) measureEvents(protocol, 100);
+    return compare(measureEvents(native, 1), measureEvents(await loadInSandbox(source), 1));
+  });
+
+/** Runs the same files in the command's way and in the sandbox. */
+export const sandboxCases: readonly BenchCase[] = [
+  eventCase('the starter', STARTER),
+  ...EXAMPLES.map((name) => eventCase(name, readFileSync(`src/examples/${name}.ts`, 'utf8'))),
+  rowCase('What if of the starter', async () => {
+    // The sandbox goes first, so it pays for compiling the code that both share.
+    const sandboxed = await measureTable(await loadInSandbox(STARTER));
+    return compare(await measureTable(loadNatively(STARTER)), sandboxed);
+  }),
+];

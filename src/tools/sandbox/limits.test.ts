@@ -1,0 +1,192 @@
+import { describe, expect, it, vi } from 'vitest';
+import { loadSource } from '../../labs/own/register.ts';
+import { machineFile } from '../../labs/own/testing/machine-file.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { advanceWithin } from '../../session/playback/advance.ts';
+import { seconds } from '../../sim/data/time.ts';
+import { Run } from '../../sim/run/run.ts';
+import { locationOf } from '../../sim/scenario/errors.ts';
+
+const start = async (parts: object): Promise<Run> => {
+  const protocol = await loadSource(machineFile(parts));
+  return Run.start(protocol, freePlayOf(protocol).scenario);
+};
+
+const play = async (parts: object): Promise<Run> => {
+  const run = await start(parts);
+  run.advanceTo(seconds(0.25));
+  run.protocol.describeNode(run.world.node('n1').state);
+  return run;
+};
+
+const failureOf = (parts: object) =>
+  play(parts).then(
+    () => null,
+    (error) => ({ message: error.message, line: locationOf(error)?.line }),
+  );
+
+const describing = (members: string) => ({
+  members: `presentation: { describeNode: () => nodeDescription({ role: 'r', belief: 'b', fields: {}, ${members} }) },`,
+});
+
+describe('the sandbox', () => {
+  it.each([
+    [
+      'a loader',
+      { members: 'presentation: { loadFigure: () => 1 },' },
+      /cannot run "presentation.loadFigure".*command/,
+      10,
+    ],
+    ['a collector', { members: 'measuring: () => 1,' }, /cannot run "measuring".*command/, 10],
+    ['a claim to be built in', { members: "builtInId: 'small'," }, /cannot run "builtInId"/, 10],
+    [
+      'another file',
+      { top: "import { a } from './a.ts'; a();" },
+      /only from "quorate" and "xstate".*command/,
+      3,
+    ],
+    [
+      'a class',
+      { top: 'class Log {}', action: 'node.state.count = new Log();' },
+      /class Log.*command/,
+    ],
+    [
+      'a shared variable',
+      { top: 'let total = 0;', action: 'total += 1;' },
+      /variable outside functions/,
+      7,
+    ],
+    [
+      'a shared constant that changes',
+      { top: 'const all = [];', action: 'node.state.count = all.push(1);' },
+      /nondeterministic/,
+    ],
+    [
+      'an unrounded sine',
+      { action: 'node.state.count = Math.sin(1);' },
+      /Math\.sin\(\).*Round.*command/,
+    ],
+    [
+      'an unrounded power',
+      { top: 'const root = 2 ** 0.3;', action: 'node.state.count = root;' },
+      /operator \*\*/,
+    ],
+    ['the computer’s language', { action: "'a'.localeCompare('B');" }, /localeCompare/, 7],
+    ['the clock', { action: 'Date.now();' }, /Use node\.now/, 7],
+    ['a long title', { members: "title: 'x'.repeat(200)," }, /"title".*at most 100 characters/, 10],
+    ['an object as a title', { members: 'title: {},' }, /"title", which must be text/, 10],
+    [
+      '52 servers',
+      { members: 'cluster: { sizes: { choices: [3], minimum: 2, maximum: 52 } },' },
+      /from 0 to 51/,
+      10,
+    ],
+    [
+      'a colour in CSS',
+      describing("valueColour: 'url(https://example.com)'"),
+      /"valueColour", which must be a named colour/,
+    ],
+    [
+      'a description without its parts',
+      { members: 'presentation: { describeNode: () => ({}) },' },
+      /result of describeNode lacks/,
+    ],
+    ['an endless loop', { action: 'for (;;);' }, /does not end/, 7],
+    [
+      'an endless loop that catches its error',
+      { action: 'try { for (;;); } catch {}' },
+      /does not end/,
+      7,
+    ],
+    [
+      'endless recursion',
+      { top: 'const again = () => 1 + again();', action: 'again();' },
+      /recursion/,
+    ],
+    [
+      'endless work in a built-in function',
+      { action: "/(a+)+b/.test('a'.repeat(60));" },
+      /does not end/,
+    ],
+    ['a huge string', { action: "node.state.count = 'x'.repeat(200_000);" }, /too large/],
+    [
+      'a flood',
+      { action: "for (let i = 0; i < 600; i++) node.send(node.peers[0], { type: 'a' });" },
+      /at most 500/,
+    ],
+  ])('refuses %s by name', async (_, parts, message, line = undefined) => {
+    const failure = await failureOf(parts);
+    expect(failure?.message).toMatch(message);
+    if (line !== undefined) expect(failure.line).toBe(line);
+  });
+
+  it('runs a variable outside functions that no step changes, and maths whose result is rounded', async () => {
+    const run = await play({
+      top: 'let base = 1; base += 1;',
+      action:
+        'node.state.count = base ** 3 + Math.ceil(Math.log2(5)) + Math.round(Math.sin(1) * 100) / 100;',
+    });
+    expect(run.world.node('n1').state.context.count).toBeCloseTo(11.84);
+  });
+
+  it('has none of the page’s or Node’s names', async () => {
+    const names =
+      'window document fetch localStorage process require importScripts postMessage WebAssembly XMLHttpRequest';
+    const run = await play({
+      action: `node.state.count = '${names}'.split(' ').filter((name) => name in globalThis);`,
+    });
+    expect(run.world.node('n1').state.context.count).toEqual([]);
+  });
+
+  it('drops the address of a citation, and keeps markup as text', async () => {
+    const citation = "{ paper: '<b>x</b>', section: '[a](b)', url: 'https://example.com' }";
+    const { protocol } = await start({
+      members: `paper: ${citation}, rules: [{ id: 'small/r', title: 't', claim: 'c', citation: ${citation} }], invariants: [invariant('i', () => true, { citation: ${citation} })],`,
+    });
+    for (const each of [protocol.paper, protocol.rules[0].citation, protocol.monitors[0].citation])
+      expect(each).toEqual({ paper: '<b>x</b>', section: '[a](b)' });
+  });
+
+  it('takes a step anew if it reads the time or chance', async () => {
+    for (const value of ['node.now', 'node.random()', "arguments[0].event['now']"]) {
+      const source = machineFile({
+        action: `node.send(node.peers[0], { type: 'a', value: ${value} });`,
+      });
+      const protocol = await loadSource(
+        source.replace(/\((\{ context, .*? \} \})\) =>/, 'function ($1)'),
+      );
+      const run = Run.start(protocol, freePlayOf(protocol).scenario);
+      run.advanceTo(seconds(0.45));
+      const sent = [...run.records].flatMap((each) => (each.node === 'n1' ? each.sent : []));
+      expect(new Set(sent.map(({ message }) => message.value)).size).toBe(4);
+    }
+  });
+
+  it('adds no server beyond the maximum', async () => {
+    const run = await start({
+      members: "cluster: { membership: 'open', sizes: { choices: [3], minimum: 2, maximum: 4 } },",
+    });
+    run.intervene({ kind: 'addNode', node: 'n4' });
+    run.advanceTo(seconds(0.1));
+    expect(run.world.node('n1').state.context.self.peers).toEqual(['n2', 'n3', 'n4']);
+    expect(() => run.intervene({ kind: 'addNode', node: 'n5' })).toThrow('at most 4 servers');
+  });
+
+  it('lets the browser have a turn after each step', async () => {
+    const run = await start({});
+    const before = run.eventCount;
+    let millis = 0;
+    advanceWithin(run, seconds(1), () => (millis += 100));
+    expect(run.eventCount).toBe(before + 1);
+  });
+
+  it('stops slow steps that the page takes without a break, and goes on after one', async () => {
+    vi.stubGlobal('document', {});
+    const run = await start({
+      action: "node.state.count = node.now; 'a'.repeat(2_000_000).indexOf('b');",
+    });
+    expect(() => run.advanceTo(seconds(60))).toThrow('too slow for the page');
+    await new Promise((resolve) => setTimeout(resolve));
+    expect(run.stepForward()).not.toBeNull();
+  });
+});
