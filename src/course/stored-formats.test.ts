@@ -3,6 +3,7 @@ import { readCourse, readCourseAddress } from './address.ts';
 import { checkAt } from './checks/library.ts';
 import { drawPaperOfVersion } from './checks/paper-versions.ts';
 import { markClass } from './homework/marking.ts';
+import { parseStudentFile } from './homework/submission.ts';
 import { loadCourse } from './load-course.ts';
 import { decodeState } from './platforms/saved-state.ts';
 import { measureProgress } from './progress.ts';
@@ -51,5 +52,6 @@ test('a platform’s paper without a version reopens with its questions', async 
 
 test('a submission with an unfinished paper and points by skill resumes', async () => {
   const { items } = await loadCourse(readCourseAddress(unfinished.progress.link));
-  expect(await measureProgress(items, unfinished.submission.work)).toMatchObject({ points: 0.5 });
+  const { work } = parseStudentFile(JSON.stringify(unfinished.submission));
+  expect(await measureProgress(items, work)).toMatchObject({ points: 0.5 });
 });

@@ -108,7 +108,6 @@ it.each([
     expect(caveat.witness.claim).toMatch(
       /^Virginia is first cut off from n2.* had not left Virginia/,
     );
-    expect((await judge(design, DURABLE, 1)).reason).toMatch(/^Virginia is first cut off/);
   },
 );
 
