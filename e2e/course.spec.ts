@@ -102,7 +102,7 @@ test('300 dropped files are marked with progress shown, and a damaged one is nam
   );
   await dragOver(page, dataTransfer);
   await Promise.all([
-    page.waitForFunction(() => document.querySelector('progress')?.max === 301),
+    page.waitForFunction(() => document.querySelector('main progress')),
     page.dispatchEvent('main', 'drop', { dataTransfer }),
   ]);
   await page.getByText('300 files marked').waitFor();

@@ -32,6 +32,7 @@ it('reads UTF-8 without its byte-order mark', () => {
 it.each([
   ['sim @in.ts', 2],
   ['check @in.ts', 2],
+  ['test @in.ts', 2],
   ['sweep @in.ts', 2],
   ['export @in.ts --html @out.html', 2],
   ['course export @in.ts --gift @out.gift', 2],

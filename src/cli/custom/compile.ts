@@ -5,6 +5,7 @@ import { build, type Plugin } from 'rolldown';
 import * as kit from '../../kit/index.ts';
 import { UsageError } from '../command.ts';
 import { packageRoot } from '../package-info.ts';
+import { readInput } from '../read-input.ts';
 import { originsOf } from './origins.ts';
 
 /** A user's files and their imports, as the source text of a `ProtocolBundle`. */
@@ -26,6 +27,8 @@ const requireFile = (file: string): void => {
     );
   if (!found.isFile())
     throw new UsageError(`${file} is a folder. Name the file that exports the protocol.`);
+  // The compiler refuses another encoding too, but does not say what to do.
+  readInput(file);
 };
 
 const entrySource = (files: readonly string[]): string =>

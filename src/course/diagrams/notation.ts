@@ -1,4 +1,4 @@
-import { base64urlnopad, hex } from '@scure/base';
+import { base64urlnopad } from '@scure/base';
 import { packText, unpackText } from '../../scenario/links/payload.ts';
 import { excerpt } from '../../story/names.ts';
 import { CourseError } from '../course.ts';
@@ -329,13 +329,15 @@ export const formatDiagram = (diagram: MessageDiagram): string => {
 
 /** Encodes a diagram in hexadecimal, because the names in a link ignore case. */
 export const packDiagram = (diagram: MessageDiagram): string =>
-  hex.encode(base64urlnopad.decode(packText(formatDiagram(diagram))));
+  [...base64urlnopad.decode(packText(formatDiagram(diagram)))]
+    .map((byte) => byte.toString(16).padStart(2, '0'))
+    .join('');
 
 /** Decodes the diagram in a link. Throws a `CourseError`. */
 export const unpackDiagram = (payload: string): MessageDiagram => {
-  const [digits = ''] =
-    payload.length > diagramLimits.characters ? [] : (/^(?:[\da-f]{2})*/i.exec(payload) ?? []);
-  const unpacked = unpackText(base64urlnopad.encode(hex.decode(digits)));
+  const digits = payload.length > diagramLimits.characters ? [] : (payload.match(/../g) ?? []);
+  const bytes = Uint8Array.from(digits, (pair) => Number.parseInt(pair, 16));
+  const unpacked = unpackText(base64urlnopad.encode(bytes));
   if (unpacked.kind === 'text') return parseStandard(checkLength(unpacked.text));
   throw new CourseError('The diagram in this link is damaged. Copy the whole link.');
 };

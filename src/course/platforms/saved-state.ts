@@ -1,4 +1,4 @@
-import { sortBy } from 'es-toolkit';
+import { sortBy } from 'es-toolkit/array';
 import * as v from 'valibot';
 import { fitsPayload, packText, textChecksum, unpackText } from '../../scenario/links/payload.ts';
 import { formerKeyOf } from '../former-keys.ts';

@@ -1,4 +1,4 @@
-import { mapValues } from 'es-toolkit';
+import { mapValues } from 'es-toolkit/object';
 import { formatPoints } from '../progress.ts';
 import { ID_PADDING, objectiveElements, readObjectives } from './objectives.ts';
 import type { ItemScores } from './saved-state.ts';

@@ -1,4 +1,4 @@
-import { isEqual } from 'es-toolkit';
+import { isEqual } from 'es-toolkit/predicate';
 import type { Item } from '../../course/items/item.ts';
 import type { LoadedCourse } from '../../course/load-course.ts';
 import { decodeState } from '../../course/platforms/saved-state.ts';

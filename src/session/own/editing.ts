@@ -1,5 +1,5 @@
 /* Connects the code pane to the page's run. */
-import { delay } from 'es-toolkit';
+import { delay } from 'es-toolkit/promise';
 import { lazy } from '../../kit/protocol/lazy.ts';
 import { loadSource } from '../../labs/own/register.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
