@@ -65,6 +65,8 @@ const findKeys = (keys: readonly string[], sources: Sources): SourceLocation | n
     }
     // The object with the last key may be declared before those that hold it.
     if (index < 0) index = findWord(code, keys.at(-1) ?? '', 0);
+    // A missing member has only its parent's line.
+    if (index < 0) index = from - 1;
     if (index < 0) return [];
     const lines = code.slice(0, index).split('\n');
     const column = (lines.at(-1)?.length ?? 0) + 1;

@@ -89,7 +89,7 @@ export const labelNodes = (
   topology: Topology | null,
   palette: Palette,
 ): readonly (readonly [NodeId, NodeLabels])[] => {
-  const isUniversal = isRoleUniversal(looks);
+  const isUniversal = isRoleUniversal(looks) && !summary.servers[0]?.description.stateLabel;
   const crowdRole = crowdRoleOf(looks);
   const suspecting = accusersOf(summary, 'suspects');
   const declaring = accusersOf(summary, 'declaredFailed');

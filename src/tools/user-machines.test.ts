@@ -6,7 +6,6 @@ import { lostWritesOf } from '../check/durability/run-lost-writes.ts';
 import { loadCustomProtocols } from '../cli/custom/load.ts';
 import { quorateCommand } from '../cli/main.ts';
 import { temporaryFolder } from '../cli/testing/temporary-folder.ts';
-import { loadedTags } from '../narration/index.ts';
 import { listMovable } from '../narration/moments/actions.ts';
 import { bandOf } from '../narration/moments/band.ts';
 import { fillRuler } from '../narration/moments/fill-ruler.ts';
@@ -19,8 +18,10 @@ import { stepThroughEnding } from '../session/free-play/actions.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
 import { describeScreen, playToRest } from '../session/testing/split-transcript.ts';
 import { pick, split } from '../sim/data/random.ts';
+import { Run } from '../sim/run/run.ts';
 import { parseStory } from '../story/parse-story.ts';
 import { vocabularyOf } from '../story/vocabulary.ts';
+import { nodeColour } from '../ui/epoch.ts';
 
 // Test files share the registry.
 const builtInCount = protocols.length;
@@ -102,21 +103,41 @@ const open = async (source: string, actions: string, seed = 1) => {
 const SPLIT_WRITE = '1 s partition n1 c1 | n2 n3 c2\n3 s c1 put x=1 to n1';
 
 describe('a write that a user’s new primary lacks', () => {
-  it.each(['lower', 'higher'])('is only at risk before the %s ID prevails', async (winner) => {
+  it.each(['lower', 'higher'])('is not lost before the %s ID prevails', async (winner) => {
     const { follow, run, session } = await open(storeOf(winner), SPLIT_WRITE);
-    expect(follow().at(-1)).toContain(
-      'x=1 was acknowledged, but is at risk: only n1 stores it, and n2 and n3 go on without it. While that lasts, Durability is violated.',
-    );
-    expect(lostWritesOf(run()).verdict.kind).toBe('violated');
-    expect([...loadedTags(run(), run().operations).values()]).toMatchObject([{ label: 'at risk' }]);
-    expect(describeScreen(run()).at(-1)).toMatch(/^row: x=1: At risk/);
+    expect(follow().at(-1)).toContain('It has reached n1, but not n2 and n3.');
+    expect(lostWritesOf(run())).toMatchObject({ count: 0, verdict: { kind: 'holds' } });
     session.intervene({ kind: 'heal' });
     const told = [follow().at(-1), ...describeScreen(run())].join('\n');
     expect(told).not.toMatch(/risk/);
     expect(lostWritesOf(run()).verdict.kind).toBe(winner === 'lower' ? 'holds' : 'violated');
     if (winner === 'lower') expect(told).not.toMatch(/lost/i);
-    else expect(told).toContain('is lost: only n1 stored it, and n2 led without it.');
+    else expect(told).toContain('x=1 was acknowledged, but is lost');
   });
+
+  it.each([1, 2, 3, 4, 5, 6])(
+    'is never lost while a server holds it, with seed %i',
+    async (seed) => {
+      const [first, second] = pick(split(seed, 1), [
+        ['c1 put x=1 to n1', 'c2 put x=2 to n2'],
+        ['c2 put x=1 to n2', 'c1 put x=2 to n1'],
+      ]);
+      const actions = `1 s partition n1 c1 | n2 n3 c2\n2 s ${first}\n3 s ${second}\n4 s heal`;
+      const { protocol, scenario } = await open(
+        storeOf(seed % 2 ? 'lower' : 'higher'),
+        actions,
+        seed,
+      );
+      const run = Run.start(protocol, scenario);
+      for (let micros = 2_100_000; micros < 5_000_000; micros += 150_000) {
+        run.advanceTo(micros);
+        const held = ['n1', 'n2', 'n3'].map((id) => run.world.node(id).state.context.values.x);
+        const { ids } = lostWritesOf(run);
+        for (const { id, operation } of run.operations)
+          if (held.includes(operation.value)) expect(ids).not.toContain(id);
+      }
+    },
+  );
 
   it.each([1, 2, 3, 4, 5, 6])('is never called lost and then kept, with seed %i', async (seed) => {
     const choose = (salt: number, items: readonly string[]) => pick(split(seed, salt), items);
@@ -134,15 +155,12 @@ describe('a write that a user’s new primary lacks', () => {
     );
   });
 
-  it('is named beside the violation in the partition’s band', async () => {
+  it('leaves the partition’s band to the violation', async () => {
     const actions = '1 s c1 put x=1 to n1\n1500 ms partition n1 c1 | n2 n3 c2';
     const { protocol, scenario } = await open(storeOf('lower'), actions);
     const actionIndex = listMovable(protocol, scenario).at(-1).index;
     const band = bandOf(await fillRuler(protocol, { scenario, actionIndex }));
-    expect(band.map(({ detail, label }) => [label, detail])).toEqual([
-      ['Two primaries', 'write at risk'],
-      ['Two primaries', ''],
-    ]);
+    expect(band.map(({ detail, label }) => [label, detail])).toEqual([['Two primaries', '']]);
   });
 
   it.each([
@@ -157,6 +175,90 @@ describe('a write that a user’s new primary lacks', () => {
     expect(out.filter((line) => /x=1 was acknowledged, but is lost/.test(line))).toHaveLength(
       count,
     );
+  });
+});
+
+/** The coordinator n1 forgets its transaction in a crash. */
+const COMMIT = `
+import { assign, defineProtocol, done, setup } from 'quorate';
+const tell = (type) => ({ context }) => context.node.broadcast({ type });
+const machine = setup({}).createMachine({
+  context: ({ input }) => ({ node: input.node, request: null, votes: [], round: 0, decision: null }),
+  initial: 'booting',
+  states: {
+    booting: { always: [{ guard: ({ context }) => context.node.id === 'n1', target: 'idle' }, 'ready'] },
+    idle: { on: { request: { target: 'collecting', actions: [assign({ request: ({ event }) => event.request, votes: [] }), tell('PREPARE')] } } },
+    collecting: {
+      on: { YES: { actions: assign({ votes: ({ context, event }) => [...context.votes, event.from] }) } },
+      always: { guard: ({ context }) => context.votes.length === 2, target: 'idle', actions: [tell('COMMIT'), ({ context }) => context.node.reply(context.request, done)] },
+      after: { 200: { target: 'idle', actions: tell('ABORT') } },
+    },
+    ready: { on: { PREPARE: 'prepared' } },
+    prepared: {
+      entry: ({ context }) => context.node.send('n1', { type: 'YES' }),
+      on: { COMMIT: { target: 'committed', actions: assign({ decision: 'commit' }) }, ABORT: 'aborted' },
+    },
+    committed: { on: { PREPARE: 'prepared' } },
+    aborted: { on: { PREPARE: 'prepared' } },
+  },
+});
+export default defineProtocol({ id: 'mine', machine, durable: ['round'], replicas: { fields: ['decision'] } });`;
+
+describe('the ending of a user’s machine', () => {
+  const BLOCKED = '1 s c1 put x=1 to n1\n1022 ms crash n1';
+
+  it.each([BLOCKED, `${BLOCKED}\n9 s restart n1`])(
+    'names the stuck servers: %s',
+    async (actions) => {
+      expect(playToRest(await open(COMMIT, actions)).at(-1)).toContain(
+        'n2 and n3 stay in “prepared”, waiting for COMMIT or ABORT.',
+      );
+    },
+  );
+
+  it('names the servers of a ring that has lost its token', async () => {
+    const source = RING.replace(/, after: \{ patience.*/, ' },');
+    expect((await open(source, '1 s crash n2\n3 s restart n2')).follow().at(-1)).toContain(
+      'n1, n2 and n3 stay in “waiting”, waiting for token.',
+    );
+  });
+
+  it.each([
+    [COMMIT, '1 s crash n1'],
+    [COMMIT, '1 s crash n3\n2 s c1 put x=1 to n1'],
+    [COMMIT, '1 s c1 put x=1 to n1\n2 s isolate n1'],
+    [RING, '1 s crash n2'],
+    [storeOf('lower'), '1 s crash n1'],
+  ])('does not take rest for a wait (%#)', async (source, actions) => {
+    expect((await open(source, actions)).follow().at(-1)).not.toContain('waiting for');
+  });
+});
+
+describe('a server of a user’s machine', () => {
+  it('shows its replica, then its durable fields, and no request, null or empty list', async () => {
+    const { follow, protocol, run } = await open(COMMIT, '1 s c1 put x=1 to n1');
+    follow();
+    const [first, second] = ['n1', 'n2'].map((id) =>
+      protocol.describeNode(run().world.node(id).state),
+    );
+    expect(first.items).toEqual(['round=0', expect.stringMatching(/^votes=/)]);
+    expect(second.items).toEqual(['decision=commit', 'round=0']);
+  });
+
+  it('has a label and a colour of its own for each combination of states', async () => {
+    const region = (names: string): string =>
+      `{ initial: '${names[0]}', states: { ${[...names].map((name) => `${name}: {}`)} } }`;
+    const source = `import { defineProtocol, setup } from 'quorate';
+      const machine = setup({}).createMachine({ type: 'parallel', states: { one: ${region('abcd')}, two: ${region('xyz')} } });
+      export default defineProtocol({ id: 'mine', machine });`;
+    const [protocol] = (await loadCustomProtocols([fileOf(source)])).protocols;
+    const looks = [...'abcd'].flatMap((one) =>
+      [...'xyz'].map((two) =>
+        protocol.describeNode({ value: one, context: { role: one, stateValue: { one, two } } }),
+      ),
+    );
+    expect(new Set(looks.map(({ stateLabel }) => stateLabel)).size).toBe(12);
+    expect(new Set(looks.map(nodeColour)).size).toBe(12);
   });
 });
 

@@ -4,6 +4,7 @@ import { findIgnoredKeys } from '../../kit/diagnosis/ignored-keys.ts';
 import { findUnknownMembers } from '../../kit/diagnosis/members.ts';
 import { listCodeNotices } from '../../kit/diagnosis/trial.ts';
 import { setup } from '../../kit/index.ts';
+import { loadSource } from '../../labs/own/register.ts';
 import { loadProtocol, protocols } from '../../protocols/index.ts';
 import { pick, split } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -46,7 +47,21 @@ const run = async (line: string, source: string) => {
   return { status, out: out.join('') };
 };
 
+/** Returns the first mistake that the page's sandbox finds, while loading or in the story. */
+const mistakeInSandbox = async (source: string) => {
+  try {
+    const protocol = await loadSource(source);
+    if (protocol.mistakes) return protocol.mistakes[0];
+    Run.start(protocol, protocol.scenarios[0].scenario).advanceTo(1_000_000);
+    return null;
+  } catch (error) {
+    return error;
+  }
+};
+
 const expectError = async (source: string, line: number, text: RegExp): Promise<void> => {
+  const found = await mistakeInSandbox(source);
+  expect.soft([found?.location?.line, found?.message]).toEqual([line, expect.stringMatching(text)]);
   const { out, status } = await run('sim mine/start', source);
   expect(out).toMatch(text);
   expect(out).toMatch(new RegExp(`mine\\.js:${line}\\b`));
@@ -75,7 +90,7 @@ describe('a mistake in a machine', () => {
     ['states: { inner: {} }', /The state "waiting" has states.*initial: 'inner'/],
     ["initial: 'iner', states: { inner: {} }", /Did you mean "inner"/],
     ["entry: 'akt'", /Unknown action "akt". Did you mean "act"/],
-    ['invoke: { src: async () => {} }', /cannot use invoke.*"after"/],
+    ['invoke: { src: async () => {} }', /cannot (use invoke|be async).*"after"/],
     ['on: { request: { guard: ({ event }) => event.a.b } }', /\d\): TypeError/],
     [
       "entry: ({ context: { node } }) => node.send('n9', 'TOKEN')",
@@ -91,11 +106,18 @@ describe('a mistake in a machine', () => {
       'on: { request: { actions: ({ context, event }) => context.node.reply(event, done) } }',
       /event.request/,
     ],
-    [
-      "entry: ({ context }) => context.node.broadcast({ type: 'TOKEN' }), on: { token: {} }",
-      /"TOKEN".*handler "token"/,
-    ],
   ])('is an error at its line: %s', (waiting, text) => expectError(sourceOf({ waiting }), 7, text));
+
+  it('includes a misspelt handler, of which the page warns', async () => {
+    const source = sourceOf({
+      waiting:
+        "entry: ({ context }) => context.node.broadcast({ type: 'TOKEN' }), on: { token: {} }",
+    });
+    const problem = /No state handles the message "TOKEN".*handler "token"/;
+    expect(listCodeNotices(await loadSource(source))[0]).toMatch(problem);
+    const { out, status } = await run('sim mine/start', source);
+    expect([status, out]).toEqual([2, expect.stringMatching(/mine\.js:7:\n.*"TOKEN"/)]);
+  });
 
   it('includes cond', () => {
     // Tests get XState's development build, which would refuse the key while it creates the machine.
@@ -172,7 +194,7 @@ describe('a mistake in a definition', () => {
   it('is not found in the nested members of any built-in protocol', {
     timeout: 300_000,
   }, async () => {
-    for (const { id } of protocols) {
+    for (const { id } of protocols.slice(0, builtInCount)) {
       const protocol = await loadProtocol(id);
       const phases =
         typeof protocol.phases === 'function' ? await protocol.phases() : protocol.phases;
@@ -251,6 +273,7 @@ describe('a mistake in a property', () => {
     'n.state.since !== undefined',
     "JSON.stringify(n).includes('idle')",
   ])('is not found in %s, which finds the violation', async (test) => {
+    expect(await mistakeInSandbox(withTest(test))).toBeNull();
     expect(await run('sim mine/start', withTest(test))).toEqual({
       status: 1,
       out: expect.stringContaining('"one" is violated'),

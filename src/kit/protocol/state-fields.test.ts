@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../sim/run/run.ts';
 import { defineProtocol } from '../index.ts';
-import { describeAnyNode } from './defaults.ts';
+import { describeAnyNode } from './describe-node.ts';
 import type { StateFields } from './state-fields.ts';
 
 const log = [
@@ -52,7 +52,7 @@ it('reports a misspelt field or option', () => {
 
 it('offers the stage every variable whole, except the term that the disc shows', () => {
   const context = { role: 'follower', currentTerm: 1, votedFor: 'n2', votes: ['n1', 'n2', 'n3'] };
-  const describeNode = describeAnyNode(undefined, { term: 'currentTerm' });
+  const describeNode = describeAnyNode({ named: { term: 'currentTerm' } });
   expect(describeNode({ value: 'follower', context }).items).toEqual([
     'votedFor=n2',
     'votes=[n1, n2, n3]',

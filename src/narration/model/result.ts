@@ -28,8 +28,6 @@ export interface RequestResult {
   readonly isOverwritten?: true;
   /** Set for a lost request whose holders will keep it. */
   readonly keepsCopies?: true;
-  /** Set for a write in a user's protocol that the leader lacks. Only that protocol knows whose data will prevail. */
-  readonly isAtRisk?: true;
   /** What a predicted loss depends on, to follow “if”: `n3 takes over`. */
   readonly lostIf?: string;
   /** Set if no running leader is about to bring that about, or if Durability still holds. */
@@ -46,7 +44,7 @@ export const TONES: readonly Tone[] = ['bad', 'caution', 'neutral', 'good'];
 export const hasTakenEffect = ({ effect }: RequestResult): boolean =>
   effect === 'done' || effect === 'superseded';
 
-const findHarm = ({ effect, holders, isAtRisk, missing, reply }: RequestResult): Harm | null => {
+const findHarm = ({ effect, holders, missing, reply }: RequestResult): Harm | null => {
   switch (effect) {
     case 'lost':
     case 'inconsistent':
@@ -59,8 +57,7 @@ const findHarm = ({ effect, holders, isAtRisk, missing, reply }: RequestResult):
     case 'superseded':
       return null;
     case 'done':
-      if (isAtRisk || (holders?.running.length === 0 && holders.crashed.length > 0))
-        return 'at-risk';
+      if (holders?.running.length === 0 && holders.crashed.length > 0) return 'at-risk';
       return missing.length > 0 ? 'divergence' : null;
   }
 };
@@ -86,7 +83,6 @@ export type Anomaly =
   | 'lost'
   | 'discarded'
   | 'will-be-lost'
-  | 'at-risk'
   | 'untold'
   | 'not-followed';
 
@@ -116,8 +112,7 @@ const findAnomaly = (result: RequestResult, status: ResultStatus): Anomaly | nul
   if (result.reply === 'open') return null;
   if (status === 'inconsistent') return result.isStale ? 'stale' : status;
   if (result.reply !== 'ok') return hasTakenEffect(result) ? 'untold' : null;
-  if (isLoss(status)) return status;
-  return result.isAtRisk ? 'at-risk' : null;
+  return isLoss(status) ? status : null;
 };
 
 /** Judges a result, or the lack of one. Its `tone` only ranks it: a view takes the colour from `reportOf`. */
@@ -136,7 +131,6 @@ export const judge = (result: RequestResult | undefined): Judgement => {
 export const hasSameStatus = (one: RequestResult, other: RequestResult): boolean =>
   findStatus(one) === findStatus(other) &&
   findHarm(one) === findHarm(other) &&
-  one.isAtRisk === other.isAtRisk &&
   one.isIncomplete === other.isIncomplete;
 
 /** Whether two results are the same, apart from the client's reply and which servers are involved. */

@@ -174,7 +174,8 @@ const logCandidates = (
 const candidatesOf = (holders: readonly Holder[], priorities: Priorities): readonly Candidate[] => {
   const logs = new Set<string>();
   const keys = new Set(priorities.keys);
-  const slots = new Set<string>();
+  const slotOrder = holders[0]?.holdings.slotOrder;
+  const slots = new Set<string>(slotOrder);
   for (const { holdings, discarded } of holders) {
     for (const { name = '' } of holdings.logs ?? []) logs.add(name);
     const filled = [...holdings.copies, ...discarded].map(({ place }) => place);
@@ -198,7 +199,7 @@ const candidatesOf = (holders: readonly Holder[], priorities: Priorities): reado
       .sort((a, b) => (a.place.key < b.place.key ? -1 : 1)),
     ...[...slots].map((name, index) => ({
       place: { kind: 'slot', name } as const,
-      age: slots.size - 1 - index,
+      age: slotOrder ? index : slots.size - 1 - index,
     })),
   ];
 };

@@ -82,6 +82,8 @@ export interface Holdings {
   readonly ownsKey?: ((key: string) => boolean) | undefined;
   /** Set if the server should get every message that has a slot elsewhere. With none anywhere, it shows one empty slot. */
   readonly ownsEverySlot?: boolean;
+  /** The names of the slots, most important first. By default the latest slot matters most. */
+  readonly slotOrder?: readonly string[];
   readonly logs?: readonly HeldLog[] | undefined;
   /** Set if the description's `log` only lists these copies again, so that tables leave it out. */
   readonly replacesLog?: boolean;

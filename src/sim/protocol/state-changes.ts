@@ -1,5 +1,5 @@
 import type { NodeId } from '../data/identifiers.ts';
-import type { EventRecord } from '../run/record.ts';
+import type { EventRecord, NodeState } from '../run/record.ts';
 import type { Protocol } from './protocol.ts';
 
 /** A step in which a server's machine changes state, or starts again. */
@@ -12,9 +12,20 @@ export interface StateChange {
   readonly step: string;
 }
 
+/** An innermost state that a server is in. */
+export interface ActiveState {
+  readonly id: string;
+  readonly name: string;
+  /** The types of the messages that lead out of it; none if it is final, or is left by a client's request. */
+  readonly awaited: readonly string[];
+  /** Whether it or a state around it has an `after`. */
+  readonly hasTimer: boolean;
+}
+
 /** Reads and words the changes of state of a user's machine. */
 export interface StateChanges {
   readonly read: (record: EventRecord) => StateChange | null;
+  readonly listActive: (state: NodeState) => readonly ActiveState[];
   /** Words a change as a step of some servers, or else of its own. */
   readonly format: (change: StateChange, nodes?: readonly NodeId[]) => string;
   /** Creates a reader of consecutive events, which returns a sentence for each change that is news. */

@@ -6,7 +6,8 @@ import {
   nonByzantineFaults,
   seconds,
 } from '../../../kit/internal.ts';
-import { describeAnyMessage, describeAnyNode } from '../../../kit/protocol/defaults.ts';
+import { describeAnyMessage } from '../../../kit/protocol/defaults.ts';
+import { describeAnyNode } from '../../../kit/protocol/describe-node.ts';
 import type { WireMessage } from '../../../sim/machine/effect.ts';
 import type { MessageDescription } from '../../../sim/protocol/descriptions.ts';
 import type { GuestTypes } from '../../guest/node.ts';
@@ -26,7 +27,7 @@ const describeNode = (state: NodeState): NodeDescription => {
   const leads = server?.self.id === COORDINATOR;
   const outcomes = server ? [...outcomesOf(server)].slice(-SHOWN_OUTCOMES) : [];
   return {
-    ...describeAnyNode(undefined)(state),
+    ...describeAnyNode()(state),
     role: leads ? 'Coordinator' : 'Participant',
     belief: leads ? 'coordinates every transaction' : 'runs your code',
     leads,

@@ -40,6 +40,11 @@ const clientSettings = v.pipe(
   v.optional(v.unknown(), {}),
   v.unwrap(scenarioEntries.clientSettings),
 );
+const mistakes = list(shape({ message: sentence, keys }), MACHINE_LIMITS.mistakes);
+
+/** The mistakes of a definition, whatever its other members are. */
+export const mistakesSchema = shape(optional({ mistakes }));
+
 /** Stories and pseudocode go to the page's own parsers. */
 const longText = v.pipe(v.string('text'), v.maxLength(LIMITS.sourceCharacters, 'shorter'));
 
@@ -239,7 +244,7 @@ export const definitionSchema = v.strictObject(
         v.transform(() => 1),
       ),
       updates: v.never(),
-      mistakes: list(shape({ message: sentence, keys }), MACHINE_LIMITS.mistakes),
+      mistakes,
       parameters: list(parameter, MAX_DECLARATIONS),
       checkParameters: callable(
         'checkParameters',

@@ -16,7 +16,7 @@ export const readPalette = (element: Element): Palette => {
   const property = (name: string): string => style.getPropertyValue(name).trim();
   const tokens = new Map<string, string>();
   const resolved = (colour: string): string => {
-    const known = tokens.get(colour) ?? property(colour.slice('var('.length, -1));
+    const known = tokens.get(colour) ?? colour.replace(/var\((.*?)\)/, (_, name) => property(name));
     tokens.set(colour, known);
     return known;
   };

@@ -1,0 +1,134 @@
+/**
+ * Finds the servers of a user's machine that are stuck. A chart does not tell "prepared" from "follower": both wait for
+ * a message. So a wait counts only if no server rests in the same wait when the run has no faults.
+ */
+
+import { groupBy } from '../../check/replicas/difference.ts';
+import { formatAlternatives, formatServers } from '../../kit/presentation/words.ts';
+import { inNodeOrder } from '../../kit/replica/quorum.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { ActiveState, StateChanges } from '../../sim/protocol/state-changes.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
+import { World } from '../../sim/world/world.ts';
+import type { Forecast } from '../forecast/forecast.ts';
+import type { Task } from '../forecast/task.ts';
+import type { Claim } from '../model/claim.ts';
+
+/** The run without faults is cut short after this many events. */
+const MAX_EVENTS = 2_000;
+const EVENTS_PER_STEP = 16;
+
+/** A state in which a server stays. */
+interface Stay extends ActiveState {
+  readonly node: NodeId;
+}
+
+const waitOf = ({ awaited }: ActiveState): string => awaited.toSorted().join();
+
+/** Lists the states that servers keep from some time on, given each server's steps from an earlier time. */
+const listStays = (
+  { listActive }: StateChanges,
+  steps: readonly Pick<EventRecord, 'after' | 'atMicros' | 'node'>[],
+  fromMicros: Micros,
+): readonly Stay[] =>
+  groupBy(steps, ({ node }) => node ?? '').flatMap((own) => {
+    const node = own[0]?.node;
+    if (!node || !isServerId(node)) return [];
+    const first = own.findLastIndex(({ atMicros }) => atMicros <= fromMicros);
+    const [states = [], ...later] = [
+      ...new Set(own.slice(Math.max(0, first)).flatMap(({ after }) => after ?? [])),
+    ].map(listActive);
+    return states
+      .filter(({ id }) => later.every((others) => others.some((each) => each.id === id)))
+      .map((state) => ({ ...state, node }));
+  });
+
+const isFault = ({ intervention }: ScriptEntry): boolean => !('operation' in intervention);
+
+/** Lists the states in which servers come to rest if only the clients' requests happen. */
+function* listRests(
+  changes: StateChanges,
+  { protocol, scenario }: Run,
+  { fromMicros, untilMicros }: Forecast,
+): Task<readonly Stay[]> {
+  const steps: EventRecord[] = [];
+  const script = scenario.script.filter((each) => !isFault(each) && each.atMicros <= fromMicros);
+  const world = new World(
+    protocol,
+    { ...scenario, script },
+    { onRecord: (record) => steps.push(record) },
+  );
+  try {
+    while (world.eventCount < MAX_EVENTS && world.step(untilMicros))
+      if (world.eventCount % EVENTS_PER_STEP === 0) yield;
+  } catch (error) {
+    // The events before the error still show where servers rest.
+    if (!(error instanceof ScenarioError)) throw error;
+  }
+  const isCutShort = world.eventCount >= MAX_EVENTS;
+  return listStays(
+    changes,
+    steps,
+    isCutShort ? world.nowMicros / 2 : (fromMicros + untilMicros) / 2,
+  );
+}
+
+/** Lists the states in which servers wait for a message through the second half of the forecast, with no timeout ahead. */
+const listWaits = (changes: StateChanges, forecast: Forecast): readonly Stay[] => {
+  const { fromMicros, records, untilMicros, world } = forecast;
+  const lateMicros = (fromMicros + untilMicros) / 2;
+  const servers = world.nodeIds.map((id) => world.node(id));
+  const present = servers.map(({ id, state }) => ({
+    node: id,
+    after: state,
+    atMicros: fromMicros,
+  }));
+  const stepsOf = (id: NodeId) => records.filter(({ node }) => node === id);
+  const isRunning = (id: NodeId): boolean =>
+    world.node(id).status === 'up' || stepsOf(id).some(({ kind }) => kind === 'start');
+  const lastEntry = (id: NodeId): number =>
+    stepsOf(id).findLast((record) => changes.read(record))?.index ?? 0;
+  // A timer that has fired without moving the server will not free it.
+  const hasTimedOut = (id: NodeId): boolean =>
+    stepsOf(id).some(({ index, kind }) => kind === 'timer' && index > lastEntry(id));
+  return listStays(changes, [...present, ...records], lateMicros).filter(
+    ({ awaited, hasTimer, node }) =>
+      awaited.length > 0 && isRunning(node) && (!hasTimer || hasTimedOut(node)),
+  );
+};
+
+/** Returns a claim about the servers that stay in a state for want of a message, if there are any. */
+export function* findStuckServers(
+  changes: StateChanges,
+  run: Run,
+  forecast: Forecast,
+): Task<readonly Claim[]> {
+  const { fromMicros, halt, requests, world } = forecast;
+  const hasFaults = run.scenario.script.some(
+    (each) => isFault(each) && each.atMicros <= fromMicros,
+  );
+  const isUnanswered = requests.at(-1)?.outcome === 'unknown';
+  if (halt !== undefined || world.isHolding || !(hasFaults || isUnanswered)) return [];
+  const waits = listWaits(changes, forecast);
+  if (waits.length === 0) return [];
+  // Without faults, a request that gets no reply is the sign, and the servers rest where they began.
+  const rests = hasFaults
+    ? yield* listRests(changes, run, forecast)
+    : listStays(changes, [...run.records.between(0, run.firstEventCount)], 0);
+  const stuck = waits.filter((wait) => !rests.some((rest) => waitOf(rest) === waitOf(wait)));
+  const clauses = groupBy(stuck, ({ id }) => id).flatMap((group) =>
+    group.slice(0, 1).map(({ awaited, name }) => {
+      const nodes = inNodeOrder(group.map(({ node }) => node));
+      return `${formatServers(nodes, 'stays', 'stay')} in “${name}”, waiting for ${formatAlternatives(awaited)}`;
+    }),
+  );
+  const nodes = inNodeOrder([...new Set(stuck.map(({ node }) => node))]);
+  const text = `${clauses.join('; ')}.`;
+  return nodes.length === 0
+    ? []
+    : [{ source: 'plain', kind: 'stuck', harm: 'blocked', nodes, text }];
+}
