@@ -120,8 +120,8 @@ declare module 'quorate' {
     readonly durable?: readonly Field<T>[];
     /** The first state. By default, the first in states. */
     readonly initial?: Role<T>;
-    /** Runs on every start and restart. */
-    readonly start?: (node: NodeContext<T>) => void;
+    /** Runs on every start and restart. Like a handler, it lists its next states if it calls become. */
+    readonly start?: Entry<T, never>;
     /** Runs on entering a state. */
     readonly enter?: { readonly [Name in Role<T>]?: (node: NodeContext<T>) => void };
     /** The handlers of each state. Other events are ignored. */

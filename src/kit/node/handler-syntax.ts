@@ -1,5 +1,5 @@
 import { InvariantError } from '../../sim/scenario/errors.ts';
-import type { AnyDefinition } from './types.ts';
+import type { AnyDefinition, Entry, Handler, NodeTypes, Targets } from './types.ts';
 
 /** XState's `assign`, `raise` and the like return functions, which a handler must not be mistaken for. */
 const isHandler = (value: unknown): boolean =>
@@ -7,6 +7,12 @@ const isHandler = (value: unknown): boolean =>
 
 const isEntry = (entry: unknown): boolean =>
   isHandler(entry) || (Array.isArray(entry) && isHandler(entry[0]) && typeof entry[1] === 'object');
+
+/** Returns an entry's handler and its target states. A missing entry does nothing. */
+export const splitEntry = <T extends NodeTypes>(
+  entry: Entry<T, never> = () => {},
+): readonly [Handler<T, never>, Targets<T['role']>] =>
+  typeof entry === 'function' ? [entry, {}] : entry;
 
 /** Throws if something other than a handler stands in a handler's place, and names that place. */
 export const checkHandlers = ({ id, inEveryState = {}, states }: AnyDefinition): void => {

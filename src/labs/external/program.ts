@@ -54,12 +54,13 @@ const SUFFIXES: Readonly<Record<string, string>> = { label: 'Label', at: 'At' };
 const outlineOf = (description: Answer<'describe'>): object => {
   const { durable, functions, handlers, invariants, specification } = description;
   const roles = rolesOf(description);
+  const entry = roles.length > 1 ? [FUNCTION, byName(roles, '')] : FUNCTION;
   const server = {
     initialState: FUNCTION,
     durable: durable ?? [],
-    start: FUNCTION,
+    start: entry,
     states: byName(roles, {}),
-    inEveryState: byName(handlers, roles.length > 1 ? [FUNCTION, byName(roles, '')] : FUNCTION),
+    inEveryState: byName(handlers, entry),
     specification: specification ?? undefined,
     invariants: invariants?.map((name) => ({
       name,

@@ -1,3 +1,4 @@
+import { splitEntry } from '../../kit/node/handler-syntax.ts';
 import type { NodeBehaviour, NodeContext, Targets } from '../../kit/node/types.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
 import { excerpt } from '../../text/characters.ts';
@@ -93,13 +94,14 @@ const sideBySide = (supplied: Behaviour, own: Behaviour, ids: readonly string[])
     return { ...behaviour.initialState(input), ...Object.fromEntries(stored) };
   };
   const shared = own.inEveryState as Handlers;
+  const [ownStart, firstRoles] = splitEntry(own.start);
   const behaviour = {
     ...own,
     initialState,
     // Each kind of server restores only its own fields.
     restore: 'manual',
     durable: [...new Set([supplied, own].flatMap(durableOf))],
-    start: choose(supplied.start, own.start),
+    start: [choose(splitEntry(supplied.start)[0], ownStart), firstRoles],
     enter: Object.fromEntries(
       Object.entries(own.enter ?? {}).map(([role, enter]) => [role, choose(undefined, enter)]),
     ),

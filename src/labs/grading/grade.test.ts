@@ -16,6 +16,24 @@ describe('grading', () => {
     expect(await grade(starter)).toMatchObject({ outcome: 'passed', search: { runs: 20 } });
   });
 
+  it('runs a start that changes the state, once it is written as the error advises', async () => {
+    const startingWith = (
+      start,
+      enter = '{}',
+    ) => `import { defineProtocol, invariant } from 'quorate';
+      const lead = (node) => { if (node.id === 'n1') node.become('leader'); };
+      export default defineProtocol({
+        initialState: () => ({}), start: ${start}, enter: ${enter}, states: { idle: {}, leader: {} },
+        invariants: [invariant('n1-leads', ([n1]) => n1.state.role === 'leader')],
+      });`;
+    const listed = "[lead, { leader: '' }]";
+    expect(sentenceOf(await grade(startingWith('lead')))).toContain("[handler, { leader: '' }]");
+    expect((await grade(startingWith(listed))).outcome).toBe('passed');
+    expect(
+      sentenceOf(await grade(startingWith(listed, "{ leader: (node) => node.become('idle') }"))),
+    ).toContain('enter cannot call become');
+  });
+
   it('shrinks a violation, and gives the same code the same grade', async () => {
     const source = withMerge('node.state.max += node.incarnation;');
     const result = await grade(source);

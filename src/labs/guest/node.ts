@@ -103,10 +103,10 @@ export const guestNode = (program: Program): NodeBehaviour<GuestTypes> => {
   if (definition.initialState === undefined)
     throw new CodeError('defineProtocol needs initialState, such as () => ({ count: 0 }).');
   const handler = handlersOf(program);
+  const entryOf = (entry: Handlers[string], ...path: readonly string[]) =>
+    typeof entry === 'string' ? handler(...path) : [handler(...path), entry[1]];
   const entries = (handlers: Handlers, ...path: readonly string[]) =>
-    mapValues(handlers, (entry, type) =>
-      typeof entry === 'string' ? handler(...path, type) : [handler(...path, type), entry[1]],
-    );
+    mapValues(handlers, (entry, type) => entryOf(entry, ...path, type));
   const behaviour = {
     updates: 'immutable',
     ...(program.isPure && { isSandboxed: true }),
@@ -123,7 +123,7 @@ export const guestNode = (program: Program): NodeBehaviour<GuestTypes> => {
       );
     },
     ...(initial !== undefined && { initial }),
-    ...(start !== undefined && { start: handler('start') }),
+    ...(start !== undefined && { start: entryOf(start, 'start') }),
     enter: mapValues(enter, (_, role) => handler('enter', role)),
     states: mapValues(states, (handlers, role) => entries(handlers, 'states', role)),
     inEveryState: entries(inEveryState, 'inEveryState'),

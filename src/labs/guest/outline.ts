@@ -20,12 +20,12 @@ export const options = <Entries extends v.ObjectEntries>(entries: Entries) =>
     ),
   );
 
-const HANDLERS = record(
-  v.union(
-    [FUNCTION, v.tuple([FUNCTION, record(TEXT)])],
-    "must be a function, or a function with its next states, as in [handler, { leader: 'wins' }]",
-  ),
+const ENTRY = v.union(
+  [FUNCTION, v.tuple([FUNCTION, record(TEXT)])],
+  "must be a function, or a function with its next states, as in [handler, { leader: 'wins' }]",
 );
+
+const HANDLERS = record(ENTRY);
 
 export const DEFINITION = options({
   id: TEXT,
@@ -34,7 +34,7 @@ export const DEFINITION = options({
   initialState: FUNCTION,
   durable: TEXTS,
   initial: TEXT,
-  start: FUNCTION,
+  start: ENTRY,
   enter: record(FUNCTION),
   states: record(HANDLERS),
   inEveryState: HANDLERS,

@@ -30,7 +30,7 @@ const api = {
 const importName = (name) => {
   if (name === undefined) return api;
   if (Object.hasOwn(api, name)) return api[name];
-  throw new Error('In a lab, "quorate" has no ' + name + '. It has ' + Object.keys(api).join(', ') + '.');
+  throw new Error('In a lab, "quorate" has no ' + name + '. It has ' + Object.keys(api).join(', ') + '. For an XState machine, open Write your own in the library.');
 };
 
 const cleanOutcome = (outcome) => {
@@ -78,6 +78,8 @@ const nodeMethods = {
   reply(request, outcome) { emit('reply', cleanRequest(request), cleanOutcome(outcome)); },
   redirect(request, to) { emit('redirect', cleanRequest(request), servers(to)); },
   become(role) {
+    if (role !== this.role && targets === null)
+      throw new Error('A function in enter cannot call become. Change the state in a handler.');
     if (role !== this.role && !Object.hasOwn(targets, role))
       throw new Error('This handler does not list ' + role + " among its next states. Write it as [handler, { " + role + ": '' }].");
     emit('become', String(role));

@@ -147,7 +147,7 @@ const find = (exports, path) => {
   let entry = exports;
   for (let index = 0; index < path.length; index++) entry = entry?.[path[index]];
   const found = Array.isArray(entry) ? entry[0] : entry;
-  targets = Array.isArray(entry) ? entry[1] : {};
+  targets = Array.isArray(entry) ? entry[1] : path[1] === 'enter' ? null : {};
   if (typeof found !== 'function') throw new Error('The code must export a function named ' + path.at(-1) + '.');
   return found;
 };

@@ -1,4 +1,5 @@
 import type { NodeContext, RequestDelivered } from '../../../kit/internal.ts';
+import { splitEntry } from '../../../kit/node/handler-syntax.ts';
 import type { NodeBehaviour, Targets } from '../../../kit/node/types.ts';
 import { type GuestTypes, guestNode } from '../../guest/node.ts';
 import { contentsOf } from '../../python/tags.ts';
@@ -40,6 +41,7 @@ export const withCoordinator = (program: Program): NodeBehaviour<GuestTypes> => 
   const guest = requiringFields(guestNode(program), { outcomes: {} });
   const durable = guest.durable as readonly string[]; // a program can only give a list
   const shared = guest.inEveryState as Handlers;
+  const [start, firstRoles] = splitEntry(guest.start);
   const initialState: typeof guest.initialState = (input) => {
     const disk = input.durable ?? {};
     if (input.id === COORDINATOR) return { decisions: disk['decisions'] ?? {}, ballots: {} };
@@ -52,8 +54,11 @@ export const withCoordinator = (program: Program): NodeBehaviour<GuestTypes> => 
     // Each kind of server restores only its own fields.
     restore: 'manual',
     durable: [...new Set([...durable, 'decisions'])],
-    start: (node: Node) =>
-      node.id === COORDINATOR ? startCoordinator(node as never) : guest.start?.(node),
+    start: [
+      (node: Node, event: never) =>
+        node.id === COORDINATOR ? startCoordinator(node as never) : start(node, event),
+      firstRoles,
+    ],
     inEveryState: dispatching(shared, Object.keys({ ...shared, ...coordinatorHandlers })),
     states: Object.fromEntries(
       Object.entries(guest.states).map(([role, own]) => [role, dispatching(own as Handlers)]),
