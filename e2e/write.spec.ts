@@ -1,0 +1,208 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { STARTER } from '../src/session/own/starter.ts';
+import { axeViolationsInBothThemes } from './axe.ts';
+import { nodeOf, openLink, stageOf } from './cluster.ts';
+import { expect, test } from './fixtures.ts';
+import { dragOver, waitUntilSettled } from './settled.ts';
+
+test.use({ viewport: { width: 1366, height: 657 } });
+
+/** The starter with the tutorial's fix. */
+const [removed, added] = ['-', '+'].map((sign) =>
+  readFileSync(new URL('../src/docs/write-a-protocol.md', import.meta.url), 'utf8')
+    .split('```')[1]
+    .split('\n')
+    .flatMap((line) => (line.startsWith(sign) ? line.slice(1) : []))
+    .join('\n'),
+);
+const FIXED = STARTER.replace(removed, added);
+
+const titled = (title: string): string => STARTER.replace("'My protocol'", `'${title}'`);
+const lineOf = (source: string, text: string): number =>
+  source.split('\n').findIndex((line) => line.includes(text)) + 1;
+
+const paneOf = (page: Page) => page.locator('section[aria-label="Code"]');
+const editorOf = (page: Page) => page.getByRole('textbox', { name: 'Your code' });
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const harmOf = (page: Page) => page.locator('[data-harm]');
+const titleOf = (page: Page) => page.getByRole('heading', { level: 1 });
+
+const write = async (page: Page, source: string): Promise<void> => {
+  await editorOf(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+};
+
+const run = async (page: Page, source: string): Promise<void> => {
+  await write(page, source);
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await waitUntilSettled(page);
+};
+
+/** Returns all of the code, of which the editor draws only a part. */
+const download = async (page: Page): Promise<string> => {
+  const saved = page.waitForEvent('download');
+  await button(page, 'Download').click();
+  return readFileSync(await (await saved).path(), 'utf8');
+};
+
+const waitForPrimary = (page: Page) =>
+  expect(page.getByRole('button', { name: /^n1,.*primary/i })).toBeVisible();
+
+test('the starter breaks, Run replays the partition on its fix, Undo returns, and the link opens elsewhere', {
+  tag: '@gate',
+}, async ({ page, browser }) => {
+  await openLink(page, '#/');
+  await page.getByRole('link', { name: /^Write your own/ }).press('Enter');
+  await waitForPrimary(page);
+  await button(page, 'Partition').press('Enter');
+  await expect(harmOf(page)).toContainText('Two primaries');
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+
+  await run(page, FIXED);
+  await expect(harmOf(page)).toHaveCount(0);
+  await expect(button(page, 'Heal')).toBeEnabled();
+  await expect(editorOf(page)).toBeFocused();
+
+  await button(page, 'Undo').press('Enter');
+  await expect(harmOf(page)).toContainText('Two primaries');
+  expect(await download(page)).toBe(STARTER);
+
+  await button(page, 'Share').press('Enter');
+  const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
+  const reader = await browser.newPage();
+  await reader.goto(link);
+  await expect(harmOf(reader)).toContainText('Two primaries');
+  await expect(paneOf(reader)).toHaveCount(0);
+  await button(reader, 'Code').click();
+  expect(await download(reader)).toBe(STARTER);
+  await reader.close();
+
+  await page.keyboard.press('Escape');
+  await button(page, 'Open').press('Enter');
+  await page.getByRole('button', { name: /^my-protocol\.ts/ }).press('Enter');
+  await expect(editorOf(page)).toContainText('guard');
+});
+
+test('the library and Search lead to the editor, and opening Code moves no server', async ({
+  page,
+}) => {
+  await page.goto('./#/library?q=xstate');
+  await page.getByRole('link', { name: /Write your own protocol/ }).click();
+  await waitForPrimary(page);
+  const before = await nodeOf(page, 'n2').boundingBox();
+  await button(page, 'Close Code').press('Enter');
+  await expect(button(page, 'Code')).toBeFocused();
+  await expect(paneOf(page)).toBeHidden();
+  expect(await nodeOf(page, 'n2').boundingBox()).toEqual(before);
+  await page.goto('./#/library');
+  await page
+    .getByRole('link', { name: /^Write your own/ })
+    .first()
+    .click();
+  await expect(editorOf(page)).toBeVisible();
+});
+
+test('the editor completes and checks the kit’s types, and Guide fits on one screen', async ({
+  page,
+}) => {
+  await openLink(page, '#/write');
+  await write(
+    page,
+    "import { isInState } from 'quorate';\nisInState({}, 7);\nimport * as x from 'xstate';\nx",
+  );
+  await page.keyboard.type('.createMa');
+  await expect(page.getByRole('option', { name: 'createMachine' })).toBeVisible();
+  await expect(page.locator('.cm-lintRange-error').first()).toBeVisible();
+  await button(page, 'Guide').press('Enter');
+  await expect(page.getByRole('link', { name: 'whole API' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('heading', { name: 'The node' })).toBeInViewport();
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Guide')).toBeFocused();
+});
+
+test('a mistake is shown once at its line, and its fix runs', async ({ page }) => {
+  await openLink(page, '#/write');
+  await waitForPrimary(page);
+  const misspelt = titled('Misspelt').replace("silence: 'primary'", "silence: 'primry'");
+  await run(page, misspelt);
+  await expect(paneOf(page).getByRole('alert')).toContainText(`Line ${lineOf(misspelt, 'primry')}`);
+  await expect(page.locator('.line-threw')).toBeInViewport();
+  await expect(titleOf(page)).toContainText('My protocol');
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+
+  const throwing = STARTER.replace(
+    'const isRead',
+    "if (node.id) throw new Error('o' + 'ops');\nconst isRead",
+  );
+  await run(page, throwing);
+  await waitForPrimary(page);
+  await button(page, 'Write').click();
+  await expect(page.locator('#root').getByText(/oops/).filter({ visible: true })).toHaveCount(1);
+  await button(page, `Line ${lineOf(throwing, 'throw')}`).press('Enter');
+  await expect(editorOf(page)).toBeFocused();
+  await expect(page.locator('.line-threw')).toContainText('throw');
+
+  await run(page, STARTER);
+  await expect(stageOf(page)).toContainText(/saved in/);
+  await expect(paneOf(page)).not.toContainText('oops');
+});
+
+test('edits survive a reload, a second tab, New and a dropped file', async ({ page, context }) => {
+  await openLink(page, '#/write');
+  await run(page, titled('First'));
+  await expect(page).toHaveURL(/code=/);
+  await write(page, `${titled('First')}// unfinished (`);
+  const other = await context.newPage();
+  await other.goto('./#/write');
+  await expect(titleOf(other)).toContainText('First');
+  await write(other, titled('Second'));
+  await other.close();
+  await page.reload();
+  await expect(editorOf(page)).toBeVisible();
+  expect(await download(page)).toBe(`${titled('First')}// unfinished (`);
+
+  await write(page, titled('Third'));
+  await button(page, 'New').click();
+  await expect(titleOf(page)).toContainText('My protocol');
+  const dataTransfer = await page.evaluateHandle(
+    (text) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([text], 'election.ts'));
+      return transfer;
+    },
+    readFileSync(new URL('../src/examples/election.ts', import.meta.url), 'utf8'),
+  );
+  await dragOver(page, dataTransfer);
+  await page.dispatchEvent('body', 'drop', { dataTransfer });
+  await expect(titleOf(page)).toContainText('Election');
+
+  await button(page, 'Open').click();
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await page
+    .getByRole('button', { name: /^my-protocol\.ts/ })
+    .first()
+    .click();
+  await expect(titleOf(page)).toContainText('Third');
+  await button(page, 'Open').click();
+  await page
+    .getByRole('button', { name: /^my-protocol\.ts/ })
+    .last()
+    .click();
+  await expect(titleOf(page)).toContainText('Second');
+});
+
+test('on a phone, Run returns to the stage, and Code returns to the cursor', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#/write');
+  await run(page, `${STARTER}(`);
+  await expect(paneOf(page).getByRole('alert')).toBeInViewport();
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await run(page, titled('Phone'));
+  await expect(paneOf(page)).toBeHidden();
+  await expect(stageOf(page)).toBeInViewport();
+  await button(page, 'Code').press('Enter');
+  await expect(button(page, 'Run')).toBeInViewport({ ratio: 1 });
+  await expect(editorOf(page).getByText('Two primaries')).toBeInViewport();
+});
