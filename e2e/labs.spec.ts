@@ -38,8 +38,7 @@ const write = async (page: Page, source: string): Promise<void> => {
 test('a failed check opens its run beside the line, and an edit tries that run first', {
   tag: '@gate',
 }, async ({ page }) => {
-  await page.goto('./#/labs');
-  await page.getByRole('link', { name: /Your own protocol/ }).click();
+  await page.goto('./#/labs/blank?draft=blank');
   await write(page, counting('node.state.count = 7; console.log("seven");'));
   await page.keyboard.press('ControlOrMeta+Enter');
   await expect(page.getByRole('heading', { name: /^Failed/ })).toBeVisible();
@@ -65,7 +64,7 @@ test('the editor follows the failing step, and a variable leads to its last chan
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.goto('./#/labs/blank');
+  await page.goto('./#/labs/blank?draft=blank');
   await write(
     page,
     `import { defineProtocol, invariant, ms } from 'quorate';
@@ -105,7 +104,7 @@ export default defineProtocol<any>({
 test('an endless loop and an exception stop the run, and the draft survives a reload and a reset', async ({
   page,
 }) => {
-  await page.goto('./#/labs/blank');
+  await page.goto('./#/labs/blank?draft=blank');
   await write(page, counting('while (true) {}'));
   await button(page, 'Play with my code').click();
   // On a very busy machine the time limit can stop it before the count of iterations does.
@@ -126,7 +125,7 @@ test('an endless loop and an exception stop the run, and the draft survives a re
 });
 
 test('a link shows its code, runs it only when asked and keeps the draft', async ({ page }) => {
-  await page.goto('./#/labs/blank');
+  await page.goto('./#/labs/blank?draft=blank');
   await write(page, '// my own work');
   await page.goto(`./${labAddress({ lab: 'blank', source: counting('node.state.count = 9;') })}`);
   await expect(page.getByRole('dialog')).toContainText('count = 9');
@@ -217,7 +216,7 @@ hosted.describe('with the service worker', () => {
       hosted.slow();
       const requests: string[] = [];
       host.server.on('request', ({ url }) => requests.push(url));
-      await page.goto(`${host.url}#/labs/blank`);
+      await page.goto(`${host.url}#/labs/blank?draft=blank`);
       await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
       expect(requests.join()).not.toContain('type-worker');
       await write(page, counting('node.state.cuont = 7;'));
@@ -298,7 +297,7 @@ for (const language of ['TypeScript', 'Python'])
 
 test('a phone has the code in a tab, to which an error leads', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await page.goto('./#/labs/blank');
+  await page.goto('./#/labs/blank?draft=blank');
   await tabOf(page, 'Code').click();
   await write(page, counting('node.state.count = ;'));
   await button(page, 'Check').click();

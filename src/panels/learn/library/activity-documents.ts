@@ -25,8 +25,8 @@ export const listLabs = () =>
   [
     ...LABS,
     {
-      id: BLANK_LAB,
-      title: 'Your own protocol',
+      id: `${BLANK_LAB}?language=python`,
+      title: 'A protocol in Python',
       summary: 'Write any protocol in the browser, and search for a run that breaks it.',
     },
   ].map(({ id, title, summary }) => ({

@@ -1,0 +1,21 @@
+/* The blank lab is for Python and for work that was begun there. Other authors get the whole kit in Write your own. */
+import { BLANK_LAB } from '../../labs/catalogue.ts';
+import { loadLab } from '../../labs/load.ts';
+import { listLabVersions, loadLabDraft, saveLabDraft } from './drafts.ts';
+import { textsIn } from './languages.ts';
+
+const ADDRESS = `#/labs/${BLANK_LAB}`;
+
+const hasWork = (): boolean =>
+  loadLabDraft(BLANK_LAB) !== null || listLabVersions(BLANK_LAB, '').length > 0;
+
+/** Returns whether a hash names the blank lab, and neither it nor this browser has code for that lab. */
+export const isNewAuthor = (hash: string): boolean => hash === ADDRESS && !hasWork();
+
+/** Begins the blank lab's draft in Python, if the hash asks for that and there is no draft. */
+export const beginInPython = async (hash: string): Promise<void> => {
+  if (hash !== `${ADDRESS}?language=python`) return;
+  const { starter } = textsIn(await loadLab(BLANK_LAB), 'python');
+  if (loadLabDraft(BLANK_LAB) === null)
+    saveLabDraft(BLANK_LAB, { source: starter, passedSource: null });
+};
