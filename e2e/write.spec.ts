@@ -56,6 +56,7 @@ test('the starter breaks, Run replays the partition on its fix, Undo returns, an
   await page.getByRole('link', { name: /^Write your own/ }).press('Enter');
   await waitForPrimary(page);
   await button(page, 'Partition').press('Enter');
+  await page.getByRole('menuitem', { name: /^Isolate the primary/ }).press('Enter');
   await expect(harmOf(page)).toContainText('Two primaries');
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
 
@@ -132,13 +133,21 @@ test('a mistake is shown once at its line, and its fix runs', async ({ page }) =
   await expect(titleOf(page)).toContainText('My protocol');
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
 
+  const ignored = STARTER.replace("'primary', reenter", "'primary', cond: () => true, reenter");
+  await run(page, ignored);
+  await expect(paneOf(page)).toContainText(new RegExp(`Line ${lineOf(ignored, 'cond:')} .*guard`));
+  await expect(page.getByRole('complementary', { name: /^About this link/ })).toHaveCount(0);
+
   const throwing = STARTER.replace(
     'const isRead',
     "if (node.id) throw new Error('o' + 'ops');\nconst isRead",
   );
   await run(page, throwing);
   await waitForPrimary(page);
-  await button(page, 'Write').click();
+  await page
+    .getByRole('button', { name: /^Write/ })
+    .first()
+    .click();
   await expect(page.locator('#root').getByText(/oops/).filter({ visible: true })).toHaveCount(1);
   await button(page, `Line ${lineOf(throwing, 'throw')}`).press('Enter');
   await expect(editorOf(page)).toBeFocused();
@@ -205,4 +214,19 @@ test('on a phone, Run returns to the stage, and Code returns to the cursor', asy
   await button(page, 'Code').press('Enter');
   await expect(button(page, 'Run')).toBeInViewport({ ratio: 1 });
   await expect(editorOf(page).getByText('Two primaries')).toBeInViewport();
+});
+
+test('the blank lab sends a new author here, and keeps Python and its own draft', async ({
+  page,
+}) => {
+  await page.goto('./#/labs');
+  await page.getByRole('link', { name: /Your own protocol/ }).click();
+  await expect(paneOf(page)).toContainText('createMachine');
+  await page.goto('./#/labs');
+  await page.getByRole('link', { name: /A protocol in Python/ }).click();
+  await expect(editorOf(page)).toContainText('def start');
+  await write(page, '# my draft');
+  await page.goto('./#/labs/blank');
+  await expect(editorOf(page)).toHaveText('# my draft');
+  await expect(button(page, 'Check')).toBeVisible();
 });

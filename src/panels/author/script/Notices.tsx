@@ -3,6 +3,7 @@ import { useIsNearQuestion } from '../../../session/story/use-is-near-question.t
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { Status } from '../../../ui/Status.tsx';
+import { useIsCodeInView } from '../../common/use-code.ts';
 import styles from './Notices.module.css';
 
 const ScaleTimeouts = lazyComponent(
@@ -11,7 +12,12 @@ const ScaleTimeouts = lazyComponent(
 
 /** Shows the notices about the link or file that was just opened, until they are dismissed. */
 export const Notices = () => {
-  const notices = useSession((state) => state.notices);
+  const mistakes = useSession(({ run }) => run?.protocol.mistakes);
+  // The code pane shows these at their lines.
+  const inPane = (useIsCodeInView() && mistakes) || [];
+  const notices = useSession((state) => state.notices).filter(
+    (notice) => !inPane.some(({ message }) => notice.endsWith(message)),
+  );
   const isSeeking = useSession(
     (state) => state.pendingSeek?.kind === 'towards' || state.stoppedSeek !== null,
   );

@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { loadSource } from '../../labs/own/register.ts';
+import { complete } from '../../narration/index.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { Run } from '../../sim/run/run.ts';
+import { replayOn } from './replay.ts';
+import { STARTER } from './starter.ts';
+
+const WRITE = { kind: 'operation', client: 'c1', operation: { kind: 'put', key: 'x', value: '1' } };
+const CRASH = { kind: 'kill', node: 'n3' };
+const THROWING = STARTER.replace('const isRead', "if (op) throw new Error('oops'); const isRead");
+
+/** Plays a crash and a write, as far as the code allows. */
+const play = async (source: string, setup = {}) => {
+  const protocol = await loadSource(source);
+  const run = Run.start(protocol, { ...freePlayOf(protocol).scenario, ...setup });
+  run.advanceSome(200_000, 1_000);
+  run.intervene(CRASH);
+  run.advanceSome(220_000, 1_000);
+  run.intervene(WRITE);
+  if (source === THROWING) expect(() => run.advanceSome(400_000, 1_000)).toThrow('oops');
+  else run.advanceSome(400_000, 1_000);
+  return run;
+};
+
+const replay = async (shown: Run, source: string) =>
+  complete(replayOn(await loadSource(source), shown));
+const kindsOf = ({ scenario }: Run) => scenario.script.map(({ intervention }) => intervention.kind);
+
+it('replays the actions and the user’s setup on new code', async () => {
+  const source = STARTER.replace('50:', '30:');
+  const { run, gaps } = await replay(await play(STARTER, { nodes: 4 }), source);
+  expect([run.protocol.code.source, run.scenario.nodes, gaps]).toEqual([source, 4, []]);
+  expect(kindsOf(run)).toEqual(['kill', 'operation']);
+});
+
+it('replays the actions on the fix of a mistake that stopped the run', async () => {
+  const { run } = await replay(await play(THROWING), STARTER);
+  expect(kindsOf(run)).toEqual(['kill', 'operation']);
+});
+
+it('names an action that the new code does not offer', async () => {
+  const source = STARTER.replaceAll('on: { request:', 'on: { unused:');
+  const { run, gaps } = await replay(await play(STARTER), source);
+  expect(kindsOf(run)).toEqual(['kill']);
+  expect(gaps).toHaveLength(1);
+});
+
+it('starts a protocol with another ID afresh', async () => {
+  const { run, atMicros } = await replay(await play(STARTER), STARTER.replace('my-', 'other-'));
+  expect([kindsOf(run), atMicros]).toEqual([[], 0]);
+});
