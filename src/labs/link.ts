@@ -92,10 +92,11 @@ const packRecording = (recording: string): string =>
     .map(pack)
     .join('~');
 
-const checkSource = (source: string): string => {
+/** Returns code that is within the limit of its length. Throws a `LabError`. */
+export const checkSource = (source: string, holder: 'link' | 'lab' = 'link'): string => {
   if (source.length <= LIMITS.sourceCharacters) return source;
   throw new LabError(
-    `A link can contain at most ${formatInteger(LIMITS.sourceCharacters)} characters of code.`,
+    `A ${holder} can contain at most ${formatInteger(LIMITS.sourceCharacters)} characters of code.`,
   );
 };
 

@@ -12,8 +12,8 @@ export interface InputFile {
 }
 
 /** Reads a course file or a student's file as text. Throws an `InputError` if that is impossible. */
-export const readInputFile = async (file: InputFile): Promise<string> => {
-  checkFileSize(file.size);
+export const readInputFile = async (file: InputFile, maxBytes?: number): Promise<string> => {
+  checkFileSize(file.size, maxBytes);
   const bytes = await file.arrayBuffer().catch((error: unknown) => {
     if (error instanceof CourseError) throw error;
     throw new CourseError('The file cannot be read. It may be a folder, or it may have moved.');

@@ -13,6 +13,7 @@ import type { Trial } from '../../narration/what-if.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { loadResult, recordAttempt } from '../course/results.ts';
+import { folderOf, inFolder } from '../course/storage.ts';
 import { playTrial } from '../free-play/play-case.ts';
 import { recordsAnswers } from '../lecture/slides.ts';
 import { createSession, type Session } from '../store.ts';
@@ -68,9 +69,11 @@ const isOwn = ({ source }: Draft, isSolved: boolean): boolean =>
   source === 'learner' || (source === 'start' && isSolved);
 
 /** Stores an attempt as the learner's work, if it is theirs. */
-const record = (draft: Draft, isSolved: boolean, timeMillis?: number): void => {
+const record = (folder: string, draft: Draft, isSolved: boolean, timeMillis?: number): void => {
   if (isOwn(draft, isSolved) && recordsAnswers())
-    recordAttempt(designKey(draft.problem), [formatAttempt(draft)], isSolved, timeMillis);
+    inFolder(folder, () =>
+      recordAttempt(designKey(draft.problem), [formatAttempt(draft)], isSolved, timeMillis),
+    );
 };
 
 /** A class starts afresh, whatever the lecturer has solved. */
@@ -96,6 +99,8 @@ const resume = ({ attempt, problem }: LinkedProblem): Draft => {
 
 /** Creates the state of the design page. It opens with the link's design, or else the learner's last one. */
 export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: string) => void) => {
+  // A verdict can arrive as the page closes, when the browser is already in another assignment.
+  const folder = folderOf(designKey(linked.problem));
   const stored = loadBest(linked.problem);
   const store = createStore<WorkbenchState>()(() => ({
     draft: resume(linked),
@@ -111,7 +116,7 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
     set({ draft, past, watched: null });
     showAddress(designAddress({ problem: draft.problem, attempt: draft }));
     // The learner may hand in before the verdicts arrive, and marking judges the design again.
-    record(draft, false);
+    record(folder, draft, false);
   };
 
   const change = (changes: Partial<Draft>): void => {
@@ -129,7 +134,7 @@ export const createWorkbench = (linked: LinkedProblem, showAddress: (hash: strin
     /** Records that a draft meets its requirements, with its time if the problem has an objective. */
     recordSolved(draft: Draft, timeMillis?: number): void {
       const { best, reachedMillis, solved } = get();
-      record(draft, true, timeMillis);
+      record(folder, draft, true, timeMillis);
       set({ solved: [...new Set([...solved, draft.problem])] });
       if (timeMillis === undefined) return;
       set({ reachedMillis: Math.min(timeMillis, reachedMillis ?? timeMillis) });

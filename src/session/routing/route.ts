@@ -15,6 +15,8 @@ export type Link =
 export interface OpenedLab {
   readonly lab: Lab;
   readonly link: LabLink;
+  /** Whether the link's code is from the student's own file or saved progress, and so becomes the draft. */
+  readonly isOwnCode?: boolean;
 }
 
 /** A page that is shown instead of a run. */

@@ -1,18 +1,24 @@
 import { useState } from 'react';
-import { useCourseContext } from '../../../session/course/context.ts';
+import { useIsHomework } from '../../../session/course/context.ts';
 import type { Challenge } from '../../../sim/scenario/challenge.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from '../design/Goal.module.css';
 
 interface HintsProps {
   readonly challenge: Challenge;
+  /** The key of the student's work on it. */
+  readonly workKey: string;
   readonly onShowSolution: () => void;
 }
 
 /** Reveals hints one at a time and then, except in homework, the stored solution. */
-export const Hints = ({ challenge: { hints = [], solution }, onShowSolution }: HintsProps) => {
+export const Hints = ({
+  challenge: { hints = [], solution },
+  onShowSolution,
+  workKey,
+}: HintsProps) => {
   const [count, setCount] = useState(0);
-  const isHomework = useCourseContext(({ scope }) => scope !== '');
+  const isHomework = useIsHomework(workKey);
   const hasMore = count < hints.length;
   const reveal = (): void => {
     setCount(count + 1);

@@ -1,12 +1,12 @@
 import { unitAddress } from '../../../course/chapters/library.ts';
 import { practiceAddress } from '../../../course/checks/draw-exercises.ts';
-import { type Check, REVIEW_ADDRESS } from '../../../course/checks/library.ts';
+import { CHECK_PREFIX, type Check, REVIEW_ADDRESS } from '../../../course/checks/library.ts';
 import { markPaper } from '../../../course/checks/marks.ts';
 import type { Paper, TestedObjective } from '../../../course/checks/paper.ts';
 import { isPass, PASS_MARK } from '../../../course/checks/pass-mark.ts';
 import { formatScore } from '../../../course/checks/score.ts';
 import { bestScore, isCheckComplete } from '../../../session/course/check-results.ts';
-import { useCourseContext } from '../../../session/course/context.ts';
+import { useCourseContext, useIsHomework } from '../../../session/course/context.ts';
 import type { Sitting } from '../../../session/course/sittings.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { focus } from '../../../ui/focus.ts';
@@ -55,7 +55,7 @@ export const Result = ({ check: { id, unitNumber }, onRetake, paper, sitting }: 
   const { score } = markPaper(paper.questions, sitting.responses);
   const best = bestScore(id) ?? score;
   const isComplete = isCheckComplete(id);
-  const isAssigned = useCourseContext(({ scope }) => scope !== '');
+  const isAssigned = useIsHomework(CHECK_PREFIX + id);
   const unitName = isAssigned ? 'Quiz' : `Unit ${unitNumber}`;
   const name = unitNumber === null ? 'Final quiz' : unitName;
   const retake = (

@@ -14,6 +14,7 @@ const describeWork = ({ item: { kind, questionCount }, points, status }: Step): 
   if (kind === 'check')
     return `${status === 'done' ? 'Passed' : 'Not passed yet'}. Best attempt: ${formatScore(points)}`;
   if (kind === 'chapter' && status === 'done') return 'Read';
+  if (kind === 'role-play' && status === 'done') return 'Done';
   if (questionCount === 0) return status === 'done' ? 'Opened' : 'Opened in part';
   if (questionCount === 1 && points === 1) return 'Done';
   if (kind === 'exercise' && status === 'done') return `Done: ${formatScore(points)} correct`;

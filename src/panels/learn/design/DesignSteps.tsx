@@ -1,6 +1,6 @@
-import { designAddress } from '../../../course/design/address.ts';
+import { designAddress, designKey } from '../../../course/design/address.ts';
 import type { Solution } from '../../../course/design/problem.ts';
-import { useCourseContext } from '../../../session/course/context.ts';
+import { useCourseContext, useIsHomework } from '../../../session/course/context.ts';
 import { introduce } from '../../../session/design/goal-view.ts';
 import type { Help, Score } from '../../../session/design/score-view.ts';
 import type { Draft } from '../../../session/design/workbench.ts';
@@ -29,7 +29,7 @@ export const DesignSteps = (props: DesignStepsProps) => {
   const { draft, onWatchSlowest, score } = props;
   const { problem } = draft;
   const canImprove = isSolved && score?.isRecord === false;
-  const isHomework = useCourseContext(({ scope }) => scope !== '');
+  const isHomework = useIsHomework(designKey(problem));
   const nextInCourse = useCourseContext(({ next }) => next?.address);
   const { next } = introduce(problem);
   const hasHint = nextHint !== undefined;

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
+import { designKey } from '../../../course/design/address.ts';
 import { describeCoverage, describeDemand } from '../../../course/design/problem.ts';
-import { useCourseContext } from '../../../session/course/context.ts';
+import { useIsHomework } from '../../../session/course/context.ts';
 import { summarise } from '../../../session/design/goal-view.ts';
 import type { Help, Score } from '../../../session/design/score-view.ts';
 import type { Draft, Workbench } from '../../../session/design/workbench.ts';
@@ -95,7 +96,7 @@ export const Goal = ({
   const { report } = judgement;
   const [chosen, setTask] = useState<'design' | 'conflict' | 'edit'>('design');
   const [refuted, setRefuted] = useState<{ readonly draft: Draft; readonly text: string }>();
-  const isHomework = useCourseContext(({ scope }) => scope !== '');
+  const isHomework = useIsHomework(designKey(problem));
   const { isSolved, met } = summarise(draft, report);
   const task = chosen === 'conflict' && (isSolved || score) ? 'design' : chosen;
   const panel = useRef<HTMLDivElement>(null);

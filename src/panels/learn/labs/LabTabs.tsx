@@ -14,12 +14,16 @@ const TEXTS = ['task', 'reference', 'hints'] as const;
 const GradeLabel = ({ own }: { readonly own: LabSession }) => {
   const graded = useStore(own.store, (state) => state.graded);
   const isOutdated = useStore(own.store, (state) => state.source !== state.graded?.source);
+  const hasPassed = useStore(
+    own.store,
+    ({ isLinked, passedSource }) => !isLinked && passedSource !== null,
+  );
+  if (graded === null && !hasPassed) return null;
+  const outcome = graded === null ? 'passed' : isOutdated ? null : graded.grade.outcome;
   return (
-    graded && (
-      <b className={styles['standing']} data-outcome={isOutdated ? null : graded.grade.outcome}>
-        {gradeLabel(graded.grade, isOutdated)}
-      </b>
-    )
+    <b className={styles['standing']} data-outcome={outcome}>
+      {graded === null ? 'Passed earlier' : gradeLabel(graded.grade, isOutdated)}
+    </b>
   );
 };
 

@@ -1,6 +1,7 @@
 import { isCorrect } from '../../../../course/exercises/exercise.ts';
 import { workedExampleAddress } from '../../../../course/exercises/library.ts';
-import { useCourseContext } from '../../../../session/course/context.ts';
+import { exerciseKey } from '../../../../course/work.ts';
+import { useCourseContext, useIsHomework } from '../../../../session/course/context.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Status } from '../../../../ui/Status.tsx';
 import frame from '../Frame.module.css';
@@ -14,7 +15,7 @@ export const AnswerForm = (loaded: LoadedExercise) => {
   const { exercise, kind, proofLinks, seed } = loaded;
   const { check, isMarked, problems, respond, responses } = useAttempt(loaded);
   const next = useCourseContext((context) => context.next);
-  const isHomework = useCourseContext(({ scope }) => scope !== '');
+  const isHomework = useIsHomework(exerciseKey(kind.id, seed));
   const results = exercise.fields.map(
     (field, index) => isMarked && isCorrect(field, responses[index]),
   );

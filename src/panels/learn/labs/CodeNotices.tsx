@@ -1,0 +1,82 @@
+import { useStore } from 'zustand';
+import { formatCount } from '../../../kit/presentation/words.ts';
+import type { LabSession } from '../../../session/labs/lab-session.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { CrossIcon } from '../../../ui/icons.tsx';
+import type { MenuItem } from '../../../ui/Menu.tsx';
+import { MenuButton } from '../../../ui/MenuButton.tsx';
+import styles from './LabPage.module.css';
+
+interface NoticeProps {
+  readonly own: LabSession;
+}
+
+const ORIGINS = {
+  passed: 'Passed every check',
+  own: 'Your code',
+  linked: 'From a link',
+  imported: 'From imported progress',
+  course: 'Your code in the course',
+} as const;
+
+const WHEN = { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' } as const;
+
+const listVersions = (own: LabSession): readonly MenuItem[] =>
+  own.listVersions().map(({ atMillis, origin, source }, index) => ({
+    label: `${index + 1}. ${ORIGINS[origin]}`,
+    detail: [
+      formatCount(source.trimEnd().split('\n').length, 'line'),
+      ...(atMillis ? [new Date(atMillis).toLocaleString('en-GB', WHEN)] : []),
+    ].join(' · '),
+    onSelect: () => own.restore(source),
+  }));
+
+/** The bar above the editor: the choice about a link's code, or else the draft's other versions. */
+export const CodeNotice = ({ own }: NoticeProps) => {
+  const isLinked = useStore(own.store, (state) => state.isLinked);
+  const offersVersions = useStore(
+    own.store,
+    (state) => state.offersVersions && own.listVersions().length > 0,
+  );
+  if (isLinked)
+    return (
+      <div className={styles['linked']}>
+        <p>This code came from a link. It counts once you keep it.</p>
+        <Button onClick={own.openDraft}>Back to my draft</Button>
+        <Button onClick={own.keepLinked}>Keep</Button>
+      </div>
+    );
+  return (
+    offersVersions && (
+      <div className={styles['linked']}>
+        <MenuButton groups={() => [listVersions(own)]}>Restore a version</MenuButton>
+        <p>Your other versions are kept.</p>
+        <Button look="bare" aria-label="Hide versions" onClick={() => own.offerVersions(false)}>
+          <CrossIcon />
+        </Button>
+      </div>
+    )
+  );
+};
+
+/** Says beside a grade that a link's code earns nothing. */
+export const KeepNotice = ({ own }: NoticeProps) =>
+  useStore(own.store, ({ graded, isLinked }) => isLinked && graded !== null) && (
+    <div className={styles['keep']}>
+      <p>This code came from a link, so it does not count as your work until you keep it.</p>
+      <Button look="accent" onClick={own.keepLinked}>
+        Keep
+      </Button>
+    </div>
+  );
+
+/** Says that the lab was passed on an earlier visit. */
+export const PassedNotice = ({ own }: NoticeProps) => {
+  const text = useStore(own.store, ({ graded, isLinked, passedSource, source }) => {
+    if (graded !== null || isLinked || passedSource === null) return null;
+    return passedSource === source
+      ? 'You have passed this lab with the code in the editor.'
+      : 'You have passed this lab with an earlier version of your code, which still counts.';
+  });
+  return text && <p className={styles['passed']}>{text}</p>;
+};

@@ -1,0 +1,168 @@
+/* The code in a lab's editor: the student's draft, or a second draft that holds a link's code until it is kept. */
+
+import type { StoreApi } from 'zustand';
+import type { Lab } from '../../labs/lab.ts';
+import { type Language, languageOf } from '../../labs/python/source.ts';
+import {
+  isLabDraftUnsaved,
+  keepVersion,
+  type LabVersion,
+  LINKED,
+  listLabVersions,
+  loadLabDraft,
+  saveLabDraft,
+} from './drafts.ts';
+import { textsIn } from './languages.ts';
+
+/** The code in the editor. */
+export interface CodeState {
+  readonly source: string;
+  readonly language: Language;
+  /** The code in the other language, once the student has changed languages. */
+  readonly otherSource: string | undefined;
+  /** The latest code of this draft that passed every check. */
+  readonly passedSource: string | null;
+  /** Whether the code came from a link. It then counts for nothing until the student keeps it. */
+  readonly isLinked: boolean;
+  readonly storage: 'untouched' | 'saved' | 'failed';
+}
+
+/** Where a lab's draft is stored. */
+export interface DraftLocation {
+  readonly lab: Lab;
+  readonly key: string;
+  readonly folder: string;
+}
+
+const keyOf = (key: string, isLinked: boolean): string => (isLinked ? key + LINKED : key);
+
+/** Reads the student's draft, or a link's code if that is asked for and stored. */
+export const readCode = (location: DraftLocation, isLinked: boolean): CodeState => {
+  const { folder, lab } = location;
+  const key = keyOf(location.key, isLinked);
+  // Release 1.8 stored a link's code in the course's folder, also during an assignment.
+  const draft = loadLabDraft(key, folder) ?? (isLinked ? loadLabDraft(key) : null);
+  if (draft === null && isLinked) return readCode(location, false);
+  const { source = lab.starter, otherSource, passedSource = null } = draft ?? {};
+  const stored = isLabDraftUnsaved(key, folder) ? 'failed' : 'saved';
+  return {
+    ...{ source, otherSource, passedSource, isLinked },
+    language: draft?.language ?? languageOf(source),
+    storage: draft === null ? 'untouched' : stored,
+  };
+};
+
+/**
+ * Creates the actions that change and store a lab's code. Any code that they replace becomes an earlier version.
+ * @param onReplace is called just before other code takes the editor
+ */
+export const createCodeActions = (
+  location: DraftLocation,
+  { getState: get, setState: set }: Pick<StoreApi<CodeState>, 'getState' | 'setState'>,
+  onReplace: () => void,
+) => {
+  const { folder, key, lab } = location;
+
+  const keep = (source: string | undefined, origin: 'own' | 'linked' = 'own'): void => {
+    if (source && source !== textsIn(lab, languageOf(source)).starter)
+      keepVersion(key, folder, source, origin);
+  };
+
+  const save = (passed?: string): void => {
+    const { isLinked, language, otherSource, source, storage } = get();
+    const stored = loadLabDraft(keyOf(key, isLinked), folder);
+    const replacesLink = isLinked && storage === 'untouched';
+    if (replacesLink) for (const each of [stored?.otherSource, stored?.source]) keep(each);
+    // Another tab may have passed since this one read the draft.
+    const passedSource =
+      passed ?? (replacesLink ? null : (stored?.passedSource ?? get().passedSource));
+    const isSaved = saveLabDraft(
+      keyOf(key, isLinked),
+      { source, passedSource, otherSource, ...(language !== languageOf(source) && { language }) },
+      folder,
+    );
+    set({ passedSource, storage: isSaved ? 'saved' : 'failed' });
+  };
+
+  const edit = (source: string): void => {
+    if (source === get().source) return;
+    set({ source });
+    save();
+  };
+
+  const switchLanguage = (language: Language): void => {
+    const { otherSource, source } = get();
+    if (language === get().language) return;
+    onReplace();
+    set({ language, source: otherSource ?? textsIn(lab, language).starter, otherSource: source });
+    save();
+  };
+
+  const openDraft = (): void => {
+    if (!get().isLinked) return;
+    onReplace();
+    set(readCode(location, false));
+  };
+
+  const replace = (source: string): void => {
+    if (source !== get().source) switchLanguage(languageOf(source, get().language));
+    if (source === get().source) return;
+    onReplace();
+    keep(get().source);
+    edit(source);
+  };
+
+  return {
+    /** Stores the code, with any that has just passed. */
+    save,
+    edit,
+    /** Puts the code aside, and opens the student's code in another language or its starter. */
+    switchLanguage,
+    /** Leaves a link's code for the student's own draft. */
+    openDraft,
+    reset: (): void => replace(textsIn(lab, get().language).starter),
+
+    /** Makes some code the student's draft. */
+    adopt(source: string): void {
+      openDraft();
+      replace(source);
+    },
+
+    /** Shows a link's code, unless it is the student's draft. It is stored by the next `save`. */
+    showLinked(source: string): void {
+      if (source === readCode(location, false).source) {
+        openDraft();
+        return;
+      }
+      onReplace();
+      keep(source, 'linked');
+      const blank = { otherSource: undefined, passedSource: null, storage: 'untouched' } as const;
+      set({ ...blank, source, language: languageOf(source), isLinked: true });
+    },
+
+    /** Makes the link's code on screen the student's draft. */
+    keepLinked(): void {
+      const [linked, own] = [get(), readCode(location, false)];
+      if (!linked.isLinked) return;
+      const [otherSource, replaced] =
+        own.language === linked.language
+          ? [own.otherSource, own.source]
+          : [own.source, own.otherSource];
+      for (const each of [linked.otherSource, replaced]) keep(each);
+      set({ isLinked: false, otherSource });
+      save(linked.passedSource ?? undefined);
+      saveLabDraft(keyOf(key, true), null, folder);
+    },
+
+    /** Shows what another tab has stored. Cleared storage takes nothing from the editor. */
+    followStorage(): void {
+      const { isLinked, storage } = get();
+      if (isLinked && storage === 'untouched') return;
+      if (loadLabDraft(keyOf(key, isLinked), folder) !== null) set(readCode(location, isLinked));
+    },
+
+    /** Lists the code that the student can return to. */
+    listVersions: (): readonly LabVersion[] =>
+      listLabVersions(key, folder).filter(({ source }) => source !== get().source),
+  };
+};

@@ -1,0 +1,19 @@
+import { labKey } from '../../course/work.ts';
+import { BLANK_LAB, LABS } from '../../labs/catalogue.ts';
+import { loadResult } from '../course/results.ts';
+import { inFolder, useWorkStorage, writeRow } from '../course/storage.ts';
+import { loadLabDraft } from './drafts.ts';
+
+/** Gives each built-in lab's draft its result in the course, which releases up to 1.8 did not always store. */
+export const migrateLabDrafts = (): void => {
+  // On a platform, the device's drafts may be another student's.
+  if (useWorkStorage.getState().isOnPlatform) return;
+  inFolder('', () => {
+    for (const id of [...LABS.map((lab) => lab.id), BLANK_LAB]) {
+      const [draft, key] = [loadLabDraft(id), labKey({ id, title: '' })];
+      const score = Number(Boolean(draft?.passedSource));
+      if (draft !== null && score > (loadResult(key)?.score ?? -1))
+        writeRow('results', key, { code: draft.passedSource ?? draft.source, score });
+    }
+  });
+};
