@@ -51,6 +51,7 @@ test('an assignment’s link and export include an edit that is still loading', 
   await expect(field).toBeVisible();
   await holdResults(page);
   await page.getByRole('textbox', { name: 'Title', exact: true }).fill('Week 2');
+  await button(page, 'New assignment').click();
   expect(readCourseAddress(await field.inputValue()).title).toBe('Week 2');
   const file = await download(page, () => button(page, 'Course text file').click());
   expect(String(file.buffer)).toContain('# Assignment: Week 2');

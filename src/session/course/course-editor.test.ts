@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { courseAddress, readCourseAddress } from '../../course/address.ts';
-import { itemBlocksOf } from '../../course/course.ts';
+import { assignmentIdOf, itemBlocksOf } from '../../course/course.ts';
 import { parseCourse } from '../../course/course-text.ts';
 import { addBlock } from '../../course/edits.ts';
 import { formatCourse } from '../../course/format-course.ts';
 import { assignLink } from './assign.ts';
-import { createCourseEditor } from './course-editor.ts';
+import { createCourseEditor, formerTitleOf } from './course-editor.ts';
 import { createDraftSaver, listDrafts } from './drafts.ts';
 
 const KEY = 'quorate.courses';
@@ -31,8 +31,7 @@ const latest = () => parseCourse(listDrafts()[0].text);
 const titles = () => listDrafts().map(({ title }) => title);
 const stateOf = (editor) => editor.store.getState();
 const typeTitle = (editor, title) => {
-  for (let length = 0; length <= title.length; length++)
-    editor.change({ ...stateOf(editor).course, title: title.slice(0, length) });
+  for (let length = 0; length <= title.length; length++) editor.rename(title.slice(0, length));
 };
 
 it.each(['Course', 'Assignment'])(
@@ -108,6 +107,32 @@ it('names a new assignment, but copies one that students may have', async () => 
   expect(titles()).toEqual(['Week 1']);
   typeTitle(createCourseEditor(latest()), 'Week 2');
   expect(titles()).toEqual(['Week 2', 'Week 1']);
+});
+
+it.each(['', '\nid: first'])('asks once whether a new title is a correction%j', (idLine) => {
+  const original = courseOf([1], `Assignment: Wekk 1${idLine}`);
+  save(original);
+  const editor = createCourseEditor(latest());
+  typeTitle(editor, 'Week');
+  expect(formerTitleOf(stateOf(editor))).toBe('Wekk 1');
+  typeTitle(editor, 'Wekk 1');
+  expect([formerTitleOf(stateOf(editor)), latest()]).toMatchObject([
+    undefined,
+    { title: 'Wekk 1' },
+  ]);
+  expect(formatCourse(latest())).toBe(formatCourse(original));
+  typeTitle(editor, 'Week one');
+  editor.answerRenaming(true);
+  typeTitle(editor, 'Week 1');
+  expect([formerTitleOf(stateOf(editor)), stateOf(editor).offer]).toEqual([undefined, undefined]);
+  expect([titles(), latest().id]).toEqual([['Week 1'], assignmentIdOf(original)]);
+
+  editor.markShared();
+  typeTitle(editor, 'Week 2');
+  expect(formerTitleOf(stateOf(editor))).toBe('Week 1');
+  editor.answerRenaming(false);
+  expect([formerTitleOf(stateOf(editor)), titles()]).toEqual([undefined, ['Week 2', 'Week 1']]);
+  expect(latest().id).not.toBe(assignmentIdOf(original));
 });
 
 const storeAsReleased = (...versions) =>

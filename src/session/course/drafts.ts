@@ -54,7 +54,7 @@ const numbered = (name: string, taken: readonly string[]): string => {
   return unused;
 };
 
-/** Numbers a title if another draft has it. Assignments with one title would share their students' work. */
+/** Numbers a title if another draft has it. Two with one title would be taken for versions of each other. */
 export const unusedTitle = (title: string, ownId?: string): string =>
   numbered(
     title,
@@ -75,6 +75,13 @@ const writeDrafts = (key: string, drafts: readonly Draft[]): void => {
   const room = Math.max(MAX_DRAFTS - needed.size, MAX_DRAFTS / 4);
   saveValue(key, [...needed, ...drafts.filter((draft) => !needed.has(draft)).slice(0, room)]);
 };
+
+/** Deletes every version of a draft. */
+export const dropDraft = (id: string): void =>
+  writeDrafts(
+    STORAGE_KEY,
+    readDrafts().filter((draft) => idOf(draft) !== id),
+  );
 
 /**
  * Returns a function that saves a draft in place of the last one that it added. Other versions are kept.
