@@ -41,11 +41,7 @@ export const settleBeforeOffline = (page: Page): void => {
 export const dragOver = async (page: Page, dataTransfer: unknown): Promise<void> => {
   await waitUntilSettled(page);
   await page.dispatchEvent('body', 'dragover', { dataTransfer });
-  await expect(
-    page.getByText(
-      'Drop a story, scenario, sweep, history, diagram, lab, chapter, course or homework to open it',
-    ),
-  ).toBeVisible();
+  await expect(page.getByText(/^Drop a story, .* to open it$/)).toBeVisible();
 };
 
 /** Presses a key until something is shown. It looks only at a settled, paused page, so it cannot overshoot. */

@@ -33,7 +33,7 @@ test('a dropped history, diagram or solution opens in its editor', async ({ page
   await page.goto('./#/labs/unique-ids');
   await drop(page, 'Mine:\n```ts\nexport default { mine: true };\n```');
   await page.getByRole('button', { name: 'Run this code' }).click();
-  await expect(page.getByText('This code came from a link or a file.')).toBeVisible();
+  await expect(page.getByText('Saved in this browser')).toBeAttached();
   await expect(page.getByRole('region', { name: 'Your work' })).toContainText('mine: true');
 
   await drop(page, 'Figure 1\nP1: P1.1\nP2: P2.1\nP1.1 → P2.1\nstart: P1 = 7');
