@@ -60,6 +60,8 @@ test('a challenge is lost, undone, won, replayed and shared by keyboard', async 
   await activate(button(page, 'Back to your solution'));
   await expect(page.getByRole('heading', { name: 'Solved in 1 move' })).toBeFocused();
   await activate(button(page, 'Share'));
+  await expect(page.getByLabel('Link from the start')).not.toHaveValue(/moves=/);
+  await page.getByRole('radio', { name: 'At this moment' }).check();
   await expect(page.getByLabel('Link to this moment')).toHaveValue(page.url());
   await page.evaluate(() => localStorage.clear());
   await page.reload();

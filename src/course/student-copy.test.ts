@@ -4,9 +4,11 @@ import { courseAddress, readCourseAddress } from './address.ts';
 import { challengeAddress } from './challenges/address.ts';
 import { loadChallenge } from './challenges/library.ts';
 import { withoutSolution } from './challenges/without-solution.ts';
-import { itemBlocksOf } from './course.ts';
+import { itemBlocksOf, slideBlocksOf } from './course.ts';
 import { parseCourse } from './course-text.ts';
 import { formatCourse } from './format-course.ts';
+import { splitSlide } from './lecture/slide-block.ts';
+import { parseSlide } from './lecture/slide-content.ts';
 import { checksumOf } from './student-copy.ts';
 
 const ITEMS = `
@@ -35,10 +37,24 @@ it('keeps the checksum that earlier hand-ins state, until the copy is edited', (
   expect(checksumOf({ ...copy, title: 'Week 6' })).not.toBe(stated);
 });
 
-it('keeps the answers in the lecturer’s editor, and in a lecture', () => {
-  const lecture = parseCourse(`# Course: Week 5${ITEMS}`);
-  for (const address of [courseAddress(assignment, 'edit'), courseAddress(lecture)])
-    expect(formatCourse(readCourseAddress(address))).toContain(ITEMS);
+it('keeps the answers in the lecturer’s editor, and the design that a lecture shows', () => {
+  expect(formatCourse(readCourseAddress(courseAddress(assignment, 'edit')))).toContain(ITEMS);
+  const lecture = readCourseAddress(courseAddress(parseCourse(`# Course: Week 5${ITEMS}`)));
+  expect(itemBlocksOf(lecture).map(({ link }) => link.includes('ANSWER'))).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
+});
+
+it('shows a slide as before without its comments, and keeps those in its code', () => {
+  const markdown =
+    'One\n// Hint\ntwo\n~~~\n// Code\n~~~\nfigure: history\nP1: W(x)1\n // Hint\nP2: R(x)1';
+  const lecture = parseCourse(`# Course: Week 5\n\`\`\`slide Title\n${markdown}\n\`\`\``);
+  const [{ text }] = slideBlocksOf(readCourseAddress(courseAddress(lecture)));
+  expect(text).not.toContain('Hint');
+  expect(parseSlide(splitSlide(text).markdown)).toEqual(parseSlide(markdown));
 });
 
 it('leaves out the solution that is stored in a lecturer’s own challenge', async () => {

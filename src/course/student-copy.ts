@@ -1,27 +1,31 @@
 import { packText, unpackText } from '../scenario/links/payload.ts';
 import { hashOf } from '../sim/run/fingerprint.ts';
-import type { Course } from './course.ts';
+import type { Block, Course } from './course.ts';
 import { formatCourse } from './format-course.ts';
+import { withoutComments } from './lecture/slide-block.ts';
 
 /** Matches a link that holds a design, a challenge's moves or a lab's code. */
 const ANSWERED_LINK = /^#\/(design|challenge|labs)\/.*[?&](design|moves|code|steps)=/;
 
-/** Returns a link as a course of some kind opens it. Homework leaves out an answer, and keeps how it is marked. */
+/** Returns a link as a course of some kind opens it. It leaves out an answer and keeps how it is marked, but only homework hides a design: elsewhere, showing it is the item. */
 export const linkIn = ({ kind }: Course, link: string): string => {
-  if (kind !== 'assignment' || !ANSWERED_LINK.test(link)) return link;
+  if (!ANSWERED_LINK.test(link) || (kind !== 'assignment' && link.startsWith('#/design')))
+    return link;
   const [path, ...parameters] = link.split(/[?&]/);
   const kept = parameters.filter((each) => each.startsWith('credit='));
   return [path, kept.join('&')].filter(Boolean).join('?');
 };
 
-/** Removes the solution from a link that holds a lecturer's own challenge. Loading it reports any damage. */
+/** Removes the solution from a link that holds a lecturer's own challenge or story. Loading it reports any damage. */
 const omitSolution = (link: string): string =>
-  link.replace(/(?<=^#\/challenge\/s\/\d+\/)[\w-]+/, (payload) => {
+  link.replace(/(?<=^#\/[\w-]+\/[sb]\/\d+\/)[\w-]+/, (payload) => {
     const unpacked = unpackText(payload);
+    if (unpacked.kind !== 'text' || !unpacked.text.includes('"solution"')) return payload;
     try {
-      const content = unpacked.kind === 'text' && JSON.parse(unpacked.text);
-      const { solution, ...challenge } = content.challenge;
-      return solution ? packText(JSON.stringify({ ...content, challenge })) : payload;
+      const content = JSON.parse(unpacked.text, (key, value) =>
+        key === 'challenge' ? { ...value, solution: undefined } : value,
+      );
+      return packText(JSON.stringify(content));
     } catch {
       return payload;
     }
@@ -37,14 +41,17 @@ export const checksumOf = (course: Course): string => {
   return hash === course.copyOf?.ownHash ? course.copyOf.checksum : hash;
 };
 
-/** Returns a course without the answers in its links. Hand-ins for the copy and for the original match both. */
+/** Returns a course without the answers in its links and the comments on its slides. Hand-ins for the copy and for the original match both. */
 export const copyForStudents = (course: Course): Course => {
-  if (course.kind !== 'assignment') return course;
+  const copyBlock = (block: Block): Block => {
+    if (block.kind === 'slide') return withoutComments(block);
+    return block.kind === 'item'
+      ? { ...block, link: omitSolution(linkIn(course, block.link)) }
+      : block;
+  };
   const units = course.units.map((unit) => ({
     ...unit,
-    blocks: unit.blocks.map((block) =>
-      block.kind === 'item' ? { ...block, link: omitSolution(linkIn(course, block.link)) } : block,
-    ),
+    blocks: unit.blocks.map(copyBlock),
   }));
   const ownHash = hashText({ ...course, units });
   return ownHash === hashText(course)

@@ -57,6 +57,21 @@ const unwrapDocument = (text: string): string => {
     .join('\n');
 };
 
+/** A fence around the whole document, and the comment lines above its heading. */
+const DOCUMENT_START =
+  /^(\s*(?:`{3,}|~{3,}) ?(?:markdown|md|text)?(?=\r?\n))?((?:\s*(?:\/\/|%|;|--\s).*)*)/i;
+const CODE_OR_COMMENT = /^ *(`{3,}|~{3,})[\s\S]*?^ *\1|`[^`\n]+`|(<!--[\s\S]*?-->)/gm;
+
+/** Blanks what an author notes around a Markdown document's content: front matter and comments outside code. */
+export const blankComments = (raw: string): string => {
+  const text = blankFrontMatter(raw);
+  const [start = '', fence = '', comments = ''] = DOCUMENT_START.exec(text) ?? [];
+  const body = text
+    .slice(start.length)
+    .replace(CODE_OR_COMMENT, (match, _, comment?: string) => (comment ? blank(match) : match));
+  return fence + blank(comments) + body;
+};
+
 /** A Markdown document whose heading names its kind, as in `# Chapter 3: Elections`. */
 export interface TitledDocument {
   readonly title: string;

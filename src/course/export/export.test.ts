@@ -19,7 +19,7 @@ test('GIFT syntax and HTML in an option stay text', async () => {
 });
 
 test('a worksheet reveals the outcome only in its answer key', async () => {
-  const [sheet, key] = (await formatWorksheet(course)).split('<section id="key">');
+  const [sheet, key] = (await formatWorksheet(course, true)).split('<section id="key">');
   expect(sheet).toContain('n1 crashes.');
   expect(sheet).not.toMatch(/<img>|majority|is complete/);
   expect(key).toMatch(/\(a\) %50%.*Two replicas are a majority/);

@@ -14,8 +14,7 @@ table { border-collapse: collapse; margin: 0.6em 0 }
 caption { text-align: left }
 .blank { display: inline-block; width: 14em; height: 1.6em; border-bottom: 1px solid }
 #key { break-before: page }
-body:has(input:not(:checked)) #key { display: none }
-@media print { label { display: none } body { margin: 0 auto } }`;
+@media print { body { margin: 0 auto } }`;
 
 const BLANK = '<span class="blank"></span>';
 
@@ -36,8 +35,8 @@ const questionHtml = (question: PrintedQuestion): string =>
 const keyHtml = ({ fields }: PrintedQuestion): string =>
   `<li>${fields.map(answerHtml).join('')}</li>`;
 
-/** Formats a course's story questions and exercises as a page to print. The answer key starts a new sheet. */
-export const formatWorksheet = async (course: LoadedCourse): Promise<string> => {
+/** Formats a course's story questions and exercises as a page to print. An answer key, if asked for, starts a new sheet. */
+export const formatWorksheet = async (course: LoadedCourse, hasKey = false): Promise<string> => {
   const printed = await printItems(course);
   const sections = printed.map(({ unit, item, questions }, index) => {
     const start = printed.slice(0, index).flatMap((each) => each.questions).length + 1;
@@ -50,19 +49,18 @@ export const formatWorksheet = async (course: LoadedCourse): Promise<string> => 
       `<ol class="questions" start="${start}">${questions.map(questionHtml).join('\n')}</ol>`,
     ].join('');
   });
+  const answers = printed.flatMap(({ questions }) => questions.map(keyHtml)).join('\n');
+  const key = `<section id="key"><h2>Answer key</h2><ol class="questions">\n${answers}\n</ol></section>`;
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 ${textElement('title', course.title)}
 <style>${STYLE}</style>
-<label><input type="checkbox" checked> Include the answer key</label>
 ${textElement('h1', course.title)}
 <p>Name ${BLANK}</p>
 ${sections.join('\n')}
-<section id="key"><h2>Answer key</h2><ol class="questions">
-${printed.flatMap(({ questions }) => questions.map(keyHtml)).join('\n')}
-</ol></section>
+${hasKey ? key : ''}
 </html>
 `;
 };

@@ -8,7 +8,10 @@ import type { MarkedStudent } from './marked-student.ts';
 const STYLE =
   ':root{color-scheme:light dark;font:1rem/1.5 system-ui,sans-serif}main{max-width:44rem;margin:auto;padding:0 .5rem;overflow-wrap:anywhere}h2{font-size:1.1rem;margin-top:2rem}li{margin-block:.75rem}';
 
-const TOO_LONG = 'This run is too long for a link.';
+const missingRun = (address: FailedCheck['address']): string =>
+  address === null
+    ? 'This run is too long for a link.'
+    : 'The run of a private check is not shared.';
 
 interface Assignment {
   readonly title: string;
@@ -41,7 +44,7 @@ export const formatFeedback = (
   const link = (address: string, text: string): string =>
     `<a href="${escapeHtml(site + address)}">${text}</a>`;
   const row = ({ address, sentences, title: check }: FailedCheck): string =>
-    `<li>${element('b', check)}<br>${escapeHtml(sentences.join(' '))} ${address === null ? TOO_LONG : link(address, 'Watch this run')}</li>`;
+    `<li>${element('b', check)}<br>${escapeHtml(sentences.join(' '))} ${address ? link(address, 'Watch this run') : missingRun(address)}</li>`;
   const questions = student.marks.flatMap((mark, index) => [
     element('h2', `${columns[index]?.label} ${columns[index]?.text}`),
     element('p', markText(mark)),
@@ -68,7 +71,7 @@ export const formatPlainFeedback = (
   student: MarkedStudent,
 ): string => {
   const row = ({ address, sentences, title: check }: FailedCheck): string =>
-    `- ${check}\n  ${sentences.join(' ')}\n  ${address === null ? TOO_LONG : `Watch this run: ${site}${address}`}`;
+    `- ${check}\n  ${sentences.join(' ')}\n  ${address ? `Watch this run: ${site}${address}` : missingRun(address)}`;
   const paragraphs = [
     `${title}\n${totalText(student)}`,
     ...(needsServer(site, student) ? ['Start "quorate serve" before you follow a link.'] : []),

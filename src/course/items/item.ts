@@ -11,8 +11,8 @@ import type { ItemWork } from '../work.ts';
 export interface FailedCheck {
   readonly title: string;
   readonly sentences: readonly string[];
-  /** Opens the failing run with the code, unless that is too long for a link. */
-  readonly address: string | null;
+  /** Opens the failing run with the code. Null if that is too long for a link, and missing for a private check, whose script it would give away. */
+  readonly address?: string | null;
 }
 
 /** The mark for one question. */

@@ -93,7 +93,7 @@ test('any slides survive a link, and no text beside them becomes a slide or an i
   fc.assert(
     fc.property(fc.array(block), (blocks) => {
       const typed = withBlocks(blocks);
-      const opened = readCourseAddress(courseAddress(typed));
+      const opened = readCourseAddress(courseAddress(typed, 'edit'));
       expect(textsOf(opened).map(visible)).toEqual(textsOf(typed).map(visible));
       expect(opened.units[0].blocks.map(({ text }) => visible(text)).join('')).toBe(
         blocks.map(({ text }) => visible(text)).join(''),

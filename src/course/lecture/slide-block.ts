@@ -86,6 +86,16 @@ export const extractSlides = (
   return { rest: rest.join('\n'), slides };
 };
 
+/** Matches fenced code, or else a comment's line. */
+const CODE_OR_COMMENT = /^ *(`{3,}|~{3,})[^`\n]*$[\s\S]*?(?:^ *\1|$(?![\s\S]))|^( *\/\/).*/gm;
+
+/** Returns a slide whose comments have lost their words. Their lines stay, since they can separate others. */
+export const withoutComments = (block: SlideBlock): SlideBlock => {
+  const { markdown, title } = splitSlide(block.text);
+  const kept = markdown.replace(CODE_OR_COMMENT, (code, _, start?: string) => start ?? code);
+  return kept === markdown ? block : { ...block, text: `${title}\n${kept}` };
+};
+
 /** Formats a slide as lines of a course file, in a fence that nothing in its text can close. */
 export const formatSlide = ({ text }: SlideBlock): readonly string[] => {
   const { markdown, title } = splitStoredSlide(text);

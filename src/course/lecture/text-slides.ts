@@ -1,8 +1,8 @@
 import type { TextSlide } from '../../standalone/slides.ts';
 import { type Course, itemBlocksOf, paragraphsOf } from '../course.ts';
-import { splitSlide } from './slide-block.ts';
+import { splitSlide, withoutComments } from './slide-block.ts';
 
-/** Lists a lecture's text slides. Its own title gets one if it has an introduction. */
+/** Lists a lecture's text slides, without comments. Its own title gets one if it has an introduction. */
 export const textSlidesOf = ({ description, title, units }: Course): readonly TextSlide[] => {
   const slides: (TextSlide & { readonly paragraphs: string[] })[] =
     description === '' ? [] : [{ title, paragraphs: description.split('\n'), itemCount: 0 }];
@@ -14,7 +14,7 @@ export const textSlidesOf = ({ description, title, units }: Course): readonly Te
       if (block.kind === 'text') slides.at(-1)?.paragraphs.push(...paragraphsOf(block.text));
       if (block.kind === 'item') slides.push({ title: '', paragraphs: [], itemCount: ++itemCount });
       if (block.kind !== 'slide') continue;
-      const { markdown, title: ownTitle } = splitSlide(block.text);
+      const { markdown, title: ownTitle } = splitSlide(withoutComments(block).text);
       const heading = ownTitle || unit.title || title;
       // The unit's heading needs no slide of its own if the next one repeats it.
       const isHeading = block === unit.blocks[0] && heading === unit.title;

@@ -66,11 +66,18 @@ export const exportFormats: readonly ExportFormat[] = [
     create: formatGift,
   },
   {
-    label: 'Worksheet with answer key',
+    label: 'Worksheet',
     suffix: '-worksheet.html',
     type: 'text/html',
     hasOnlyQuestions: true,
-    create: formatWorksheet,
+    create: (course) => formatWorksheet(course),
+  },
+  {
+    label: 'Worksheet with answer key',
+    suffix: '-worksheet-and-key.html',
+    type: 'text/html',
+    hasOnlyQuestions: true,
+    create: (course) => formatWorksheet(course, true),
   },
   { label: 'Course text file', suffix: '.txt', type: 'text/plain', create: formatCourse },
 ];
