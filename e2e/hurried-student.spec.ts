@@ -175,7 +175,10 @@ test('the work that release 1.8 stored opens whole', async ({ page }) => {
     ['labs/broadcast', 'started'],
     ['labs/unique-ids', 'started'],
   ])
-    await expect(page.locator(`a[data-status][href="#/${hash}"]`)).toHaveAttribute('data-status', `${status}`);
+    await expect(page.locator(`a[data-status][href="#/${hash}"]`)).toHaveAttribute(
+      'data-status',
+      `${status}`,
+    );
   await page.goto('./#/labs/broadcast');
   await expect(editorOf(page)).toContainText('// To do: resend');
   await page.goto('./#/lesson/failure-models');

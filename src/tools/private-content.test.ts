@@ -114,7 +114,9 @@ const site = {
 
 /** Runs the command in a process of its own, since the threads that grade code do not start under happy-dom. */
 const quorate = (args, { writeError }) =>
-  writeError(`${spawnSync(process.execPath, ['--import', 'tsx', 'src/cli/quorate.ts', ...args]).stderr}`);
+  writeError(
+    `${spawnSync(process.execPath, ['--import', 'tsx', 'src/cli/quorate.ts', ...args]).stderr}`,
+  );
 
 /** Runs a command among some files, and returns what it writes to the folder `out`. */
 const filesFrom = async (command, line, files) => {
@@ -130,34 +132,30 @@ const filesFrom = async (command, line, files) => {
   );
 };
 
-it.each(Object.keys(COURSES))(
-  'leaves private content out of every export (%s)',
-  async (kind) => {
-    const course = await loadCourse(parseCourse(COURSES[kind]));
-    const files = { 'week.txt': COURSES[kind] };
-    const exported = (options) => filesFrom(courseCommand, `export week.txt ${options}`, files);
-    const outputs = {
-      link: courseAddress(course),
-      handout: courseAddress(course, 'read'),
-      marking: courseAddress(course, 'mark'),
-      scorm: createScormPackage(course, new Map([['index.html', '<html>']])),
-      html: await exportHtml(site, openingOfLecture(course)),
-      run: await exportHtml(site, openingOfRun(challenge)),
-      ...(await exported('--worksheet out/sheet.html --gift out/bank.txt')),
-    };
-    for (const [name, output] of Object.entries(outputs))
-      expect(markersIn(output), name).toEqual([]);
+it.each(Object.keys(COURSES))('leaves private content out of every export (%s)', async (kind) => {
+  const course = await loadCourse(parseCourse(COURSES[kind]));
+  const files = { 'week.txt': COURSES[kind] };
+  const exported = (options) => filesFrom(courseCommand, `export week.txt ${options}`, files);
+  const outputs = {
+    link: courseAddress(course),
+    handout: courseAddress(course, 'read'),
+    marking: courseAddress(course, 'mark'),
+    scorm: createScormPackage(course, new Map([['index.html', '<html>']])),
+    html: await exportHtml(site, openingOfLecture(course)),
+    run: await exportHtml(site, openingOfRun(challenge)),
+    ...(await exported('--worksheet out/sheet.html --gift out/bank.txt')),
+  };
+  for (const [name, output] of Object.entries(outputs)) expect(markersIn(output), name).toEqual([]);
 
-    // The search sees into each format, and finds whatever the lecturer asks for.
-    for (const name of ['link', 'scorm', 'html'])
-      expect(decode(outputs[name])).toContain('Read this');
-    expect(markersIn(courseAddress(course, 'edit'))).toEqual(
-      expect.arrayContaining(['code', 'moves', 'solution', 'comment']),
-    );
-    const withKey = await exported('--worksheet out/sheet.html --answer-key');
-    expect(markersIn(withKey['sheet.html'])).toEqual(['answerKey']);
-  },
-);
+  // The search sees into each format, and finds whatever the lecturer asks for.
+  for (const name of ['link', 'scorm', 'html'])
+    expect(decode(outputs[name])).toContain('Read this');
+  expect(markersIn(courseAddress(course, 'edit'))).toEqual(
+    expect.arrayContaining(['code', 'moves', 'solution', 'comment']),
+  );
+  const withKey = await exported('--worksheet out/sheet.html --answer-key');
+  expect(markersIn(withKey['sheet.html'])).toEqual(['answerKey']);
+});
 
 it('names a failed private check in feedback, without its script', async () => {
   const course = await loadCourse(parseCourse(COURSES.assignment));

@@ -68,14 +68,14 @@ export const createCodeActions = (
       keepVersion(key, folder, source, origin);
   };
 
-  const save = (passed?: string): void => {
+  const save = (passed?: string | null): void => {
     const { isLinked, language, otherSource, source, storage } = get();
     const stored = loadLabDraft(keyOf(key, isLinked), folder);
     const replacesLink = isLinked && storage === 'untouched';
     if (replacesLink) for (const each of [stored?.otherSource, stored?.source]) keep(each);
     // Another tab may have passed since this one read the draft.
-    const passedSource =
-      passed ?? (replacesLink ? null : (stored?.passedSource ?? get().passedSource));
+    const earlier = replacesLink ? null : (stored ?? get()).passedSource;
+    const passedSource = passed === undefined ? earlier : passed;
     const isSaved = saveLabDraft(
       keyOf(key, isLinked),
       { source, passedSource, otherSource, ...(language !== languageOf(source) && { language }) },
@@ -113,7 +113,7 @@ export const createCodeActions = (
   };
 
   return {
-    /** Stores the code, with any that has just passed. */
+    /** Stores the code, with any that has just passed, or null if the code that had passed now fails. */
     save,
     edit,
     /** Puts the code aside, and opens the student's code in another language or its starter. */

@@ -50,7 +50,7 @@ export const CodeNotice = ({ own }: NoticeProps) => {
     offersVersions && (
       <div className={styles['linked']}>
         <MenuButton groups={() => [listVersions(own)]}>Restore a version</MenuButton>
-        <p>Your other versions are kept.</p>
+        <p>Earlier code is kept.</p>
         <Button look="bare" aria-label="Hide versions" onClick={() => own.offerVersions(false)}>
           <CrossIcon />
         </Button>

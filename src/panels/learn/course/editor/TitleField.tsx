@@ -22,7 +22,7 @@ export const TitleField = ({ editor }: { readonly editor: CourseEditor }) => {
         <div role="group" aria-label="New title" className={frame['stack']}>
           <p role="status">
             Is this still the assignment “{formerTitle}”? If so, students keep their work, and their
-            files are accepted. A new assignment starts empty.
+            files are accepted. In a new assignment, they start afresh.
           </p>
           <div className={frame['row']}>
             <Button large onClick={() => editor.answerRenaming(true)}>
