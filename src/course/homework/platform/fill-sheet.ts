@@ -114,7 +114,7 @@ const compareGrades = (
     ? { kind: 'Replaced', text: `had ${former}, and now has ${grade}` }
     : {
         kind: 'Kept',
-        text: `keeps ${former} and gets no new feedback, although marking gives ${grade}`,
+        text: `still has ${former}, although marking gives ${grade}, and gets no new feedback`,
       };
 };
 

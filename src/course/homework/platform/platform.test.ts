@@ -183,7 +183,7 @@ describe('a grade that differs from its mark', () => {
     expect(kept.rows[1][2]).toBe(former);
     expect(kept.notes[0]).toEqual({
       kind: 'Kept',
-      text: expect.stringMatching(`Student B .* keeps ${former} .* gives 50`),
+      text: expect.stringMatching(`Student B .* still has ${former}, .* gives 50`),
     });
     expect(
       Object.keys(unzipSync(createFeedbackZip(course, fromMoodle, '', kept))).join(),

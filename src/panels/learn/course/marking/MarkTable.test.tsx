@@ -60,7 +60,7 @@ it('keeps a grade that differs until the lecturer asks to replace it', async () 
     />,
   );
   const grade = () => page.getAllByRole('row')[1].children[1].textContent;
-  await page.findByText(/Kept: keeps 3/);
+  await page.findByText(/Kept: still has 3/);
   expect(grade()).toBe('3');
   await page.user.click(page.getByRole('checkbox', { name: /^Replace/ }));
   expect(grade()).toBe('5');
