@@ -37,6 +37,7 @@ export const EmbedField = (link: SharedLink & { readonly isForDeck?: boolean }) 
       <CopyField
         label={isForDeck ? 'Code for reveal.js' : 'Embed code'}
         text={embedCode(url, title, isForDeck)}
+        isFirst={isForDeck}
         isStale={isStale}
       >
         {isForDeck
