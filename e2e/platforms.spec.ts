@@ -15,6 +15,12 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, serviceWorkers: 'block' 
 
 const frameHtml = (src) => `<iframe src="${src}" width="1100" height="680"></iframe>`;
 
+const addPackage = ({ files }, course, passMark = null) => {
+  const site = new Map([...files].map(([path, content]) => [path, Buffer.from(content)]));
+  for (const [path, bytes] of Object.entries(unzipSync(createScormPackage(course, site, passMark))))
+    files.set(`package/${path}`, Buffer.from(bytes));
+};
+
 const winChallenge = async (frame) => {
   await button(frame, 'Next').click();
   await crashInChallenge(frame, 'n1');
@@ -32,9 +38,7 @@ test('under Moodle’s rules, a student below the pass mark takes a break, impro
 }) => {
   const items = [await storyLink(OWN_STORY), '#/challenge/lost-write'];
   const course = await loadCourse(createAssignment('Week 1', items));
-  const site = new Map([...host.files].map(([path, content]) => [path, Buffer.from(content)]));
-  for (const [path, bytes] of Object.entries(unzipSync(createScormPackage(course, site, 60))))
-    host.files.set(`package/${path}`, Buffer.from(bytes));
+  addPackage(host, course, 60);
   host.files.set(
     'moodle.html',
     `<script>window.moodle = (${moodleActivity})()</script><main></main>`,
@@ -87,9 +91,7 @@ test('a package fits a frame below Moodle’s heading, keeps code through a logi
   const course = await loadCourse(
     createAssignment('Week 2', [await storyLink(OWN_STORY), '#/labs/unique-ids']),
   );
-  const site = new Map([...host.files].map(([path, content]) => [path, Buffer.from(content)]));
-  for (const [path, bytes] of Object.entries(unzipSync(createScormPackage(course, site))))
-    host.files.set(`package/${path}`, Buffer.from(bytes));
+  addPackage(host, course);
   host.files.set(
     'moodle.html',
     `<!doctype html><script>window.moodle = (${moodleActivity})()</script>
@@ -129,6 +131,15 @@ test('a package fits a frame below Moodle’s heading, keeps code through a logi
   await page.clock.setFixedTime(Date.now() + 6 * 60_000);
   await editor.press('End');
   await expect(frame.getByRole('dialog', { name: /Reopen the activity/ })).toBeVisible();
+});
+
+test('a package that cannot reach the window offers full screen', async ({ page, host }) => {
+  addPackage(host, await loadCourse(createAssignment('Week 1', ['#/challenge/lost-write'])));
+  host.files.set('player.html', frameHtml('package/index.html'));
+  host.files.set('portal.html', frameHtml('player.html'));
+  await page.goto(`${host.url}portal.html`);
+  await button(page.frameLocator('iframe').frameLocator('iframe'), 'Full screen').click();
+  await page.waitForFunction(() => document.fullscreenElement !== null);
 });
 
 test('a SCORM package from the page reports its score and resumes', async ({ page, host }) => {
@@ -234,9 +245,7 @@ test('overlapping visits lose nothing, and another student receives nothing', as
   const course = await loadCourse(
     createAssignment('Week 1', [await storyLink(OWN_STORY), '#/challenge/lost-write']),
   );
-  const site = new Map([...host.files].map(([path, content]) => [path, Buffer.from(content)]));
-  for (const [path, bytes] of Object.entries(unzipSync(createScormPackage(course, site, 60))))
-    host.files.set(`package/${path}`, Buffer.from(bytes));
+  addPackage(host, course, 60);
   host.files.set(
     'moodle.html',
     `<script>create = ${moodleActivity}; moodle = create()</script><main></main>`,

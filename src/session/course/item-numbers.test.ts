@@ -141,7 +141,7 @@ it('numbers the items of later releases after the others, in the order of their 
   expect(numbered, 'List new items in INSERTIONS').toEqual(added);
 });
 
-it('gives every item its own number, even in a longer packaged course', () => {
+it('gives every item its own number, even one that is added at the end', () => {
   const indexes = [...Array(200).keys()];
   expect(indexes.map((index) => itemIndexOf('#/course', itemNumberAt('#/course', index)))).toEqual(
     indexes,

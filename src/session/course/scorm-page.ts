@@ -7,7 +7,7 @@ import { replaceAddress } from '../routing/browser-history.ts';
 import { enterCourse, loadCourseAt } from './enter.ts';
 import { fitFrame } from './platform-frame.ts';
 import { nameAttempt, openAttempt } from './recovery.ts';
-import { recordAttempt, reviewAttempt } from './scorm-attempt.ts';
+import { recordAttempt, reviewAttempt, useAttempt } from './scorm-attempt.ts';
 import { useWorkStorage } from './storage.ts';
 
 type Player = Window & { readonly API: ScormApi };
@@ -57,7 +57,8 @@ export const connectScorm = async (): Promise<void> => {
     else await recordAttempt(scorm, course, savedItems, visit.signal);
     window.addEventListener('pagehide', ({ persisted }) => {
       if (persisted) return;
-      scorm.finish(readClock());
+      // Some platforms store all of a visit's values when it ends.
+      if (!useAttempt.getState().attempt?.isStale) scorm.finish(readClock());
       visit.abort();
     });
   }

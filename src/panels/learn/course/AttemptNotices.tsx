@@ -22,7 +22,7 @@ const ReopenDialog = () => {
   );
   return (
     isOpen && (
-      <Dialog narrow title="Reopen the activity to continue" foot={foot} onClose={close}>
+      <Dialog narrow title="Reopen the activity" foot={foot} onClose={close}>
         <p>{STALE_WARNING}</p>
       </Dialog>
     )
