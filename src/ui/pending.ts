@@ -11,6 +11,9 @@ const count = (kind: WorkKind, change: number): void => {
   dataset[kind] = String(Number(dataset[kind] ?? 0) + change);
 };
 
+/** Returns the amount of work that the page is waiting for. */
+export const countPending = (): number => Number(document.documentElement.dataset['pending'] ?? 0);
+
 /** Counts work until its promise settles. */
 export const trackPending = <Value>(work: Promise<Value>): Promise<Value> => {
   count('pending', 1);

@@ -6,6 +6,8 @@ const INPUT_EVENTS = ['pointerdown', 'mousedown', 'click', 'keydown', 'beforeinp
 const INERT_AFTER_MILLIS = 250;
 
 const ignore = (event: Event): void => {
+  // The notice of a stalled link offers the way back.
+  if (event.target instanceof Element && event.target.closest('[data-page-status]')) return;
   event.stopImmediatePropagation();
   // The browser's own shortcuts, such as Back, keep working.
   if (event.type !== 'keydown') event.preventDefault();

@@ -39,7 +39,7 @@ const NOT_CONNECTED =
 /** Connects a SCORM package to its platform and restores the student's work. Call it before routing starts. */
 export const connectScorm = async (): Promise<void> => {
   const { passMark, scorm: address = COURSE_HOME } = document.documentElement.dataset;
-  if (location.hash === '') replaceAddress(address, { state: null });
+  if (location.hash === '') replaceAddress(address);
   fitFrame();
   window.addEventListener('hashchange', fitFrame);
   const api = findPlayer()?.API ?? null;

@@ -63,7 +63,7 @@ export const startPresentation = (): (() => void) => {
   const unsubscribe = usePageLayout.subscribe(
     (now, before) => now.pictures === before.pictures || writeAddress(),
   );
-  // Undo can return to a history entry from before the presentation.
+  // Back can return to a history entry from before the presentation.
   window.addEventListener('popstate', writeAddress, { signal });
   writeAddress();
   document.documentElement.toggleAttribute('data-presenting', true);

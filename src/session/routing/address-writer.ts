@@ -1,112 +1,171 @@
-import { isFreePlay } from '../../protocols/free-play.ts';
+import { lazy } from '../../kit/protocol/lazy.ts';
 import { withView } from '../../scenario/links/view.ts';
-import { submissionOf } from '../labs/protocol.ts';
 import { type Place, session } from '../store.ts';
 import type { AddressBar } from './address-bar.ts';
+import { takeFinalAddress } from './final-address.ts';
 import { isAsShared } from './link-note.ts';
-import type { Link } from './route.ts';
+import { libraryAddress } from './page-links.ts';
+import type { Route } from './route.ts';
 
-/** Browsers limit the rate of address changes. This interval stays well within their limits. */
-const MIN_MILLIS_BETWEEN_CHANGES = 500;
+/** A browser allows 100 or 200 changes of address in ten seconds, and then ignores links too. */
+const MAX_PROMPT_WRITES = 30;
+const PROMPT_WINDOW_MILLIS = 10_000;
+
+/** All other writes wait this long, which stays well within those limits. */
+const INTERVAL_MILLIS = 500;
 
 /** Each change encodes a link and is a navigation to the browser, so Play's time waits this many intervals. */
 const INTERVALS_IN_PLAY = 10;
 
-/** Returns the place that a reload opens. During a note's replay, that is still the note's moment. */
-export const placeForAddress = (): Place | null => {
+const TOO_LARGE =
+  'This run is too large for the address, so a reload would lose your latest changes. To keep them, save the run from the Script panel.';
+
+/** Returns the place that a reload opens. That is the goal of a long seek, and a note's moment during its replay. */
+const placeForAddress = (): Place | null => {
   const place = session.currentPlace();
+  if (place === null) return null;
   const state = session.store.getState();
-  const { sharedRun } = state;
-  return sharedRun?.note?.status === 'replaying' && place && isAsShared(state)
-    ? { ...sharedRun, view: { ...place.view, note: sharedRun.note.packed } }
-    : place;
+  const { pendingSeek, revision, sharedRun, stoppedSeek } = state;
+  if (sharedRun?.note?.status === 'replaying' && isAsShared(state))
+    return { ...sharedRun, view: { ...place.view, note: sharedRun.note.packed } };
+  if (pendingSeek?.kind === 'towards')
+    return { ...place, atMicros: pendingSeek.atMicros, eventCount: null };
+  return stoppedSeek?.revision === revision ? { ...place, ...stoppedSeek.goal } : place;
+};
+
+/** Returns the address of a page that keeps its state in its route, or else null. A lab's is that of its draft. */
+export const addressOfPage = (route: Route): string | null => {
+  if (route.kind === 'library') return libraryAddress(route.page, route.query, route.section);
+  return route.kind === 'lab' || route.kind === 'design' || route.kind === 'role-play'
+    ? route.hash
+    : null;
 };
 
 /**
- * Creates the functions that put the open run into the address, at once or at a throttled rate.
- * @param currentSignal returns the signal of the last navigation, since a new one aborts pending writes
+ * Creates the writer that copies the session into the address. It records only that the address is behind, and
+ * writes whatever the session holds by then, so no write can be late or out of order.
  */
-export const createAddressWriter = (
-  bar: AddressBar,
-  encode: (place: Place) => Promise<Link>,
-  currentSignal: () => AbortSignal,
-) => {
+export const createAddressWriter = (bar: AddressBar) => {
+  let encode: ((place: Place) => string | null) | undefined;
+  let hasChanged = false;
   let timer = 0;
+  let promptWrites = 0;
   /** The parts of the address last written, apart from its time. */
   let writtenParts: readonly unknown[] = [];
+  let warnedOpening = -1;
 
-  const write = (place: Place | null, newStep: number | null = null): void => {
-    // A lab's address reopens its draft, so it never contains the code of a run.
-    if (place === null || submissionOf(place.protocol) !== null) return;
-    const signal = currentSignal();
-    const { topLine, tree } = session.store.getState();
-    writtenParts = [place.scenario, tree, topLine];
-    bar.enqueue(async () => {
-      await new Promise<void>((resolve) => session.relay.whenPainted(resolve));
-      const link = await encode(place);
-      // The user may have followed a link whose event has not arrived yet.
-      if (signal.aborted || !bar.isCurrent()) return;
-      // A scenario too large for a link leaves the address as it is; the share window says why.
-      if (link.kind === 'problem') return;
-      // The view may have changed while the codec was loading, and a reload must not bring back a hidden answer.
-      const now = placeForAddress();
-      const isSameRun = now?.scenario === place.scenario;
-      bar.showStep(isSameRun ? withView(link.hash, now.view ?? {}) : link.hash, newStep);
-    });
+  const loadEncoder = lazy(async () => {
+    try {
+      encode = (await import('./encode-place.ts')).encodeAddress;
+    } catch (error) {
+      reportError(error);
+    }
+  });
+
+  const partsNow = (): readonly unknown[] => {
+    const { run, topLine, tree } = session.store.getState();
+    return [run?.scenario, tree, topLine];
   };
 
-  /** Whether Play is on, and has changed nothing but the time since the last write. */
-  const hasOnlyPlayed = (): boolean => {
-    const { mode, run, topLine, tree } = session.store.getState();
-    const parts = [run?.scenario, tree, topLine];
-    return mode === 'playing' && parts.every((part, index) => part === writtenParts[index]);
+  const isPlaying = (): boolean => {
+    const { mode, pendingSeek, route } = session.store.getState();
+    return mode === 'playing' && route.kind === 'run' && pendingSeek === null;
+  };
+
+  const isBehind = (): boolean => hasChanged || isPlaying();
+
+  const addressOf = (place: Place | null): string | null => (place && encode?.(place)) ?? null;
+
+  const latest = (): string | null => {
+    const { route } = session.store.getState();
+    if (!isBehind()) return bar.written();
+    return route.kind === 'run' ? addressOf(placeForAddress()) : addressOfPage(route);
+  };
+
+  const warnOfSize = (): void => {
+    const { notices, opening, route } = session.store.getState();
+    if (encode === undefined || route.kind !== 'run' || opening === warnedOpening) return;
+    warnedOpening = opening;
+    session.store.setState({ notices: [...notices, TOO_LARGE] });
+  };
+
+  const write = (): void => {
+    // The user may have followed a link whose event has not arrived yet.
+    if (!hasChanged || !bar.isCurrent()) return;
+    const hash = latest();
+    if (hash !== null && hash !== bar.written() && !bar.show(hash)) {
+      writeSoon(INTERVALS_IN_PLAY);
+      return;
+    }
+    writtenParts = partsNow();
+    hasChanged = hash === null;
+    if (hash === null) warnOfSize();
+    else takeFinalAddress(bar.id());
+  };
+
+  /** An action is drawn first. */
+  const writeAfterPaint = async (): Promise<void> => {
+    await Promise.all([loadEncoder(), new Promise<void>(session.relay.whenPainted)]);
+    write();
   };
 
   const writeSoon = (intervals = 1): void => {
-    timer = window.setTimeout(() => {
+    timer ||= window.setTimeout(() => {
       timer = 0;
-      const waits = intervals < INTERVALS_IN_PLAY && hasOnlyPlayed();
+      const hasOnlyPlayed =
+        isPlaying() && partsNow().every((part, index) => part === writtenParts[index]);
       // Encoding a link drops frames, and the motion to the next stop is short.
-      if (waits || session.playback.isDriven()) writeSoon(intervals + 1);
-      else write(placeForAddress());
-    }, MIN_MILLIS_BETWEEN_CHANGES);
+      if ((hasOnlyPlayed && intervals < INTERVALS_IN_PLAY) || session.playback.isDriven())
+        writeSoon(intervals + 1);
+      else if (hasChanged) void writeAfterPaint();
+    }, INTERVAL_MILLIS);
   };
 
-  /** Writes a change of view at once, because a reload must not show a class the answers that were just hidden. */
-  const writeView = (): void => {
-    const place = placeForAddress();
-    const written = bar.written();
-    const hash = withView(written, place?.view ?? {});
-    if (place === null || hash === written || !bar.isCurrent()) return;
-    // Free play needs its time, which takes the codec.
-    if (!/[?&]t=/.test(written) && (isFreePlay(place.scenario) || written.length <= '#/'.length)) {
-      write(place);
-      return;
-    }
-    bar.show(hash);
-    // A write of an earlier run may still be under way.
-    const { pendingSeek, stoppedSeek } = session.store.getState();
-    if (timer === 0 && pendingSeek === null && stoppedSeek === null) writeSoon();
+  /** Writes the address after a pause. */
+  const schedule = (): void => {
+    hasChanged = true;
+    writeSoon();
+  };
+
+  /** Writes the address promptly, unless the user is acting faster than the browser allows. */
+  const update = (): void => {
+    schedule();
+    if (promptWrites >= MAX_PROMPT_WRITES || session.playback.isDriven()) return;
+    promptWrites += 1;
+    window.setTimeout(() => promptWrites--, PROMPT_WINDOW_MILLIS);
+    if (session.store.getState().route.kind === 'run') void writeAfterPaint();
+    else write();
   };
 
   return {
-    write,
-    writeView,
+    loadEncoder,
+    schedule,
+    update,
 
-    /** Writes the address after a pause, unless a write is already waiting. */
-    schedule(): void {
-      if (timer === 0) writeSoon();
+    /** Returns the address of a place, or null if it is too large or the codec has not arrived. */
+    addressOf,
+
+    /** Returns the address that the session should have now, or null as `addressOf` does. */
+    latest,
+
+    /** Updates the address if it names another view than the one shown. */
+    updateView(): void {
+      const written = bar.written();
+      if (withView(written, placeForAddress()?.view ?? {}) !== written) update();
     },
 
+    /** Catches up at once, since the user may be about to copy the address. */
+    flush(): void {
+      hasChanged = isBehind();
+      write();
+      if (hasChanged) void writeAfterPaint();
+    },
+
+    /** Drops all changes that have not been written. */
     cancel(): void {
       window.clearTimeout(timer);
       timer = 0;
-    },
-
-    /** Whether the run has moved since its address was written. */
-    isBehind(): boolean {
-      const { mode, pendingSeek, route } = session.store.getState();
-      return timer !== 0 || (mode === 'playing' && route.kind === 'run' && pendingSeek === null);
+      hasChanged = false;
     },
   };
 };

@@ -11,6 +11,9 @@ export type Link =
   | { readonly kind: 'link'; readonly hash: string; readonly url: string }
   | { readonly kind: 'problem'; readonly problem: LinkProblem };
 
+/** Whether a link holds all branches or only the current one. */
+export type LinkContent = 'all' | 'branch';
+
 /** A lab, and the link that opened it. */
 export interface OpenedLab {
   readonly lab: Lab;
@@ -26,7 +29,7 @@ export type PageRoute =
   | { readonly kind: 'challenge'; readonly challenge: LinkedChallenge }
   /** The address follows `hash`. */
   | { readonly kind: 'design'; readonly linked: LinkedProblem; readonly hash: string }
-  /** The address follows `hash`, with an entry in the history for each decision. */
+  /** The address follows `hash`. */
   | { readonly kind: 'role-play'; readonly hash: string }
   | { readonly kind: 'course'; readonly hash: string }
   /** A heading or text of the lecture that this tab follows. */

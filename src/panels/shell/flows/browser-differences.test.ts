@@ -8,6 +8,7 @@ import { loadCourse } from '../../../course/load-course.ts';
 import { writeRow } from '../../../session/course/storage.ts';
 import { saveWhenHidden } from '../../../session/storage/page-hidden.ts';
 import { usePersistence } from '../../../session/storage/persistence.ts';
+import { session } from '../../../session/store.ts';
 import { isBrowserSupported } from '../../../standalone/browser-support.ts';
 import { whenIdle } from '../../../ui/when-idle.ts';
 import { eventually, openPage } from '../../testing/open-page.tsx';
@@ -52,7 +53,8 @@ it('waits only for a few frames without requestIdleCallback', async () => {
   expect(start).toHaveBeenCalled();
 });
 
-it('reloads after a failed import, unless the user is leaving', async () => {
+it('reloads after a failed import, unless a page is shown or the user is leaving', async () => {
+  session.store.setState(session.store.getInitialState());
   const reload = vi.spyOn(location, 'reload').mockImplementation(() => {});
   vi.stubGlobal('window', new EventTarget());
   vi.stubGlobal('fetch', async () => new Response(''));
@@ -65,6 +67,11 @@ it('reloads after a failed import, unless the user is leaving', async () => {
   expect(reload).not.toHaveBeenCalled();
   failAfter('pageshow');
   await eventually(() => reload.mock.calls.length).toBe(1);
+  status.setState(null);
+  session.navigate({ kind: 'help', page: 'index', anchor: '' });
+  failAfter('pageshow');
+  await eventually(status.getState).toBe('missing-file');
+  expect(reload).toHaveBeenCalledOnce();
 });
 
 it.each([

@@ -47,12 +47,10 @@ it('keeps the address current after the browser has refused a change', async () 
   const refuse = vi.fn(() => {
     throw new DOMException('Too many changes', 'SecurityError');
   });
-  vi.mocked(history.pushState).mockImplementationOnce(refuse);
+  vi.mocked(history.replaceState).mockImplementationOnce(refuse);
   session.intervene({ kind: 'kill', node: 'n1' });
-  await eventually(() => refuse.mock.calls.length).toBe(1);
-  session.intervene({ kind: 'kill', node: 'n2' });
-  await eventually(() => vi.mocked(history.pushState).mock.calls.length).toBe(2);
-  expect(location.hash).not.toMatch(/free-play\?/);
+  await eventually(() => location.hash).not.toMatch(/free-play\?/);
+  expect(refuse).toHaveBeenCalledOnce();
 });
 
 it('loses no caption or action of a story to edits, Back, reloads and two tabs', async () => {

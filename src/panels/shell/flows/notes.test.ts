@@ -66,7 +66,6 @@ describe.each([
 
   it('puts a note away at an action, and brings it back with Undo or the replay', async () => {
     const page = await receive(hash, act, 'Look at n4.');
-    // Undo moves the browser's history too, so each step waits for its address.
     const expectShown = async (text) => {
       await expectNote(text);
       await eventually(() => location.hash.includes('note=')).toBe(text !== undefined);

@@ -1,31 +1,49 @@
+import type { ReactNode } from 'react';
 import { type StoreApi, useStore } from 'zustand';
 import { Button } from '../../../ui/Button.tsx';
+import type { Stall } from './stalls.ts';
 import styles from './UpdateNotice.module.css';
-import { reloadWithRun, type UpdateStatus } from './updates.ts';
+import type { UpdateStatus } from './updates.ts';
 
 const MESSAGES: Readonly<Record<NonNullable<UpdateStatus>, string>> = {
   outdated: 'There is a new version of Quorate.',
   'missing-file':
     'Part of Quorate failed to load. Check your connection, then reload. Your run is kept.',
-  'unsaved-run':
-    'Quorate needs to reload, but this run is too large for a link. Save it from the Script panel, then reload the page.',
   sandboxed:
     'This frame cannot check properties or search. Add allow-same-origin to its sandbox attribute.',
 };
 
-/** Reports a new version or a failed load. It is in the first chunk, since later ones may be missing. */
-export const UpdateNotice = ({ store }: { readonly store: StoreApi<UpdateStatus> }) => {
-  const status = useStore(store);
+const Note = ({ children, text }: { readonly children: ReactNode; readonly text: string }) => (
+  <section className={styles['note']} aria-label="Page status" role="status" data-page-status>
+    <p>{text}</p>
+    {children}
+  </section>
+);
+
+interface UpdateNoticeProps {
+  readonly updates: StoreApi<UpdateStatus>;
+  readonly stalls: StoreApi<Stall | null>;
+}
+
+/** Reports a new version, or a load that has failed or stalled. It is in the first chunk, since later ones may be missing. */
+export const UpdateNotice = ({ stalls, updates }: UpdateNoticeProps) => {
+  const status = useStore(updates);
+  const stall = useStore(stalls);
+  if (stall !== null)
+    return (
+      <Note text="Still loading. Your connection may be slow.">
+        <Button onClick={stall.giveUp}>{stall.leadsBack ? 'Go back (Esc)' : 'Close (Esc)'}</Button>
+      </Note>
+    );
   if (status === null) return null;
   return (
-    <section className={styles['note']} aria-label="Page status" role="status">
-      <p>{MESSAGES[status]}</p>
-      {(status === 'outdated' || status === 'missing-file') && (
-        <Button look="accent" onClick={() => void reloadWithRun(store)}>
+    <Note text={MESSAGES[status]}>
+      {status !== 'sandboxed' && (
+        <Button look="accent" onClick={() => location.reload()}>
           Reload
         </Button>
       )}
-      <Button onClick={() => store.setState(null)}>Dismiss</Button>
-    </section>
+      <Button onClick={() => updates.setState(null)}>Dismiss</Button>
+    </Note>
   );
 };

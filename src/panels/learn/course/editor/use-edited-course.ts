@@ -19,8 +19,7 @@ export const useEditedCourse = (opened: Course) => {
     useCallback(async () => {
       const parsed = parseCourse(formatCourse(editor.withUnusedTitle(course)));
       // Another tab can save while this one is on its way to the next page.
-      if (location.hash.startsWith('#/course/edit'))
-        replaceAddress(courseAddress(parsed, 'edit'), { state: null });
+      if (location.hash.startsWith('#/course/edit')) replaceAddress(courseAddress(parsed, 'edit'));
       return loadCourse(parsed);
     }, [course, editor]),
   );

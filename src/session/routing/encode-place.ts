@@ -1,0 +1,53 @@
+/* This loads with the codec. Encoding is synchronous, so that a page can still do it while it unloads. */
+import { FREE_PLAY, hasFreeActions, isFreePlay, scenariosOf } from '../../protocols/free-play.ts';
+import { withEarlierRun } from '../../scenario/links/earlier-run.ts';
+import { encodeLink, encodeTreeLink } from '../../scenario/links/link.ts';
+import { withPartner } from '../../scenario/links/partner-link.ts';
+import { withView } from '../../scenario/links/view.ts';
+import { pendingStopsBefore } from '../../scenario/stories/pending-stops.ts';
+import { hasBranchData, partnerOf, toSharedTree } from '../branches/branches.ts';
+import { submissionOf } from '../labs/protocol.ts';
+import { type Place, session } from '../store.ts';
+import { shareUrl } from './public-site.ts';
+import type { Link, LinkContent } from './route.ts';
+
+const linkOf = (hash: string): Link => ({ kind: 'link', hash, url: shareUrl(hash) });
+
+/** Encodes a location as a link. For a lab's run, that link still lacks the lab and its code. */
+export const encodePlace = (
+  { protocol, tree, view = {}, ...place }: Place,
+  content: LinkContent,
+): Link => {
+  // A short story link implies that all awaited actions up to its time were performed.
+  const isAsTold = pendingStopsBefore(place.scenario, place.atMicros).length === 0;
+  const isLab = submissionOf(protocol) !== null;
+  // Comparing free play with the stories would parse them all, just after the user's first action.
+  const bases = scenariosOf(protocol).filter(
+    ({ id }) => id === FREE_PLAY || !isFreePlay(place.scenario),
+  );
+  const encoded =
+    content === 'all' && hasBranchData(tree)
+      ? encodeTreeLink({ ...place, revision: protocol.revision, tree: toSharedTree(tree) })
+      : encodeLink({ ...place, revision: protocol.revision }, isAsTold && !isLab ? bases : []);
+  if (encoded.kind === 'problem') return encoded;
+  if (isLab) return linkOf(encoded.hash);
+  const complete = (hash: string): Link => linkOf(withView(hash, view));
+  const partner = partnerOf(tree);
+  if (partner) {
+    const pair = withPartner(encoded.hash, partner);
+    return pair.kind === 'problem' ? pair : complete(pair.hash);
+  }
+  const { setupChange: change } = session.store.getState();
+  return complete(
+    change?.after.script === place.scenario.script && hasFreeActions(place.scenario)
+      ? withEarlierRun(encoded.hash, place.scenario, change)
+      : encoded.hash,
+  );
+};
+
+/** Encodes a location for the address, which holds only the current branch if the others do not fit. Null if that is too large too. */
+export const encodeAddress = (place: Place): string | null => {
+  const whole = encodePlace(place, 'all');
+  const link = whole.kind === 'problem' ? encodePlace(place, 'branch') : whole;
+  return link.kind === 'link' ? link.hash : null;
+};

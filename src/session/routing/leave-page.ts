@@ -1,0 +1,52 @@
+import { type CourseContext, useCourseContext } from '../course/context.ts';
+import { session } from '../store.ts';
+import { saveFinalAddress, takeFinalAddress } from './final-address.ts';
+import { beginOpening } from './opening.ts';
+import { keepUndoSteps, type Router, stopArriving } from './router.ts';
+
+/** A page that the user has left for a link. */
+export interface LeftPage {
+  readonly entryId: string;
+  readonly hash: string;
+  /** Stops opening the link, and shows the page again in the current entry. */
+  readonly restore: () => void;
+}
+
+/**
+ * Records the page that the user is leaving for another entry. The way back needs no download, because the
+ * connection may have stalled.
+ * @param context the course's context before the other entry changed it
+ */
+export const leavePage = (router: Router, context: CourseContext): LeftPage => {
+  const { bar, writer } = router;
+  const { greeting, route, sharedRun, storyDetails } = session.store.getState();
+  const [entryId, place, steps] = [bar.id(), session.currentPlace(), session.undoSteps()];
+  const hash = writer.latest() ?? bar.written();
+  if (hash !== bar.written()) saveFinalAddress(entryId, hash);
+
+  const reopen = (): void => {
+    if (route.kind !== 'run') {
+      if (route.kind !== 'loading') session.navigate(route);
+    } else if (place !== null) {
+      const options = { ...place, greeting, storyDetails, remember: false };
+      session.open(place.protocol, place.scenario, place.atMicros, options);
+      session.store.setState({ sharedRun });
+      session.restoreUndoSteps(steps);
+    }
+  };
+
+  const restore = (): void => {
+    beginOpening();
+    // The address has nothing to follow until the page is back.
+    router.navigation.isArriving = true;
+    bar.accept();
+    takeFinalAddress(bar.id());
+    useCourseContext.setState({ ...context, requested: undefined }, true);
+    if (session.store.getState().route !== route) reopen();
+    keepUndoSteps(router);
+    stopArriving(router);
+    if (route.kind === 'run') writer.update();
+  };
+
+  return { entryId, hash, restore };
+};

@@ -1,0 +1,55 @@
+import type { Run } from '../../sim/run/run.ts';
+import { createOwner, type Owner } from '../../workers/owner.ts';
+import type { UndoSteps } from '../branches/branching.ts';
+import { session } from '../store.ts';
+import { type AddressBar, createAddressBar } from './address-bar.ts';
+import { type AddressWriter, createAddressWriter } from './address-writer.ts';
+
+/** The number of history entries whose undo steps are kept for Back and Forward. */
+const MAX_KEPT_ENTRIES = 20;
+
+/** Where the user has last gone. Both directions of the router, to and from the address, change it. */
+interface Navigation {
+  /** Owns the link that is loading. */
+  readonly owner: Owner;
+  /** Whether a link is still loading. */
+  isArriving: boolean;
+  /** The run that was open when the last navigation began. */
+  runBefore: Run | null;
+  /** Whether a run has opened without a link, and has yet to get its address. */
+  hasOpened: boolean;
+}
+
+/** The parts of a running router. */
+export interface Router {
+  readonly bar: AddressBar;
+  readonly writer: AddressWriter;
+  readonly navigation: Navigation;
+  /** The undo steps of the latest entries, by ID. */
+  readonly undoSteps: Map<string, UndoSteps>;
+}
+
+/** Creates a router that has opened nothing yet. */
+export const createRouter = (): Router => {
+  const bar = createAddressBar();
+  return {
+    bar,
+    writer: createAddressWriter(bar),
+    navigation: { owner: createOwner(), isArriving: false, runBefore: null, hasOpened: false },
+    undoSteps: new Map(),
+  };
+};
+
+/** Files the session's undo steps under the current entry. */
+export const keepUndoSteps = ({ bar, undoSteps }: Router): void => {
+  undoSteps.delete(bar.id());
+  undoSteps.set(bar.id(), session.undoSteps());
+  for (const id of [...undoSteps.keys()].slice(0, -MAX_KEPT_ENTRIES)) undoSteps.delete(id);
+};
+
+/** Ends the wait for a link. If it is still loading, it will never open. */
+export const stopArriving = ({ navigation }: Router): void => {
+  navigation.owner.abort();
+  navigation.isArriving = false;
+  session.store.setState({ isOpeningLink: false });
+};
