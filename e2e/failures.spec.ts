@@ -29,8 +29,6 @@ test('a placed store opens on its failures, and a cell’s run ends on its claim
   await nextUntil(page, /^A write of tea was saved in \d+ ms, and is lost/);
   await expect(buttonOf(page, 'Watch again')).toBeVisible();
 
-  // The address is written twice a second, so an immediate reload would open an earlier stop.
-  await page.waitForTimeout(1_500);
   await page.reload();
   await waitForRun(page);
   await expect(captionOf(page)).toContainText(/^A write of tea was saved/);

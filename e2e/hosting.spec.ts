@@ -84,7 +84,7 @@ test.describe('with the service worker', () => {
   });
 });
 
-test('a chunk that a redeploy removed reloads the page and keeps the run', async ({
+test('a chunk that a redeploy removed offers a reload, which keeps the run', async ({
   page,
   host,
 }) => {
@@ -93,6 +93,9 @@ test('a chunk that a redeploy removed reloads the page and keeps the run', async
   await crashNode(page);
   host.redeploy();
   await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByText('Part of Quorate failed to load')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Undo' })).toBeEnabled();
+  await page.getByRole('button', { name: 'Reload', exact: true }).click();
   await expectNewVersion(page);
   await expect(toldOf(page, 'n2')).toHaveAccessibleName(/down/);
 });
@@ -240,10 +243,20 @@ test('a busy cluster plays when a reveal.js deck opens on its slide, and only th
   await expect.poll(() => seconds(1)).toBeGreaterThan(1);
 });
 
-test('a worker script that fails to load reloads the page once', async ({ page, host }) => {
+test('a worker script that fails to load offers a reload, and the verdict says so', async ({
+  page,
+  host,
+}) => {
   for (const name of host.files.keys())
     if (name.startsWith('assets/worker-')) host.files.delete(name);
   await page.goto(`${host.url}#/raft/playground?t=2`);
-  await page.waitForFunction(() => performance.getEntriesByType('navigation')[0].type === 'reload');
   await expect(page.getByRole('button', { name: 'Reload', exact: true })).toBeVisible();
+  await page
+    .getByRole('button', { name: /^Write/ })
+    .first()
+    .click();
+  await expect(page.getByText('Unchecked').first()).toBeVisible();
+  expect(await page.evaluate(() => performance.getEntriesByType('navigation')[0].type)).toBe(
+    'navigate',
+  );
 });

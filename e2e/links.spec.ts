@@ -17,15 +17,18 @@ test('where a link cannot be opened, keys that need a run leave the page to itse
   await expect(page.getByRole('button', { name: 'Present' })).toBeVisible();
 });
 
-test('Back takes back what was done last', async ({ page }) => {
+test('Back leaves the run, and Forward returns to it with its Undo', async ({ page }) => {
+  await page.goto('./#/help');
   await openLink(page, '#/raft/playground?t=1.5');
   await page.keyboard.press('1');
   await page.keyboard.press('k');
   const first = stageOf(page).getByRole('button', { name: /^n1, / });
   await expect(first).toHaveAccessibleName(/down/);
-  // The address follows a moment later.
-  await expect.poll(() => page.url()).not.toContain('#/raft/playground');
   await page.goBack();
+  await expect(stageOf(page)).toBeHidden();
+  await page.goForward();
+  await expect(first).toHaveAccessibleName(/down/);
+  await page.getByRole('button', { name: 'Undo' }).click();
   await expect(first).toHaveAccessibleName(/follower, term 1, up/);
 });
 

@@ -19,6 +19,14 @@ const PATHS = {
 /** WebDriver's codes for those keys. */
 const ENTER = '\uE007';
 const LEFT = '\uE012';
+const SHIFT = '\uE008';
+const CONTROL = '\uE009';
+
+/** Holds keys down in turn, and releases them. */
+const chord = (...keys: string[]) => [
+  ...keys.map((value) => ({ type: 'keyDown', value })),
+  ...keys.toReversed().map((value) => ({ type: 'keyUp', value })),
+];
 
 type Send = (name: keyof typeof PATHS, body: Record<string, unknown>) => Promise<unknown>;
 
@@ -50,10 +58,18 @@ const readReplies = (socket: Socket): EventEmitter => {
 
 const Firefox: Driver = {
   command: (port, folder) => {
-    // Without DNS, a new profile does not call Mozilla's services.
+    const preferences = {
+      'marionette.port': port,
+      // Without DNS, a new profile does not call Mozilla's services.
+      'network.dns.disabled': true,
+      // Marionette switches off the limit on history calls, unless it differs from the default.
+      'dom.navigation.navigationRateLimit.count': 199,
+    };
     writeFileSync(
       join(folder, 'user.js'),
-      `user_pref("marionette.port", ${port});\nuser_pref("network.dns.disabled", true);`,
+      Object.entries(preferences)
+        .map(([name, value]) => `user_pref("${name}", ${value});`)
+        .join('\n'),
     );
     return ['firefox', '--headless', '--marionette', '--no-remote', '--profile', folder];
   },
@@ -117,6 +133,8 @@ const createTab = (send: Send) => {
     send('PerformActions', {
       actions: [{ type: 'pointer', id: 'mouse', parameters: { pointerType: 'mouse' }, actions }],
     });
+  const pressKeys = (actions: object[]) =>
+    send('PerformActions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
   return {
     evaluate,
     goto: (url: string) => send('Navigate', { url }),
@@ -132,13 +150,17 @@ const createTab = (send: Send) => {
     },
     mouseUp: () => moveMouse({ type: 'pointerUp', button: 0 }),
     /** Presses a key for each character: Enter for a line break, and the left arrow for ←. */
-    type: (text: string) => {
-      const actions = [...text.replaceAll('\n', ENTER).replaceAll('←', LEFT)].flatMap((value) => [
-        { type: 'keyDown', value },
-        { type: 'keyUp', value },
-      ]);
-      return send('PerformActions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
-    },
+    type: (text: string) =>
+      pressKeys(
+        [...text.replaceAll('\n', ENTER).replaceAll('←', LEFT)].flatMap((key) => chord(key)),
+      ),
+    /** Presses Control with each character, and Shift too with a capital. */
+    control: (text: string) =>
+      pressKeys(
+        [...text].flatMap((key) =>
+          /[A-Z]/.test(key) ? chord(CONTROL, SHIFT, key) : chord(CONTROL, key),
+        ),
+      ),
     /** Clicks the button whose text starts with a name. */
     press: (name: string) =>
       retry(async () => {

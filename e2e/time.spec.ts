@@ -125,7 +125,7 @@ test('a comparison plays by key, and ends when another run is opened', async ({ 
   const dialog = page.getByRole('dialog', { name: /main/ });
   await dialog.getByRole('button', { name: 'Next' }).press('ArrowRight');
   await expect(dialog).toContainText(/2 of \d/);
-  await page.goBack();
+  await page.goto('./#/raft/wrong-side?t=1');
   await expect(dialog).toHaveCount(0);
 });
 
