@@ -1,6 +1,12 @@
 /* By the time that a page hears of Back, a link or a reload, it can no longer change the entry that it leaves.
    So the address that the entry should have had waits in this tab's storage, under the entry's ID. */
 
+/**
+ * Stands for the entry that the tab's own page showed last. Chromium reloads an entry without its state, and so
+ * without its ID, if the address changes while the reload is under way.
+ */
+export const LAST_ENTRY = 'last';
+
 const withStorage = (entryId: string, use: (key: string) => unknown): void => {
   try {
     use(`quorate.address.${entryId}`);

@@ -143,6 +143,21 @@ it('returns to the moment of Play after a reload', async () => {
   expect(state().run.nowMicros).toBe(nowMicros);
 });
 
+it('keeps an action through a reload that loses the entry’s state', async () => {
+  const browser = fakeBrowser(LINK);
+  await load();
+  toggle();
+  browser.fire('pagehide');
+  history.replaceState(null, '', LINK);
+  class Reload {
+    type = 'reload';
+  }
+  vi.stubGlobal('PerformanceNavigationTiming', Reload);
+  vi.spyOn(performance, 'getEntriesByType').mockReturnValueOnce([new Reload()]);
+  await load();
+  expect(script()).toHaveLength(1);
+});
+
 it.each([
   ['Esc', () => useWayBack.getState().goBack()],
   ['Back', (browser) => browser.back()],
