@@ -33,9 +33,9 @@ describe.each([
     ['kafka', 'MIN_INSYNC_REPLICAS=3', { minInSync: 3 }],
     ['kafka', 'replica.lag.time.max.ms=800', { failureTimeout: 800_000 }],
     ['mongodb', '{w: 1}', { acknowledge: 'none' }],
-    ['mongodb', 'w=3', { acknowledge: 'majority' }],
+    ['mongodb', 'w=3', { acknowledge: 'all' }],
     ['mongodb', 'electionTimeoutMillis=1s', { failureTimeout: 1_000_000 }],
-    ['postgresql', "synchronous_standby_names='ANY 2 (*)'", { acknowledge: 'majority' }],
+    ['postgresql', "synchronous_standby_names='ANY 2 (*)'", { acknowledge: 'all' }],
     ['postgresql', 'acks=all', { acknowledge: 'all' }],
     ['redis', 'WAIT 1 0', { acknowledge: 'one' }],
     ['cassandra', 'W=QUORUM, R=ALL, replication_factor=5', { N: 5, R: 5, W: 3 }],
@@ -115,4 +115,12 @@ it('does not print MongoDB with Kafka’s preset', async () => {
     const { protocol, scenario } = await read('mongodb', `w: ${nodes}, nodes ${nodes}`);
     expect(printStory(storyOfScenario(scenario), fileVocabulary(protocol))).not.toContain('kafka');
   }
+});
+
+it.each([
+  ['mongodb', 'w=3'],
+  ['postgresql', "synchronous_standby_names='ANY 2 (*)'"],
+])('reads %s’s %s as a majority of five servers', async (system, setting) => {
+  const { scenario } = await read(system, `nodes 5, ${setting}`);
+  expect(scenario.parameters).toMatchObject({ acknowledge: 'majority' });
 });
