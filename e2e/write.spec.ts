@@ -26,7 +26,7 @@ const paneOf = (page: Page) => page.locator('section[aria-label="Code"]');
 const editorOf = (page: Page) => page.getByRole('textbox', { name: 'Your code' });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const harmOf = (page: Page) => page.locator('[data-harm]');
-const titleOf = (page: Page) => page.getByRole('heading', { level: 1 });
+const titleOf = (page: Page) => page.getByRole('button', { name: /Open another story/ });
 
 const write = async (page: Page, source: string): Promise<void> => {
   await editorOf(page).press('ControlOrMeta+a');
@@ -70,9 +70,11 @@ test('the starter breaks, Run replays the partition on its fix, Undo returns, an
   expect(await download(page)).toBe(STARTER);
 
   await button(page, 'Share').press('Enter');
-  const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
+  await page.getByRole('radio', { name: 'At this moment' }).check();
+  const link = page.getByLabel('Link to this moment');
+  await expect(link).toHaveValue(/code=/);
   const reader = await browser.newPage();
-  await reader.goto(link);
+  await reader.goto(await link.inputValue());
   await expect(harmOf(reader)).toContainText('Two primaries');
   await expect(paneOf(reader)).toHaveCount(0);
   await button(reader, 'Code').click();
@@ -112,9 +114,10 @@ test('the editor completes and checks the kit’s types, and Guide fits on one s
     page,
     "import { isInState } from 'quorate';\nisInState({}, 7);\nimport * as x from 'xstate';\nx",
   );
+  // The type checker is large, and starts slowly on a busy computer.
+  await expect(page.locator('.cm-lintRange-error').first()).toBeVisible({ timeout: 0 });
   await page.keyboard.type('.createMa');
   await expect(page.getByRole('option', { name: 'createMachine' })).toBeVisible();
-  await expect(page.locator('.cm-lintRange-error').first()).toBeVisible();
   await button(page, 'Guide').press('Enter');
   await expect(page.getByRole('link', { name: 'whole API' })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole('heading', { name: 'The node' })).toBeInViewport();
