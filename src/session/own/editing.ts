@@ -72,7 +72,7 @@ const prepare = async (
         session.open(run.protocol, run.scenario, atMicros, {
           run,
           eventCount,
-          play: isFreePlay(run.scenario) && !prefersReducedMotion(),
+          play: isFreePlay(run.scenario),
           notices: gaps,
           ...(atMicros > 0 && { greeting: 'none' }),
           ...options,
@@ -128,7 +128,11 @@ const paneBeforeReload = () => (session.store.getState().run === null ? recallPa
 /** Opens the newest draft, or else the starter, with the code beside the stage. */
 export const openEditor = async (signal: AbortSignal): Promise<void> => {
   const source = paneBeforeReload()?.text ?? listCodeDrafts()[0]?.source ?? STARTER;
-  const open = await prepareOpen(source, { remember: false, isPausePressed: false });
+  const open = await prepareOpen(source, {
+    remember: false,
+    isPausePressed: false,
+    play: !prefersReducedMotion(),
+  });
   if (!signal.aborted) open();
 };
 

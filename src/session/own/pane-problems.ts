@@ -3,23 +3,30 @@ import type { SessionState } from '../state.ts';
 import type { EditorState } from './editor.ts';
 import { type CodeProblem, problemOf } from './own-protocol.ts';
 
-/** Lists the mistakes to show under the code. One keeps its sentence during an edit, but not its line, which may move. */
+const withFullStop = (sentence: string): string => sentence.replace(/[^.?]$/, '$&.');
+
+/**
+ * Lists the mistakes to show under the code: the one that refused Run, the one that stopped the stage, and those in
+ * the definition. During an edit they keep their sentences, but not their lines, which may move.
+ */
 export const paneProblemsOf = (
   { ran, refusal, text }: EditorState,
   protocol: Protocol | undefined,
   actionError: SessionState['actionError'],
 ): readonly CodeProblem[] => {
-  const stopped =
-    actionError?.place === 'transport'
-      ? [problemOf(actionError.cause ?? new Error(actionError.text))]
-      : [];
-  const mistakes = (protocol?.mistakes ?? []).map(({ location, message }) => ({
-    line: location?.line ?? null,
-    sentence: message,
-  }));
-  const isCurrent = text === (refusal?.source ?? ran);
-  return (refusal ? [refusal] : [...stopped, ...mistakes]).map(({ line, sentence }) => ({
-    line: isCurrent ? line : null,
-    sentence: sentence.replace(/[^.?]$/, '$&.'),
-  }));
+  const foundIn = (source: string, { line, sentence }: CodeProblem, remark = ''): CodeProblem => ({
+    line: source === text ? line : null,
+    sentence: withFullStop(sentence) + remark,
+  });
+  const stop =
+    actionError?.place === 'transport' &&
+    problemOf(actionError.cause ?? new Error(actionError.text));
+  const mistakes = (refusal ? [] : (protocol?.mistakes ?? [])).map(({ location, message }) =>
+    foundIn(ran, { line: location?.line ?? null, sentence: message }),
+  );
+  return [
+    ...(refusal ? [foundIn(refusal.source, refusal, ' The stage does not show this code.')] : []),
+    ...(stop && stop.sentence !== refusal?.sentence ? [foundIn(ran, stop)] : []),
+    ...mistakes,
+  ];
 };

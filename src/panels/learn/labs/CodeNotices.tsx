@@ -5,6 +5,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { CrossIcon } from '../../../ui/icons.tsx';
 import type { MenuItem } from '../../../ui/Menu.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
+import { formatSavedAt } from '../../common/saved-at.ts';
 import styles from './LabPage.module.css';
 
 interface NoticeProps {
@@ -19,14 +20,12 @@ const ORIGINS = {
   course: 'Your code in the course',
 } as const;
 
-const WHEN = { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' } as const;
-
 const listVersions = (own: LabSession): readonly MenuItem[] =>
   own.listVersions().map(({ atMillis, origin, source }, index) => ({
     label: `${index + 1}. ${ORIGINS[origin]}`,
     detail: [
       formatCount(source.trimEnd().split('\n').length, 'line'),
-      ...(atMillis ? [new Date(atMillis).toLocaleString('en-GB', WHEN)] : []),
+      ...(atMillis ? [formatSavedAt(atMillis)] : []),
     ].join(' · '),
     onSelect: () => own.restore(source),
   }));
