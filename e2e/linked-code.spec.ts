@@ -53,6 +53,7 @@ test('it pairs with a built-in store, and the pair’s link opens afresh', async
   await expect(page).toHaveURL(/code=1.*with=raft/);
   await page.reload();
   await expect(page.getByRole('banner')).toContainText(/and Raft.*From a link/);
+  await expect(page.locator('[data-cluster=first]')).toContainText('From a link');
 });
 
 test('its phases and monitors work in an embed', async ({ page }) => {
@@ -60,6 +61,12 @@ test('its phases and monitors work in an embed', async ({ page }) => {
   await waitForRun(page);
   await expect(labelOf(page)).toBeVisible();
   await expect(stageOf(page)).toContainText('One message delivered twice');
+});
+
+test('Why? finds the causes of its violation', async ({ page }) => {
+  await openLink(page, example('election', 'two-votes?t=0.14'));
+  await button(page, 'Why?').first().click();
+  await expect(page.getByRole('dialog')).toContainText('One vote per term', { timeout: 200_000 });
 });
 
 test('its exported file plays and searches without a network', async ({ page }, info) => {
@@ -71,7 +78,7 @@ test('its exported file plays and searches without a network', async ({ page }, 
   await openOffline(page, info.outputPath('run.html'));
   await waitForRun(page);
   await expect(labelOf(page)).toBeVisible();
-  await expect(stageOf(page)).toContainText('Leader');
+  await expect(stageOf(page)).toContainText('term 2');
   await findViolation(page);
 });
 
@@ -105,4 +112,17 @@ test('its markup stays text, and nothing is fetched or stored for it', async ({ 
   await expect(page.locator('[src*=probe], [href$=probe]')).toHaveCount(0);
   expect(requests.filter((url) => url.endsWith('probe'))).toEqual([]);
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('small');
+});
+
+test.describe('with the offline copy', () => {
+  test.use({ serviceWorkers: 'allow' });
+
+  test('a link with code opens without a network', async ({ context, page }) => {
+    await page.goto('#/help');
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    await page.goto('about:blank');
+    await context.setOffline(true);
+    await page.goto(example('flooding', 'duplicates?t=0.4'));
+    await expect(stageOf(page)).toContainText('One message delivered twice');
+  });
 });

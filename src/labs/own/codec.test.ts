@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SharedList } from '../../sim/data/shared-list.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
-import { decode, encode } from './codec.ts';
+import { decode, decodeTrusted, encode } from './codec.ts';
 
 describe('the sandbox’s codec', () => {
-  it('keeps all that a fingerprint can tell apart', () => {
+  it.each([decode, decodeTrusted])('keeps all that a fingerprint can tell apart', (decode) => {
     const leaves = [
       fc.string(),
       fc.double(),
@@ -16,7 +16,7 @@ describe('the sandbox’s codec', () => {
     fc.assert(fc.property(data, (value) => hashOf(decode(encode(value))) === hashOf(value)));
   });
 
-  it('keeps two references to one object identical', () => {
+  it.each([decode, decodeTrusted])('keeps two references to one object identical', (decode) => {
     const shared = { list: SharedList.from([1]) };
     const { first, others } = decode(encode({ first: shared, others: new Map([['x', shared]]) }));
     expect(others.get('x')).toBe(first);

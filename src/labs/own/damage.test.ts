@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { listRunStops, loadGuide } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { seconds } from '../../sim/data/time.ts';
+import { statechartOf } from '../../sim/machine/statechart.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { InvariantError, ScenarioError } from '../../sim/scenario/errors.ts';
@@ -87,6 +88,33 @@ describe('a damaged reply from the sandbox', () => {
       expect.arrayContaining(['load', 'initialState', 'start', 'step', 'watch', 'observe']),
     );
     expect(kinds.size).toBeGreaterThan(10);
+  });
+
+  it('gets no long text and no address into any part of the definition', () => {
+    const [[request]] = kinds.values();
+    const reply = recorded.get(request);
+    const shownWith = (choice: number, junk: unknown): string => {
+      try {
+        const damaged = (each: string) =>
+          each === request ? damage(reply, choice, junk) : (recorded.get(each) ?? exchange(each));
+        const {
+          code: _code,
+          machine,
+          node: _node,
+          ...definition
+        } = connectProtocol(damaged, EVERYTHING);
+        return JSON.stringify([definition, statechartOf(machine)?.config]);
+      } catch (error) {
+        if (!(error instanceof InvariantError)) throw error;
+        return error.message;
+      }
+    };
+    placesIn({ value: JSON.parse(reply) }).forEach(([holder, key], choice) => {
+      const value = holder[key];
+      if (typeof value === 'string') expect(shownWith(choice, LONG), key).not.toContain(LONG);
+      if (value?.constructor === Object)
+        expect(shownWith(choice, { ...value, url: ADDRESS }), key).not.toContain('"url":');
+    });
   });
 
   it('is refused with an error about the code, or gives the page only short text without addresses', () => {

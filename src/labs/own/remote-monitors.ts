@@ -2,6 +2,8 @@
 import type * as v from 'valibot';
 import { type Examination, Tally } from '../../sim/protocol/evidence.ts';
 import { inactiveWatch, type WatchRun } from '../../sim/protocol/monitor.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { encode } from './codec.ts';
 import type { Connection } from './connection.ts';
 import { observerSchemas } from './schema/replies.ts';
 import type { Address } from './wire.ts';
@@ -48,7 +50,10 @@ export const createRemoteWatch = (
     const optional = (['memory', 'hears', 'uncheckedReason'] as const)
       .filter((name) => members.includes(name))
       .map((name) => [name, (argument: unknown) => ask(name, argument)]);
-    return Object.assign((record: unknown) => ask('observe', record), {
+    // One text for both states keeps the fields that they share identical.
+    const observe = ({ after, before, ...record }: EventRecord) =>
+      ask('observe', { ...record, states: encode([before, after]) });
+    return Object.assign(observe, {
       ...Object.fromEntries(optional),
       ...(members.includes('tally') && { tally: new RemoteTally(ask) }),
     });

@@ -89,7 +89,8 @@ describe('the sandbox', () => {
     [
       'a description without its parts',
       { members: 'presentation: { describeNode: () => ({}) },' },
-      /result of describeNode lacks/,
+      /result of describeNode lacks.*nodeDescription/,
+      10,
     ],
     ['an endless loop', { action: 'for (;;);' }, /does not end/, 7],
     [

@@ -1,10 +1,12 @@
 /* Lets the page call the functions of a definition, and those that they return, without giving them any of its own. */
+import { lazy } from '../../../kit/protocol/lazy.ts';
 import { combinationOf } from '../../../kit/statechart/references.ts';
 import {
   inactiveWatch,
   type MonitorSetup,
   type MonitorWatch,
 } from '../../../sim/protocol/monitor.ts';
+import type { EventRecord } from '../../../sim/run/record.ts';
 import { decodeTrusted, encode } from '../codec.ts';
 import { withPlainNote } from '../plain-note.ts';
 import { TextCache } from '../text-cache.ts';
@@ -71,8 +73,22 @@ export const call = (text: string): string => {
 /** The observers of the page's runs. They are the only thing that the sandbox remembers. */
 const watches = new Map<number, MonitorWatch>();
 
+/** Many monitors read only an event's effects, so its two states are decoded on first use. */
+const withStates = ({ states, ...record }: { readonly states: string }): EventRecord => {
+  const read = lazy(() => decodeTrusted(states) as readonly unknown[]);
+  return {
+    ...record,
+    get before() {
+      return read()[0];
+    },
+    get after() {
+      return read()[1];
+    },
+  } as EventRecord;
+};
+
 const METHODS = {
-  observe: (watch, record) => watch(record),
+  observe: (watch, record) => watch(withStates(record)),
   memory: (watch) => watch.memory?.(),
   hears: (watch, record) => watch.hears?.(record),
   uncheckedReason: (watch, eventCount) => watch.uncheckedReason?.(eventCount),

@@ -13,8 +13,8 @@ import { requireExact } from './inexact-maths.ts';
 import { aliased, textOf } from './states.ts';
 
 /** The command repeats every step to detect hidden state. Here each kind of step is repeated at first, and then at intervals. */
-const FIRST_REPEATED_STEPS = 32;
-const STEPS_BETWEEN_REPEATS = 16;
+const FIRST_REPEATED_STEPS = 8;
+const STEPS_BETWEEN_REPEATS = 32;
 
 const NONDETERMINISTIC =
   'The step is nondeterministic: it gave two different results for the same state and event. Keep all variables in the server’s state, not outside functions.';

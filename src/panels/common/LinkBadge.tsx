@@ -1,0 +1,20 @@
+import { useIsFromLink } from '../../session/own/written-here.ts';
+import { useSession } from '../../session/store.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import styles from './LinkBadge.module.css';
+
+/** Follows the title of a protocol whose code came in a link, since that code can claim any title and any verdict. */
+export const LinkBadge = ({ protocol }: { readonly protocol: Protocol | undefined }) =>
+  useIsFromLink(protocol) && <span className={styles['fromLink']}>From a link</span>;
+
+/** The title and badge of such a protocol, for a page without the top bar. */
+export const LinkedLine = () => {
+  const protocol = useSession(({ run }) => run?.protocol);
+  return (
+    useIsFromLink(protocol) && (
+      <p className={styles['origin']}>
+        <b>{protocol?.title}</b> <LinkBadge protocol={protocol} />
+      </p>
+    )
+  );
+};
