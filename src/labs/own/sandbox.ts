@@ -61,9 +61,13 @@ export const startSandbox = async (source: string): Promise<Exchange> => {
   if (evaluated.error)
     throw new CodeError(`Syntax error: ${context.dump(evaluated.error).message}.`);
   const spend = 'document' in globalThis ? createTurnLimit() : null;
-  let fault: CodeError | undefined;
+  let fault: { readonly request: string; readonly error: CodeError } | undefined;
   return (request) => {
-    if (fault) throw fault;
+    if (fault?.request === request) throw fault.error;
+    if (fault)
+      throw new CodeError(
+        `Another step has stopped the sandbox, so change the code or reload the page. That step’s error was: ${fault.error.message}`,
+      );
     spend?.(0);
     fuel.value = MACHINE_LIMITS.stepFuel;
     let reply: string;
@@ -75,12 +79,13 @@ export const startSandbox = async (source: string): Promise<Exchange> => {
         .consume((text) => context.getString(text));
     } catch {
       // An exception that passes through WebAssembly leaves its memory inconsistent.
-      fault = new CodeError(
+      const error = new CodeError(
         fuel.value < 0
           ? 'This step does not end, or is too long for the page. Look for a cycle of transitions, or for work on a very large array.'
           : 'The code ran out of memory. Look for a very large array or endless recursion.',
       );
-      throw fault;
+      fault = { request, error };
+      throw error;
     }
     spend?.(MACHINE_LIMITS.stepFuel - fuel.value);
     return reply;
