@@ -136,7 +136,7 @@ export const colour = v.union(
 );
 
 /** A citation keeps its words and loses its address. */
-export const citation = shape({ paper: text, section: text });
+export const citation = shape({ paper: text, section: v.optional(text, '') });
 
 const USE_THE_COMMAND = 'Remove it, or use the command: quorate serve --protocol FILE.';
 
