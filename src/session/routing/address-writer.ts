@@ -2,7 +2,7 @@ import { lazy } from '../../kit/protocol/lazy.ts';
 import { withView } from '../../scenario/links/view.ts';
 import { type Place, session } from '../store.ts';
 import type { AddressBar } from './address-bar.ts';
-import { takeFinalAddress } from './final-address.ts';
+import { refreshFinalAddress } from './final-address.ts';
 import { isAsShared } from './link-note.ts';
 import { libraryAddress } from './page-links.ts';
 import type { Route } from './route.ts';
@@ -100,7 +100,7 @@ export const createAddressWriter = (bar: AddressBar) => {
     writtenParts = partsNow();
     hasChanged = hash === null;
     if (hash === null) warnOfSize();
-    else takeFinalAddress(bar.id());
+    else refreshFinalAddress(bar.id(), hash);
   };
 
   /** An action is drawn first. */

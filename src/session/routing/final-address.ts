@@ -28,3 +28,8 @@ export const takeFinalAddress = (entryId: string): string | null => {
   });
   return hash;
 };
+
+/** Updates an entry's saved address, if it has one. A page may still write its address after its last save. */
+export const refreshFinalAddress = (entryId: string, hash: string): void => {
+  if (takeFinalAddress(entryId) !== null) saveFinalAddress(entryId, hash);
+};

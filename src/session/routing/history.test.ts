@@ -139,6 +139,9 @@ it('returns to the moment of Play after a reload', async () => {
   const { nowMicros } = state().run;
   expect(nowMicros).toBeGreaterThan(1_000_000);
   browser.fire('pagehide');
+  // The reload has chosen its address, so this write is too late.
+  browser.fire('blur');
+  browser.entries[0] = LINK;
   await load();
   expect(state().run.nowMicros).toBe(nowMicros);
 });
