@@ -47,7 +47,7 @@ const expectActionsInAddress = (tab: Tab, count: number, view = 'window') =>
     .poll(async () => {
       const link = decodeLink(String(await tab.evaluate(`${view}.location.hash`)));
       return (
-        link.scenario?.script.length ?? link.difference?.script?.length ?? JSON.stringify(link)
+        link.scenario?.script.length ?? link.difference?.script?.[2].length ?? JSON.stringify(link)
       );
     }, LONG)
     .toBe(count);
