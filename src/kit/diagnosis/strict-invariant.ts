@@ -17,7 +17,7 @@ const USE_IS_IN_STATE = "To test for a state, write isInState(state, 'name').";
 
 /** The members of XState's snapshot that authors expect on a server's state, with what to write instead. */
 const SNAPSHOT_ADVICE = new Map([
-  ['value', USE_IS_IN_STATE],
+  ['value', `${USE_IS_IN_STATE} Give a field of your own an initial value.`],
   ['matches', USE_IS_IN_STATE],
   ['hasTag', USE_IS_IN_STATE],
   ['context', 'The fields of the context are on the state itself, as in state.count.'],
@@ -47,8 +47,9 @@ const unknownFieldError = (name: string, state: State): InvariantError => {
   const advice = closest
     ? `Did you mean "${closest}"?`
     : `It has ${fields.join(', ')}. Give any other field an initial value.`;
-  const parts = [`A server’s state has no field "${name}".`, SNAPSHOT_ADVICE.get(name), advice];
-  return new InvariantError(parts.filter(Boolean).join(' '));
+  return new InvariantError(
+    `A server’s state has no field "${name}". ${SNAPSHOT_ADVICE.get(name) ?? advice}`,
+  );
 };
 
 const checkResult = (name: string, result: unknown): void => {

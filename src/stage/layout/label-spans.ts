@@ -17,10 +17,7 @@ const MARGIN = 6;
 const MAX_NODES = 20;
 
 /** Returns the room for each node's labels: its dock, or its reserved box and half of the free space on either side. */
-export const labelSpans = (
-  layout: StageLayout,
-  maxWidth = MAX_WIDTH,
-): ReadonlyMap<NodeId, LabelSpan> => {
+export const labelSpans = (layout: StageLayout): ReadonlyMap<NodeId, LabelSpan> => {
   const { clients, docks, metrics, points, size } = layout;
   const crowded = crowdedMetrics(layout);
   const boxes = [...points].map(([id, point]) => {
@@ -64,7 +61,7 @@ export const labelSpans = (
               : { ...span, left: Math.max(span.left, span.right - AMPLE_WIDTH) },
           ],
         ];
-      const scale = Math.min(1, maxWidth / (span.right - span.left));
+      const scale = Math.min(1, MAX_WIDTH / (span.right - span.left));
       return [[id, { left: span.left * scale, right: span.right * scale }]];
     }),
   );

@@ -5,6 +5,7 @@ import { usePageLayout } from '../../../session/page/layout.ts';
 import { session, useOwnSession, useSession } from '../../../session/store.ts';
 import { isChanged } from '../../../sim/changes/changes.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
+import { isUserProtocol } from '../../../sim/protocol/state-changes.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { nodeColour } from '../../../ui/epoch.ts';
 import { ChevronIcon, DotsIcon } from '../../../ui/icons.tsx';
@@ -41,6 +42,8 @@ import { openerOf, useListing } from './use-listing.ts';
 import { xstateSource } from './xstate-source.ts';
 
 const PRESENTED_FONT_PIXELS = 20;
+/** Nobody has shaped a user's chart to fit, and its author wants to see it whole. */
+const MIN_USER_FONT_PIXELS = 10;
 
 const copyAsXState = async ({ machine }: Chart): Promise<void> => {
   const source = xstateSource(machine);
@@ -109,9 +112,16 @@ const InstanceView = ({
   );
   // A selected server's last step takes room from the chart, and names the arrow that it took.
   const showsStep = useSession(({ selection }) => selection?.kind === 'node') && !('read' in chart);
+  const isUsers = isUserProtocol(run.protocol);
   const fitted =
     size && !isText
-      ? fitChart(layouts, size, isOnProjector ? PRESENTED_FONT_PIXELS : undefined, !showsStep)
+      ? fitChart(
+          layouts,
+          size,
+          isOnProjector ? PRESENTED_FONT_PIXELS : undefined,
+          !showsStep && !isUsers,
+          isUsers ? MIN_USER_FONT_PIXELS : undefined,
+        )
       : null;
   const unlabelled = fitted?.layout.labelWidth === 0 ? lastEdge(graph.edges, tokens) : undefined;
   return (

@@ -303,12 +303,13 @@ const MAX_OVERFLOW = 2;
 /** A narrower space, as on a phone, shows the chart whole. */
 const MIN_SCROLLING_PIXELS = 400;
 
-/** Chooses the layout that is largest in a space. Labels go if their type would be well under `fontPixels`, or if at 12 px much of the chart would be out of view. */
+/** Chooses the layout that is largest in a space. Labels go if their type would be well under `fontPixels`, or if at `minFontPixels` much of the chart would be out of view. */
 export const fitChart = (
   layouts: readonly ChartLayout[],
   space: Size,
   fontPixels = MIN_FONT_PIXELS,
   scrollsForLabels = true,
+  minFontPixels = MIN_FONT_PIXELS,
 ) => {
   const wanted = fontPixels / CHART.labelFont;
   const largest = (some: readonly ChartLayout[]) =>
@@ -325,7 +326,7 @@ export const fitChart = (
         each.scale > best.scale * (best.scale < wanted ? 1 : WORTHWHILE) ? each : best,
       );
   const labelled = largest(layouts.filter(({ labelWidth }) => labelWidth > 0));
-  const least = MIN_FONT_PIXELS / CHART.labelFont;
+  const least = minFontPixels / CHART.labelFont;
   const plain = largest(layouts);
   const best =
     labelled.scale >= Math.max(least, Math.min(wanted * MIN_LABEL_SHARE, plain.scale / WORTHWHILE))
@@ -341,7 +342,7 @@ export const fitChart = (
   if (
     best.layout.labelWidth === 0 &&
     (scrollsForLabels || plain.scale < least) &&
-    wanted === least &&
+    fontPixels === MIN_FONT_PIXELS &&
     space.width >= MIN_SCROLLING_PIXELS &&
     scrolling
   )
