@@ -129,6 +129,7 @@ test('a hurried student’s hand-in is marked as her ticks say, and a reset leav
     await button(page, 'Reset').click();
     await button(page, 'Delete both').click();
     await expect(editorOf(other)).toContainText('type State');
+    await expect(page.getByLabel('Your name')).toHaveValue('');
     expect(JSON.parse(String(await handIn(page, 'Student B'))).work).toEqual({});
     await upload(page, 'Import progress', saved);
     await expect(progressOf(page)).toContainText('3 of 4 done');

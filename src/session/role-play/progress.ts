@@ -22,18 +22,18 @@ export const loadChoices = (protocol: string): StoredChoices => {
   return v.is(choicesSchema, row) ? row : {};
 };
 
-/** Lists the addresses under which a role play is ticked: the whole, and the parts in the course that is followed. */
-const listItemAddresses = (protocol: string): readonly string[] => [
-  rolePlayAddress(protocol),
-  ...(useCourseContext.getState().course?.steps ?? [])
+/** Lists the addresses under which a role play is ticked: the whole, and the parts in the course or lesson that is followed. */
+const listItemAddresses = (protocol: string): readonly string[] => {
+  const { course, lesson } = useCourseContext.getState();
+  const listed = [...(course?.steps ?? []), ...(lesson?.steps ?? [])]
     .flatMap(({ slide }) => slide?.address ?? [])
-    .filter((address) => isRolePlayLink(address) && address.split('/')[1] === protocol),
-];
+    .filter((each) => isRolePlayLink(each) && each.split('/')[1]?.toLowerCase() === protocol);
+  return [rolePlayAddress(protocol), ...listed];
+};
 
-/** Stores a choice unless its decision has one, and ticks each item whose decisions are now all made. */
-export const recordChoice = (protocol: string, rolePlay: RolePlay, choice: StoredChoices): void => {
-  const choices = { ...choice, ...loadChoices(protocol) };
-  writeRow('unfinished', choicesKey(protocol), choices);
+/** Ticks each item whose decisions are all made. */
+export const tickRolePlay = (protocol: string, rolePlay: RolePlay): void => {
+  const choices = loadChoices(protocol);
   for (const address of listItemAddresses(protocol)) {
     const { key } = unmarkedItem('role-play', address, '');
     const { index, lastIndex = Number.POSITIVE_INFINITY } = readPosition(address, rolePlay);
@@ -42,6 +42,12 @@ export const recordChoice = (protocol: string, rolePlay: RolePlay, choice: Store
       .every(({ title }) => Object.hasOwn(choices, title));
     if (isDone && folderOf(key) === folderOf(choicesKey(protocol))) recordReading(key);
   }
+};
+
+/** Stores a choice, unless its decision has one. */
+export const recordChoice = (protocol: string, rolePlay: RolePlay, choice: StoredChoices): void => {
+  writeRow('unfinished', choicesKey(protocol), { ...choice, ...loadChoices(protocol) });
+  tickRolePlay(protocol, rolePlay);
 };
 
 /** Forgets the choices, but no tick. */
