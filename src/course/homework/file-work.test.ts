@@ -19,6 +19,7 @@ const pinned = `Week one\nid: ${assignmentIdOf(released)}`;
 
 it.each([
   ['a corrected title', current, 'Week one\nid: first', [2, 1]],
+  ['a copy that was typed without the ID', current, 'Week 1', [1, 2]],
   ['edited items', current, 'Week 1\nid: first', [1, 3]],
   ['a title that was corrected after a file of 1.8', released, pinned, [1, 2]],
   ['an ID that was added after a file of 1.8', released, 'Week 1\nid: first', [1, 2]],
@@ -30,6 +31,7 @@ it.each([
   ['a copied ID', current, 'Week 2\nid: first', [1, 3], 'has the same ID'],
   ['a copied ID and further items', current, 'Week 2\nid: first', [1, 2, 3], 'has the same ID'],
   ['a copied ID, in a file of 1.8', released, pinned, [3], 'has the same ID'],
+  ['the same title, and no ID', current, 'Week 1', [1, 3], 'also called'],
   ['the same title', current, 'Week 1\nid: second', [1, 2], 'also called'],
   ['the same title, in a file of 1.8', released, 'Week 1\nid: second', [3], 'also called'],
 ])('refuses a hand-in for another assignment with %s', async (_, file, heading, seeds, error) => {
