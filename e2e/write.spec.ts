@@ -7,8 +7,6 @@ import { expect, test } from './fixtures.ts';
 import { dragOver, waitUntilSettled } from './settled.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
-// Each Run starts a sandbox, and the editor starts a type checker.
-test.slow();
 
 /** The starter with the tutorial's fix. */
 const [removed, added] = ['-', '+'].map((sign) =>
