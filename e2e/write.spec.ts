@@ -151,7 +151,7 @@ test('a mistake is shown once at its line, and its fix runs', async ({ page }) =
     .getByRole('button', { name: /^Write/ })
     .first()
     .click();
-  await expect(page.locator('#root').getByText(/oops/).filter({ visible: true })).toHaveCount(1);
+  await expect(page.getByText(/oops/)).toHaveCount(1);
   await button(page, `Line ${lineOf(throwing, 'throw')}`).press('Enter');
   await expect(editorOf(page)).toBeFocused();
   await expect(page.locator('.line-threw')).toContainText('throw');
