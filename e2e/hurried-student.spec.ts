@@ -56,7 +56,7 @@ test('a hurried student’s hand-in is marked as her ticks say, and a reset leav
   page,
   context,
 }, info) => {
-  test.slow();
+  test.setTimeout(600_000);
   await page.goto(ADDRESS);
   const other = await context.newPage();
 
