@@ -159,11 +159,39 @@ describe('a mistake in a machine', () => {
   });
 });
 
+it.each([
+  "send(node.peers[0], { type: 'request' })",
+  "sendAll(node.peers, { type: 'reply' })",
+  "broadcast({ type: 'request' })",
+])('a reserved type of message is an error at its line: %s', (call) =>
+  expectError(
+    sourceOf({ waiting: `entry: ({ context: { node } }) => node.${call}` }),
+    7,
+    /is reserved for clients/,
+  ),
+);
+
 describe('a mistake in a definition', () => {
   it.each([
     ['invariant: []', /Unknown member "invariant". Did you mean "invariants"/],
     ['operations: []', /Did you mean "clients.operations"/],
     ['persistent: []', /Unknown member "persistent". Remove it/],
+    ...[
+      'nodes: 2',
+      'servers: 2',
+      'size: 2',
+      'node: 2',
+      'cluster: { size: 2 }',
+      'cluster: { sizes: [2] }',
+    ].map((options) => [
+      options,
+      /To set the number of servers, write cluster: \{ sizes: \{ choices/,
+    ]),
+    [
+      'node: machine',
+      /"node" must be the result of defineNode. Give an XState machine as "machine"/,
+    ],
+    ['machines: []', /Unknown member "machines". Remove it/],
     ['replicas: { field: [] }', /"replicas.field". Did you mean "fields"/],
     ['cluster: { sizes: { choices: [3], minimun: 3, maximum: 3 } }', /Did you mean "minimum"/],
     ["invariants: [invariant('a', () => true, { lable: 'A' })]", /Did you mean "label"/],

@@ -1,6 +1,7 @@
 /* The engine would report these slips later, at another server or without a line, or not at all. */
 
 import { formatValue } from '../../sim/data/format-value.ts';
+import { reservedTypeError } from '../../sim/machine/wire.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import { StepContext } from '../node/step-context.ts';
 
@@ -52,6 +53,8 @@ export const STRICT_METHODS: object = Object.fromEntries(
           throw new InvariantError(
             `The ${index === 0 ? 'first' : 'second'} argument of node.${name} is ${quote(args[index])}. It must be ${expected}.`,
           );
+      const { request, type } = Object(args[parameters.findIndex(([test]) => test === isMessage)]);
+      if (['request', 'reply'].includes(type) && !request) throw reservedTypeError(type);
       if (name === 'send' && args[0] === this.id)
         throw new InvariantError(
           `${this.id} cannot send a message to itself. Handle that case directly, or use raise in a machine.`,

@@ -1,6 +1,7 @@
 import type { Operation, OperationOutcome } from '../clients/operation.ts';
 import type { NodeId, RequestId } from '../data/identifiers.ts';
 import type { Micros } from '../data/time.ts';
+import { InvariantError } from '../scenario/errors.ts';
 import type { WireMessage } from './effect.ts';
 
 /** A client's request to a server. A retry carries the same `request`. */
@@ -31,6 +32,12 @@ export const isRequest = (message: WireMessage): message is RequestMessage =>
 /** Whether a message is a reply to a client, and not a server's own message of that type. */
 export const isReply = (message: WireMessage): message is ReplyMessage =>
   message.type === 'reply' && 'outcome' in message;
+
+/** Returns the error for a server's own message of the type `request` or `reply`. */
+export const reservedTypeError = (type: string): InvariantError =>
+  new InvariantError(
+    `The message type "${type}" is reserved for clients. Give your message another type.`,
+  );
 
 /** Fields of every event. `now` is the node's local clock; `random` is 32 bits from its seeded stream. */
 export interface EventBase {

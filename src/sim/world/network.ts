@@ -2,7 +2,7 @@ import { type NodeId, type OperationId, operationIdOf } from '../data/identifier
 import { draw, randomInRange, streamKey, withProbability } from '../data/random.ts';
 import type { Micros } from '../data/time.ts';
 import type { WireMessage } from '../machine/effect.ts';
-import type { ReplyMessage, RequestMessage } from '../machine/wire.ts';
+import { type ReplyMessage, type RequestMessage, reservedTypeError } from '../machine/wire.ts';
 import type { LossReason } from '../run/record.ts';
 import { degradeLink } from '../scenario/degradation.ts';
 import { sampleDistribution } from '../scenario/distributions.ts';
@@ -185,10 +185,7 @@ const isAboutOperation = (message: WireMessage): message is RequestMessage | Rep
 
 /** Returns the operation of a request or reply. A server's own message of such a type names none. */
 const operationOf = ({ request, type }: RequestMessage | ReplyMessage): OperationId => {
-  if (request === undefined || request === null)
-    throw new InvariantError(
-      `The message type "${type}" is reserved for clients. Give your message another type.`,
-    );
+  if (request === undefined || request === null) throw reservedTypeError(type);
   return operationIdOf(request);
 };
 
