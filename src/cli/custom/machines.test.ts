@@ -134,10 +134,32 @@ describe('a machine without phases', () => {
     const { stops } = await play(await load(FAILOVER), '1 s c1 get x\n3 s crash n3');
     const blinks = stops.filter(({ text }) => text.includes('lamp.'));
     expect(blinks.map(({ text }) => text)).toEqual([
-      'n1, n2 and n3 go from “lamp.on” to “lamp.off” when a timer of 400 ms fires. This step keeps recurring.',
+      'n1, n2 and n3 go from “lamp.on” to “lamp.off” when a timer of 400 ms fires.',
       expect.stringContaining('from “lamp.off” to “lamp.on”'),
     ]);
     expect(stops.at(-1).atMicros).toBeLessThan(3_100_000);
+  });
+
+  it('does not pass through the final state in which it ends', async () => {
+    const source = sourceOf(
+      `up: { after: { 100: 'checking' } }, checking: { always: 'done' }, done: { type: 'final' }`,
+    );
+    const { captions } = await play(await load(source), '');
+    expect(captions[0]).toContain('from “up” to “done” via “checking” when');
+  });
+
+  it.each([
+    ["send('n3', event)", { uid: 7 }],
+    ["sendAll(['n3'], { ...event, uid: 8 })", { uid: 8 }],
+    ['broadcast({ ...event, hops: 1 })', { uid: 7, hops: 1 }],
+  ])('forwards an event as its message: %s', async (call, fields) => {
+    const source = sourceOf(`up: {
+      entry: ({ context: { node } }) => { if (node.id === 'n1') node.send('n2', { type: 'token', uid: 7 }); },
+      on: { token: { actions: ({ context: { node }, event }) => { if (node.id === 'n2') node.${call}; } } },
+    }`);
+    const { run } = await play(await load(source), '');
+    const arrival = [...run.records].find(({ kind, node }) => kind === 'deliver' && node === 'n3');
+    expect(arrival.message.message).toEqual({ type: 'token', ...fields });
   });
 
   it('tells where a cycle that ends leaves the servers', async () => {

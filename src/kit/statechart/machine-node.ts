@@ -1,3 +1,4 @@
+import type { WireMessage } from '../../sim/machine/effect.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { AnyState, NodeContext, NodeTypes } from '../node/types.ts';
 import type { MachineNode } from './types.ts';
@@ -9,6 +10,19 @@ export const storeContext = (step: Step, context: AnyState): void => {
   const state = step.state as AnyState;
   for (const name in context)
     if (name !== 'node' && state[name] !== context[name]) state[name] = context[name];
+};
+
+/** The fields that its delivery adds to a message's event. */
+const DELIVERY_FIELDS = ['now', 'random', 'from', 'message'];
+
+/** Lets a machine forward an event, or a changed copy of one, as the message that it was. */
+const withoutDelivery = (content: WireMessage): WireMessage => {
+  const fields = Object(content);
+  if (!('random' in fields && 'now' in fields && fields.message?.type)) return content;
+  const kept = Object.entries(content).filter(
+    ([name]) => name in fields.message || !DELIVERY_FIELDS.includes(name),
+  );
+  return { ...fields.message, ...Object.fromEntries(kept) };
 };
 
 /** `context.node` during one step. It differs from a handler's node in that XState owns the state. */
@@ -49,14 +63,14 @@ export class StepNode implements MachineNode<NodeTypes> {
   ruleEnabled(...args: Parameters<Step['ruleEnabled']>) {
     return this.#step.ruleEnabled(...args);
   }
-  send(...args: Parameters<Step['send']>) {
-    return this.#step.send(...args);
+  send(...[to, message, when]: Parameters<Step['send']>) {
+    return this.#step.send(to, withoutDelivery(message), when);
   }
-  sendAll(...args: Parameters<Step['sendAll']>) {
-    return this.#step.sendAll(...args);
+  sendAll(...[to, message, when]: Parameters<Step['sendAll']>) {
+    return this.#step.sendAll(to, withoutDelivery(message), when);
   }
-  broadcast(...args: Parameters<Step['broadcast']>) {
-    return this.#step.broadcast(...args);
+  broadcast(...[message, when]: Parameters<Step['broadcast']>) {
+    return this.#step.broadcast(withoutDelivery(message), when);
   }
   setTimer(...args: Parameters<Step['setTimer']>) {
     return this.#step.setTimer(...args);
