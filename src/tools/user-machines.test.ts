@@ -245,6 +245,15 @@ describe('a server of a user’s machine', () => {
     expect(second.items).toEqual(['decision=commit', 'round=0']);
   });
 
+  it('shows a declared list even while it is empty', async () => {
+    const source = COMMIT.replace("fields: ['decision']", "fields: ['votes']");
+    const { protocol, run } = await open(source, '1 s crash n3');
+    expect(protocol.describeNode(run().world.node('n2').state).items).toEqual([
+      'votes=[]',
+      'round=0',
+    ]);
+  });
+
   it('has a label and a colour of its own for each combination of states', async () => {
     const region = (names: string): string =>
       `{ initial: '${names[0]}', states: { ${[...names].map((name) => `${name}: {}`)} } }`;
@@ -289,6 +298,13 @@ describe('a violation in a user’s protocol', () => {
     const { follow } = await open(RING, '400 ms isolate n1');
     const creators = follow().filter((text) => text.includes('creates a token'));
     expect(creators.map((text) => text.slice(0, 2))).toEqual(['n2', 'n1']);
+  });
+
+  it('is named once, even if its label repeats its title', async () => {
+    const source = RING.replace('Two holders', 'Exclusion');
+    expect(playToRest(await open(source, '400 ms pause n1'))).toContainEqual(
+      expect.stringMatching(/^Paused: “Exclusion” is violated after [^.]*\.$/),
+    );
   });
 
   it('begins Play’s caption with its label', async () => {

@@ -108,8 +108,11 @@ export const describeAnyNode = ({
     const drawn = describeStateFields(fields, named);
     // The stage already shows a log and its term.
     const isLogShown = drawn.log !== undefined && !('values' in fields);
+    const hasContent = (name: string): boolean =>
+      isInformative(fields[name]) ||
+      (replicaFields?.includes(name) === true && isObject(fields[name]));
     const isShown = (name: string): boolean =>
-      main !== fields || (name !== named.term && isInformative(fields[name]));
+      main !== fields || (name !== named.term && hasContent(name));
     const items = Object.keys(isLogShown ? {} : columns)
       .filter(isShown)
       .map((name) => `${name}=${columns[name]}`);

@@ -84,6 +84,8 @@ export interface Holdings {
   readonly ownsEverySlot?: boolean;
   /** The names of the slots, most important first. By default the latest slot matters most. */
   readonly slotOrder?: readonly string[];
+  /** The number of slots, from the most important, that a row shortens instead of leaving them out. */
+  readonly keptSlots?: number;
   readonly logs?: readonly HeldLog[] | undefined;
   /** Set if the description's `log` only lists these copies again, so that tables leave it out. */
   readonly replacesLog?: boolean;

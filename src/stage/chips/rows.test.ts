@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { indexPlace, keyCopy, valueCopy } from '../../kit/copies/copy.ts';
+import { listedVariables } from '../../kit/copies/described.ts';
 import { logHoldings, snapshotCopy } from '../../kit/copies/holdings.ts';
 import { rankColumns } from '../../session/view/columns.ts';
 import { discardedCopies } from '../../session/view/discards.ts';
@@ -49,6 +50,21 @@ const texts = (...input: Parameters<typeof rowsFor>) =>
 describe('a row', () => {
   it('shows the end of the longest log, with gaps where a server lags', () => {
     expect(texts([log('abcdef'), log('abcde')])).toEqual(['d e f', 'd e _']);
+  });
+
+  it('shortens a user’s declared variable instead of leaving it out', () => {
+    const variables = (delivered: string): Holdings =>
+      listedVariables(
+        {
+          columns: { bit: '', delivered, next: '' },
+          items: ['bit=1', `delivered=${delivered}`, 'next=1'],
+        },
+        ['bit', 'delivered'],
+      );
+    expect(texts([variables('[]'), variables('[1, 2, 3, 4, 5, 7]')], {}, [], 190)).toEqual([
+      'bit=1 delivered=[]',
+      'bit=1 [1, 2, 3, 4, 5, 7]',
+    ]);
   });
 
   it('abbreviates the count of earlier entries in a narrow row, but never drops it', () => {
