@@ -3,6 +3,7 @@ import {
   type Availability,
   arrangeLines,
   availabilityLine,
+  linesToShow,
   type SummaryLine,
   safetyLines,
   violationLine,
@@ -121,6 +122,14 @@ describe('the summary of availability', () => {
       expect(line({ timeouts, waits })).toBe(
         'caution Timeouts: c1’s request to write x=7 timed out.',
       );
+  });
+
+  it('does not call a user’s protocol without clients available', () => {
+    const idle = { isLeaderless: false, limited: [], timeouts: [], waits: [], vacantRole: null };
+    const shown = (changes: Partial<Availability>) =>
+      linesToShow([availabilityLine({ ...idle, isUnused: true, ...changes })], true);
+    expect(shown({})).toEqual([]);
+    expect(shown({ stuck: 'n2 stays in “wanted”.' })).toMatchObject([{ headline: 'Stuck' }]);
   });
 
   it('says available only with a leader and without long waits', () => {

@@ -6,11 +6,9 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { onPlainClick } from '../../../ui/plain-click.ts';
 import { renderSpans, type Span } from '../../common/spans.tsx';
 import { useHold } from '../../common/use-hold.ts';
-import { findTerms } from './find-terms.ts';
+import { findTerms, indexTerms } from './find-terms.ts';
 import styles from './Glossary.module.css';
-import { termIndexOf } from './protocol-terms.ts';
-
-const NO_PROTOCOL = { id: '' } as const;
+import { listTermsFor, termIndexOf } from './protocol-terms.ts';
 
 const TermPopover = lazyComponent(async () => (await import('./TermPopover.tsx')).TermPopover);
 
@@ -55,8 +53,11 @@ export interface MarkedText {
 
 /** Text in which the current protocol's glossary terms are underlined and open their definitions. */
 export const TextWithTerms = ({ text, spans = [] }: MarkedText) => {
-  const protocol = useSession((state) => state.run?.protocol ?? NO_PROTOCOL);
-  const terms = useMemo(() => termIndexOf(protocol), [protocol]);
+  const protocol = useSession((state) => state.run?.protocol);
+  const terms = useMemo(
+    () => (protocol ? termIndexOf(protocol) : indexTerms(listTermsFor(''))),
+    [protocol],
+  );
   const segments = useMemo(() => findTerms(text, terms), [text, terms]);
   const termSpans = segments.flatMap(({ entry, start, text: part }): Span[] =>
     entry === null

@@ -1,10 +1,11 @@
 import { catalogue } from 'virtual:catalogue';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { defineProtocol, setup } from '../../../kit/index.ts';
 import { generalTerms } from '../../../protocols/general-terms.ts';
 import { listEntries } from '../../../scenario/glossary-entries.ts';
 import { findTerms, indexTerms } from './find-terms.ts';
-import { listTermsFor } from './protocol-terms.ts';
+import { listTermsFor, termIndexOf } from './protocol-terms.ts';
 
 const termsOf = (protocol: string) => indexTerms(listTermsFor(protocol));
 
@@ -45,4 +46,16 @@ it('lists every term once', () => {
   expect(new Set(listEntries(catalogue).map(({ id }) => id)).size).toBe(
     generalTerms.length + own.length,
   );
+});
+
+it('does not take the name of a user’s message or state for a term', () => {
+  const machine = setup({}).createMachine({
+    initial: 'quorum',
+    states: { quorum: { on: { election: {} } } },
+  });
+  const text = 'After a partition, n3 stays in “quorum”, waiting for election.';
+  const linked = (terms: ReturnType<typeof termsOf>) =>
+    findTerms(text, terms).flatMap(({ entry, text }) => (entry ? text : []));
+  expect(linked(termsOf('mine'))).toEqual(['partition', 'quorum', 'election']);
+  expect(linked(termIndexOf(defineProtocol({ id: 'mine', machine })))).toEqual(['partition']);
 });

@@ -3,7 +3,11 @@ import { readCustomSite } from '../../../custom/site.ts';
 import type { IndexedTerm } from '../../../protocols/catalogue-entry.ts';
 import { indexGlossary } from '../../../scenario/glossary-entries.ts';
 import { memoizeLast } from '../../../sim/data/memoize.ts';
+import { statechartOf, statesIn } from '../../../sim/machine/statechart.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { isUserProtocol } from '../../../sim/protocol/state-changes.ts';
 import { indexTerms } from './find-terms.ts';
+import { normalisePhrase } from './normalise.ts';
 
 const custom = indexGlossary(readCustomSite()?.catalogue ?? []);
 
@@ -17,7 +21,19 @@ export const listTermsFor = (protocolId: string): readonly IndexedTerm[] =>
     indexOf(id).terms.filter(({ protocol }) => protocol === id),
   );
 
-/** Returns the index of a protocol's terms, which its captions and rows share. */
-export const termIndexOf = memoizeLast(({ id }: { readonly id: string }) =>
-  indexTerms(listTermsFor(id)),
-);
+/** Lists the names that a user has given to states, events and properties. */
+const listUserNames = (protocol: Protocol): readonly string[] => {
+  if (!isUserProtocol(protocol)) return [];
+  const { root } = statechartOf(protocol.machine) ?? protocol.machine;
+  return [
+    ...statesIn(root).flatMap(({ key, transitions }) => [key, ...transitions.keys()]),
+    ...protocol.monitors.map(({ title }) => title),
+  ];
+};
+
+/** Returns the index of a protocol's terms, which its captions and rows share. A user's name is no term, unless the user defines it. */
+export const termIndexOf = memoizeLast((protocol: Protocol) => {
+  const names = new Set(listUserNames(protocol).map(normalisePhrase));
+  const terms = [...indexTerms(listTermsFor(protocol.id))];
+  return new Map(terms.filter(([name, term]) => term.protocol !== null || !names.has(name)));
+});
