@@ -63,7 +63,8 @@ const actQuickly = async (tab: Tab, { url }: Host): Promise<void> => {
   await tab.goto(url + LINK);
   await untilReady(tab);
   const length = await tab.evaluate('history.length');
-  await tab.type(`1${'k'.repeat(200)}`);
+  // Play and then Pause, which outlasts the actions.
+  await tab.type(`  1${'k'.repeat(200)}`);
   await expectActionsInAddress(tab, 200);
   await tab.control('z'.repeat(100));
   await expectActionsInAddress(tab, 100);
