@@ -1,3 +1,4 @@
+import { useLayoutEffect, useState } from 'react';
 import { labKey } from '../../course/work.ts';
 import { BLANK_LAB, LABS } from '../../labs/catalogue.ts';
 import { loadResult } from '../course/results.ts';
@@ -5,7 +6,7 @@ import { inFolder, useWorkStorage, writeRow } from '../course/storage.ts';
 import { loadLabDraft } from './drafts.ts';
 
 /** Gives each built-in lab's draft its result in the course, which releases up to 1.8 did not always store. */
-export const migrateLabDrafts = (): void => {
+const migrateLabDrafts = (): void => {
   // On a platform, the device's drafts may be another student's.
   if (useWorkStorage.getState().isOnPlatform) return;
   inFolder('', () => {
@@ -16,4 +17,13 @@ export const migrateLabDrafts = (): void => {
         writeRow('results', key, { code: draft.passedSource ?? draft.source, score });
     }
   });
+};
+
+/** Migrates the drafts for a list of ticks, and renders it again before it is painted. */
+export const useMigratedLabDrafts = (): void => {
+  const [, setMigrated] = useState(false);
+  useLayoutEffect(() => {
+    migrateLabDrafts();
+    setMigrated(true);
+  }, []);
 };

@@ -1,7 +1,7 @@
 import { BookOpen, Check, ClipboardCheck, PencilLine, Play, Zap } from 'lucide-react';
-import { useCallback, useLayoutEffect } from 'react';
+import { useCallback } from 'react';
 import { useWork } from '../../../session/course/use-work.ts';
-import { migrateLabDrafts } from '../../../session/labs/migrate-drafts.ts';
+import { useMigratedLabDrafts } from '../../../session/labs/migrate-drafts.ts';
 import { onPlainClick } from '../../../ui/plain-click.ts';
 import { useAsync } from '../../common/use-async.ts';
 import styles from './Protocol.module.css';
@@ -48,7 +48,7 @@ export const StudySteps = (props: ProtocolProps) => {
   const { value: isWatched = false } = useAsync(
     useCallback(() => hasWatched(protocol.id), [protocol]),
   );
-  useLayoutEffect(migrateLabDrafts, []);
+  useMigratedLabDrafts();
   const steps = useWork(() => listStudySteps(protocol, isWatched));
   return (
     <ol className={styles['steps']} aria-label="Steps">

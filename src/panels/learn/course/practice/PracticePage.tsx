@@ -1,6 +1,5 @@
-import { useLayoutEffect } from 'react';
 import { useWork } from '../../../../session/course/use-work.ts';
-import { migrateLabDrafts } from '../../../../session/labs/migrate-drafts.ts';
+import { useMigratedLabDrafts } from '../../../../session/labs/migrate-drafts.ts';
 import { CourseNavigation } from '../CourseNavigation.tsx';
 import frame from '../Frame.module.css';
 import { Frame, Problem } from '../Frame.tsx';
@@ -59,7 +58,7 @@ export const PracticePage = ({ hash, error }: PracticePageProps) => {
   const { about, id, label } =
     FILTERS.find((each) => hash.startsWith(`#/${each.id}`)) ?? FILTERS[0];
   const title = id === 'all' ? 'Practice' : label;
-  useLayoutEffect(migrateLabDrafts, []);
+  useMigratedLabDrafts();
   const groups = useWork(() => listPractice(id));
   const entries = groups.flatMap((group) => group.entries);
   const next =
