@@ -2,9 +2,9 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { decodeLink, type LinkPosition } from '../../scenario/links/link.ts';
 import { linkNotices } from '../../scenario/links/link-notices.ts';
 import { type LinkFailure, linkFailure } from '../../scenario/links/link-problem.ts';
+import { loadPartner } from '../../scenario/links/load-partner.ts';
 import {
   findNamedPartner,
-  loadPartner,
   type Partner,
   withoutPartner,
 } from '../../scenario/links/partner-link.ts';
