@@ -17,7 +17,7 @@ const open = async (page: Page, hash: string): Promise<void> => {
   await openLink(page, hash);
   // Until a safety property has had a case, the summary starts with availability or has no verdict.
   await expect(verdicts(page)).toContainText(
-    /propert(y|ies) (is|are) (violated|pending)|more anomal|No property has had|^(✓ Available|! Waiting|$)/,
+    /propert(y|ies) (is|are) (violated|pending)|more anomal|No (other )?property has had|^(✓ Available|! Waiting|$)/,
   );
 };
 
