@@ -21,7 +21,6 @@ import { pick, split } from '../sim/data/random.ts';
 import { Run } from '../sim/run/run.ts';
 import { parseStory } from '../story/parse-story.ts';
 import { vocabularyOf } from '../story/vocabulary.ts';
-import { nodeColour } from '../ui/epoch.ts';
 
 // Test files share the registry.
 const builtInCount = protocols.length;
@@ -267,7 +266,10 @@ describe('a server of a user’s machine', () => {
       ),
     );
     expect(new Set(looks.map(({ stateLabel }) => stateLabel)).size).toBe(12);
-    expect(new Set(looks.map(nodeColour)).size).toBe(12);
+    expect(looks.map(({ tone = 0 }) => tone).toSorted((a, b) => a - b)).toEqual([
+      ...Array(12).keys(),
+    ]);
+    expect(looks.filter(({ epoch, leads }) => epoch !== null || leads)).toEqual([]);
   });
 });
 

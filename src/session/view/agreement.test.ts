@@ -65,10 +65,10 @@ describe('a commit record that a crash kept from the disk', () => {
     expect(figure.diagrams[1].rows[0].cells[0].text).toBe('undecided');
   });
 
-  it('still counts for the released design judges', async () => {
+  it('does not count for the judge of designs', async () => {
     const run = await crashWhileLogging();
     const [fate] = fatesOf(run.protocol, loadedPhases(run.protocol), clusterOf(run));
-    expect(fate.result.effect).toBe('done');
+    expect(fate.result.effect).toBe('pending');
   });
 });
 
