@@ -61,13 +61,15 @@ describe('a held action', () => {
   });
 
   it('leaves no undo step if it is dropped where it was', async () => {
-    const { moveTo, pickUp, state } = await open();
-    const { number } = state().visit;
+    const { moveTo, pickUp, run, session } = await open();
+    const { script } = run().scenario;
     const held = await pickUp();
     await moveTo(0);
     await moveTo(held.ruler.ownIndex);
     held.keep();
-    expect(state().visit.number).toBe(number);
+    expect(run().scenario.script).toEqual(script);
+    session.undo();
+    expect(run().scenario.script).toEqual(script.slice(0, -1));
   });
 
   it('leads the caption with its request after later ones', async () => {
