@@ -14,6 +14,7 @@ import { listLectures } from '../../../session/lecture/stored-lectures.ts';
 import { step } from '../../../session/page/step-key.ts';
 import { useOpenedRolePlay } from '../../../session/role-play/opened.ts';
 import { loadPrintedDecisions } from '../../../session/role-play/print.ts';
+import { forgetChoices } from '../../../session/role-play/progress.ts';
 import { session } from '../../../session/store.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
@@ -160,6 +161,8 @@ it('shares a result with a note, which stays text and is not the reader’s choi
   page.fill(await find('textbox', 'Note or question'), note);
   const hash = await sharedHash();
   await page.go('#/slide/1');
+  // The reader's browser does not have the sender's choice.
+  forgetChoices('two-phase-commit');
   await page.go(hash);
   await eventually(() => document.querySelector('q')?.textContent).toBe(note);
   expect(stateNow()).toMatchObject({ index: 1, isMoving: false, shown: { heading, text } });
