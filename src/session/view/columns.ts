@@ -199,7 +199,7 @@ const candidatesOf = (holders: readonly Holder[], priorities: Priorities): reado
       .sort((a, b) => (a.place.key < b.place.key ? -1 : 1)),
     ...[...slots].map((name, index) => ({
       place: { kind: 'slot', name } as const,
-      age: slotOrder ? index : slots.size - 1 - index,
+      age: slotOrder?.includes(name) ? index - slots.size : slots.size - 1 - index,
     })),
   ];
 };

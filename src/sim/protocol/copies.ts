@@ -82,7 +82,7 @@ export interface Holdings {
   readonly ownsKey?: ((key: string) => boolean) | undefined;
   /** Set if the server should get every message that has a slot elsewhere. With none anywhere, it shows one empty slot. */
   readonly ownsEverySlot?: boolean;
-  /** The names of the slots, most important first. By default the latest slot matters most. */
+  /** The slots that matter most, in order. Among the others, the latest comes first. */
   readonly slotOrder?: readonly string[];
   /** The number of slots, from the most important, that a row shortens instead of leaving them out. */
   readonly keptSlots?: number;
