@@ -8,7 +8,7 @@ export interface LifelineSpan {
   /** `idle` is paused, removed or not yet added. */
   readonly kind: 'up' | 'leader' | 'byzantine' | 'down' | 'idle';
   readonly epoch: number | null;
-  readonly tone?: 'active' | 'done';
+  readonly tone?: 'active' | 'done' | number;
 }
 
 /** A story's space-time diagram on a coarse grid, with one row per server. */
