@@ -23,7 +23,7 @@ export const tests: SharedTests = (protocol) => {
   });
 
   randomSearch(
-    'says what became of a partition’s writes, below their cause and however late',
+    'says what became of a partition’s writes, in the order in which they were made and however late',
     { count: 4, cost: 20, regressions: regressionSeedsOf(protocol, 'splits') },
     async (seeds) => {
       for (const seed of seeds) {

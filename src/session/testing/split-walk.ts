@@ -3,7 +3,6 @@ import { expect } from 'vitest';
 import { holdingsAt, membersOf } from '../../narration/cluster.ts';
 import { MAX_PAST_EVENTS } from '../../narration/forecast/retained-events.ts';
 import { bulletinsSince, episodeAt, loadGuide } from '../../narration/index.ts';
-import { isDropped } from '../../narration/model/result.ts';
 import { headlineOf, judge, listHistory, resultsOf } from '../../narration/results.ts';
 import type { Operation, OperationRecord } from '../../sim/clients/operation.ts';
 import { streamKey } from '../../sim/data/random.ts';
@@ -56,37 +55,21 @@ const finish = (run: Run): readonly string[] => {
   ];
 };
 
-/** Whether a later request may have seen an acknowledged write, whose row then keeps its place unless it is dropped. */
-const staysAboveRequest = (
-  { operations }: Run,
-  { completedByEvent, outcome }: OperationRecord,
-  result: Parameters<typeof isDropped>[0],
-): boolean =>
-  outcome === 'ok' &&
-  !isDropped(result) &&
-  operations.some(
-    ({ invokedByEvent }) => completedByEvent !== null && invokedByEvent >= completedByEvent,
-  );
-
-/** Takes an action to its ending, and checks that each other row that it changes stands below it. */
+/** Takes an action to its ending, and checks that it adds its row below the others and moves none. */
 const actAndCheckRows = (run: Run, action: Intervention): readonly string[] => {
-  const before = requestRowsOf(run);
-  const { eventCount } = run;
+  const listRows = () =>
+    listHistory(run, requestRowsOf(run)).flatMap(({ event, type }) =>
+      type.includes('election') ? [] : event,
+    );
+  const before = [...listRows(), run.eventCount];
   run.intervene(action);
   const captions = finish(run);
-  const entries = listHistory(run, requestRowsOf(run));
-  const own = entries.findIndex(({ event }) => event === eventCount);
-  expect(own).toBeGreaterThanOrEqual(0);
-  for (const entry of entries.slice(0, own)) {
-    if (entry.type !== 'request') continue;
-    const { name, request, result } = entry.row;
-    if (staysAboveRequest(run, request, result)) continue;
-    const old = before.find((each) => each.request.id === request.id)?.result;
-    expect(
-      [judge(result).tone, result.missing.length > 0],
-      `${name} stands above its cause`,
-    ).toEqual([judge(old).tone, Boolean(old?.missing.length)]);
-  }
+  const after = listRows();
+  expect(after).toContain(before.at(-1));
+  // A queued request gets its row when it starts, and an old one may leave the list.
+  expect(after.filter((row) => before.includes(row))).toEqual(
+    before.filter((row) => after.includes(row)),
+  );
   return captions;
 };
 

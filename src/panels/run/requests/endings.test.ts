@@ -46,6 +46,17 @@ it('keeps acknowledged writes above the read that followed them, after a heal', 
   expect(rows.map((row) => row.split(/\W/)[0]).join()).toBe('Partition,add,add,read,Network');
 });
 
+it('lists a write between the crash and the restart that it was made between', async () => {
+  const { rows } = await resultOf(
+    'session-guarantees',
+    `nodes 3, ${CLIENTS}`,
+    '1.5 s crash n3',
+    '2 s c1 put x=1 to n1',
+    '4 s restart n3',
+  );
+  expect(rows.map((row) => row.split(':')[0])).toEqual(['n3 crashed', 'x=1', 'n3 restarted']);
+});
+
 it('keeps the failed elections of a minority when the other side later uses their terms', async () => {
   const setup = ['raft', CLIENTS, '1.5 s partition n1 n2 n3 c1 c2 | n4 n5'] as const;
   const before = await resultOf(...setup);
