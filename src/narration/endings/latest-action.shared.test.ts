@@ -85,17 +85,10 @@ export const tests: SharedTests = async (protocol) => {
             if (!crash) break;
             play.session.interveneAll(pick([crash, oneWay, bothWays, partition]));
             play.look();
-            const { length } = play.follow();
-            const { ending, text } = play.stop();
-            const isBare =
-              length === 1 &&
-              !play.stop().lastStep &&
-              ending?.claims.every(({ source }) => source === 'condition');
-            const headline = headlineOf(play.stop());
-            const isAsBefore = headline.startsWith('As before: ');
-            if (count > 0 && isBare && !isAsBefore) expect(text).not.toBe(previous.text);
+            play.follow();
             // A fault that leaves no side able must not read as if nothing had happened.
-            if (isAsBefore) expect(describeInability(episodeAt(play.run()).stops[0])).toBeNull();
+            if (count > 0 && play.stop().text === previous.text)
+              expect(describeInability(episodeAt(play.run()).stops[0])).toBeNull();
           }
           sendMainRequest(play);
           play.follow();

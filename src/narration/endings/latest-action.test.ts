@@ -29,7 +29,7 @@ const play = async (id: string, settings: string, ...lines: readonly string[]) =
 const CHAIN = 'four-in-a-row, seed 42, c1 prefers n1, c2 prefers n3';
 
 describe('an ending', () => {
-  it('explains the first fault, and recalls the condition after later ones', async () => {
+  it('explains a condition in full after each fault', async () => {
     const { endings } = await play(
       'multi-master',
       'nodes 3',
@@ -37,11 +37,7 @@ describe('an ending', () => {
       '2 s link servers extra-delay 200 ms',
       '4 s isolate n2',
     );
-    expect(endings.at(-3)).toContain('no failover is needed');
-    for (const ending of endings.slice(-2)) {
-      expect(ending).toMatch(/^As before: /);
-      expect(ending).not.toContain('failover');
-    }
+    for (const index of [-3, -1]) expect(endings.at(index)).toContain('no failover is needed');
   });
 
   it('says that writes have stopped, although the condition has the same words', async () => {

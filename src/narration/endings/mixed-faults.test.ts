@@ -38,9 +38,9 @@ it('warns of a slow disk before it is used, and keeps an old transaction out of 
   expect(endings[14]).toBe('Your request to read b returned 1.');
 });
 
-it('names a slow disk beside a primary that accepts writes', async () => {
+it('warns of a slow disk only at the action that slows it', async () => {
   const endings = await endingsOf('primary-backup', 880309, { acknowledge: 'none' });
-  expect(endings[10]).toContain('the next disk write on n2 can take 2 s');
+  expect(endings[10]).not.toContain('disk');
   expect(endings[14]).toContain('the next disk write on n3 can take 2 s');
   // The disk is fast again.
   expect(endings[16]).toContain('an earlier disk write on n3 takes 2 s');
