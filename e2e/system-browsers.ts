@@ -173,11 +173,13 @@ const createTab = (send: Send) => {
   };
 };
 
+export type Tab = ReturnType<typeof createTab>;
+
 /** Starts a browser with its profile in a folder, passes its tab to `visit`, and stops it. */
 export const withBrowser = async (
   driver: Driver,
   folder: string,
-  visit: (tab: ReturnType<typeof createTab>) => Promise<void>,
+  visit: (tab: Tab) => Promise<void>,
   capabilities: { readonly pageLoadStrategy?: 'none' } = {},
 ): Promise<void> => {
   mkdirSync(folder, { recursive: true });

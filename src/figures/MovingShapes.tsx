@@ -1,5 +1,6 @@
 import { AnimatePresence, domMin, LazyMotion, m } from 'framer-motion';
 import type { ReactNode } from 'react';
+import { useUnitsPerPixel } from '../ui/svg-translate.ts';
 import type { MotionElements } from './ShapeView.tsx';
 
 interface MovingShapesProps {
@@ -9,7 +10,7 @@ interface MovingShapesProps {
 /** Animates shapes as they appear, move and disappear. */
 export const MovingShapes = ({ draw }: MovingShapesProps) => (
   <LazyMotion features={domMin}>
-    <AnimatePresence initial={false} presenceAffectsLayout={false}>
+    <AnimatePresence key={useUnitsPerPixel()} initial={false} presenceAffectsLayout={false}>
       {draw(m)}
     </AnimatePresence>
   </LazyMotion>

@@ -1,8 +1,9 @@
-import type { m } from 'framer-motion';
+import type { MotionProps, m } from 'framer-motion';
 import { memo } from 'react';
 import { isSameValue } from '../sim/data/same-value.ts';
 import type { BoxStyle } from '../sim/protocol/figure.ts';
 import { cssColour } from '../ui/epoch.ts';
+import { translate } from '../ui/svg-translate.ts';
 import {
   type BoxShape,
   INK,
@@ -77,6 +78,10 @@ const Path = ({ shape, motion, isHighlighted }: Props<PathShape>) => {
   );
 };
 
+/** Motion gives its values with their unit. */
+const transformOf: MotionProps['transformTemplate'] = ({ x = 0, y = 0 }) =>
+  translate(Number.parseFloat(`${x}`), Number.parseFloat(`${y}`));
+
 const Box = ({ shape, motion, isHighlighted }: Props<BoxShape>) => {
   const { x, y, width, height, radius, style, colour, lines, fraction = 0 } = shape;
   const outline = (margin: number) => ({
@@ -149,6 +154,7 @@ const Box = ({ shape, motion, isHighlighted }: Props<BoxShape>) => {
       initial={{ x, y: y - 12, opacity: 0 }}
       animate={{ x, y, opacity: 1 }}
       exit={{ y: y + 18, opacity: 0 }}
+      transformTemplate={transformOf}
       transition={TRANSITION}
     >
       {content}

@@ -18,7 +18,8 @@ export const cardFrameOf = (place: ClientPlacement, showsRegion = false) => {
   return {
     halo: around(HALO),
     card: around(0),
-    face: { transform: `translate(${-width / 2} ${-height / 2})`, 'data-form': place.form },
+    face: { transform: `translate(${-width / 2} ${-height / 2})` },
+    idle: place.form === 'full' ? { x: 11, y: 48 } : { x: 7, y: 36 },
     tools: {
       transform: `translate(${width} ${place.form === 'full' ? 2 : 0})`,
       'data-shown': hasTools(place, showsRegion),

@@ -1,6 +1,6 @@
 import { fractionTravelled, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
+import { translate } from '../../ui/svg-translate.ts';
 import { laneBetween } from '../links/lanes.ts';
-import { translate } from '../motion/track.ts';
 import type { Loss } from '../stage-view.ts';
 import { type MessageRoutes, pointOn } from './message-track.ts';
 import { lossOpacity } from './progress.ts';

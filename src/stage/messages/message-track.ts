@@ -1,9 +1,10 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
+import { translate } from '../../ui/svg-translate.ts';
 import type { Lane, Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { laneX, laneY } from '../links/lanes.ts';
-import { type Track, translate } from '../motion/track.ts';
+import type { Track } from '../motion/track.ts';
 import type { Glide } from '../sides/glide.ts';
 import { laneProgress } from './progress.ts';
 

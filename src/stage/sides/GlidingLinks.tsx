@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useLayoutEffect, useReducer, useRef } from 'react';
 import { useOwnSession } from '../../session/store.ts';
+import { translate } from '../../ui/svg-translate.ts';
 import type { Lane } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { laneX, laneY, lineBetween } from '../links/lanes.ts';
-import { translate } from '../motion/track.ts';
 import type { Glide } from './glide.ts';
 
 /** Each line takes a layer of the compositor, and a larger mesh has too many. */

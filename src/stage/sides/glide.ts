@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import { translate } from '../../ui/svg-translate.ts';
 import { distance, interpolate, type Lane, ORIGIN, type Point } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { translate } from '../motion/track.ts';
 
 /** The real time that a glide takes. */
 export const GLIDE_MILLIS = 450;

@@ -2,14 +2,13 @@ import { useLayoutEffect, useRef } from 'react';
 import type { Point } from '../../../figures/shapes.ts';
 import type { Token } from '../../../narration/index.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
+import { translate } from '../../../ui/svg-translate.ts';
 import { pathBetween, stateText } from './chart-graph.ts';
 import type { ChartLayout } from './chart-layout.ts';
 import { tokenText } from './chart-view.ts';
 import styles from './States.module.css';
 
 const MOVE_MILLIS = 700;
-
-const transformOf = ({ x, y }: Point): string => `translate(${x}px, ${y}px)`;
 
 /** Returns keyframes that follow a line at a constant speed. */
 const keyframesAlong = (points: readonly Point[]): Keyframe[] => {
@@ -20,7 +19,7 @@ const keyframesAlong = (points: readonly Point[]): Keyframe[] => {
     return { point, covered: length };
   });
   return steps.map(({ covered, point }) => ({
-    transform: transformOf(point),
+    transform: translate(point.x, point.y),
     offset: covered / (length || 1),
   }));
 };
@@ -74,7 +73,8 @@ export const TokenMark = ({ token, state, seat, colour, layout, isAnimated }: To
     <g
       ref={mark}
       className={styles['token']}
-      style={{ color: colour, transform: transformOf(seat) }}
+      style={{ color: colour }}
+      transform={`translate(${seat.x} ${seat.y})`}
       data-token={node}
       data-in={state}
       data-status={status}
