@@ -6,10 +6,12 @@ import type { World } from '../../sim/world/world.ts';
 /** With this many events ahead, something is always moving. */
 const MAX_EVENTS_AHEAD = 12;
 
-/** Plays a copy of a run a little ahead of it, to learn which messages it is about to send. */
+export const NO_MESSAGES: readonly MessageInFlight[] = [];
+
+/** Plays a copy of a run a little ahead of it, to learn which messages it is about to send. It serves until anything but Play changes the run. */
 export class Scout {
   /** The same array for as long as it has the same messages, in the order in which they will be sent. */
-  messages: readonly MessageInFlight[] = [];
+  messages: readonly MessageInFlight[] = NO_MESSAGES;
   #world: World | null = null;
   #records: EventRecord[] = [];
   #hasFailed = false;
@@ -31,16 +33,6 @@ export class Scout {
         this.#hasFailed = true;
       }
     }
-    this.#list();
-  }
-
-  /** Call whenever anything but Play has changed or moved the run. */
-  forget(): void {
-    [this.#world, this.#records, this.#hasFailed] = [null, [], false];
-    this.#list();
-  }
-
-  #list(): void {
     const sent = this.#records.flatMap((record) => record.sent);
     if (sent[0] !== this.messages[0] || sent.length !== this.messages.length) this.messages = sent;
   }

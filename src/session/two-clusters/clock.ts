@@ -51,7 +51,6 @@ export const followClock = (first: Session, { playback, store }: Session): void 
   }
   if (run.nowMicros === goal.atMicros && playback.positionMicros() !== first.shownMicros())
     player.send({ type: 'moved', positionMicros: first.shownMicros() });
-  playback.helm.follow(first.playback.helm);
 };
 
 /** Returns the runs that have something to show, or both if neither has. */

@@ -34,19 +34,19 @@ describe('on a fast device', () => {
     for (let frame = 0; frame < 200; frame++) {
       const before = stage.look();
       await stage.frame();
-      const { rate } = session.playback.helm.course;
+      const { rate } = session.playback.helm.trajectory;
       lags.push(...before.map((micros) => Math.abs(session.shownMicros() - micros) / rate));
       expect(session.store.getState().upcoming).toEqual([]);
     }
     expect(lags.length).toBeGreaterThan(200);
-    // In real milliseconds. A mark is off the course only just after the pace has changed.
+    // In real milliseconds. A mark is off the trajectory only just after the pace has changed.
     expect(lags.toSorted((one, other) => one - other)[Math.floor(0.9 * lags.length)]).toBeLessThan(
       5,
     );
     expect(Math.max(...lags)).toBeLessThan(100);
   });
 
-  it('Play keeps the pace that it has without a course', async () => {
+  it('Play keeps the pace that it has without a trajectory', async () => {
     const [steered, plain] = [await playWrite(), await playWrite()];
     await steered.stage.frame();
     plain.session.frame(1);
@@ -90,9 +90,9 @@ describe('on a slow device', () => {
   it('a selection or a menu leaves the run where it is', async () => {
     const { playLateUntil, session } = await playWrite();
     await playLateUntil(({ upcoming }) => upcoming.length > 0);
-    const [micros, { course }] = [session.shownMicros(), session.playback.helm];
+    const [micros, { trajectory }] = [session.shownMicros(), session.playback.helm];
     session.selectOnStage({ kind: 'node', id: 'n2' });
-    expect([session.shownMicros(), session.playback.helm.course]).toEqual([micros, course]);
+    expect([session.shownMicros(), session.playback.helm.trajectory]).toEqual([micros, trajectory]);
   });
 
   it('the message under the pointer is still in flight once it is pressed', async () => {

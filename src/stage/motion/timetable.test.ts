@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { type ClockCourse, microsOn } from '../../session/playback/clock-course.ts';
+import { microsOn, type Trajectory } from '../../session/playback/trajectory.ts';
 import { between, join, shownAt, type Timetable } from './timetable.ts';
 
 const END_MICROS = 10_000;
-const courseOf = (atMillis: number, micros: number, rate: number): ClockCourse => ({
+const trajectoryOf = (atMillis: number, micros: number, rate: number): Trajectory => ({
   atMillis,
   micros,
   rate,
   untilMicros: 1e9,
 });
-const first = join([{ millis: 0, micros: 0 }], courseOf(0, 0, 10), END_MICROS);
+const first = join([{ millis: 0, micros: 0 }], trajectoryOf(0, 0, 10), END_MICROS);
 const samplesOf = (timetable: Timetable): readonly number[] =>
   Array.from({ length: 3_000 }, (_, step) => shownAt(timetable, 200 + 4 * step));
 
-test('a mark that starts on the course follows it, and stops at its end', () => {
+test('a mark that starts on the trajectory follows it, and stops at its end', () => {
   expect([0, 250, 1_000, 5_000].map((millis) => shownAt(first, millis))).toEqual([
     0,
     2_500,
@@ -23,16 +23,16 @@ test('a mark that starts on the course follows it, and stops at its end', () => 
 });
 
 test.each([1, 5, 10, 30])('a change of rate to %i moves no mark back, and none jumps', (rate) => {
-  const course = courseOf(200, 2_000, rate);
-  const timetable = join(between(first, 200, 300), course, END_MICROS);
+  const trajectory = trajectoryOf(200, 2_000, rate);
+  const timetable = join(between(first, 200, 300), trajectory, END_MICROS);
   const steps = samplesOf(timetable).map((micros, at, all) => micros - (all[at - 1] ?? 2_000));
   expect(Math.min(...steps)).toBeGreaterThanOrEqual(0);
   expect(Math.max(...steps)).toBeLessThanOrEqual(4 * 2 * Math.max(10, rate));
   expect(shownAt(timetable, 300)).toBe(shownAt(first, 300));
-  expect(shownAt(timetable, 3_000)).toBeCloseTo(Math.min(END_MICROS, microsOn(course, 3_000)));
+  expect(shownAt(timetable, 3_000)).toBeCloseTo(Math.min(END_MICROS, microsOn(trajectory, 3_000)));
 });
 
 test('a mark waits where the clock must stop', () => {
-  const course = { ...courseOf(0, 0, 10), untilMicros: 4_000 };
-  expect(shownAt(join([{ millis: 0, micros: 0 }], course, END_MICROS), 9_000)).toBe(4_000);
+  const trajectory = { ...trajectoryOf(0, 0, 10), untilMicros: 4_000 };
+  expect(shownAt(join([{ millis: 0, micros: 0 }], trajectory, END_MICROS), 9_000)).toBe(4_000);
 });

@@ -6,12 +6,12 @@ import type { Track } from './track.ts';
 
 /** Moves an element along a track for as long as the component is mounted. */
 export const useMover = (element: RefObject<SVGElement | null>, track: Track): void => {
-  const { helm } = useOwnSession().playback;
+  const { bearing } = useOwnSession().playback;
   const mover = useRef<Mover>(null);
   useDrawing((micros) => {
     if (element.current === null) return;
     mover.current ??= new Mover(element.current);
-    mover.current.draw(track, micros, helm);
+    mover.current.draw(track, micros, bearing());
   });
   useEffect(() => () => mover.current?.stop(), []);
 };

@@ -43,7 +43,11 @@ export const Ring = ({ id, radius }: { readonly id: NodeId; readonly radius: num
     const view = stageViewOf(session.store.getState());
     const servers = view?.members.servers.length ?? 0;
     const timer = view?.ringTimers.get(id);
-    if (timer && servers <= MAX_TURNING_RINGS && ring.turn(timer, micros, session.playback.helm))
+    if (
+      timer &&
+      servers <= MAX_TURNING_RINGS &&
+      ring.turn(timer, micros, session.playback.bearing())
+    )
       return;
     if (ring.isTurning || frame === null || isItsTurn(id, servers, frame, session.skipsDetail()))
       ring.draw(timer, micros, radius);

@@ -5,9 +5,9 @@ import { RingPainter } from './ring-painter.ts';
 
 const timer = { setAtMicros: 0, firesAtMicros: 40_000 };
 const bearingAt = (rate) => ({
-  course: { atMillis: 0, micros: 0, rate, untilMicros: 1e9 },
+  trajectory: { atMillis: 0, micros: 0, rate, untilMicros: 1e9 },
   latencyMillis: 16,
-  marks: new Set(),
+  addMark: () => () => {},
 });
 
 const createRing = () => {
@@ -35,10 +35,10 @@ it('shows the time that is left on two turning halves, without any frame', async
   expect(attributes).toEqual({ pathLength: '100000' });
 });
 
-it('does not turn a slow ring, or one without a course', () => {
+it('does not turn a slow ring, or one without a trajectory', () => {
   const { painter } = createRing();
   expect(painter.turn(timer, 0, bearingAt(3))).toBe(false);
-  expect(painter.turn(timer, 0, { course: null, latencyMillis: 0 })).toBe(false);
+  expect(painter.turn(timer, 0, { trajectory: null, latencyMillis: 0 })).toBe(false);
 });
 
 it('puts the exact arc back in place of the halves', async () => {

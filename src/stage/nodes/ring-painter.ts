@@ -1,6 +1,7 @@
+import type { Bearing } from '../../session/playback/trajectory.ts';
 import type { TimerView } from '../../sim/protocol/world-view.ts';
 import { remainingFraction } from '../messages/progress.ts';
-import { type Bearing, Mover } from '../motion/mover.ts';
+import { Mover } from '../motion/mover.ts';
 import { type Track, VANISHED } from '../motion/track.ts';
 
 /** On a ring this many units long, a dash of one unit is invisible. */
@@ -50,7 +51,7 @@ export class RingPainter {
 
   /** Leaves a quick ring to the compositor. Returns false, and does nothing, for any other. */
   turn({ firesAtMicros, setAtMicros }: Timer, micros: number, bearing: Bearing): boolean {
-    const rate = bearing.course?.rate;
+    const rate = bearing.trajectory?.rate;
     // While the clock stands, a turning ring must not go back to its position.
     const isQuick =
       rate === 0

@@ -27,7 +27,7 @@ export const nameOf = (message: MessageInFlight): string =>
 
 /** Draws a session's messages with real movers. Every refresh of the screen checks that none has moved back. */
 export const watchStage = async (session: Session) => {
-  const { helm, theRun } = session.playback;
+  const { bearing, theRun } = session.playback;
   const marks = new Map<string, { readonly mark: FakeMark; readonly mover: Mover }>();
   /** The last virtual time at which each message was seen. */
   const seen = new Map<string, number>();
@@ -45,7 +45,7 @@ export const watchStage = async (session: Session) => {
       const mark = new FakeMark(() => frameMillis);
       const moving = marks.get(nameOf(message)) ?? { mark, mover: new Mover(mark.element) };
       marks.set(nameOf(message), moving);
-      moving.mover.draw(trackOf(message), micros, helm);
+      moving.mover.draw(trackOf(message), micros, bearing());
     }
   });
 

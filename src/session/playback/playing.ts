@@ -1,0 +1,224 @@
+import type { StoreApi } from 'zustand';
+import { type Clock, readClock } from '../../runtime/clock.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { isFollower } from '../companion.ts';
+import type { Relay } from '../paint/relay.ts';
+import type { Moment, SessionState } from '../state.ts';
+import { accountStopAfter } from '../story/account-stops.ts';
+import { pendingCommentary } from '../story/added-stops.ts';
+import { stopAfter } from '../story/story-state.ts';
+import { monitorViolations } from '../verdicts/violation-stops.ts';
+import { advanceUntil, advanceWithin, FRAME_BUDGET_MILLIS } from './advance.ts';
+import { Pacer } from './pacer.ts';
+import { followPlayCaption } from './play-caption.ts';
+import { frameTarget, LONGEST_FRAME_MILLIS, type Player, positionOf } from './player.ts';
+import type { Reporting } from './reporting.ts';
+import type { Steering } from './steering.ts';
+import type { Stopping } from './stopping.ts';
+import type { CatchUpOptions } from './trajectory.ts';
+
+/** Moves the run by one frame, in place of ordinary playback. */
+type Driver = (elapsedMillis: number, clock: Clock) => void;
+
+/** Returns the time to which a hurried Play goes in one frame, or null once it has gone far enough. */
+type NextLeap = () => Micros | null;
+
+/** An action's trajectory lasts while the panels render, so it has the pace that Play eases to in this time. */
+const SET_OFF_MILLIS = 160;
+
+/** A late frame may simulate for this share of its lateness. Stopping short would cost a further render. */
+const CATCH_UP_SHARE = 0.4;
+
+/** Advances the run with real time, and catches up with the stage before the run changes or stops. */
+export const createPlaying = (
+  store: StoreApi<SessionState>,
+  relay: Relay,
+  player: Player,
+  steering: Steering,
+  stopping: Stopping,
+  { showError, showPlayed }: Reporting,
+) => {
+  const { getState: get } = store;
+  const { helm } = steering;
+  const pacer = new Pacer();
+  let driver: Driver | null = null;
+  let nextLeap: NextLeap | null = null;
+
+  player.subscribe(({ value, context }) => {
+    if (value !== 'playing' || !context.rests) driver = null;
+    if (value !== 'playing') nextLeap = null;
+  });
+
+  /** Plays a paused run under a driver's control, until anything pauses, plays or moves it. */
+  const drive = (next: Driver): void => {
+    driver = next;
+    player.send({ type: 'stride', speed: get().speed });
+  };
+
+  const caption = followPlayCaption(
+    store,
+    () => driver !== null,
+    () => player.getSnapshot().context.isHeld,
+    relay,
+  );
+
+  /** Makes Play leap from stop to stop until its caption changes. */
+  const hurry = (nextStop: NextLeap, readCaption = () => get().playCaption): void => {
+    const dismissed = readCaption();
+    nextLeap = () => (readCaption() === dismissed ? nextStop() : null);
+    caption.dismiss();
+  };
+
+  /** Eases the pace over some real time, and returns it with the stops that lie ahead. */
+  const planLeg = (run: Run, millis: number) => {
+    const { positionMicros, endMicros } = player.getSnapshot().context;
+    const isDriven = driver !== null;
+    const stop =
+      stopAfter(run, positionMicros) ?? (isDriven ? null : accountStopAfter(run, positionMicros));
+    const planned = stopping.plannedStopOf(run);
+    const { unreadMillis } = caption;
+    return {
+      stop,
+      planned,
+      pace: pacer.adjust(run, get(), { isDriven, planned, unreadMillis }, millis),
+      lastMicros: Math.min(stop?.atMicros ?? endMicros, planned?.atMicros ?? endMicros),
+      isLeaping: nextLeap !== null,
+    };
+  };
+
+  /** Sets the messages of an action moving while the panels render it, and so before Play goes on. */
+  const setOff = (): void => {
+    const { run } = get();
+    if (run && !helm.isRunning && steering.isFreeRunning)
+      steering.steer(run, planLeg(run, SET_OFF_MILLIS), readClock());
+  };
+
+  /** Moves the player to where the run has got, or stops it there. Returns whether Play goes on. */
+  const arrive = (
+    run: Run,
+    { planned, stop }: ReturnType<typeof planLeg>,
+    targetMicros: number | null,
+    millis: number,
+    type: 'advanced' | 'moved',
+  ): boolean => {
+    const positionMicros = Math.max(run.nowMicros, targetMicros ?? 0);
+    if (stopping.pauseAtViolation(run, monitorViolations(run))) return false;
+    caption.advance(millis);
+    // All events at this instant belong to the stop.
+    if (planned !== null && positionMicros >= planned.atMicros)
+      stopping.arriveAtPlannedStop(run, planned);
+    else if (stop && targetMicros !== null && positionMicros >= stop.atMicros)
+      stopping.arriveAt(stop);
+    else {
+      player.send({ type, positionMicros });
+      return true;
+    }
+    return false;
+  };
+
+  /** Plays, and pauses with a message if the run fails. */
+  const playSafely = (run: Run, play: () => void): void => {
+    try {
+      play();
+    } catch (error) {
+      player.send({ type: 'moved', positionMicros: run.nowMicros });
+      player.send({ type: 'pause' });
+      showError(error, 'transport');
+    }
+  };
+
+  const playFrame = (run: Run, millis: number, clock: Clock, frameMillis: number | null): void => {
+    const { context } = player.getSnapshot();
+    const promised = frameMillis === null ? null : helm.dueAt(frameMillis);
+    // A frame on time advances as if there were no trajectory.
+    const due = promised && promised.millis > millis + 1 ? promised : null;
+    const leapMicros = nextLeap?.() ?? null;
+    if (leapMicros === null) nextLeap = null;
+    const leg = planLeg(run, millis);
+    if (driver !== null) {
+      driver(millis, clock);
+      return;
+    }
+    const { factor, mustBrake } = leg.pace;
+    const pacedMicros = frameTarget({ ...context, speed: context.speed * factor }, millis);
+    const target = Math.min(leapMicros ?? Math.max(pacedMicros, due?.micros ?? 0), leg.lastMicros);
+    const budgetMillis = Math.max(FRAME_BUDGET_MILLIS, CATCH_UP_SHARE * (due?.millis ?? 0));
+    const { eventCount } = run;
+    const secondRun = get().companion?.clock?.secondRun();
+    const hasArrived = run.live(() =>
+      mustBrake !== null && leapMicros === null
+        ? advanceUntil(run, target, clock, mustBrake, secondRun, budgetMillis)
+        : advanceWithin(run, target, clock, budgetMillis),
+    );
+    if (!arrive(run, leg, hasArrived ? target : null, due?.millis ?? millis, 'advanced')) return;
+    // An event may lower the pace at once, and the next frame may be too late to say so.
+    const isStale = frameMillis !== null && (run.eventCount > eventCount || !hasArrived);
+    steering.steer(run, isStale ? planLeg(run, 0) : leg, frameMillis);
+  };
+
+  const playOn = (run: Run, elapsedMillis: number, clock: Clock, frameMillis: number | null) => {
+    const millis = Math.min(elapsedMillis, LONGEST_FRAME_MILLIS);
+    if (player.getSnapshot().value === 'waiting') stopping.waitOn(run, elapsedMillis);
+    else if (pendingCommentary(run) === null)
+      playSafely(run, () => playFrame(run, millis, clock, frameMillis));
+  };
+
+  /** Returns the open run if the stage may be ahead of it. A run that something else has just moved is shown as it is. */
+  const runBehindStage = (): Run | null => {
+    const { run } = get();
+    const isBehind =
+      run !== null &&
+      steering.isFreeRunning &&
+      run.nowMicros === Math.floor(positionOf(player)) &&
+      steering.shownUntilMicros() > positionOf(player);
+    return isBehind ? run : null;
+  };
+
+  /**
+   * Plays on past everything that the compositor may show before it hears of a change. Every action and every stop
+   * passes through here first, so that none prevents a message that was shown, or takes a mark back.
+   */
+  const catchUp = (options: CatchUpOptions = {}): void => {
+    const { isStop = false, mostMicros = Number.POSITIVE_INFINITY } = options;
+    const { companion } = get();
+    const run = runBehindStage();
+    if (isFollower(companion)) companion?.catchUp(options);
+    if (run === null) return;
+    if (isStop) relay.beginStop();
+    const leg = planLeg(run, 0);
+    const shownMicros = Math.min(steering.shownUntilMicros(), leg.lastMicros, mostMicros);
+    const target = Math.max(shownMicros, positionOf(player));
+    const millis = Math.max(1, helm.dueAt(readClock())?.millis ?? 0);
+    playSafely(run, () => {
+      run.advanceTo(Math.floor(target));
+      arrive(run, leg, target, millis, 'moved');
+    });
+    // An action publishes these events with its own.
+    if (isStop) showPlayed();
+    companion?.catchUp(options);
+  };
+
+  /** Returns where Play goes on in an edited run: if that is the present moment, then after catching up. */
+  const continueFrom = (goal: Moment): Moment => {
+    const run = runBehindStage();
+    if (run?.nowMicros !== goal.atMicros) return goal;
+    catchUp();
+    return { atMicros: run.nowMicros, eventCount: null };
+  };
+
+  return {
+    drive,
+    hurry,
+    setOff,
+    playOn,
+    catchUp,
+    continueFrom,
+    isDriven: (): boolean => driver !== null,
+    /** Ends a hurry, and makes every message count as new. */
+    forgetPace(): void {
+      pacer.forgetMessages();
+      nextLeap = null;
+    },
+  };
+};

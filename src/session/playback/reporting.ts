@@ -1,0 +1,68 @@
+import type { StoreApi } from 'zustand';
+import type { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import type { ErrorPlacement, SessionState } from '../state.ts';
+import { latestMoment } from '../text/announcements.ts';
+
+import type { Steering } from './steering.ts';
+
+/** Tells the store's subscribers what has happened to the run. `onChange` hears first of any change that is not Play's. */
+export const createReporting = (
+  { getState: get, setState: set }: StoreApi<SessionState>,
+  steering: Steering,
+  onChange: (run: Run | null) => void,
+) => {
+  /** The event count at the last revision. */
+  let shownEvents = 0;
+
+  /** Records an event in words, for the live region and the caption to fall back on. */
+  const announce = (announcement: string): void => set({ announcement });
+
+  /** Reports the outcome of a user action. */
+  const tell = (text: string, isShown = true): void =>
+    set({ announcement: text, note: { text, isShown } });
+
+  const showEvents = (change: Partial<SessionState>): void => {
+    const { run, revision } = get();
+    shownEvents = run?.eventCount ?? 0;
+    set({ revision: revision + 1, upcoming: steering.upcoming, ...change });
+  };
+
+  /** Notifies subscribers of a change other than normal playback. */
+  const publishChange = (change: Partial<SessionState> = {}): void => {
+    onChange(change.run ?? get().run);
+    showEvents(change);
+  };
+
+  /** Tells subscribers of the events and the upcoming messages that Play has come to. */
+  const showPlayed = (): void => {
+    const { run, upcoming } = get();
+    if (run !== null && run.eventCount !== shownEvents) {
+      const moment = latestMoment(run, shownEvents);
+      showEvents(moment === null ? {} : { announcement: moment });
+    } else if (upcoming !== steering.upcoming) set({ upcoming: steering.upcoming });
+  };
+
+  /** Shows why an action was refused. Stage errors also appear as a notice, since a story keeps its caption. */
+  const refuse = (text: string, place: ErrorPlacement, cause?: unknown): void => {
+    set({ actionError: { text, place, cause } });
+    if (place === 'stage') tell(text);
+    else announce(text);
+  };
+
+  /** Shows an error at `place`, and rethrows it unless it is a ScenarioError. */
+  const showError = (error: unknown, place: ErrorPlacement): void => {
+    if (error instanceof ScenarioError) {
+      refuse(`${error.what} ${error.remedy}`, place, error.cause);
+      return;
+    }
+    const text =
+      'The simulation stopped because of an internal error. Rewind, or open another story.';
+    refuse(text, place);
+    throw error;
+  };
+
+  return { announce, tell, showEvents, publishChange, showPlayed, refuse, showError };
+};
+
+export type Reporting = ReturnType<typeof createReporting>;

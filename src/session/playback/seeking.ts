@@ -1,0 +1,228 @@
+import type { StoreApi } from 'zustand';
+import { explainQuiet, findNextOutcome } from '../../narration/index.ts';
+import { type Clock, readClock } from '../../runtime/clock.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { readerOf } from '../history/run-reader.ts';
+import type { Relay } from '../paint/relay.ts';
+import type { Moment, PendingSetup, SessionState } from '../state.ts';
+import { outcomeSentence } from '../text/announcements.ts';
+import { formatTime } from '../text/format.ts';
+import { FRAME_BUDGET_MILLIS } from './advance.ts';
+import { requireRun } from './open-run.ts';
+import type { Player } from './player.ts';
+import type { Reporting } from './reporting.ts';
+import { seekWithinBudget } from './seek.ts';
+
+/** Stop looking for an outcome after this long, since an idle cluster may never produce one. */
+const QUIET_MICROS = 60_000_000;
+
+/** A search through the run, and its starting point. */
+interface Search {
+  /** Returns the moment to show, or null to stay at the starting point. */
+  readonly steps: Generator<void, Moment | null>;
+  readonly begunAt: { readonly eventCount: number; readonly atMicros: Micros };
+  readonly onEnd: (isFound: boolean) => void;
+  readonly setup: PendingSetup | undefined;
+}
+
+/** Unfinished work that the next frame continues. */
+type PendingTravel =
+  | { readonly kind: 'towards'; readonly goal: Moment }
+  | { readonly kind: 'searching'; readonly search: Search };
+
+/**
+ * The simulation budget per frame during a long seek. Intermediate frames do not matter, but keys
+ * and clicks must stay responsive.
+ */
+const TRAVEL_BUDGET_MILLIS = 60;
+
+/** A long seek shows its progress about once a second. */
+const SEEK_FRAMES_PER_DRAW = 15;
+
+/** Moves the run to another moment. A long seek or search goes on over several frames. */
+export const createSeeking = (
+  { getState: get, setState: set }: StoreApi<SessionState>,
+  relay: Relay,
+  player: Player,
+  { announce, publishChange, showError, tell }: Reporting,
+  isDriven: () => boolean,
+) => {
+  let pending: PendingTravel | null = null;
+
+  const setPending = (next: PendingTravel | null): void => {
+    pending = next;
+    const { run, pendingSeek } = get();
+    if (run !== null) readerOf(run).isSuspended = next !== null;
+    if (next?.kind === 'searching') {
+      if (pendingSeek?.kind !== 'searching' || pendingSeek.setup !== next.search.setup)
+        set({ pendingSeek: { kind: 'searching', setup: next.search.setup } });
+    } else if (next !== null) {
+      const { atMicros } = next.goal;
+      const isSame = pendingSeek?.kind === 'towards' && pendingSeek.atMicros === atMicros;
+      if (!isSame) set({ pendingSeek: { kind: 'towards', atMicros } });
+    } else if (pendingSeek !== null) set({ pendingSeek: null });
+  };
+
+  /** Cancels any seek, search or motion to a stop in progress. */
+  const cancelSeek = (): void => {
+    if (isDriven()) player.send({ type: 'pause' });
+    if (pending?.kind === 'searching' && pending.search.setup)
+      tell('The replay was stopped, so the setup has not changed.');
+    setPending(null);
+  };
+
+  /** Ends a seek or search at the moment reached. A seek pauses there, and keeps its goal. */
+  const stopSeek = (): void => {
+    const goal = pending?.kind === 'towards' ? pending.goal : null;
+    const { run, revision } = get();
+    cancelSeek();
+    if (goal === null || run === null || run.nowMicros >= goal.atMicros) {
+      publishChange();
+      return;
+    }
+    player.send({ type: 'pause' });
+    const text = `The simulation was stopped at ${formatTime(run.nowMicros)}.`;
+    const { script } = run.scenario;
+    publishChange({ stoppedSeek: { run, script, goal, revision: revision + 1, text } });
+    tell(text, false);
+  };
+
+  /** Frames spent on the current seek. */
+  let seekFrames = 0;
+
+  /** Whether this frame is left to the simulation: drawing every frame would double the time of a long seek. */
+  const skipsDrawing = (): boolean =>
+    pending !== null &&
+    get().mode !== 'scrubbing' &&
+    (relay.isFrozen() || seekFrames % SEEK_FRAMES_PER_DRAW !== 0);
+
+  const go = (run: Run, move: (run: Run) => void): void => {
+    try {
+      move(run);
+    } catch (error) {
+      cancelSeek();
+      showError(error, 'transport');
+    } finally {
+      player.send({ type: 'moved', positionMicros: run.nowMicros });
+      if (!skipsDrawing()) publishChange();
+    }
+  };
+
+  /** Applies a function that moves the run, then publishes the result. */
+  const travel = (move: (run: Run) => void): void => {
+    cancelSeek();
+    set({ actionError: null, announcement: '' });
+    go(requireRun(get()), move);
+  };
+
+  /** Continues a seek within the budget. */
+  const goOn = (goal: Moment, clock: Clock, budgetMillis = FRAME_BUDGET_MILLIS): void =>
+    go(requireRun(get()), (run) => {
+      const hasArrived = seekWithinBudget(run, goal, clock, budgetMillis);
+      setPending(hasArrived ? null : { kind: 'towards', goal });
+    });
+
+  /** Continues a search, and shows its result once it ends. */
+  const continueSearch = (
+    search: Search,
+    clock: Clock,
+    budgetMillis = FRAME_BUDGET_MILLIS,
+  ): void => {
+    const { begunAt, onEnd, steps } = search;
+    let isFound: boolean | null = null;
+    go(requireRun(get()), (run) => {
+      const deadline = clock() + budgetMillis;
+      let step = steps.next();
+      while (!step.done && clock() < deadline) step = steps.next();
+      setPending(step.done ? null : { kind: 'searching', search });
+      if (!step.done) return;
+      run.seekToMoment(step.value ?? begunAt);
+      isFound = step.value !== null;
+    });
+    if (isFound !== null) onEnd(isFound);
+  };
+
+  /** Runs a search over several frames. `conclude` turns its result into the moment to show, or null to stay. */
+  const search = <Result>(
+    find: Generator<void, Result>,
+    conclude: (result: Result) => Moment | null,
+    onEnd: Search['onEnd'] = () => {},
+    setup?: PendingSetup,
+  ): void => {
+    // A second search would start from wherever the first has got to.
+    if (pending?.kind === 'searching' && setup === undefined) return;
+    set({ actionError: null, announcement: '' });
+    const { eventCount, nowMicros } = requireRun(get());
+    const steps = (function* () {
+      return conclude(yield* find);
+    })();
+    continueSearch(
+      { steps, onEnd, setup, begunAt: { eventCount, atMicros: nowMicros } },
+      readClock,
+    );
+  };
+
+  /** Starts searching for the next outcome. */
+  const seekNextOutcome = (): void => {
+    const run = requireRun(get());
+    const { nowMicros, scenario } = run;
+    set({ greeting: 'none' });
+    const later = scenario.script.filter(({ atMicros }) => atMicros > nowMicros);
+    const untilMicros = Math.min(
+      scenario.untilMicros,
+      Math.max(nowMicros + QUIET_MICROS, later[0]?.atMicros ?? 0),
+    );
+    search(
+      findNextOutcome(run, untilMicros),
+      (outcome) => outcome && { atMicros: outcome.atMicros, eventCount: null },
+      (isFound) =>
+        isFound
+          ? announce(outcomeSentence(run))
+          : tell(explainQuiet(run, untilMicros >= scenario.untilMicros)),
+    );
+  };
+
+  /** Starts a seek, which may take several frames. */
+  const startSeek = (goal: Moment): void => {
+    if (isDriven()) cancelSeek();
+    set({ actionError: null, announcement: '' });
+    goOn(goal, readClock);
+  };
+
+  /** Schedules a seek for the next frame. */
+  const scheduleSeek = (atMicros: Micros): void => {
+    pending = { kind: 'towards', goal: { atMicros, eventCount: null } };
+    if (get().announcement !== '') announce('');
+  };
+
+  /** Starts the scheduled seek immediately. */
+  const flushSeek = (): void => {
+    if (pending?.kind === 'towards') startSeek(pending.goal);
+  };
+
+  /** Gives a frame to the seek or search in progress. Returns false if there is none. */
+  const continueSeek = (clock: Clock): boolean => {
+    seekFrames = pending === null ? 0 : seekFrames + 1;
+    if (pending === null) return false;
+    // Scrubbing needs frequent redraws.
+    const budget = get().mode === 'scrubbing' ? FRAME_BUDGET_MILLIS : TRAVEL_BUDGET_MILLIS;
+    if (pending.kind === 'towards') goOn(pending.goal, clock, budget);
+    else continueSearch(pending.search, clock, budget);
+    return true;
+  };
+
+  return {
+    cancelSeek,
+    stopSeek,
+    travel,
+    search,
+    seekNextOutcome,
+    startSeek,
+    scheduleSeek,
+    flushSeek,
+    continueSeek,
+    skipsDrawing,
+    isSeeking: (): boolean => pending !== null,
+  };
+};
