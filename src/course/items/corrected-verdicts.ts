@@ -1,6 +1,6 @@
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
-/** The properties whose verdict a release has corrected, each with the latest such release. Upgrading lists the cases. */
+/** The properties whose verdict a release has corrected, each with the latest such release. */
 const CORRECTIONS: ReadonlyMap<string, string> = new Map([['no-lost-writes', '1.8.0']]);
 
 /** Turns `1.10.0` into a text that sorts after that of `1.9.0`. */
