@@ -24,7 +24,7 @@ export class Watcher {
   readonly monitor: Monitor;
   readonly #model: Model;
   readonly #setup: MonitorSetup;
-  readonly #heeds: (record: EventRecord) => EventRelevance;
+  readonly #relevanceOfEvent: (record: EventRecord) => EventRelevance;
   /** The relevant events among those that start every run. */
   readonly #opening: readonly EventRecord[];
   readonly #relevanceByStep: (EventRelevance | undefined)[] = [];
@@ -41,9 +41,9 @@ export class Watcher {
     this.monitor = monitor;
     this.#model = model;
     this.#setup = setup;
-    this.#heeds = monitor.watch.heeds?.(setup) ?? (() => 'remembered');
+    this.#relevanceOfEvent = monitor.watch.relevance?.(setup) ?? (() => 'remembered');
     this.#hears = monitor.watch(setup).hears;
-    this.#opening = model.opening.filter((record) => this.#heeds(record) !== 'nothing');
+    this.#opening = model.opening.filter((record) => this.#relevanceOfEvent(record) !== 'nothing');
     this.#memories = [{ number: 0, step: -1, before: null, holders: 0 }];
   }
 
@@ -52,13 +52,13 @@ export class Watcher {
    * if the step produces a finding.
    */
   after(number: number, taken: number): number | null {
-    const heed = this.#heedOf(taken);
-    if (heed === 'nothing') return number;
+    const relevance = this.#relevanceOfStep(taken);
+    if (relevance === 'nothing') return number;
     const step = this.#firstLike(taken);
     const before = this.#memories[number] as Memory; // an ID that this watcher issued
     const holder = 1 << (this.#model.steps[step]?.to.place ?? 0);
     const holds = (before.holders & holder) !== 0;
-    if (heed === 'let out' && !holds) return number;
+    if (relevance === 'let out' && !holds) return number;
     const name = number * STEPS_AT_MOST + step;
     const known = this.#after.get(name);
     if (known !== undefined) return known;
@@ -67,9 +67,9 @@ export class Watcher {
     const { found, memory } = this.judge(steps.reverse());
     if (found !== null) return null;
     let after = number;
-    if (heed !== 'judged' || holds) {
+    if (relevance !== 'judged' || holds) {
       const others = before.holders & ~holder;
-      const isHeld = heed === 'held back' || (heed !== 'let out' && holds);
+      const isHeld = relevance === 'held back' || (relevance !== 'let out' && holds);
       after = this.#remember({ step, before, holders: isHeld ? others | holder : others }, memory);
     }
     this.#after.set(name, after);
@@ -130,13 +130,13 @@ export class Watcher {
     return `{${Array.from<unknown, string>(memory, nameOf).sort().join()}}`;
   }
 
-  #heedOf(step: number): EventRelevance {
+  #relevanceOfStep(step: number): EventRelevance {
     const known = this.#relevanceByStep[step];
     if (known !== undefined) return known;
     const { records = [] } = this.#model.steps[step] ?? {};
-    const heed = records.map(this.#heeds).reduce(stronger, 'nothing');
-    this.#relevanceByStep[step] = heed;
-    return heed;
+    const relevance = records.map(this.#relevanceOfEvent).reduce(stronger, 'nothing');
+    this.#relevanceByStep[step] = relevance;
+    return relevance;
   }
 }
 

@@ -146,7 +146,7 @@ export const stableFacts = <Known, Fact>(sources: FactSources<Known, Fact>): Fac
   const factsOfEvent = cachedReader(sources);
   // With instant disks, only decisions can be held back.
   const about = {
-    bears: allFacts(factsOfEvent),
+    possibleFacts: allFacts(factsOfEvent),
     holdsBack: (record: EventRecord) => factsOfEvent(record).decided,
   };
   return sharedInRun(about, ({ hasInstantDisks = false }): FactReader<Fact> => {

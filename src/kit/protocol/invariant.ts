@@ -172,8 +172,8 @@ export const invariantMonitor = <State>(
     // These let the model checker merge runs that reach the same server states.
     return Object.assign(observe, { memory: () => nodes, hears: changeIn, tally });
   };
-  const heeds = () => (record: EventRecord) =>
+  const relevance = () => (record: EventRecord) =>
     changeIn(record) === null ? 'nothing' : 'remembered';
   const id = `${protocol.id}/${name.trim().toLowerCase().replace(/\s+/g, '-')}`;
-  return { id, kind: 'always', title, claim, citation, watch: Object.assign(watch, { heeds }) };
+  return { id, kind: 'always', title, claim, citation, watch: Object.assign(watch, { relevance }) };
 };

@@ -208,7 +208,7 @@ const withOpenCycles = (monitor: Monitor): Monitor => ({
         return inner(record);
       }, inner);
     },
-    { heeds: monitor.watch.heeds },
+    { relevance: monitor.watch.relevance },
   ),
 });
 
