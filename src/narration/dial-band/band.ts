@@ -1,12 +1,13 @@
 /** What the page asks a worker about a dial's band, and what it gets back. */
 
-import { isFreePlay } from '../../protocols/free-play.ts';
+import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { LinkChanges } from '../../sim/scenario/link-condition.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { currentLeader } from '../cluster/leader.ts';
 import type { Dial } from '../dial/strength.ts';
 import { withoutDial } from '../dial/turns.ts';
 import { setupOf } from '../setup/setup.ts';
@@ -22,7 +23,7 @@ export interface BandRequest {
   readonly down: readonly NodeId[];
   /** The changes to links that this dial does not set. */
   readonly otherChanges: LinkChanges;
-  /** The page's leader. Each trial's own leader stands in for it. */
+  /** The server that led when its links, or other single ones, turned bad. Each trial's own leader stands in for it. */
   readonly leader?: NodeId | undefined;
 }
 
@@ -67,7 +68,30 @@ const UNREPEATED: readonly Intervention['kind'][] = [
   'setDisk',
 ];
 
-/** Returns the request for a dial's band, or null where a fresh cluster could not stand for the one shown. */
+const leadersBefore = new WeakMap<Run['interventions'][number], NodeId | undefined>();
+
+/** Returns the leader before the first change to the links of a dial's ends. Since then, a bad network may have changed it many times. */
+const findFirstLeader = (run: Run, { ends }: Dial): NodeId | undefined => {
+  const past = run.interventions.filter(({ index }) => index < run.eventCount);
+  const healIndex = past.findLastIndex(
+    ({ entry: { intervention } }) => intervention.kind === 'heal' && intervention.resetsLinks,
+  );
+  const first = past.slice(healIndex + 1).find(({ entry: { intervention } }) => {
+    const named = intervention.kind === 'setLink' ? [intervention.from, intervention.to] : [];
+    return named.some(Boolean) && ends.every((id) => named.includes(id));
+  });
+  if (first === undefined) return undefined;
+  if (!leadersBefore.has(first)) {
+    const world = run.fork(first.index);
+    leadersBefore.set(first, currentLeader({ protocol: run.protocol, world })?.id);
+  }
+  return leadersBefore.get(first);
+};
+
+/**
+ * Returns the request for a dial's band, or null where a fresh cluster could not stand for the one shown.
+ * It depends only on the run and its moment, so that whatever is shared has the band that the screen had.
+ */
 export const bandRequestOf = (run: Run, dial: Dial): BandRequest | null => {
   const { protocol, scenario, world } = run;
   const setup = setupOf(scenario);
@@ -85,8 +109,10 @@ export const bandRequestOf = (run: Run, dial: Dial): BandRequest | null => {
   if (!isRepeatable) return null;
   return {
     dial,
-    setup,
+    // A run's length grows with each action, and means nothing to a trial.
+    setup: { ...setup, untilMicros: freePlayOf(protocol).scenario.untilMicros },
     down: world.nodeIds.filter((id) => isServerId(id) && world.node(id).status !== 'up'),
     otherChanges: withoutDial(run, dial, run.world.linkChanges),
+    leader: findFirstLeader(run, dial),
   };
 };

@@ -18,27 +18,32 @@ import { reportOf } from '../model/report.ts';
 import { hasTakenEffect } from '../model/result.ts';
 import { violationsOf } from '../outcomes/run-outcomes.ts';
 import { timeoutScaleOf } from '../setup/timeouts.ts';
-import { openCluster, sendRequest } from '../what-if/baseline.ts';
+import { advanceToEnding, openCluster, sendRequest } from '../what-if/baseline.ts';
 import { type BandRequest, SEEDS, type Trial, type Trials } from './band.ts';
 
 /** The network is bad for this long before the request, which is then followed for this long. */
 const BEFORE_MICROS = seconds(1);
 const AFTER_MICROS = seconds(4);
 
-/** Gives a fresh cluster the page's faults and a strength, and returns the servers that are down. */
-const applyFaults = (
+/** Crashes the servers that are down on the page. If one led, its successor takes over before the network turns bad. */
+const crashServers = (run: Run, down: readonly NodeId[]): void => {
+  const leader = currentLeader(run)?.id;
+  for (const node of down) run.intervene({ kind: 'kill', node });
+  if (leader && down.includes(leader)) advanceToEnding(run);
+};
+
+/** Gives a fresh cluster the page's bad links, and a strength. */
+const degradeLinks = (
   run: Run,
   { dial, down, leader, otherChanges }: BandRequest,
   strength: number,
-): readonly NodeId[] => {
-  const own = currentLeader(run)?.id;
+): void => {
+  const own = leader && !down.includes(leader) ? currentLeader(run)?.id : undefined;
   const swap = (id: NodeId): NodeId => (id === leader ? own : id === own ? leader : id) ?? id;
-  for (const node of down.map(swap)) run.intervene({ kind: 'kill', node });
   for (const { from, to, ...change } of otherChanges)
     run.intervene({ ...change, ...(from && { from: swap(from) }), ...(to && { to: swap(to) }) });
   for (const action of turnActions(run, { ...dial, ends: dial.ends.map(swap) }, strength))
     run.intervene(action);
-  return down.map(swap);
 };
 
 /** Returns the time from a write to the last change of a replica that holds it. */
@@ -87,13 +92,14 @@ export const runTrial = (
   strength: number,
   seed: number,
 ): Trial => {
-  const { setup } = request;
+  const { down, setup } = request;
   const run = openCluster(protocol, { ...setup, seed });
+  crashServers(run, down);
   const { nowMicros } = run;
   const timeoutScale = timeoutScaleOf(protocol, setup);
   const scale = Math.max(timeoutScale, Math.round(slownessOf(protocol, setup)));
   run.prolong(Math.max(setup.untilMicros, nowMicros + scale * (BEFORE_MICROS + AFTER_MICROS)));
-  const down = applyFaults(run, request, strength);
+  degradeLinks(run, request, strength);
   run.advanceTo(nowMicros + scale * BEFORE_MICROS);
   const [named] = setup.clients.length > 0 ? arrangeOperations(run).buttons : [];
   // A leader starts no election.

@@ -22,6 +22,12 @@ it('shows that delay costs Raft its progress', async () => {
   ]);
 });
 
+it('does not blame the network for the election after a leader’s crash', async () => {
+  const [first, second] = await bandOf('raft', 'extraDelayMicros', { down: ['n3'] });
+  expect(first).toMatch(/^[3-5] good Committed/);
+  expect(second).not.toContain('False alarms');
+});
+
 it('shows that delay costs the generals their safety, in the callout’s words', async () => {
   expect((await bandOf('byzantine-generals')).at(-1)).toBe(
     '9 bad Loyal commander’s order not followed: expected violation, in 43 of 45 runs',

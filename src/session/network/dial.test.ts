@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { findSafeguard } from '../../hunt/safeguards/search.ts';
+import { currentLeader } from '../../narration/cluster.ts';
 import { findSufficientScale } from '../../narration/dial/longer-timeouts.ts';
 import {
   bandRequestOf,
@@ -14,6 +15,7 @@ import { formatHarm, harmAt } from '../../narration/violations.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { shortTimeoutsOf } from '../../scenario/timeout-notices.ts';
+import { Run } from '../../sim/run/run.ts';
 import { healAll } from '../actions/commands.ts';
 import { requestStep, suggestAction } from '../free-play/suggest-action.ts';
 import { takeStep } from '../free-play/take-step.ts';
@@ -193,3 +195,28 @@ it('offers no restart to a ring whose members have all crashed', async () => {
   finish();
   expect(suggestAction(run()).kind).toBe('reset');
 });
+
+it.each(['raft', 'primary-backup', 'zab', 'multi-paxos'])(
+  'asks for the band of %s that its link asks for, whoever leads by then',
+  async (id) => {
+    for (const seed of [1, 2, 3]) {
+      const { finish, run, session, turn } = await open(id, { seed });
+      const leader = currentLeader(run()).id;
+      const dial = { ...DELAY, ends: seed === 1 ? [] : [leader] };
+      const expectSameBand = () => {
+        const reopened = Run.start(run().protocol, JSON.parse(JSON.stringify(run().scenario)));
+        reopened.seekTo(run().nowMicros);
+        expect(bandRequestOf(reopened, dial)).toEqual(bandRequestOf(run(), dial));
+        return bandRequestOf(reopened, dial);
+      };
+      turn(dial, 500_000);
+      session.playback.travel((each) => each.advanceTo(each.nowMicros + 1_500_000));
+      turn(dial, 100_000);
+      expect(expectSameBand().leader).toBe(dial.ends[0]);
+      session.intervene({ kind: 'kill', node: currentLeader(run())?.id ?? leader });
+      const atCrash = expectSameBand();
+      finish();
+      expect(expectSameBand()).toEqual(atCrash);
+    }
+  },
+);
