@@ -67,14 +67,19 @@ const sharedHash = async () => new URL((await find('textbox', /^Link/)).value).h
 
 it('asks one decision, shows a harm and the answer, and goes on', async () => {
   await present(`${VOTE}&last=2`, '#/two-phase-commit/be-a-server?decision=4&last=5');
-  expect(await walk('next')).toEqual([
+  const screens = await walk('next');
+  expect(screens).toEqual([
     ...['1: 2 question', '1: 2 other', '1: 2 answer'],
     ...['2: 4 question', '2: 4 answer', '2: 5 question', '2: 5 answer', '2: list'],
   ]);
-  expect(await walk('back')).toEqual([
-    ...['2: list', '2: 5 answer', '2: 5 question', '2: 4 question'],
-    ...['1: 2 answer', '1: 2 question'],
-  ]);
+  expect(await walk('back')).toEqual(screens.toReversed());
+});
+
+it('takes back each press, also into a slide of several decisions', async () => {
+  await present(`${VOTE}&last=3`, `${VOTE}&last=2&show=2`, `${VOTE}&last=2`);
+  const screens = await walk('next');
+  expect(await walk('back')).toEqual(screens.toReversed());
+  expect(await walk('next')).toEqual(screens);
 });
 
 it('plays the class’s vote in place of the harm, and goes on by the button', async () => {
