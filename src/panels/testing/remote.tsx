@@ -149,16 +149,23 @@ export const presentLecture = async (address: string): Promise<void> => {
   await find('navigation', 'Lecture');
 };
 
+type RemoteKey = 'PageDown' | 'PageUp';
+
+/** Presses a key of the remote, and returns the screen that it leads to. */
+export const press = (key: RemoteKey): Promise<string> => {
+  fireEvent.keyDown(document.body, { key });
+  return settle();
+};
+
 const MAX_PRESSES_PER_ITEM = 80;
 
 /** Presses a key until the lecture ends. Returns the screen at the start and after each press. */
-export const pageThrough = async (key: 'PageDown' | 'PageUp'): Promise<readonly string[]> => {
+export const pageThrough = async (key: RemoteKey): Promise<readonly string[]> => {
   const screens = [await settle()];
   session.announce('');
   for (let presses = 0; presses < MAX_PRESSES_PER_ITEM; presses++) {
     const { opened } = useCourseContext.getState();
-    fireEvent.keyDown(document.body, { key });
-    const screen = await settle();
+    const screen = await press(key);
     if (session.store.getState().announcement.endsWith('of the lecture.')) return screens;
     screens.push(screen);
     if (useCourseContext.getState().opened !== opened) presses = 0;
