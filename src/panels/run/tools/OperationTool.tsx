@@ -9,7 +9,7 @@ import type { RequestSide } from '../../../session/network/sides.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { type NamedOperation, operationText } from '../../../sim/clients/operation.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { Button } from '../../../ui/Button.tsx';
+import type { ButtonProps } from '../../../ui/Button.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { argumentText, sideMenu } from './menus.ts';
 import { RequestField } from './RequestField.tsx';
@@ -52,37 +52,30 @@ export const OperationTool = ({ run, named, sides, hasField }: OperationToolProp
   const shortcut = named.kind === 'get' ? 'R' : 'W';
   const route =
     asked.client === null ? `to ${node ?? defaultServerText(run, named.kind)}` : `from ${node}`;
-  const tool =
-    node === null && sides.length > 1 ? (
-      <MenuButton
-        ref={button}
-        side="top"
-        tip="Choose a side"
-        groups={() => sideMenu(run, named, sides, session)}
-      >
-        {label}
-      </MenuButton>
-    ) : (
-      <Button
-        ref={button}
-        tip={`Send ${typed ?? operationText(operation)} ${route}`}
-        // Orca speaks a changed description, so the next value would sound like the one just sent.
-        aria-description={`Send the request ${route}`}
-        shortcut={
-          named.kind === 'get' || named.kind === writeKindOf(run, named.object)
-            ? shortcut
-            : undefined
-        }
-        onClick={() => sendNamed(run, named, asked, session)}
-      >
-        {label}
-        {node !== null && (
-          <span
-            className={styles['endpoint']}
-          >{`${asked.client === null ? 'at' : 'by'} ${node}`}</span>
-        )}
-      </Button>
-    );
+  const asksForSide = node === null && sides.length > 1;
+  const hasShortcut = named.kind === 'get' || named.kind === writeKindOf(run, named.object);
+  const sender: ButtonProps = {
+    tip: `Send ${typed ?? operationText(operation)} ${route}`,
+    // Orca speaks a changed description, so the next value would sound like the one just sent.
+    'aria-description': `Send the request ${route}`,
+    shortcut: hasShortcut ? shortcut : undefined,
+    onClick: () => sendNamed(run, named, asked, session),
+  };
+  const tool = (
+    <MenuButton
+      ref={button}
+      side="top"
+      groups={asksForSide ? () => sideMenu(run, named, sides, session) : null}
+      {...(asksForSide ? { tip: 'Choose a side' } : sender)}
+    >
+      {label}
+      {node !== null && (
+        <span
+          className={styles['endpoint']}
+        >{`${asked.client === null ? 'at' : 'by'} ${node}`}</span>
+      )}
+    </MenuButton>
+  );
   const send = (): boolean => {
     const isValid = resolveRequest(session, run, named, asked.server) !== null;
     if (isValid) button.current?.click();
