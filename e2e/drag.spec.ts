@@ -1,27 +1,11 @@
 import { DRAG_MOVES, dragPlayhead } from '../src/tools/bench/drag.ts';
 import { TEN_WRITES } from '../src/tools/bench/response.ts';
 import { openLink } from './cluster.ts';
+import { countRenders } from './count-renders.ts';
 import { expect, test } from './fixtures.ts';
 
 /** A move renders about 170 components while the panels are throttled. */
 const MAX_COMPONENTS_PER_MOVE = 215;
-
-/** Counts the components that React renders, through the hook that it offers its developer tools. */
-const countRenders = () => {
-  const PERFORMED_WORK = 1;
-  const visit = (first) => {
-    for (let fiber = first; fiber; fiber = fiber.sibling) {
-      if (typeof fiber.type === 'function' && fiber.flags & PERFORMED_WORK) window.renders++;
-      if (fiber.child !== fiber.alternate?.child) visit(fiber.child);
-    }
-  };
-  window.renders = 0;
-  window.__REACT_DEVTOOLS_GLOBAL_HOOK__ = {
-    supportsFiber: true,
-    inject: () => 1,
-    onCommitFiberRoot: (_, root) => visit(root.current),
-  };
-};
 
 test('a drag stays within its budget of renders, and the figure is exact once the pointer rests', async ({
   page,

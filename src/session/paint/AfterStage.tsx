@@ -31,10 +31,19 @@ const DeferredPart = ({ children, isEarly = false }: AfterStageProps) => {
 };
 
 /**
- * Delays its children's rendering of an action until the stage has been painted.
+ * Gives its children a turn of their own after the stage has painted an action, even inside the stage.
  *
  * A nested `AfterStage` does nothing, and its children wait with the outer one. If it were released first, they
  * would render the new run with props that their parent had computed from the old one.
  */
-export const AfterStage = (props: AfterStageProps) =>
-  useContext(PartContext) === null ? <DeferredPart {...props} /> : props.children;
+export const AfterStage = (props: AfterStageProps) => {
+  const { relay } = useOwnSession();
+  const outer = useContext(PartContext);
+  return outer === null || outer === relay.stage ? <DeferredPart {...props} /> : props.children;
+};
+
+/** Renders its children before an action is painted, which delays every click. Inside `AfterStage`, it does nothing. */
+export const BeforePaint = ({ children }: { readonly children: ReactNode }) => {
+  const { relay } = useOwnSession();
+  return <PartContext value={useContext(PartContext) ?? relay.stage}>{children}</PartContext>;
+};

@@ -22,7 +22,7 @@ const setUp = (isPaused = false) => {
     vi.useRealTimers();
   });
   const store = createStore(() => ({ count: 0 }));
-  const parts = { panel: createPart(), marks: createPart(), stage: relay.urgent };
+  const parts = { panel: createPart(), marks: createPart(), stage: relay.stage };
   const removePanel = relay.defer(parts.panel, false);
   relay.defer(parts.marks, true);
   for (const [name, part] of Object.entries(parts))
@@ -38,7 +38,7 @@ const setUp = (isPaused = false) => {
     }
     await Promise.resolve();
   };
-  return { act, change, flushes, heard, relay, removePanel };
+  return { act, change, flushes, heard, relay, removePanel, store };
 };
 
 it('tells the stage once before the paint, and then its marks and the panels', async () => {
@@ -52,14 +52,46 @@ it('tells the stage once before the paint, and then its marks and the panels', a
   expect([heard.length, relay.isBusy()]).toEqual([3, false]);
 });
 
+it('tells whatever has chosen no part after the paint, and before the parts within it', async () => {
+  const { act, heard, relay, store } = setUp();
+  relay.page.feedOf(store).subscribe(() => heard.push('page'));
+  await act();
+  expect(heard).toEqual(['stage 0→2']);
+  vi.advanceTimersByTime(50);
+  expect(heard).toEqual(['stage 0→2', 'page', 'marks 0→2', 'panel 0→2']);
+});
+
+it('lets the marks set off a frame before any panel renders', async () => {
+  const { act, heard, relay } = setUp();
+  await act();
+  while (relay.awaitsPaint()) vi.advanceTimersToNextTimer();
+  expect([heard, relay.isBusy()]).toEqual([['stage 0→2'], true]);
+  vi.advanceTimersToNextFrame();
+  vi.advanceTimersByTime(1);
+  expect(heard).toContain('panel 0→2');
+});
+
+it('gives work a task after the frame, unless an action comes first', async () => {
+  const { act, heard, relay } = setUp();
+  relay.afterFrame(() => heard.push('forecast'));
+  expect(heard).toEqual([]);
+  vi.advanceTimersByTime(1);
+  expect(heard.splice(0)).toEqual(['forecast']);
+  relay.afterFrame(() => heard.push('forecast'));
+  await act();
+  vi.advanceTimersByTime(50);
+  expect(heard).not.toContain('forecast');
+});
+
 it.each(['pointerdown', 'keydown', 'beforeinput', 'click'])(
   'brings the panels up to date before a %s reaches them',
   async (type) => {
-    const { act, heard } = setUp();
+    const { act, flushes, heard } = setUp();
     await act();
     document.body.addEventListener(type, () => heard.push('input'), { once: true });
     document.body.dispatchEvent(new Event(type));
     expect(heard.slice(-2)).toEqual(['panel 0→2', 'input']);
+    expect(flushes).toEqual([heard.slice(0, -1)]);
   },
 );
 
