@@ -202,3 +202,29 @@ test('the work that release 1.8 stored opens whole', async ({ page }) => {
   await upload(page, 'Import progress', { name: 'a.json', mimeType: 'application/json', buffer });
   await expect(progressOf(page)).toContainText('1 of 3 done · 1 of 3 points');
 });
+
+for (const sample of ['local-storage.json', 'progress.json'])
+  test(`release 2.0's ${sample} opens with its marks and a lab's versions`, async ({ page }) => {
+    const path = new URL('../src/tools/compatibility/released/work-2.0.0.json', import.meta.url);
+    const files: Record<string, string> = JSON.parse(readFileSync(path, 'utf8'));
+    const text = files[sample] ?? '';
+    const isStorage = sample === 'local-storage.json';
+    await page.goto('./#/help');
+    if (isStorage)
+      await page.evaluate((json) => void Object.assign(localStorage, JSON.parse(json)), text);
+    await page.goto(`./${files['assignment-link.txt']}`);
+    if (!isStorage)
+      await upload(page, 'Import progress', {
+        name: sample,
+        mimeType: 'application/json',
+        buffer: Buffer.from(text),
+      });
+    await expect(progressOf(page)).toContainText('1 of 2 done');
+    await statusOf(page, 'Unique IDs').click();
+    await expect(editorOf(page)).toContainText('// My second try');
+    await button(page, 'Menu').click();
+    await page.getByRole('menuitem', { name: 'Earlier versions of my code' }).click();
+    await button(page, 'Restore a version').click();
+    await page.getByRole('menuitem', { name: /Your code 1 line/ }).click();
+    await expect(editorOf(page)).toHaveText('// My first try');
+  });
