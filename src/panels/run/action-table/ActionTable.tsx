@@ -17,6 +17,12 @@ interface ResultCellProps {
   readonly children: ReactNode;
 }
 
+/** Returns the word before a wait, without which a value that was read would run into it. */
+const waitWordOf = ({ answer, request }: Cell): string => {
+  if (request?.outcome === 'unknown') return 'after ';
+  return request && !answer?.values ? '' : 'in ';
+};
+
 const ResultCell = ({ cell, children, scaleMicros }: ResultCellProps) => {
   if (cell === null)
     return (
@@ -30,9 +36,7 @@ const ResultCell = ({ cell, children, scaleMicros }: ResultCellProps) => {
     <td data-slow={isSlow}>
       {text && <b data-tone={tone}>{answer?.values ? <bdi translate="no">{text}</bdi> : text}</b>}{' '}
       {waitMicros !== undefined && (
-        <span className={styles['time']}>
-          {`${request?.outcome === 'unknown' ? 'after ' : request ? '' : 'in '}${formatWait(waitMicros)}`}
-        </span>
+        <span className={styles['time']}>{`${waitWordOf(cell)}${formatWait(waitMicros)}`}</span>
       )}{' '}
       {request && waitMicros !== undefined && (
         <span
