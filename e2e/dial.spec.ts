@@ -1,5 +1,5 @@
 import { axeViolationsInBothThemes } from './axe.ts';
-import { choose, openPaused, stageOf } from './cluster.ts';
+import { choose, openPaused, savePicture, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { buttonOf } from './phases.ts';
 
@@ -42,4 +42,25 @@ test.describe('on a phone', () => {
     await expect(page.getByText('+300 ms on all links')).toBeVisible();
     await expect(buttonOf(page, /^Heal$/)).toBeVisible();
   });
+});
+
+test('what is shared after the leader’s crash has the screen’s band and names the delay', async ({
+  page,
+}) => {
+  await openPaused(page, '#/raft/free-play?t=1.5');
+  await choose(page, 'Partition', /^Slow network/);
+  await buttonOf(page, 'Crash leader').click();
+  await buttonOf(page, 'Result').click();
+  const zones = page.locator('[data-whole="true"] [data-tone]');
+  await expect(zones.first()).toContainText('Committed', { timeout: 90_000 });
+  const band = await zones.evaluateAll((all) => all.map((each) => each.dataset.tip));
+  expect(`${await savePicture(page, 'SVG')}`).toContain('All links: up to 150 ms slower');
+  await page.setViewportSize({ width: 960, height: 600 });
+  await page.goto(`./?embed${new URL(page.url()).hash}`);
+  await expect(zones).toHaveCount(band.length, { timeout: 90_000 });
+  expect(await zones.evaluateAll((all) => all.map((each) => each.dataset.tip))).toEqual(band);
+  // A second row would leave the stage too little height for its labels.
+  expect(
+    (await page.getByRole('region', { name: 'Bad network' }).boundingBox()).height,
+  ).toBeLessThan(75);
 });

@@ -21,7 +21,7 @@ import { requestStep, suggestAction } from '../free-play/suggest-action.ts';
 import { takeStep } from '../free-play/take-step.ts';
 import { describeChange } from '../setup/describe-change.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
-import { networkTagOf } from './network-tags.ts';
+import { listNetworkFaults, networkTagOf } from './network-tags.ts';
 import { startDial } from './start-dial.ts';
 
 const DELAY = { axis: 'extraDelayMicros', ends: [] };
@@ -95,6 +95,9 @@ it.each([
     finish();
     turn(dial, 300_000);
     expect(networkTagOf(run(), true)).toMatchObject({ dial, text });
+    expect(listNetworkFaults(run())).toEqual([
+      `${ends[0] ? title : 'All links'}: up to 300 ms slower`,
+    ]);
     expect(listHistory(run(), [])).toMatchObject([{ title, detail: 'up to 300 ms slower' }]);
     expect(bandRequestOf(run(), dial)).toEqual(band);
     expect(suggestAction(run()).kind).toBe('request');

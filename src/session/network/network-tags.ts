@@ -15,6 +15,17 @@ interface Tag {
   readonly tip: string;
 }
 
+/** Lists every slow or lossy part of the network with its strength: `n3’s links: up to 150 ms slower`. */
+export const listNetworkFaults = (run: Run): readonly string[] => {
+  const common = networkFaultOf(run);
+  return [
+    ...(common ? [`All links: ${formatDegradation(common)}`] : []),
+    ...listLocalTurns(run).map(
+      (turn) => `${nameLinks(turn)}: ${formatDegradation({ [turn.axis]: turn.strength })}`,
+    ),
+  ];
+};
+
 /** Returns the tag of the whole network's fault, or else a server's or a link's. It counts any others, and its tip names them. */
 export const networkTagOf = (run: Run, isWide: boolean): Tag | null => {
   const tags = listLocalTurns(run).map(({ strength, ...dial }): Tag => {
