@@ -126,3 +126,32 @@ test.describe('with the offline copy', () => {
     await expect(stageOf(page)).toContainText('One message delivered twice');
   });
 });
+
+test('its run is saved as a file, which a phone opens with the title in view', async ({
+  browser,
+  page,
+}) => {
+  await openLink(page, starter('free-play?t=1'));
+  await button(page, /^Write/)
+    .first()
+    .click();
+  await button(page, 'Share').click();
+  const [file] = await Promise.all([page.waitForEvent('download'), choose(page, 'File', /^Save/)]);
+  const phone = await browser.newPage({ viewport: { width: 390, height: 664 } });
+  await phone.goto(page.url().replace(/#.*/, '#/abd/free-play?t=1'));
+  await button(phone, 'Share').click();
+  const [chooser] = await Promise.all([
+    phone.waitForEvent('filechooser'),
+    choose(phone, 'File', /^Open/),
+  ]);
+  await chooser.setFiles({
+    name: file.suggestedFilename(),
+    mimeType: 'text/plain',
+    buffer: readFileSync(await file.path()),
+  });
+  await expect(button(phone, 'Watch from the start')).toBeVisible();
+  await expect(labelOf(phone)).toBeVisible();
+  const title = phone.getByRole('banner').getByText('My protocol', { exact: true });
+  expect(await title.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
+  await phone.close();
+});

@@ -1,7 +1,6 @@
 import { Download, Plus, Redo2, Undo2, Upload } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { withRevision } from '../../../scenario/revisions.ts';
 import { currentBranch } from '../../../session/branches/branches.ts';
 import { isAssignedItem, useCourseContext } from '../../../session/course/context.ts';
 import { session, useSession } from '../../../session/store.ts';
@@ -9,7 +8,6 @@ import { useAuthoring } from '../../../session/story/authoring.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
-import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { useShownRun } from '../../common/use-shown-run.ts';
 import { useUndoRedo } from '../../run/branches/use-undo-redo.ts';
@@ -18,11 +16,11 @@ import { surroundingsOf } from '../authoring/EntryForm.tsx';
 import { useEntryText } from '../authoring/use-entry-text.ts';
 import { WordsToCheck } from '../authoring/WordsToCheck.tsx';
 import { CaptionRow } from './CaptionRow.tsx';
-import { requestImport } from './request-import.ts';
 import { RowKeys } from './row-keys.ts';
 import styles from './ScriptPanel.module.css';
 import { NewEntry, ScriptRow } from './ScriptRow.tsx';
 import { scriptLines } from './script-lines.ts';
+import { useRunFiles } from './use-run-files.tsx';
 
 /** Lists the actions and captions of the script for editing. */
 export const ScriptPanel = () => {
@@ -38,17 +36,6 @@ export const ScriptPanel = () => {
       </p>
     );
   return run === null ? null : <Script run={run} />;
-};
-
-const exportScenario = async (run: Run): Promise<void> => {
-  const { formatScenario } = await import('../../../scenario/files/file.ts');
-  const { scenario, protocol } = run;
-  const name = fileNameOf(scenario.title ?? protocol.title);
-  const content = new Blob([formatScenario(withRevision(protocol, scenario))], {
-    type: 'application/json',
-  });
-  saveFile(`${name}.json`, content);
-  session.announce(`Saved ${name}.json.`);
 };
 
 /**
@@ -78,7 +65,7 @@ const useLineFocus = (keys: RowKeys) => {
 };
 
 const Script = ({ run }: { readonly run: Run }) => {
-  const chooser = useRef<HTMLInputElement>(null);
+  const files = useRunFiles();
   const addButton = useRef<HTMLButtonElement>(null);
   const { canUndo, canRedo, undo, redo, undoButton, redoButton } = useUndoRedo();
   const actionError = useSession((state) =>
@@ -144,33 +131,15 @@ const Script = ({ run }: { readonly run: Run }) => {
           <IconButton
             look="bare"
             label="Open a saved run or story; you can also drop it on the page"
-            onClick={() => chooser.current?.click()}
+            onClick={files.open}
           >
             <Upload size={15} aria-hidden="true" />
           </IconButton>
         )}
-        <IconButton
-          look="bare"
-          label="Save this run as a file"
-          onClick={() => void exportScenario(run)}
-        >
+        <IconButton look="bare" label="Save this run as a file" onClick={files.save}>
           <Download size={15} aria-hidden="true" />
         </IconButton>
-        {!standalone && (
-          <input
-            ref={chooser}
-            className="unseen"
-            type="file"
-            tabIndex={-1}
-            aria-label="Saved run or recorded history"
-            accept=".json,.txt,.md,.story,.edn,.jsonl,.log,application/json,text/plain"
-            onChange={({ currentTarget }) => {
-              const files = [...(currentTarget.files ?? [])];
-              currentTarget.value = '';
-              void requestImport(files);
-            }}
-          />
-        )}
+        {files.input}
         {actionError !== null && (
           <ErrorMessage className={styles['actionError']} text={actionError} role="alert" />
         )}

@@ -1,0 +1,60 @@
+import { type ReactNode, useRef } from 'react';
+import { withRevision } from '../../../scenario/revisions.ts';
+import { linkHere } from '../../../session/routing/address.ts';
+import { session } from '../../../session/store.ts';
+import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
+import { messageOf } from '../../common/use-async.ts';
+import { requestImport } from './request-import.ts';
+
+/** Formats the page's run. A scenario holds neither code nor a second cluster, so such a run is saved as its link. */
+const formatRun = async (): Promise<readonly [extension: string, content: Blob]> => {
+  const { protocol, scenario } = session.playback.theRun();
+  if (protocol.code || session.store.getState().companion) {
+    const link = await linkHere();
+    if (link?.kind !== 'link') throw new Error(link?.problem.sentence);
+    return ['txt', new Blob([`${link.hash}\n`], { type: 'text/plain' })];
+  }
+  const { formatScenario } = await import('../../../scenario/files/file.ts');
+  const text = formatScenario(withRevision(protocol, scenario));
+  return ['json', new Blob([text], { type: 'application/json' })];
+};
+
+const save = async (): Promise<void> => {
+  const { protocol, scenario } = session.playback.theRun();
+  try {
+    const [extension, content] = await formatRun();
+    const name = `${fileNameOf(scenario.title ?? protocol.title)}.${extension}`;
+    saveFile(name, content);
+    session.announce(`Saved ${name}.`);
+  } catch (error) {
+    session.showError(`The run could not be saved. ${messageOf(error)}`);
+  }
+};
+
+interface RunFiles {
+  readonly save: () => Promise<void>;
+  /** Shows the file chooser, which needs `input` on the page. */
+  readonly open: () => void;
+  readonly input: ReactNode;
+}
+
+/** Returns the actions that save the page's run as a file, and open one. */
+export const useRunFiles = (): RunFiles => {
+  const chooser = useRef<HTMLInputElement>(null);
+  const input = (
+    <input
+      ref={chooser}
+      hidden
+      type="file"
+      aria-label="Saved run or recorded history"
+      accept=".json,.txt,.md,.story,.edn,.jsonl,.log,application/json,text/plain"
+      onChange={({ currentTarget }) => {
+        const files = [...(currentTarget.files ?? [])];
+        // Lets the same file be chosen again.
+        currentTarget.value = '';
+        void requestImport(files);
+      }}
+    />
+  );
+  return { save, input, open: () => chooser.current?.click() };
+};
