@@ -87,7 +87,7 @@ export const fitScene = (scene: SVGSVGElement, pixels: Size): boolean => {
   const links = valuesOf(scene, '[data-link]', 'data-link').map(endsOf);
   const homes = new Map(valuesOf(scene, '[data-home]', 'data-home').map(endsOf));
   const nodes = { planned: { servers, clients }, clients, homes, positions: {} };
-  const frame = frameStage(pixels, nodes, { hasOverlay: false, isPresenting: false });
+  const frame = frameStage(pixels, nodes, { hasOverlay: false });
   const layout = layoutStage(arrangeStage(nodes, frame), {}, frame.covered);
   if (layout.metrics.radius < MIN_FOR_TWO_LINES) return false;
   scene.setAttribute('viewBox', `0 0 ${frame.size.width} ${frame.size.height}`);

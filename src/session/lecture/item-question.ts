@@ -1,8 +1,7 @@
 import type { Run } from '../../sim/run/run.ts';
 import { type ItemQuestion, useCourseContext } from '../course/context.ts';
-import { usePageLayout } from '../page/layout.ts';
 import { useSession } from '../store.ts';
-import { shownSlide } from './slides.ts';
+import { shownSlide, useSlideIndex } from './slides.ts';
 import { isAsSaved } from './span.ts';
 
 /** An item's question is open until the run moves, pending until its result, and then marked. */
@@ -31,9 +30,9 @@ export const itemQuestionAt = (run: Run | null): ItemQuestion | undefined =>
 
 /** Returns the question of a lecture's item, wherever its run is. */
 export const useItemQuestion = (): ItemQuestion | undefined => {
-  usePageLayout(({ isPresenting }) => isPresenting);
+  const isOnSlide = useSlideIndex() !== null;
   const question = useCourseContext(({ span }) => span?.question);
-  return question && shownSlide() && question;
+  return isOnSlide && shownSlide() ? question : undefined;
 };
 
 /** Follows `itemQuestionAt` in a component. */

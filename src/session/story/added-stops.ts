@@ -6,8 +6,7 @@ import { LoadCache } from '../../sim/data/load-cache.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Finding, Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { shownSlide } from '../lecture/slides.ts';
-import { usePageLayout } from '../page/layout.ts';
+import { isInClass, shownSlide } from '../lecture/slides.ts';
 import { useAuthoring } from './authoring.ts';
 
 /** What a replay adds to a story's captions. */
@@ -125,10 +124,9 @@ export const allowsAddedStop = (
   atMicros: Micros,
   written: readonly StoryStop[] = stopsOf(run.scenario.captions),
 ): boolean => {
-  const isInLecture = shownSlide() !== undefined;
-  if (!isInLecture && !usePageLayout.getState().isPresenting) return true;
+  if (!isInClass()) return true;
   if (written.findLast((stop) => stop.atMicros <= atMicros)?.ask) return false;
-  return !isInLecture || commentaryOf(run)?.isAccount === true;
+  return !shownSlide() || commentaryOf(run)?.isAccount === true;
 };
 
 /** Merges a story's written stops with its commentary and the violations found so far. */

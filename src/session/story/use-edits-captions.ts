@@ -1,6 +1,6 @@
 import { standalone } from '../../standalone/page.ts';
 import { isAssignedItem, useCourseContext } from '../course/context.ts';
-import { usePageLayout } from '../page/layout.ts';
+import { useHasAudience } from '../page/layout.ts';
 import { useSession } from '../store.ts';
 import { useAuthoring } from './authoring.ts';
 
@@ -8,7 +8,7 @@ import { useAuthoring } from './authoring.ts';
 export const useEditsCaptions = (): boolean => {
   const isAuthoring = useAuthoring((state) => state.isAuthoring);
   const isRun = useSession(({ route }) => route.kind === 'run');
-  const isFramed = usePageLayout(({ isEmbedded, isPresenting }) => isEmbedded || isPresenting);
+  const isFramed = useHasAudience();
   const isAssigned = useCourseContext(isAssignedItem);
   return isAuthoring && isRun && !isFramed && !isAssigned && !standalone;
 };

@@ -26,11 +26,11 @@ export const useIsAsking = (): boolean => {
 export const useMarkedQuestion = (): Prediction | null => {
   const question = useItemQuestion();
   const isPresenting = usePageLayout((layout) => layout.isPresenting);
-  const hasAudience = useSlideIndex() !== null || isPresenting;
+  const isInClass = useSlideIndex() !== null || isPresenting;
   return useSession(({ answers, run }) => {
     if (question)
       return (itemQuestionStatus(run) ?? 'open') === 'open' ? null : (question.ask ?? null);
-    const position = run && hasAudience ? storyPositionOf(run) : null;
+    const position = run && isInClass ? storyPositionOf(run) : null;
     const ask =
       run && position && markedQuestionAt(position, shownSpan(run.scenario)?.start.atMicros);
     return ask && answers[ask.question] === undefined ? ask : null;

@@ -19,11 +19,12 @@ import styles from './MeasuredTable.module.css';
 
 interface ComparisonTableProps {
   readonly comparison: Comparison;
-  readonly isPresenting: boolean;
+  /** Keeps to the rows and titles that fit a slide. */
+  readonly isBrief: boolean;
 }
 
 /** The table of results, with one column per protocol. */
-export const ComparisonTable = memo(({ comparison, isPresenting }: ComparisonTableProps) => (
+export const ComparisonTable = memo(({ comparison, isBrief }: ComparisonTableProps) => (
   // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it sideways
   <div className={styles['scroll']} tabIndex={0} role="region" aria-label="Results table">
     <table className={styles['table']}>
@@ -32,7 +33,7 @@ export const ComparisonTable = memo(({ comparison, isPresenting }: ComparisonTab
           <td />
           {comparison.columns.map((column) => (
             <th key={column.title} scope="col">
-              {(isPresenting && textbookTitleOf(column.contender)) || column.title}
+              {(isBrief && textbookTitleOf(column.contender)) || column.title}
               <span className={styles['note']}>{column.deployment?.variant}</span>
               <span className={styles['note']}>{formatRedundancy(column)}</span>
               <span className={styles['note']}>Timeouts: {column.timeouts.join(', ')}</span>
@@ -41,7 +42,7 @@ export const ComparisonTable = memo(({ comparison, isPresenting }: ComparisonTab
         </tr>
       </thead>
       <tbody>
-        {visibleRows(comparison.columns, isPresenting).map(({ explanation, id, title }) => (
+        {visibleRows(comparison.columns, isBrief).map(({ explanation, id, title }) => (
           <tr key={id}>
             <th scope="row" {...tipAttributes({ tip: explanation })}>
               {title}

@@ -25,7 +25,7 @@ const measuring = registerGlobal(
 
 interface MeasuredTableProps {
   readonly shown: ComparisonView;
-  readonly isPresenting: boolean;
+  readonly isBrief?: boolean;
   /** By default, other seeds open at their own address. */
   readonly onSeeds?: ((seeds: ComparisonSpec['seeds']) => void) | undefined;
   /** Further choices for the heading. */
@@ -33,7 +33,12 @@ interface MeasuredTableProps {
 }
 
 /** Runs the comparison in workers and shows its progress and results. */
-export const MeasuredTable = ({ children, isPresenting, onSeeds, shown }: MeasuredTableProps) => {
+export const MeasuredTable = ({
+  children,
+  isBrief = false,
+  onSeeds,
+  shown,
+}: MeasuredTableProps) => {
   const {
     status,
     input,
@@ -47,7 +52,7 @@ export const MeasuredTable = ({ children, isPresenting, onSeeds, shown }: Measur
   const summedUp = useDeferredValue(input) === input ? deferred : null;
   const isRunning = status === 'running';
   return (
-    <section className={styles['measured']} aria-label="Results" data-presenting={isPresenting}>
+    <section className={styles['measured']} aria-label="Results" data-brief={isBrief}>
       <div className={styles['head']}>
         <h2 className={styles['title']}>Results for</h2>
         {children}
@@ -64,8 +69,8 @@ export const MeasuredTable = ({ children, isPresenting, onSeeds, shown }: Measur
       {error !== undefined && <ErrorMessage role="alert" text={`The runs ended early: ${error}`} />}
       {summedUp !== null && (
         <>
-          <ComparisonTable comparison={summedUp} isPresenting={isPresenting} />
-          {!isPresenting && <Foot comparison={summedUp} shown={shown} />}
+          <ComparisonTable comparison={summedUp} isBrief={isBrief} />
+          {!isBrief && <Foot comparison={summedUp} shown={shown} />}
         </>
       )}
     </section>

@@ -154,7 +154,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
           </p>
         )}
         <div hidden={isPresenting && !showsResults}>
-          <MeasuredTable shown={shown} isPresenting={isPresenting} />
+          <MeasuredTable shown={shown} isBrief={isPresenting} />
         </div>
       </main>
       {!isWide && steps}

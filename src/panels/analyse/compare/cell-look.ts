@@ -80,10 +80,10 @@ const slideRows: readonly ComparisonRow[] = [
 ];
 const ROWS_PER_SLIDE = 7;
 
-/** Returns the rows that apply to at least one column; when presenting, only the most important. */
-export const visibleRows = (columns: readonly Column[], isPresenting: boolean): typeof measures => {
+/** Returns the rows that apply to at least one column; for a slide, only the most important. */
+export const visibleRows = (columns: readonly Column[], isBrief: boolean): typeof measures => {
   const rows = measures.filter(({ id }) => columns.some(({ cells }) => cells[id].kind !== 'none'));
-  return isPresenting
+  return isBrief
     ? rows
         .filter(
           ({ id }) =>

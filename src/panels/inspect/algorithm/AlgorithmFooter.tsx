@@ -6,7 +6,6 @@ import { changedListingOf } from '../../../session/algorithm/changed-listing.ts'
 import { useChosenLine } from '../../../session/algorithm/chosen-line.ts';
 import { linkToLine } from '../../../session/algorithm/line-link.ts';
 import { copyText } from '../../../session/page/copy-text.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
 import { session } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Status } from '../../../ui/Status.tsx';
@@ -29,7 +28,7 @@ const CopyButton = ({
       (isCopied) => setResult(isCopied ? 'Copied' : 'The browser refused to copy'),
     );
   return (
-    <Button look="link" onClick={copy} onBlur={() => setResult(null)}>
+    <Button look="link" className="desk-only" onClick={copy} onBlur={() => setResult(null)}>
       {error ?? result ?? label}
     </Button>
   );
@@ -39,7 +38,6 @@ const CopyButton = ({
 export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmState }) => {
   const { elsewhere, lineId, message } = useChosenLine();
   const { changes, chosen, rulesOff, step, unfolded } = algorithm.context;
-  const isPresenting = usePageLayout((layout) => layout.isPresenting);
   const shown = changedListingOf(coreOf(algorithm.variant, unfolded), changes);
   const line = chosen ?? step?.lines.at(-1)?.line ?? step?.blocks[0]?.heading;
   return (
@@ -67,13 +65,9 @@ export const AlgorithmFooter = ({ algorithm }: { readonly algorithm: AlgorithmSt
         <Button look="link" onClick={algorithm.toggleAll}>
           {algorithm.isAllOpen ? 'Collapse' : 'Expand'}
         </Button>
-        {!isPresenting && (
-          <>
-            <CopyButton label="Copy text" text={() => formatListing(shown, rulesOff)} />
-            <CopyButton label="Copy LaTeX" text={() => formatListingAsLatex(shown, rulesOff)} />
-            {line && <CopyButton label="Link to line" text={() => linkToLine(line.id)} />}
-          </>
-        )}
+        <CopyButton label="Copy text" text={() => formatListing(shown, rulesOff)} />
+        <CopyButton label="Copy LaTeX" text={() => formatListingAsLatex(shown, rulesOff)} />
+        {line && <CopyButton label="Link to line" text={() => linkToLine(line.id)} />}
       </div>
     </footer>
   );

@@ -1,7 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import type { Chart } from '../../../kit/statechart/load-charts.ts';
 import { descriptionOf, membersOf } from '../../../narration/cluster.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
 import { session, useOwnSession, useSession } from '../../../session/store.ts';
 import { isChanged } from '../../../sim/changes/changes.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
@@ -12,7 +11,7 @@ import { ChevronIcon, DotsIcon } from '../../../ui/icons.tsx';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { saveFile } from '../../../ui/save-file.ts';
 import { Prose } from '../../common/Prose.tsx';
-import { useArrangement } from '../../common/use-arrangement.ts';
+import { useIsOnProjector } from '../../common/use-arrangement.ts';
 import { useContentSize } from '../../common/use-content-size.ts';
 import { ChartDrawing } from './ChartDrawing.tsx';
 import { ChartFooter } from './ChartFooter.tsx';
@@ -89,8 +88,7 @@ const InstanceView = ({
   const { chart, title } = instance;
   const [isText, setIsText] = useState(false);
   const [size, observe] = useContentSize();
-  const isPresenting = usePageLayout((state) => state.isPresenting);
-  const isOnProjector = useArrangement() === 'wide' && isPresenting;
+  const isOnProjector = useIsOnProjector();
   const { servers } = membersOf(run.world);
   const hasChanges = isChanged(run.scenario);
   const declared = useMemo(() => {

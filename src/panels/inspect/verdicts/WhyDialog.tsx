@@ -13,7 +13,7 @@ import {
 } from '../../../hunt/why/sentences.ts';
 import { comparisonLink } from '../../../scenario/links/comparison-link.ts';
 import { capitalised } from '../../../scenario/wording.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
+import { useHasAudience } from '../../../session/page/layout.ts';
 import type { RunComparison } from '../../../session/state.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { useVerdicts } from '../../../session/verdicts/verdict-store.ts';
@@ -139,7 +139,7 @@ const Why = ({ run }: { readonly run: Run }) => {
   const isComparing = useSession((state) => state.compared !== null);
   const chosen = choices.find(({ value }) => value === target) ?? choices[0];
   const progress = useExplanation(chosen?.request);
-  const hasRemote = usePageLayout(({ isEmbedded, isPresenting }) => isEmbedded || isPresenting);
+  const hasRemote = useHasAudience();
   const [hasCompared, setHasCompared] = useState(false);
   if (isComparing && !hasCompared) setHasCompared(true);
   // A remote goes through the first comparison, and then back to the run.

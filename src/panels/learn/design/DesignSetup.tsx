@@ -8,7 +8,6 @@ import {
   resizeDesign,
 } from '../../../session/design/edit-design.ts';
 import type { PlacedServer } from '../../../session/design/map-view.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
 import { formatRegion } from '../../../sim/scenario/regions.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
@@ -63,7 +62,6 @@ interface PopoverSettingProps {
 
 const PopoverSetting = ({ children, title, words }: PopoverSettingProps) => {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
-  const isPresenting = usePageLayout((layout) => layout.isPresenting);
   const close = (): void => {
     anchor?.focus();
     setAnchor(null);
@@ -79,7 +77,7 @@ const PopoverSetting = ({ children, title, words }: PopoverSettingProps) => {
         {words}
       </Button>
       {anchor && (
-        <Popover title={title} anchor={anchor} align="start" large={isPresenting} onClose={close}>
+        <Popover title={title} anchor={anchor} align="start" large onClose={close}>
           {children(close)}
         </Popover>
       )}

@@ -2,7 +2,6 @@ import { glossary } from 'virtual:glossary';
 import { type RefObject, useMemo } from 'react';
 import { readCustomSite } from '../../../custom/site.ts';
 import { listEntries } from '../../../scenario/glossary-entries.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
 import { Popover } from '../../../ui/Popover.tsx';
 import { Definition } from './Definition.tsx';
 
@@ -18,17 +17,10 @@ const findEntry = (id: string) =>
 
 /** The definition of an underlined term. */
 export const TermPopover = ({ anchor, id, onClose }: TermPopoverProps) => {
-  const isPresenting = usePageLayout((state) => state.isPresenting);
   const entry = useMemo(() => findEntry(id), [id]);
   return (
     entry && (
-      <Popover
-        title={entry.term}
-        anchor={anchor}
-        align="start"
-        large={isPresenting}
-        onClose={onClose}
-      >
+      <Popover title={entry.term} anchor={anchor} align="start" large onClose={onClose}>
         <Definition entry={entry} onFollow={onClose} />
       </Popover>
     )

@@ -23,7 +23,7 @@ export const ComparisonStill = ({ spec }: { readonly spec: ComparisonSpec }) => 
       {status === 'running' && <p data-loading>Measuring the protocols…</p>}
       {status === 'done' && progress && (
         <div className={styles['results']}>
-          <ComparisonTable comparison={progress} isPresenting />
+          <ComparisonTable comparison={progress} isBrief />
         </div>
       )}
       <p className={styles['caption']}>{(sceneOf(spec) ?? story)?.takeaway}</p>

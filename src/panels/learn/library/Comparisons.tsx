@@ -70,7 +70,7 @@ export const Comparisons = () => {
           {pair ? 'Open as a pair' : 'Show side by side'}
         </Button>
       </div>
-      <MeasuredTable shown={shown} isPresenting={false} onSeeds={(seeds) => change({ seeds })}>
+      <MeasuredTable shown={shown} onSeeds={(seeds) => change({ seeds })}>
         <Select
           label="Fault"
           choices={stories}

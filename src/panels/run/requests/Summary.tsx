@@ -40,7 +40,6 @@ export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
   const session = useOwnSession();
   const run = useShownRun({ isUrgent: true });
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
-  const isPresenting = usePageLayout((state) => state.isPresenting);
   const [marker, setMarker] = useState<HTMLElement | null>(null);
   const anchor = usePageLayout((state) => (state.isSummaryOpen ? marker : null));
   useEffect(() => {
@@ -69,7 +68,7 @@ export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
       {hasButton && <SummaryButton />}
       <span ref={setMarker} />
       {anchor?.isConnected && (
-        <Popover title="Summary" anchor={anchor} align="end" large={isPresenting} onClose={close}>
+        <Popover title="Summary" anchor={anchor} align="end" large onClose={close}>
           {stop && (omitted.length > 0 || rows.length === 0) && (
             <p data-spoken>
               <Prose text={address(stop.text)} />

@@ -16,7 +16,6 @@ import {
   sequelsOf,
   tableRequestOf,
 } from '../../../narration/what-if.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
 import type { Tables } from '../../../sim/protocol/tables.ts';
 import { isPlaced } from '../../../sim/scenario/regions.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -73,7 +72,6 @@ const LoadedCases = ({
     onAsk(next);
   };
   const invitation = props.onPlay ? 'Choose a case to play it.' : 'Choose a case to see why.';
-  const isPresenting = usePageLayout((layout) => layout.isPresenting);
   return (
     <div className={styles['cases']} aria-busy={status === 'running'}>
       {isUnknown && (
@@ -144,7 +142,7 @@ const LoadedCases = ({
           <p className={styles['tried']}>
             {status === 'running'
               ? 'Running the cases…'
-              : !isOutline && !isPresenting && result && describeTrials(result)}
+              : !isOutline && result && <span className="desk-only">{describeTrials(result)}</span>}
           </p>
         </>
       )}

@@ -1,7 +1,6 @@
 import { useLayoutEffect, useMemo } from 'react';
 import { type CaseTable, cellsOf, listRepeats } from '../../../narration/what-if.ts';
 import { controls } from '../../../session/page/controls.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { MenuButton } from '../../../ui/MenuButton.tsx';
 import { useAction } from '../../common/use-async.ts';
@@ -27,7 +26,6 @@ const download = async (
 export const TableControls = (props: TableControlsProps) => {
   const { table } = props;
   const { error, run } = useAction();
-  const isPresenting = usePageLayout((layout) => layout.isPresenting);
   const title = table?.title ?? '';
   const cellCount = table ? cellsOf(table).length : table === null ? 0 : Number.POSITIVE_INFINITY;
   const repeats = useMemo(() => (table ? listRepeats(table) : []), [table]);
@@ -35,9 +33,9 @@ export const TableControls = (props: TableControlsProps) => {
     controls.setState({ table: { title, cellCount, repeats } });
     return () => controls.setState({ table: null });
   }, [title, cellCount, repeats]);
-  if (isPresenting || cellCount === 0) return null;
+  if (cellCount === 0) return null;
   return (
-    <div>
+    <div className="desk-only">
       <MenuButton
         disabled={!table || cellsOf(table).some(({ results }) => results.length === 0)}
         groups={() => [

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { readTable } from '../../../session/course/storage.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
+import { useHasAudience } from '../../../session/page/layout.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 
 const ContinueCard = lazyComponent(
@@ -15,6 +15,6 @@ const hasStudied = (): boolean =>
 /** Offers Continue to a returning student. A first visit loads none of the course. */
 export const ContinueSlot = () => {
   const [isReturning] = useState(hasStudied);
-  const hasAudience = usePageLayout(({ isEmbedded, isPresenting }) => isEmbedded || isPresenting);
+  const hasAudience = useHasAudience();
   return isReturning && !hasAudience && <ContinueCard />;
 };

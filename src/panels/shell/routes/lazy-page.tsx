@@ -1,10 +1,10 @@
 import type { ComponentType } from 'react';
-import { usePageLayout } from '../../../session/page/layout.ts';
+import { useHasAudience } from '../../../session/page/layout.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { TopBar } from '../top-bar/TopBar.tsx';
 
 const LoadingPage = () => {
-  const hasBar = usePageLayout(({ isEmbedded, isPresenting }) => !isEmbedded && !isPresenting);
+  const hasBar = !useHasAudience();
   return (
     <div data-loading>
       {hasBar && <TopBar />}
