@@ -38,6 +38,7 @@ const frameOf = (
   { node, place }: EvidencePlace,
   view: StageView,
   layout: StageLayout,
+  comparesLogs: boolean,
 ): Frame | null => {
   const point = layout.points.get(node);
   if (!point || distanceToBox(point, boxAt(ORIGIN, layout.size)) > 0) return null;
@@ -58,8 +59,8 @@ const frameOf = (
     const reach = layout.metrics.radius + RING_MARGIN;
     return { node, kind: 'disc', box: boxAround(point, reach, reach) };
   }
-  // A no-op is only a sliver, so its frame takes in the next entry.
-  const next = last.copy?.isNoOp ? all[all.indexOf(last) + 1] : undefined;
+  // A no-op is only a sliver, so its frame takes in the next entry. In a single log, that would seem to be the lost one.
+  const next = comparesLogs && last.copy?.isNoOp ? all[all.indexOf(last) + 1] : undefined;
   const chips = next?.copy ? [...own, next] : own;
   const y = point.y + rowTopOf(layout, node) + TRAY_HEIGHT / 2;
   const boxOf = ({ width, x }: RowChip): Box =>
@@ -84,5 +85,7 @@ export const framesOf = (
 ): readonly Frame[] =>
   evidence
     .slice(-MAX_FRAMES)
-    .flatMap((each) => frameOf(each, view, layout) ?? [])
+    .flatMap(
+      (each) => frameOf(each, view, layout, evidence.filter(({ place }) => place).length > 1) ?? [],
+    )
     .reduce(withFrame, []);

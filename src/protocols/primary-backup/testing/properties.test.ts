@@ -24,3 +24,17 @@ it('sees that a failover loses a value returned by a read of several keys', () =
   );
   expect(verdictOf(run, 'primary-backup/reads-last')).toBe(false);
 });
+
+it('marks the reader of a lost value, and not the value that has survived', () => {
+  const run = storyRun(
+    primaryBackup,
+    `# (ends 4 s)
+    with free-play, nodes 3, acknowledge none
+    1 s partition n1 c1 | n2 n3 c2
+    2 s c2 put x=3 to n2
+    3 s c1 put x=2 to n1
+    3.2 s c1 get x to n1`,
+  );
+  const { violation } = run.broken.find(({ monitor }) => monitor.id.endsWith('reads-last'));
+  expect(violation.at).toEqual([{ node: violation.nodes[0] }, { node: 'c1' }]);
+});
