@@ -53,12 +53,12 @@ test('choose what two generals agree on, and see the two battles that one of the
   await expect(battles).toContainText('Message 3 is lost');
 });
 
-test('messages are held and released, and a double click crashes the leader and nobody else', async ({
+test('time is stopped and let run, and a double click crashes the leader and nobody else', async ({
   page,
 }) => {
   await openLink(page, '#/raft/playground?t=1.5');
-  await choose(page, 'More', 'Hold messages');
-  await choose(page, 'More', 'Release messages');
+  await choose(page, 'More', 'By hand');
+  await choose(page, 'More', 'Let time run');
   await expect(page.getByRole('button', { name: 'More' })).toHaveAttribute('data-active', 'false');
   await page.getByRole('button', { name: 'Crash leader' }).dblclick();
   await expect(toldOf(page, 'n3')).toHaveAccessibleName(/down/);

@@ -28,12 +28,15 @@ it('gives every group that Motion moves a template for its transform', () => {
   expect(groups.filter((group) => !group.includes('transformTemplate'))).toEqual([]);
 });
 
-it('lets the styles of pictures translate by a length only an HTML card', () => {
+it('lets the styles of pictures translate by a length only HTML elements', () => {
   const sheets = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => /^(stage|figures|panels\/inspect\/(figure|states))\/.*\.css$/.test(path))
     .filter((path) =>
       /translate\w*[:(][^;]*(?:var\(|\d(?:px|r?em))/.test(readFileSync(folder + path, 'utf8')),
     );
-  expect(sheets).toEqual(['stage/messages/MessageCard.module.css']);
+  expect(sheets).toEqual([
+    'stage/by-hand/ByHand.module.css',
+    'stage/messages/MessageCard.module.css',
+  ]);
 });

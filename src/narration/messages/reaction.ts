@@ -35,7 +35,7 @@ const isSameCopy = (one: Copy, other: Copy): boolean =>
   one.id === other.id && one.version === other.version && isSameValue(one.place, other.place);
 
 /** Words the difference between two states of a server: its epoch, its role and its copies. */
-const describeChanges = (
+export const describeChanges = (
   protocol: Protocol,
   before: NodeState,
   after: NodeState,

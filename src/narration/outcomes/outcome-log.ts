@@ -18,6 +18,7 @@ import type { ClientEffect, NoteEffect } from '../../sim/machine/effect.ts';
 import { effectsByKind } from '../../sim/machine/effects-by-kind.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type StateChanges, stateChangesOf } from '../../sim/protocol/state-changes.ts';
+import { isPassage } from '../../sim/run/by-hand.ts';
 import type { EventRecord, InterventionRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { isLinkReset } from '../../sim/scenario/degradation.ts';
@@ -344,7 +345,7 @@ export class OutcomeLog implements sentences.Situation {
         action,
         target && this.protocol.describeMessage(target.message).label,
       );
-      this.#add(sentences.describeAction(this, action, clause), action.kind === 'deliverNow');
+      this.#add(sentences.describeAction(this, action, clause), isPassage(action));
     }
     if (action.kind === 'operation') {
       const { client, operation } = action;

@@ -3,6 +3,7 @@ import { keysOf } from '../../sim/clients/operation.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { beginMove, finishMove } from '../../sim/run/by-hand.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { advanceInSteps, complete, type Task } from '../forecast/task.ts';
@@ -75,14 +76,18 @@ export function* resolveInSteps(
     if (index < MAX_ANCHORED_ACTIONS) yield* prepareEpisodeAt(run);
     const stretch = stretchAt(run, run.eventCount, index < MAX_ANCHORED_ACTIONS);
     const { atMicros, isFound } = locateAnchor(stretch, action.after);
-    yield* advanceInSteps(run, Math.max(atMicros, earliestMicros, run.nowMicros));
+    const { isByHand } = run.world;
+    if (isByHand) beginMove(run);
+    else yield* advanceInSteps(run, Math.max(atMicros, earliestMicros, run.nowMicros));
     const roles = rolesOf(
       protocol,
       run.world,
       actorsAt(stretch, run.nowMicros),
       run.scenario.regions,
     );
-    counterparts = findCounterparts(action, roles, counterparts);
+    // The moves of one figure belong together, so by hand no server changes its part.
+    if (!isByHand || counterparts.size !== roles.length)
+      counterparts = findCounterparts(action, roles, counterparts);
     const steps = action.steps.map((step) =>
       resizeTransaction(protocol, step, action.roles.length, roles.length),
     );
@@ -95,6 +100,7 @@ export function* resolveInSteps(
       });
     gaps.push(...omitted);
     timesMicros.push(run.nowMicros);
+    finishMove(run);
   }
   return { run, timesMicros, gaps };
 }

@@ -1,4 +1,5 @@
 import type { Micros } from '../../sim/data/time.ts';
+import { findMoveEnd, hasMovesByHand } from '../../sim/run/by-hand.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { complete, type Task } from '../forecast/task.ts';
 import { hasHappened, type Outcome } from '../model/outcome.ts';
@@ -33,6 +34,7 @@ export const nextStopMicros = (run: Run): Micros | null => {
   const violations = shown.filter(
     ({ event, kind }) => kind === 'violated' && event < run.eventCount,
   );
+  const actionTimes = hasAccount(run) ? [] : actionTimesAhead(run);
   const times = [
     ...stops.filter((stop) => stop !== merged),
     ...violations,
@@ -41,7 +43,11 @@ export const nextStopMicros = (run: Run): Micros | null => {
     .map(({ atMicros }) => atMicros)
     .concat(episode.nextActionMicros ?? [])
     .filter((atMicros) => atMicros > run.nowMicros)
-    .concat(hasAccount(run) ? [] : actionTimesAhead(run))
+    .concat(
+      hasMovesByHand(run) && actionTimes.length > 0
+        ? findMoveEnd(run, Math.min(...actionTimes))
+        : actionTimes,
+    )
     .filter((atMicros) => atMicros <= run.scenario.untilMicros);
   return times.length === 0 ? null : Math.min(...times);
 };

@@ -24,6 +24,7 @@ export type SeededSearch =
   | 'elections'
   | 'firstTimes'
   | 'hastyWalks'
+  | 'byHand'
   | 'longSessions'
   | 'splits'
   | 'identity'

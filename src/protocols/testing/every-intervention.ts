@@ -14,8 +14,8 @@ import { randomProcessEvents } from './process-events.ts';
 const MOST_EVENTS = 250;
 const UNTIL_MICROS = milliseconds(2_000);
 
-/** Protocols make no promise after `corrupt`. */
-type Kind = Exclude<InterventionKind, 'corrupt'>;
+/** Protocols make no promise after `corrupt`, and moves by hand have a shared test of their own. */
+type Kind = Exclude<InterventionKind, 'corrupt' | 'deliverAll' | 'awaitTimer'>;
 
 /** Every other intervention kind in the format, so that a new one cannot be left out. */
 const kinds = Object.keys({

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { captionOf } from '../../narration/index.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { holdOrRelease } from '../actions/commands.ts';
 import { sendFromNewClient } from '../actions/send-from-new-client.ts';
 import { switchEntry } from '../branches/script.ts';
 import { labelMessages, listMessagesAt } from '../branches/script-messages.ts';
@@ -16,7 +15,7 @@ it('offers a new client for a third proposal, on its server’s side of a partit
   const play = await openFreePlay(paxos);
   const { run, session } = play;
   session.intervene({ kind: 'partition', groups: [['n1', 'n2', 'n3', 'n4', 'c1', 'c2'], ['n5']] });
-  holdOrRelease(session);
+  session.intervene({ kind: 'hold' });
   for (let count = 0; count < 3; count++) {
     expect(offersOf(session.store.getState())).toEqual(['deliver']);
     sendMainRequest(play);

@@ -1,11 +1,19 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { formatWait, waitMicrosOf } from '../../narration/results.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { findStandstill } from '../../sim/run/by-hand.ts';
+import type { Run } from '../../sim/run/run.ts';
 import { useFeed, useOwnSession } from '../store.ts';
 import { useIsNearQuestion } from '../story/use-is-near-question.ts';
 
 /** A counter that changed on every frame would be unreadable, and would slow playback. */
 const FRAMES_PER_COUNT = 6;
+
+/** Whether time stood still during a request, so that its milliseconds mean nothing. */
+const isTimedByHand = (run: Run, { completedByEvent, invokedByEvent }: OperationRecord): boolean =>
+  [invokedByEvent, Math.min(completedByEvent ?? run.eventCount, run.eventCount)].some((event) =>
+    findStandstill(run, event),
+  );
 
 /** Returns a request's wait as text, which counts while it is open. It is withheld where it could answer a question. */
 export const useWaitTime = (request: OperationRecord): string | null => {
@@ -26,6 +34,7 @@ export const useWaitTime = (request: OperationRecord): string | null => {
   );
   const read = (): string | null => {
     const { run } = session.store.getState();
+    if (run && isTimedByHand(run, request)) return null;
     const micros = run ? waitMicrosOf(run, request) : 0;
     return isOpen && micros < 1_000 ? null : formatWait(micros);
   };

@@ -10,6 +10,7 @@ import { isSwitchedOn } from '../scenario/engine-switches.ts';
 import { InvariantError } from '../scenario/errors.ts';
 import type { LinkSettings } from '../scenario/intervention.ts';
 import { defaultLinkSettings, latencyByRegion } from '../scenario/scenario.ts';
+import { PASSAGE_MICROS, passes } from './by-hand.ts';
 import { chargeSend } from './costs.ts';
 import { hasImpossibleState } from './impossible-state.ts';
 import {
@@ -108,7 +109,9 @@ export const transmit = (
   link.sequence += 1;
   const { sequence } = link;
   const firstDraw = sequence * DRAWS_PER_MESSAGE;
-  const latency = drawLatency(draw(key, firstDraw + LATENCY_DRAW), settings);
+  const latency = world.standstill
+    ? PASSAGE_MICROS
+    : drawLatency(draw(key, firstDraw + LATENCY_DRAW), settings);
   const departsAtMicros = chargeSend(world, from, message);
   let arrivesAtMicros = departsAtMicros + latency;
   let diesAtMicros: Micros | null = null;
@@ -189,7 +192,8 @@ const operationOf = ({ request, type }: RequestMessage | ReplyMessage): Operatio
   return operationIdOf(request);
 };
 
-const enqueue = (world: WorldState, item: QueuedMessage): void => {
+const enqueue = (world: WorldState, sent: QueuedMessage): void => {
+  const item: QueuedMessage = passes(world, sent) ? { ...sent, isTold: true } : sent;
   world.queue.push(item);
   if (world.onRecord !== null) world.sent[world.sentCount++] = item;
 };

@@ -25,6 +25,8 @@ const unmatchedReason = ({ met }: Resolved): string => {
 
 /** Returns why a step cannot change its node, or null if it can. */
 const redundancyOf = (world: WorldState, intervention: Intervention): string | null => {
+  if (['deliverAll', 'awaitTimer'].includes(intervention.kind) && !world.standstill)
+    return 'Time is not held.';
   if (!('node' in intervention)) return null;
   const { kind, node } = intervention;
   const { isDestroyed, status } = getNode(world, node) ?? {};

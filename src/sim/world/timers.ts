@@ -42,6 +42,51 @@ const drawnSpan = (node: NodeRuntime, after: MicrosRange | ExponentialWait): Mic
 const worldSpan = (span: Micros, clockRate: number): Micros =>
   span === 0 ? 0 : Math.max(1, Math.round(span / clockRate));
 
+/** A stopped timer has no queued event. Any that it had is skipped. */
+const STOPPED = { queuedOrder: -1, queuedMicros: 0 } as const;
+
+/** Returns a timer as it stands now. A stopped one has the time left that it had when it stopped. */
+export const withTimeLeft = ({ nowMicros, standstill }: WorldState, timer: Timer): Timer => {
+  if (standstill === null || timer.queuedOrder >= 0) return timer;
+  const { firesAtMicros, setAtMicros } = timer;
+  const stoodMicros = Math.max(0, nowMicros - Math.max(standstill.sinceMicros, setAtMicros));
+  return {
+    ...timer,
+    setAtMicros: setAtMicros + stoodMicros,
+    firesAtMicros: firesAtMicros + stoodMicros,
+  };
+};
+
+/** Stops every timer that is not yet due. */
+export const stopTimers = ({ nodes, nowMicros }: WorldState): void => {
+  for (const { timers } of nodes)
+    for (const [name, timer] of timers)
+      if (timer.firesAtMicros > nowMicros) timers.set(name, { ...timer, ...STOPPED });
+};
+
+const listStopped = (world: WorldState) =>
+  world.nodes.flatMap((node) =>
+    [...node.timers]
+      .filter(([, { queuedOrder }]) => queuedOrder < 0)
+      .map(([name, timer]) => ({ name, node, timer: withTimeLeft(world, timer) })),
+  );
+
+/** Lets the stopped timers run until a time, or with null for good. */
+export const runTimers = (world: WorldState, untilMicros: Micros | null): void => {
+  const stopped = listStopped(world);
+  world.standstill &&=
+    untilMicros === null ? null : { ...world.standstill, sinceMicros: untilMicros };
+  for (const { name, node, timer } of stopped) schedule(world, node, name, timer);
+};
+
+/** Returns when the first stopped timer of a running node would fire, or null if there is none. */
+export const nextTimerMicros = (world: WorldState): Micros | null => {
+  const times = listStopped(world)
+    .filter(({ node }) => node.status === 'up')
+    .map(({ timer }) => timer.firesAtMicros);
+  return times.length === 0 ? null : Math.min(...times);
+};
+
 /** Schedules a timer, reusing its queued event if that is due early enough. */
 export const schedule = (
   world: WorldState,
@@ -52,6 +97,10 @@ export const schedule = (
   const known = node.timers.get(name);
   const { setAtMicros, firesAtMicros, cause, operation } = timer;
   const { timers } = node;
+  if (world.standstill && firesAtMicros > Math.max(world.nowMicros, world.standstill.sinceMicros)) {
+    timers.set(name, { setAtMicros, firesAtMicros, cause, operation, ...STOPPED });
+    return;
+  }
   if (
     known !== undefined &&
     known.queuedOrder >= 0 &&
@@ -106,7 +155,7 @@ export const startTimer = (
 export const fireNow = (world: WorldState, node: NodeRuntime, name: string, timer: Timer): void => {
   const order = world.order++;
   node.timers.set(name, {
-    ...timer,
+    ...withTimeLeft(world, timer),
     // Its cause is this event, not the one that set it.
     cause: world.eventCount,
     firesAtMicros: world.nowMicros,
@@ -130,7 +179,9 @@ export const cancelTimer = (node: NodeRuntime, name: string): void => {
 
 /** Changes a node's clock rate. Running timers keep their remaining local time. */
 export const changeClockRate = (world: WorldState, node: NodeRuntime, rate: number): void => {
-  const { nowMicros } = world;
+  const { nowMicros, standstill } = world;
+  // Stopped timers must count from now, before they are scaled.
+  if (standstill) runTimers(world, Math.max(nowMicros, standstill.sinceMicros));
   const showed =
     node.clockShowedMicros + Math.floor((nowMicros - node.clockSetAtMicros) * node.clockRate);
   const before = node.clockRate;

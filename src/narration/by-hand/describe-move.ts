@@ -1,0 +1,185 @@
+import {
+  formatCount,
+  formatList,
+  formatServers,
+  toSentence,
+} from '../../kit/presentation/words.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { EventRecord, InterventionRecord, MessageInFlight } from '../../sim/run/record.ts';
+import { withoutRoutine } from '../cluster/routine-messages.ts';
+import { describeChanges, listSends } from '../messages/reaction.ts';
+import type { OutcomeKind } from '../model/outcome.ts';
+import { HEADLINE_CHARACTERS, type Stop } from '../model/stop.ts';
+import { lossText, narration } from '../text/events.ts';
+import { timerName } from '../waits/timer-names.ts';
+import { lossesIn } from './messages-shown.ts';
+
+/** All that one move by hand has done. */
+export interface MoveFacts {
+  readonly protocol: Protocol;
+  /** The actions of its instant, and the events that they set off. */
+  readonly actions: readonly InterventionRecord[];
+  readonly records: readonly EventRecord[];
+  /** The outcomes of both. */
+  readonly outcomes: readonly Stop[];
+  /** The sentence about the gravest thing that it has done to a request, if any. */
+  readonly harm: string | undefined;
+  /** Whether time already stood still before it. */
+  readonly wasByHand: boolean;
+  readonly waitingCount: number;
+}
+
+const MAX_NOTES = 2;
+
+/** The outcomes that Deliver all tells, gravest first. */
+const RESULTS: readonly OutcomeKind[] = [
+  'lost',
+  'discarded',
+  'diverged',
+  'aborted',
+  'elected',
+  'committed',
+  'refused',
+  'answered',
+  'converged',
+];
+
+const quote = (protocol: Protocol, { message }: MessageInFlight): string =>
+  `“${protocol.describeMessage(message).label}”`;
+
+/** Says what a server does in its events: what its notes say, or else what changes, or else what it sends. */
+const listDeeds = (protocol: Protocol, own: readonly EventRecord[]): readonly string[] => {
+  const notes = own.flatMap(({ effects }) =>
+    effects.flatMap((effect) => (effect.kind === 'note' && effect.text) || []),
+  );
+  if (notes.length > 0) return [...new Set(notes)].slice(0, MAX_NOTES);
+  const [before, after] = [own[0]?.before, own.at(-1)?.after];
+  const changes = before && after ? describeChanges(protocol, before, after) : [];
+  if (changes.length > 0) return [formatList(changes)];
+  const [sent] = own.flatMap((record) => listSends(protocol, record));
+  return sent ? [`sends ${sent}`] : [];
+};
+
+/** Tells what the nodes have done, in the order in which they began. `subject` has just been named. */
+const describeNodes = ({ protocol, records }: MoveFacts, subject?: NodeId): readonly string[] => {
+  const nodes = [
+    ...new Set(records.flatMap(({ kind, node }) => (kind !== 'operation' && node) || [])),
+  ];
+  return nodes.flatMap((node) => {
+    const own = records.filter((each) => each.node === node && each.kind !== 'operation');
+    const deeds = isServerId(node)
+      ? listDeeds(protocol, own)
+      : own.flatMap((record) => narration(protocol, record)?.text ?? []).slice(-1);
+    return deeds.map((deed, index) =>
+      toSentence(`${index > 0 || (node === subject && node === nodes[0]) ? 'It' : node} ${deed}`),
+    );
+  });
+};
+
+/** Tells the messages that the network has lost, apart from those that the user has dropped. */
+const describeLosses = ({ actions, protocol, records }: MoveFacts): readonly string[] => {
+  const losses = withoutRoutine(protocol, [...actions, ...records].flatMap(lossesIn)).filter(
+    ({ lossReason }) => lossReason !== 'dropped',
+  );
+  const [first] = losses;
+  if (!first?.lossReason) return [];
+  const isAlike = losses.every(
+    (each) =>
+      quote(protocol, each) === quote(protocol, first) && each.lossReason === first.lossReason,
+  );
+  const receivers = formatServers([...new Set(losses.map(({ to }) => to))]);
+  return isAlike
+    ? [`${quote(protocol, first)} never reaches ${receivers}: ${lossText(first.lossReason)}.`]
+    : [`${losses.length} messages to ${receivers} are lost.`];
+};
+
+const describeHold = ({ waitingCount, wasByHand }: MoveFacts, holdsClients: boolean): string => {
+  if (wasByHand)
+    return holdsClients
+      ? 'Clients’ requests and replies now wait too, so you can delay or drop them.'
+      : 'Clients’ requests and replies no longer wait.';
+  return waitingCount > 0
+    ? 'Time stands still, and messages wait on their links. Choose one to deliver it.'
+    : 'Time stands still. Send a request, or fire a timer with a server’s stopwatch. Its messages will wait for you.';
+};
+
+const describeCrash = ({ protocol }: MoveFacts, dropped: readonly MessageInFlight[]): string => {
+  const [first, second] = dropped;
+  const what =
+    first && !second
+      ? `${quote(protocol, first)} to ${first.to} is`
+      : `The ${dropped.length} messages that it had sent are`;
+  return `${what} dropped too. In a real network, ${second ? 'they' : 'it'} could still arrive: a crash does not recall what was sent.`;
+};
+
+const describeDeliveries = ({ outcomes, protocol, records }: MoveFacts): readonly string[] => {
+  const count = records.filter(({ kind }) => kind === 'deliver').length;
+  const results = RESULTS.flatMap(
+    (kind) => outcomes.findLast((each) => each.kind === kind && !each.isRoutine)?.text ?? [],
+  );
+  const last = records.findLast((record) => narration(protocol, record) && record.node);
+  const step = last && toSentence(`${last.node} ${narration(protocol, last)?.text}`);
+  return [
+    `${formatCount(count, 'message arrives', 'messages arrive')}.`,
+    ...(results.length > 0 || !step ? results : [step]),
+  ];
+};
+
+const describeTimers = (facts: MoveFacts): readonly string[] => {
+  const fired = facts.records.flatMap((each) =>
+    each.kind === 'timer' && each.node ? { node: each.node, timer: each.timer } : [],
+  );
+  const nodes = [...new Set(fired.map(({ node }) => node))];
+  const [first] = fired;
+  if (first === undefined) return ['No timer is running.'];
+  return nodes.length > 1
+    ? [`The timers of ${formatServers(nodes)} fire together.`, ...describeNodes(facts)]
+    : [`${first.node}’s ${timerName(first)} fires.`, ...describeNodes(facts, first.node)];
+};
+
+/** Returns a move's sentences. The first names the move, and the others may be left out from the end. */
+const listSentences = (facts: MoveFacts, actionText: string): readonly string[] => {
+  const { actions, protocol, records } = facts;
+  const [{ entry, skipped, touched } = {} as Partial<InterventionRecord>] = actions;
+  const action = skipped === undefined ? entry?.intervention : undefined;
+  const dropped = actions.flatMap(lossesIn).filter(({ lossReason }) => lossReason === 'dropped');
+  switch (action?.kind) {
+    case 'hold':
+      return [describeHold(facts, action.clients === true)];
+    case 'deliverAll':
+      return describeDeliveries(facts);
+    case 'awaitTimer':
+    case 'fireTimer':
+      return describeTimers(facts);
+    case 'deliverNow': {
+      if (touched === undefined || records.length === 0) break;
+      // A client's own sentence names the reply.
+      if (!isServerId(touched.to) && describeNodes(facts).length > 0) return describeNodes(facts);
+      const deeds = describeNodes(facts, touched.to);
+      return [
+        `${touched.to} receives ${quote(protocol, touched)} from ${touched.from}.`,
+        ...(records.every((each) => each.before === each.after) && deeds.length === 0
+          ? ['Nothing changes.']
+          : deeds),
+      ];
+    }
+    case 'kill':
+      if (dropped.length === 0) break;
+      return [`${action.node} crashes. ${describeCrash(facts, dropped)}`];
+  }
+  return [actionText, ...describeNodes(facts)];
+};
+
+/** Tells a move by hand and what it has set off, and forecasts nothing. `actionText` is the usual caption of its actions. */
+export const describeMove = (facts: MoveFacts, actionText: string): string => {
+  const [opening = '', ...others] = [...listSentences(facts, actionText), ...describeLosses(facts)];
+  const told = [opening];
+  const ending = facts.harm ?? '';
+  for (const sentence of new Set(others)) {
+    const isFirstNews = told.length === 1 && ending === '';
+    if (isFirstNews || [...told, sentence, ending].join(' ').length <= HEADLINE_CHARACTERS)
+      told.push(sentence);
+  }
+  return [...told, ending].join(' ').trimEnd();
+};

@@ -1,0 +1,98 @@
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import { instantsOfMove } from '../../sim/run/by-hand.ts';
+import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { withoutRoutine } from '../cluster/routine-messages.ts';
+import { timerName } from '../waits/timer-names.ts';
+import { listWaiting, messagesByAge } from './waiting.ts';
+
+/** Something that the user can do by hand, with its name on a button. */
+export interface Move {
+  readonly label: string;
+  readonly action: Intervention;
+}
+
+/** The main button has two lines, so a longer name of a message keeps only its first word. */
+const MAX_NAME_CHARACTERS = 14;
+
+/** If more timers are due together, as in gossip, their messages would hide each other. */
+const MAX_TIMERS_AT_ONCE = 9;
+
+/** Returns the action that delivers a message. */
+export const deliveryOf = (message: MessageInFlight): Intervention => ({
+  kind: 'deliverNow',
+  message: messageIdOf(message),
+});
+
+/** Names a message with its ends: `COMMIT from n1 to n2`. */
+export const nameMessage = ({ protocol }: Run, { from, message, to }: MessageInFlight): string =>
+  `${protocol.describeMessage(message).label} from ${from} to ${to}`;
+
+interface StoppedTimer extends Move {
+  readonly node: NodeId;
+  /** `n1’s election timeout`. */
+  readonly name: string;
+  readonly firesAtMicros: Micros;
+}
+
+/** Lists the timers of the running nodes, the first to be due first, as moves that fire them. */
+export const listTimers = ({ world }: Run): readonly StoppedTimer[] =>
+  world.nodeIds
+    .map((id) => world.node(id))
+    .filter(({ status }) => status === 'up')
+    .flatMap(({ id: node, timers }) =>
+      timers.map(({ firesAtMicros, name: timer }) => {
+        const name = `${node}’s ${timerName({ node, timer })}`;
+        const action = { kind: 'fireTimer', node, timer } as const;
+        return { action, firesAtMicros, label: `Fire ${name}`, name, node };
+      }),
+    )
+    .sort((one, other) => one.firesAtMicros - other.firesAtMicros);
+
+/** Returns the oldest message that is not stale. A protocol that assumes FIFO links first gets those before it on its link. */
+const nextMessageOf = (run: Run): MessageInFlight | undefined => {
+  const waiting = listWaiting(run);
+  const next = (waiting.find(({ isStale }) => !isStale) ?? waiting[0])?.message;
+  return run.protocol.guarantees.some(({ needsFifo }) => needsFifo)
+    ? waiting.find(({ message: { from, to } }) => from === next?.from && to === next.to)?.message
+    : next;
+};
+
+/** Returns the move of the main button: a delivery, or else a wait for the next timer. Null if nothing can happen. */
+export const nextMoveOf = (run: Run): Move | null => {
+  const message = nextMessageOf(run);
+  if (message) {
+    const { label } = run.protocol.describeMessage(message.message);
+    const name =
+      label.length > MAX_NAME_CHARACTERS ? label.split(/[ (]/)[0] : label.replaceAll(' ', '\u00a0');
+    return { label: `Deliver ${name} to\u00a0${message.to}`, action: deliveryOf(message) };
+  }
+  const timers = listTimers(run);
+  const [first] = timers;
+  if (first === undefined) return null;
+  return timers[MAX_TIMERS_AT_ONCE]?.firesAtMicros === first.firesAtMicros
+    ? first
+    : { label: `Wait for ${first.name}`, action: { kind: 'awaitTimer' } };
+};
+
+const STOP_TIME: Intervention = { kind: 'hold', byHand: true };
+
+/** Returns the actions that stop time. Routine messages under way arrive, and without timers there are no new rounds. */
+export const stopTime = (run: Run): readonly Intervention[] => {
+  const messages = messagesByAge(run.world);
+  const important = withoutRoutine(run.protocol, messages);
+  const routine = messages.filter((each) => !important.includes(each));
+  if (routine.length === 0) return [STOP_TIME];
+  // Their replies arrive too, unless that would take a step that the user may want to see.
+  const whole: readonly Intervention[] = [STOP_TIME, { kind: 'deliverAll' }];
+  const world = run.forkNow();
+  const caused = [...messages];
+  world.recordTo(({ sent }) => caused.push(...sent));
+  for (const action of whole) world.intervene(world.entryFor(action), []);
+  for (const micros of instantsOfMove(world)) world.advanceTo(micros);
+  return withoutRoutine(run.protocol, caused).length === 0
+    ? whole
+    : [STOP_TIME, ...routine.map(deliveryOf)];
+};

@@ -1,0 +1,80 @@
+import type { WorldView } from '../../sim/protocol/world-view.ts';
+import { type EventRecord, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { descriptionOf } from '../cluster/descriptions.ts';
+
+/** A message that waits for the user. */
+export interface Waiting {
+  readonly message: MessageInFlight;
+  /** Whether it belongs to an epoch that one of its ends has left, or its receiver would ignore it. */
+  readonly isStale: boolean;
+}
+
+/** Only this many are tried out, oldest first, because each costs a step on a copy of the cluster. */
+const MAX_TRIED = 40;
+
+/** Returns the messages in flight that will not be lost, oldest first. */
+export const messagesByAge = (world: WorldView): readonly MessageInFlight[] =>
+  world
+    .messages()
+    .filter(({ diesAtMicros }) => diesAtMicros === null)
+    .sort(
+      (one, other) =>
+        one.cause - other.cause ||
+        world.nodeIds.indexOf(one.to) - world.nodeIds.indexOf(other.to) ||
+        one.sequence - other.sequence ||
+        one.copy - other.copy,
+    );
+
+const isOutdated = ({ protocol, world }: Run, { from, message, to }: MessageInFlight): boolean => {
+  const { epoch } = protocol.describeMessage(message);
+  return [from, to].some((id) => {
+    const { kind, state } = world.node(id);
+    const own = kind === 'server' ? descriptionOf(protocol, state).epoch : null;
+    return epoch !== null && own !== null && epoch < own;
+  });
+};
+
+/** Returns a test of whether a message would change nothing, which delivers it in a copy of the cluster. */
+const createTrial = (run: Run): ((message: MessageInFlight) => boolean) => {
+  const world = run.forkNow();
+  const checkpoint = world.checkpoint();
+  return (message) => {
+    const records: EventRecord[] = [];
+    world.restore(checkpoint);
+    world.recordTo((record) => records.push(record));
+    try {
+      world.intervene(world.entryFor({ kind: 'deliverNow', message: messageIdOf(message) }), []);
+      world.advanceTo(world.nowMicros);
+    } catch (error) {
+      // The run itself reports the error if the user delivers the message.
+      if (!(error instanceof ScenarioError)) throw error;
+    }
+    return records.some(
+      ({ after, before, effects, kind }) =>
+        kind === 'deliver' && after === before && effects.every((each) => each.kind === 'note'),
+    );
+  };
+};
+
+const cache = new WeakMap<EventRecord, readonly Waiting[]>();
+
+/** Lists the messages that wait at a run's position, oldest first. */
+export const listWaiting = (run: Run): readonly Waiting[] => {
+  const last = run.records.at(run.eventCount - 1);
+  const known = last && cache.get(last);
+  if (known) return known;
+  const messages = messagesByAge(run.world);
+  const isIgnored = messages.length > 0 ? createTrial(run) : () => false;
+  // A refusal changes nothing either, but is often the point of a figure.
+  const isRefusal = ({ message }: MessageInFlight): boolean =>
+    run.protocol.describeMessage(message).family === 'refusal';
+  const waiting = messages.map((message, index) => ({
+    message,
+    isStale:
+      isOutdated(run, message) || (index < MAX_TRIED && !isRefusal(message) && isIgnored(message)),
+  }));
+  if (last) cache.set(last, waiting);
+  return waiting;
+};

@@ -1,0 +1,113 @@
+import type { Phases } from '../../sim/protocol/phases.ts';
+import { findStandstill, instantsOfMove } from '../../sim/run/by-hand.ts';
+import type { InterventionRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { describeMove } from '../by-hand/describe-move.ts';
+import { messagesByAge } from '../by-hand/waiting.ts';
+import { phasesFor } from '../endings/factual-phases.ts';
+import { fatesOf } from '../endings/fates.ts';
+import { type Forecast, forecastOf, viewOf } from '../forecast/forecast.ts';
+import { complete } from '../forecast/task.ts';
+import type { FateClaim } from '../model/claim.ts';
+import { harmOf, rankClaims } from '../model/harm.ts';
+import { isDropped } from '../model/result.ts';
+import { type Episode, PLAIN_STOP, type Stop } from '../model/stop.ts';
+import { joinSubjects } from '../model/subjects.ts';
+import type { Episodes, Guide } from '../stops/guide.ts';
+import { lookBefore } from './close-episode.ts';
+import { actionStops } from './opening.ts';
+
+/** Returns how long the move before an event takes. */
+const durationOf = (run: Run, fromEvent: number): number => {
+  const world = run.fork(fromEvent);
+  const fromMicros = world.nowMicros;
+  try {
+    for (const micros of instantsOfMove(world)) world.advanceTo(micros);
+  } catch (error) {
+    // The run itself reports the error.
+    if (!(error instanceof ScenarioError)) throw error;
+  }
+  return world.nowMicros - fromMicros;
+};
+
+const isHarmed = (fate: FateClaim): boolean => harmOf(fate) === 'damage' || isDropped(fate.result);
+
+/** Tells the gravest thing that a move has done to a request, such as a stale read or an overwritten entry. */
+const describeHarm = (run: Run, phases: Phases<never>, forecast: Forecast): string | undefined => {
+  const { earlier } = lookBefore({ forecast, phases, run }, []);
+  const known = new Set(earlier.filter(isHarmed).map(({ request }) => request.id));
+  const [gravest] = rankClaims(
+    fatesOf(run.protocol, phases, viewOf(forecast, [])).filter(
+      (fate) => isHarmed(fate) && !known.has(fate.request.id),
+    ),
+  );
+  return gravest && (gravest.brief ?? gravest.text);
+};
+
+/** Returns the episode of a move by hand. Its one stop is where all that the move has set off comes to rest. */
+const computeMove = (
+  run: Run,
+  phases: Phases<never>,
+  actions: readonly InterventionRecord[],
+  fromEvent: number,
+): Episode => {
+  const [firstAction] = actions;
+  const firstEvent = firstAction?.index ?? fromEvent;
+  const forecast = complete(forecastOf(run, fromEvent, durationOf(run, fromEvent)));
+  const { log, records, untilMicros, world } = forecast;
+  const [opening] = actionStops(run, firstEvent, log, world);
+  world.advanceTo(untilMicros);
+  const outcomes = log.outcomes.filter(({ event }) => event >= firstEvent);
+  const facts = {
+    protocol: run.protocol,
+    actions,
+    records: [...run.records.between(firstEvent, fromEvent), ...records].filter(
+      ({ kind }) => kind !== 'intervention',
+    ),
+    outcomes,
+    harm: describeHarm(run, phases, forecast),
+    wasByHand: findStandstill(run, firstEvent) !== undefined,
+    waitingCount: messagesByAge(world).length,
+  };
+  const stop: Stop = {
+    ...PLAIN_STOP,
+    type: 'outcome',
+    atMicros: Math.max(untilMicros, forecast.fromMicros),
+    event: world.eventCount - 1,
+    text: describeMove(facts, opening?.text ?? ''),
+    subject: { ...joinSubjects(...outcomes.map(({ subject }) => subject)), messages: [] },
+  };
+  return { firstAction, fromEvent, isMove: true, stops: [stop], traffic: null, question: null };
+};
+
+/** Tells each move by hand as an episode with one stop, and leaves the other actions to the guide. */
+export const createMoveSource = (guide: Guide): Episodes => {
+  const cache = new WeakMap<InterventionRecord, Episode>();
+  const moveBefore = (run: Run, eventCount: number): Episode | undefined => {
+    const past = run.interventions.filter(({ index }) => index < eventCount);
+    const last = past.at(-1);
+    if (!last || !findStandstill(run, eventCount)) return undefined;
+    const actions = past.filter(({ atMicros }) => atMicros === last.atMicros);
+    const episode =
+      cache.get(last) ?? computeMove(run, phasesFor(run, guide.phases), actions, last.index + 1);
+    cache.set(last, episode);
+    return episode;
+  };
+  function* prepareEpisode(run: Run, fromEvent: number) {
+    return moveBefore(run, fromEvent) ?? (yield* guide.prepareEpisode(run, fromEvent));
+  }
+  return {
+    prepareEpisode,
+    episodeFrom: (run, fromEvent) => complete(prepareEpisode(run, fromEvent)),
+    firstActionOf: guide.firstActionOf,
+    hasEpisode: (run, fromEvent) =>
+      findStandstill(run, fromEvent) !== undefined || guide.hasEpisode(run, fromEvent),
+    beginEpisode(run, log) {
+      const preview = moveBefore(run, run.eventCount);
+      return preview
+        ? { preview, steps: prepareEpisode(run, preview.fromEvent) }
+        : guide.beginEpisode(run, log);
+    },
+  };
+};

@@ -1,0 +1,72 @@
+import { useId } from 'react';
+import { formatCount } from '../../../kit/presentation/words.ts';
+import { listWaiting } from '../../../narration/by-hand.ts';
+import {
+  holdClients,
+  holdsClients,
+  keepCrashedMessages,
+  letTimeRun,
+  listCrashDrops,
+} from '../../../session/by-hand/commands.ts';
+import { listMessageChoices } from '../../../session/messages/message-choices.ts';
+import { type Session, useOwnSession, useSession } from '../../../session/store.ts';
+import { Button } from '../../../ui/Button.tsx';
+import type { MenuGroups } from '../../../ui/Menu.tsx';
+import { MenuButton } from '../../../ui/MenuButton.tsx';
+import { Switch } from '../../../ui/Switch.tsx';
+import styles from './ByHandLine.module.css';
+
+const dropMenu = (own: Session): MenuGroups => {
+  const run = own.playback.theRun();
+  const messages = listWaiting(run).map(({ message }) => message);
+  return [
+    listMessageChoices(run.protocol, messages).map(({ label, value }) => ({
+      label,
+      onSelect: () => own.intervene({ kind: 'drop', message: value }),
+    })),
+  ];
+};
+
+/** The line below the caption while time stands still. */
+export const ByHandLine = () => {
+  const own = useOwnSession();
+  const switchId = useId();
+  const count = useSession(({ run }) => (run ? listWaiting(run).length : 0));
+  const dropCount = useSession(({ run }) => (run ? listCrashDrops(run).length : 0));
+  const hasClients = useSession(({ run }) => Boolean(run?.scenario.clients.length));
+  const isHoldingClients = useSession(({ run }) => run !== null && holdsClients(run));
+  return (
+    <>
+      <span>
+        <b data-unspoken>By hand. </b>
+        <span className={styles['count']}>
+          {count === 0 ? 'No message waits' : formatCount(count, 'message waits', 'messages wait')}.
+        </span>
+      </span>
+      {dropCount > 0 && (
+        <Button onClick={() => keepCrashedMessages(own)}>
+          {dropCount > 1 ? 'Keep its messages' : 'Keep its message'}
+        </Button>
+      )}
+      <MenuButton data-unspoken disabled={count === 0} groups={() => dropMenu(own)}>
+        Drop…
+      </MenuButton>
+      <Button data-unspoken shortcut="Shift+H" onClick={() => letTimeRun(own)}>
+        Let time run
+      </Button>
+      {hasClients && (
+        <span className={styles['switch']} data-unspoken>
+          <Switch
+            id={switchId}
+            label="Hold clients’ messages"
+            on={isHoldingClients}
+            onChange={(isOn) => holdClients(own, isOn)}
+          />
+          <label htmlFor={switchId}>
+            Hold clients<span>’ messages</span>
+          </label>
+        </span>
+      )}
+    </>
+  );
+};

@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react';
+import { listWaiting, nextMoveOf } from '../../../narration/by-hand.ts';
+import { hasLaterAction } from '../../../narration/index.ts';
+import { takeNextMove } from '../../../session/by-hand/commands.ts';
+import { useOwnSession, useSession } from '../../../session/store.ts';
+import { StepButton } from './StepButton.tsx';
+import { BACK, NEXT } from './step-choices.ts';
+
+/** Back, Deliver all and the next move. Children go before the last. */
+export const ByHandSteps = ({ children }: { readonly children?: ReactNode }) => {
+  const own = useOwnSession();
+  const hasWaiting = useSession(({ run }) => run !== null && listWaiting(run).length > 0);
+  const label = useSession(
+    ({ run }) =>
+      run &&
+      (hasLaterAction(run) || run.world.nextEventMicros() !== null
+        ? NEXT.label
+        : nextMoveOf(run)?.label),
+  );
+  return (
+    <>
+      <StepButton {...BACK} />
+      <StepButton
+        label="Deliver all"
+        tip="Deliver the waiting messages and those that they cause, oldest first"
+        disabled={!hasWaiting}
+        onClick={() => own.intervene({ kind: 'deliverAll' })}
+        data-middle
+      />
+      {children}
+      <StepButton
+        {...NEXT}
+        label={label ?? 'Nothing waits'}
+        aria-disabled={!label}
+        onClick={() => takeNextMove(own)}
+        data-main-action
+        data-wide
+      />
+    </>
+  );
+};

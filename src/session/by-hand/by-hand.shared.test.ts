@@ -1,0 +1,114 @@
+import { expect, it } from 'vitest';
+import { judgeRun } from '../../check/run/judge-run.ts';
+import { causeOf } from '../../check/run/violation-cause.ts';
+import { deliveryOf, listTimers, listWaiting, stopTime } from '../../narration/by-hand.ts';
+import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
+import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
+import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
+import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
+import { Draws } from '../../sim/data/draws.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import { seconds } from '../../sim/data/time.ts';
+import { messageIdOf } from '../../sim/run/record.ts';
+import { Run } from '../../sim/run/run.ts';
+import { restartLastCrashed } from '../actions/commands.ts';
+import { sendMainRequest } from '../testing/main-request.ts';
+import { openFreePlay } from '../testing/open-free-play.ts';
+import { holdClients, holdsClients, takeNextMove } from './commands.ts';
+
+const MOVE_COUNT = 30;
+const MAX_PRESSES = 150;
+const BAD_WORDING = /undefined|NaN|\[object|\.\.| {2}|^$/;
+
+const openByHand = async (protocol, settings = {}) => {
+  const play = await openFreePlay(protocol, undefined, settings);
+  play.session.interveneAll(stopTime(play.run()));
+  return play;
+};
+
+/** Lists what a user can do on the stage, with how often each is chosen. */
+const listChoices = (play, draws) => {
+  const { run, session } = play;
+  const waiting = listWaiting(run()).map(({ message }) => message);
+  const timers = listTimers(run());
+  const act = (action) => () => session.intervene(action());
+  const onMessage = (kind) => act(() => ({ kind, message: messageIdOf(draws.oneOf(waiting)) }));
+  const ifWaiting = (weight) => (waiting.length > 0 ? weight : 0);
+  const node = draws.oneOf(run().world.nodeIds.filter(isServerId));
+  return [
+    { weight: 10, take: () => takeNextMove(session) },
+    { weight: 4, take: () => sendMainRequest(play) },
+    { weight: ifWaiting(12), take: act(() => deliveryOf(draws.oneOf(waiting))) },
+    { weight: ifWaiting(2), take: act(() => ({ kind: 'deliverAll' })) },
+    { weight: ifWaiting(1), take: onMessage('drop') },
+    { weight: ifWaiting(1), take: onMessage('duplicate') },
+    { weight: timers.length > 0 ? 2 : 0, take: act(() => draws.oneOf(timers).action) },
+    { weight: 1, take: act(() => ({ kind: 'kill', node })) },
+    { weight: 2, take: () => restartLastCrashed(session) },
+    { weight: 1, take: () => holdClients(session, !holdsClients(run())) },
+  ];
+};
+
+/** Returns the timers that have fired since an event although nobody asked, and no step set them to zero. */
+const listUnaskedTimers = (run, fromEvent) => {
+  const records = [...run.records.between(fromEvent, run.eventCount)];
+  return records.some(({ entry }) => entry?.intervention.kind === 'awaitTimer')
+    ? []
+    : records.filter(
+        ({ atMicros, byHand, cause, kind }) =>
+          kind === 'timer' && !byHand && run.events.atMicrosOf(cause) !== atMicros,
+      );
+};
+
+const listBrokenGuarantees = (run) =>
+  judgeRun(run)
+    .filter((verdict) => verdict.status === 'violated' && causeOf(run, verdict) === 'bug')
+    .map(({ id, sentence }) => `${id}: ${sentence}`);
+
+const replayLink = ({ eventCount, nowMicros, protocol, scenario }) => {
+  const { hash } = encodeLink({ scenario, atMicros: nowMicros, eventCount }, []);
+  const replay = Run.start(protocol, decodeLink(hash).scenario);
+  replay.advanceTo(nowMicros);
+  return replay;
+};
+
+export const tests: SharedTests = (protocol) => {
+  it('completes the first request with the main button alone', async () => {
+    const play = await openByHand(protocol);
+    const { run, session } = play;
+    const before = run().operations.length;
+    sendMainRequest(play);
+    const isOpen = () => run().operations[before]?.outcome === 'open';
+    for (let presses = 0; presses < MAX_PRESSES && isOpen(); presses++) {
+      takeNextMove(session);
+    }
+    expect(run().operations[before]?.outcome ?? 'ok').toBe('ok');
+    expect(listBrokenGuarantees(run())).toEqual([]);
+  });
+
+  randomSearch(
+    'fires no timer by itself, replays from its link and keeps its guarantees under any moves by hand',
+    { count: 2, cost: 5, regressions: regressionSeedsOf(protocol, 'byHand') },
+    async (seeds) => {
+      for (const seed of seeds) {
+        const draws = new Draws(seed, 'by hand');
+        const play = await openByHand(protocol, { seed });
+        const { run, session } = play;
+        for (let count = 0; count < MOVE_COUNT; count++) {
+          const { eventCount } = run();
+          draws.weighted(listChoices(play, draws)).take();
+          expect(run().world.isByHand).toBe(true);
+          expect(run().world.nextEventMicros()).toBeNull();
+          expect(listUnaskedTimers(run(), eventCount)).toEqual([]);
+          expect(play.stop().atMicros).toBe(run().nowMicros);
+          expect(play.stop().text).not.toMatch(BAD_WORDING);
+        }
+        expect(replayLink(run()).fingerprint()).toBe(run().fingerprint());
+        session.intervene({ kind: 'release' });
+        run().advanceTo(run().nowMicros + seconds(2));
+        expect(listBrokenGuarantees(run())).toEqual([]);
+        expect(replayLink(run()).fingerprint()).toBe(run().fingerprint());
+      }
+    },
+  );
+};

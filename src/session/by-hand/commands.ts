@@ -1,0 +1,77 @@
+import { nextMoveOf, stopTime } from '../../narration/by-hand.ts';
+import { hasLaterAction, loadGuide, nextStopMicros } from '../../narration/index.ts';
+import { runOptions } from '../../scenario/run-options.ts';
+import { findStandstill } from '../../sim/run/by-hand.ts';
+import type { InterventionRecord } from '../../sim/run/record.ts';
+import { Run } from '../../sim/run/run.ts';
+import { currentBranch } from '../branches/branches.ts';
+import { withModule } from '../free-play/start-again.ts';
+import { pageLayout } from '../page/layout.ts';
+import type { Session } from '../store.ts';
+import { whyNotByHand } from './mode.ts';
+
+/** Stops time, so that the user delivers the messages and fires the timers. */
+export const stopTimeIn = (own: Session): void => {
+  const reason = whyNotByHand(own.limits, own.store.getState());
+  if (reason !== null) {
+    own.playback.refuse(`By hand is not available here, because ${reason}.`, 'stage');
+    return;
+  }
+  own.pause();
+  withModule(
+    own,
+    () => loadGuide(own.playback.theRun().protocol),
+    () => {
+      pageLayout.showOnPhone('stage');
+      const run = own.playback.theRun();
+      if (!run.world.isByHand) own.interveneAll(stopTime(run));
+    },
+  );
+};
+
+/** Lets the timers run and the waiting messages go on. */
+export const letTimeRun = (own: Session): void => {
+  const { isByHand } = own.playback.theRun().world;
+  if (own.intervene({ kind: 'release' }) && isByHand) own.play();
+};
+
+/** Takes the next recorded move, or else that of the main button. */
+export const takeNextMove = (own: Session): void => {
+  const run = own.playback.theRun();
+  if (nextStopMicros(run) !== null) {
+    own.nextMoment();
+    return;
+  }
+  const move = nextMoveOf(run);
+  if (move === null) own.playback.tell('No message or timer waits. Send a request.');
+  else own.intervene(move.action);
+};
+
+/** Whether clients' messages wait at a run's position. */
+export const holdsClients = (run: Run): boolean =>
+  'clients' in (findStandstill(run, run.eventCount)?.entry.intervention ?? {});
+
+/** Makes clients' requests and replies wait too, or arrive at once. */
+export const holdClients = (own: Session, isOn: boolean): void =>
+  void own.intervene({ kind: 'hold', byHand: true, ...(isOn && { clients: true }) });
+
+/** Returns the drops that have accompanied a crash, if that is the last move of a run. */
+export const listCrashDrops = (run: Run): readonly InterventionRecord[] => {
+  const { interventions } = run;
+  const move = interventions.filter(({ atMicros }) => atMicros === interventions.at(-1)?.atMicros);
+  return move[0]?.entry.intervention.kind === 'kill' && !hasLaterAction(run)
+    ? move.filter(({ entry }) => entry.intervention.kind === 'drop')
+    : [];
+};
+
+/** Takes those drops back, as an undoable edit, so that the messages can arrive after the crash. */
+export const keepCrashedMessages = (own: Session): void => {
+  const run = own.playback.theRun();
+  const drops = listCrashDrops(run).map(({ entry }) => entry);
+  const script = run.scenario.script.filter((entry) => !drops.includes(entry));
+  own.replaceRun(
+    Run.start(run.protocol, { ...run.scenario, script }, runOptions),
+    { atMicros: run.nowMicros, eventCount: null },
+    currentBranch(own.store.getState().tree),
+  );
+};
