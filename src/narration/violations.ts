@@ -2,3 +2,4 @@
 
 export { harmAt } from './violations/choose-harm.ts';
 export { formatHarm, isFresh, isInstantOf, type MarkedHarm } from './violations/marked-harm.ts';
+export { listReadEvidence, type ReadEvidence } from './violations/read-evidence.ts';

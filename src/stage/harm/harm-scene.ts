@@ -22,6 +22,7 @@ import { edgesOf } from '../quorums/outline.ts';
 import { shownQuorums } from '../quorums/shown-quorums.ts';
 import type { StageView } from '../stage-view.ts';
 import { stageViewOf } from '../use-stage.ts';
+import { evidenceLineBoxes } from './evidence-lines.ts';
 import { type Frame, framesOf } from './frames.ts';
 
 /** The shapes among which a violation's label is placed, as plain data. */
@@ -34,6 +35,8 @@ export interface HarmScene {
   readonly details: readonly Box[];
   /** The cut links within a side, which often explain the violation. */
   readonly cutLinks: readonly Segment[];
+  /** The lines from the marked reads to their servers. */
+  readonly readLines: readonly Box[];
   /** Lines through the quorums' shapes, which the label avoids if it can. */
   readonly quorumLines: readonly Segment[];
 }
@@ -98,6 +101,7 @@ export const harmSceneOf = (state: SessionState, layout: StageLayout): HarmScene
     size: layout.size,
     frames: framesOf(harm.evidence ?? [], view, layout),
     quorumLines: mode === 'paused' ? quorumLinesOf(state, layout) : [],
+    readLines: evidenceLineBoxes(harm.reads, layout),
     bodies: bodiesOf(layout),
     details: [
       ...cuts.map(({ middle }) => boxAround(middle, BREAK_REACH, BREAK_REACH)),

@@ -40,6 +40,7 @@ export const usePlacedHarm = (
       code,
       props: { ...placed, harm, isQuiet },
       covered: [placed.box, ...placed.tails.flatMap((tail) => boxesAlong(tail, TAIL_CLEARANCE))],
+      readLines: scene.readLines,
       isQuiet,
     };
   }, [code, harm, json, boundaries, taken, yielding, isMoving, isQuiet]);

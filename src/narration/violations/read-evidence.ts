@@ -1,0 +1,83 @@
+import { resultText } from '../../kit/presentation/words.ts';
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { isRead } from '../../sim/clients/operation.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
+import type { NodeState } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { isStale } from '../clients/reply-tags.ts';
+import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
+import { membersOf } from '../cluster/partitions.ts';
+import { lastRequestOf } from './standing-evidence.ts';
+
+/** A read on a client's card that shows a violation, and the server that answered it. */
+export interface ReadEvidence {
+  readonly client: NodeId;
+  readonly server: NodeId;
+  /** Set for the read that was wrong: `Answered x=1 before it got x=2`. */
+  readonly answer?: string;
+}
+
+const valueIn = (run: Run, state: NodeState, { operation }: OperationRecord): string | null =>
+  operation.kind === 'get' ? storedValue(descriptionOf(run.protocol, state), operation.key) : null;
+
+/** What was true when a read was answered. */
+interface ReplyFacts {
+  readonly wasStale: boolean;
+  /** The server's own value, if its state is known. A coordinator may have answered with another's. */
+  readonly stored: string | null | undefined;
+}
+
+/** Every frame asks, and a long run has to simulate an old event again. */
+const replyFacts = new WeakMap<OperationRecord, ReplyFacts>();
+
+const factsOf = (run: Run, read: OperationRecord): ReplyFacts => {
+  const known = replyFacts.get(read);
+  if (known) return known;
+  const reply = run.records.at(read.completedByEvent ?? 0);
+  const state = reply?.kind === 'deliver' ? run.records.at(reply.message.cause)?.after : null;
+  const facts = {
+    wasStale: isStale(run, read),
+    stored: state ? valueIn(run, state, read) : undefined,
+  };
+  replyFacts.set(read, facts);
+  return facts;
+};
+
+/** Words what a server answered, and the value that has since repaired it. */
+const describeAnswer = (run: Run, read: OperationRecord, server: NodeId): string => {
+  const { operation, result } = read;
+  if (operation.kind !== 'get' || result?.kind !== 'value')
+    return `Answered ${(result && resultText(result)) || '“empty”'}`;
+  const { stored } = factsOf(run, read);
+  const present = valueIn(run, run.world.node(server).state, read);
+  const isRepaired = stored !== undefined && present && ![stored, result.value].includes(present);
+  const answer = result.value ? `${operation.key}=${result.value}` : '“empty”';
+  return `Answered ${answer}${isRepaired ? ` before it got ${operation.key}=${present}` : ''}`;
+};
+
+/**
+ * Lists the answered reads on the cards that a violation frames, and the latest stale read on any card. They stay
+ * until their clients send another request, even if the servers have been repaired.
+ */
+export const listReadEvidence = (
+  run: Run,
+  framed: readonly EvidencePlace[],
+): readonly ReadEvidence[] => {
+  const reads = membersOf(run.world)
+    .clients.flatMap((client) => lastRequestOf(run, client) ?? [])
+    .filter(
+      ({ completedByEvent, operation, outcome }) =>
+        isRead(operation.kind) && outcome === 'ok' && (completedByEvent ?? 0) < run.eventCount,
+    )
+    .sort((one, other) => (one.completedByEvent ?? 0) - (other.completedByEvent ?? 0));
+  const wrong =
+    reads.findLast((read) => factsOf(run, read).wasStale) ??
+    reads.find(({ client }) => client === framed.at(-1)?.node);
+  return reads.flatMap((read) => {
+    const { answeredBy: server, client } = read;
+    if (!server || !run.world.nodeIds.includes(server)) return [];
+    if (read === wrong) return { client, server, answer: describeAnswer(run, read, server) };
+    return framed.some(({ node }) => node === client) ? { client, server } : [];
+  });
+};

@@ -1,0 +1,21 @@
+import type { ShownHarm } from '../../session/state.ts';
+import { type Box, boxesAlong } from '../layout/geometry.ts';
+import type { StageLayout } from '../layout/layout.ts';
+import { lineBetween } from '../links/lanes.ts';
+import { pointOn } from '../messages/message-track.ts';
+
+/** The points that approximate a bent line. */
+const SHARES = [0, 0.2, 0.4, 0.6, 0.8, 1];
+const CLEARANCE = 4;
+
+/** Returns boxes along the lines from the marked reads to the servers that answered them, which no label should cover. */
+export const evidenceLineBoxes = (reads: ShownHarm['reads'], layout: StageLayout): readonly Box[] =>
+  (reads ?? [])
+    .filter(({ client, server }) => layout.points.has(client) && layout.points.has(server))
+    .flatMap(({ client, server }) => {
+      const line = lineBetween(layout, client, server);
+      return boxesAlong(
+        SHARES.map((share) => pointOn(line, share)),
+        CLEARANCE,
+      );
+    });
