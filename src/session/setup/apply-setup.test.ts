@@ -90,7 +90,7 @@ describe('a change of setup', () => {
     start(0);
     follow();
     expect(change({ nodes: 2 }).atEnding).toMatch(
-      /^Compared with 5 servers: .*“one leader” to “no leader”/,
+      /^With 2 servers, the cluster’s state is “no leader”, whereas previously it was “one leader”\./,
     );
     expect(stop().ending.claims.map(({ kind }) => kind)).toContain('no-leader');
     writeNow(undefined, session);
@@ -106,10 +106,10 @@ describe('a change of setup', () => {
     }
     follow();
     expect(change({ network: { latencyMicros: [10_000, 20_000] } }).atEnding).toMatch(
-      /: still committed\.$/,
+      /, the result is the same: c1’s .* is committed\.$/,
     );
     expect(change({ network: { latencyMicros: [150_000, 200_000] } }).atEnding).toMatch(
-      /: was committed, now aborted/,
+      / is aborted, whereas previously it was committed\./,
     );
   });
 

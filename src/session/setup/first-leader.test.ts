@@ -93,11 +93,13 @@ it('names the map and the leader on the setup line, and says what a change did t
   write('c1');
   write('c1');
   place('Two regions');
-  expect(note()).toMatch(/no regions \(round trips of about 20 ms\): .*c1’s write takes 2 ms/);
+  expect(note()).toMatch(
+    /no regions \(round trips of about 20 ms\), c1’s write x=1 takes .*c1’s write x=2 takes 2 ms/,
+  );
   place('Three regions');
   expect(note()).toMatch(/takes 75 ms instead of 2 ms/);
   leadIn('Dublin');
-  expect(note()).toMatch(/^Compared with the leader in Virginia: c1’s write takes/);
+  expect(note()).toMatch(/^Compared with the leader in Virginia, c1’s write x=1 takes/);
   change((...cluster) => setParameters(...cluster, { preVote: true }));
   expect(line()).toContain('the first leader in Dublin');
   place('One region');

@@ -88,7 +88,7 @@ it('replays the actions, says how the wait changed, and can be undone', async ()
   place(session, 'Around the world');
   settle();
   expect(describeChange(protocol, session.store.getState().setupChange).atEnding).toMatch(
-    /Timeouts are 8× longer.*no regions \(round trips of about 20 ms\): c2’s read takes 1 ms instead of \d\d ms/,
+    /no regions \(round trips of about 20 ms\), c2’s read of x takes 1 ms instead of \d\d ms.*Timeouts are 8× longer/,
   );
   const { hash } = encodeLink(
     { scenario: run().scenario, atMicros: 0, eventCount: null },

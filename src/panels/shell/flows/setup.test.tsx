@@ -49,7 +49,7 @@ it('tells the reader of a link what was done, and how it ended before the setup 
   await page.go(hash);
   await expectText('table', 'What happened').toContain('n1 crashed');
   await find('button', 'Watch from the start');
-  await expectText('region', 'Story').toContain('Compared with 4 servers');
+  await expectText('region', 'Story').toContain('With 3 servers, ');
   await find('button', 'Play both');
   expect(session.store.getState().notices).toEqual([]);
 });
