@@ -9,10 +9,12 @@ import { paxos } from '../../protocols/paxos/index.ts';
 import { primaryBackup } from '../../protocols/primary-backup/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { writeNow } from '../actions/instant-requests.ts';
+import { offeredAction } from '../testing/offered-step.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { clearActions, startExperiment } from './actions.ts';
 import { nextStepOf, pressNext } from './next-step.ts';
 import { sequelOf } from './sequel.ts';
+import { takeStep } from './take-step.ts';
 
 it('leads from the home page through a write, an election, diverged logs and their repair to a pair', async () => {
   const { run, session, settle, stop } = await openFreePlay(raft);
@@ -108,7 +110,7 @@ const offersAfter = async ({ follow, run, session, settle }) => {
   const labels = [];
   for (follow(); labels.length < 10; follow()) {
     const { kind, name = kind } = nextStepOf(run());
-    if (!['advice', 'repair', 'request', 'scale'].includes(kind)) break;
+    if (!['advice', 'repair', 'request'].includes(kind)) break;
     labels.push(name);
     await pressNext(session, true);
     settle();
@@ -141,7 +143,10 @@ it('names a timeout that is too short for the network, and scales it', async () 
   });
   writeNow(undefined, play.session);
   expect(play.follow().at(-1)).toContain('“Client timeout” is 500 ms');
-  expect(await offersAfter(play)).toEqual(['scale']);
+  const step = offeredAction(play.run());
+  expect(step.name).toBe('Scale timeouts');
+  takeStep(play.session, step);
+  play.settle();
   expect(play.run().operations).toMatchObject([{ outcome: 'ok' }]);
 });
 

@@ -7,16 +7,17 @@ import { regressionSeedsOf } from '../../protocols/testing/every-folder/conforma
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import { isRegistered } from '../../protocols/testing/every-folder/selected.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { requestStep, suggestAction } from '../free-play/suggest-action.ts';
+import { requestStep } from '../free-play/suggest-action.ts';
 import { takeStep } from '../free-play/take-step.ts';
 import { describeChange } from '../setup/describe-change.ts';
 import { drawPlacement } from '../testing/draw-placement.ts';
+import { offeredAction } from '../testing/offered-step.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { startDial } from './start-dial.ts';
 
 export const appliesTo = (protocol) => isRegistered(protocol) && protocol.operations.length > 0;
 
-const REMEDIES = ['scale', 'repair', 'reset'];
+const REMEDIES = ['remedy', 'repair', 'reset'];
 /** An ending's own advice, such as a request to another server, may come before the remedy. */
 const MAX_PRESSES = 4;
 
@@ -47,11 +48,11 @@ const walk = async (protocol, settings, axis, scope) => {
   take(requestStep(run()));
   let step = null;
   for (let press = 0; press < MAX_PRESSES && !REMEDIES.includes(step?.kind); press++) {
-    step = suggestAction(run());
+    step = offeredAction(run());
     take(step);
   }
   expect(REMEDIES, told.join('\n')).toContain(step.kind);
-  if (step.kind === 'scale') {
+  if (step.kind === 'remedy') {
     const { after, atEnding } = describeChange(protocol, session.store.getState().setupChange);
     expect(atEnding).toContain('The price');
     expect(after).not.toContain('region');

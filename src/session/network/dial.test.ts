@@ -17,9 +17,10 @@ import { loadProtocol } from '../../protocols/index.ts';
 import { shortTimeoutsOf } from '../../scenario/timeout-notices.ts';
 import { Run } from '../../sim/run/run.ts';
 import { healAll } from '../actions/commands.ts';
-import { requestStep, suggestAction } from '../free-play/suggest-action.ts';
+import { requestStep } from '../free-play/suggest-action.ts';
 import { takeStep } from '../free-play/take-step.ts';
 import { describeChange } from '../setup/describe-change.ts';
+import { offeredAction } from '../testing/offered-step.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { listNetworkFaults, networkTagOf } from './network-tags.ts';
 import { startDial } from './start-dial.ts';
@@ -100,7 +101,7 @@ it.each([
     ]);
     expect(listHistory(run(), [])).toMatchObject([{ title, detail: 'up to 300 ms slower' }]);
     expect(bandRequestOf(run(), dial)).toEqual(band);
-    expect(suggestAction(run()).kind).toBe('request');
+    expect(offeredAction(run()).kind).toBe('request');
     turn(dial, 0);
     expect(run().world.linkSettings('n2', 'n1')).toEqual(usual);
     expect(session.store.getState().dial.dial).toBe(dial);
@@ -138,7 +139,7 @@ it.each([
     turn(DELAY, micros);
     take(requestStep(run()));
     expect(run().operations[0].outcome).not.toBe('ok');
-    take(suggestAction(run()));
+    take(offeredAction(run()));
     expect(run().operations[0].outcome).toBe('ok');
     expect(describeChange(run().protocol, session.store.getState().setupChange).atEnding).toContain(
       `The price: a real failure takes ${factor} times as long to notice.`,
@@ -152,7 +153,7 @@ it('offers no longer timeouts beyond their maximum, or to a client that had its 
   const { run, take, turn } = await open('abd');
   turn(DELAY, 200_000);
   take(requestStep(run()));
-  expect(suggestAction(run()).kind).toBe('repair');
+  expect(offeredAction(run()).kind).toBe('repair');
 });
 
 it('warns of an advisory timeout, but keeps the user’s value in a new placement', async () => {
@@ -167,7 +168,7 @@ it('warns of an advisory timeout, but keeps the user’s value in a new placemen
 });
 
 it.each([
-  [DELAY, 200_000, 'scale'],
+  [DELAY, 200_000, 'remedy'],
   [LOSS, 0.6, 'reset'],
 ])('offers a dead ring only a remedy that works (%#)', async (dial, strength, kind) => {
   const { run, stop, take, turn } = await open('chord');
@@ -176,8 +177,8 @@ it.each([
   const { protocol, scenario, world } = run();
   const states = world.nodeIds.slice(0, scenario.nodes).map((id) => world.node(id).state);
   expect(protocol.describePart(states.length, states.length, states).able).toBe(false);
-  expect(suggestAction(run()).kind).toBe(kind);
-  take(suggestAction(run()));
+  expect(offeredAction(run()).kind).toBe(kind);
+  take(offeredAction(run()));
   take(requestStep(run()));
   expect(run().operations.at(-1).outcome).toBe('ok');
 });
@@ -196,7 +197,7 @@ it('offers no restart to a ring whose members have all crashed', async () => {
   const servers = run().world.nodeIds.slice(0, run().scenario.nodes);
   session.interveneAll(servers.map((node) => ({ kind: 'kill', node })));
   finish();
-  expect(suggestAction(run()).kind).toBe('reset');
+  expect(offeredAction(run()).kind).toBe('reset');
 });
 
 it.each(['raft', 'primary-backup', 'zab', 'multi-paxos'])(

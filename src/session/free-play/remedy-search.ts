@@ -1,0 +1,41 @@
+import { episodeAt, type Task } from '../../narration/index.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { runInSlices, type SlicedTask } from '../moments/slices.ts';
+import type { MainOffer } from './rank-offers.ts';
+import { findRemedy } from './remedy.ts';
+
+const SEARCHING: MainOffer = { kind: 'wait', isForRemedy: true };
+
+/** Seeks the remedy of one ending at a time, between the frames. */
+interface RemedySearch {
+  /** Returns the remedy at a run's ending, a wait while that is sought, or null if there is none. */
+  readonly offerAt: (run: Run) => MainOffer | null;
+  readonly cancel: () => void;
+}
+
+/** Creates a search, which calls `onDone` when it has an answer. */
+export const createRemedySearch = (onDone: () => void): RemedySearch => {
+  let searched: ReturnType<typeof episodeAt> = null;
+  let offer: MainOffer | null = null;
+  let task: SlicedTask | undefined;
+
+  function* search(steps: ReturnType<typeof findRemedy>): Task<void> {
+    const step = yield* steps;
+    offer = step && { kind: 'step', step };
+    onDone();
+  }
+
+  return {
+    offerAt(run) {
+      if (episodeAt(run) === searched) return offer;
+      task?.cancel();
+      [searched, offer] = [episodeAt(run), SEARCHING];
+      task = runInSlices(search(findRemedy(run)));
+      return offer;
+    },
+    cancel() {
+      task?.cancel();
+      if (offer === SEARCHING) searched = null;
+    },
+  };
+};

@@ -1,0 +1,176 @@
+/** Finds a change of setup that removes an ending's harm. A replay must show that it does. */
+
+import { partition, sortBy } from 'es-toolkit';
+import {
+  advanceInSteps,
+  episodeAt,
+  prepareEpisodeAt,
+  type Stop,
+  type Task,
+} from '../../narration/index.ts';
+import { harmOf } from '../../narration/results.ts';
+import {
+  askAgainInSteps,
+  changeKeepingLeader,
+  type ScenarioChanges,
+  scaleTimeouts,
+  setupOf,
+  variantsOf,
+} from '../../narration/setup.ts';
+import { judgeRead } from '../../protocols/families/stores/judge-read.ts';
+import { freePlayOf, isPrepared } from '../../protocols/free-play.ts';
+import { seconds } from '../../sim/data/time.ts';
+import { Run } from '../../sim/run/run.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { parametersOf } from '../../sim/world/nodes.ts';
+import { MAX_REPLAYED_EVENTS } from '../setup/last-ending.ts';
+import type { NextStep } from './step.ts';
+import { suggestAction } from './suggest-action.ts';
+
+type Remedy = Extract<NextStep, { readonly kind: 'remedy' }>;
+type Ending = Stop<'ending'>['ending'];
+
+/** A trial runs this long past the ending, since a mode that waits for more replicas answers later. */
+const GRACE_MICROS = seconds(1);
+/** The number of modes that are replayed in full, which forecasts each action. */
+const MAX_REPLAYED_MODES = 3;
+
+const endingAt = (run: Run): Ending | undefined => episodeAt(run)?.stops.at(-1)?.ending;
+
+const hasStaleRead = ({ claims }: Ending): boolean => claims.some(({ result }) => result?.isStale);
+
+const advisesScaling = ({ claims, mishap }: Ending): boolean =>
+  mishap?.timeoutFactor !== undefined || claims.some(({ advice }) => advice?.kind === 'scale');
+
+/**
+ * Returns which remedy the ending at a run's position calls for. The ending's own advice, a request that meets the
+ * fault and an urgent restart come first, unless there is damage, which only a replay can undo.
+ */
+export const neededRemedyOf = (run: Run): 'timeouts' | 'mode' | null => {
+  const ending = endingAt(run);
+  if (ending === undefined || run.records.length > MAX_REPLAYED_EVENTS) return null;
+  // In an experiment, a stale read is the lesson.
+  if (hasStaleRead(ending)) return isPrepared(run.scenario) ? null : 'mode';
+  if (!advisesScaling(ending)) return null;
+  const step = ending.claims.some(({ harm }) => harm === 'damage') ? null : suggestAction(run);
+  const isUnfinished = step && (['advice', 'request'].includes(step.kind) || 'isUrgent' in step);
+  return isUnfinished ? null : 'timeouts';
+};
+
+/** Returns what a task finds, or null if its run is refused or stops with an error. */
+function* orNull<Result>(steps: Task<Result>): Task<Result | null> {
+  try {
+    return yield* steps;
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
+}
+
+function* runUntil(
+  { protocol }: Pick<Run, 'protocol'>,
+  scenario: Scenario,
+  untilMicros: number,
+): Task<Run> {
+  const run = Run.start(protocol, scenario, { monitors: false });
+  yield* advanceInSteps(run, Math.min(untilMicros, scenario.untilMicros));
+  return run;
+}
+
+/** Whether a replay serves every request that the original served, and no read is stale. Refusing the read is no cure. */
+const servesFreshReads = (original: Run, { operations }: Run): boolean =>
+  original.operations.every(
+    ({ id, outcome }) =>
+      outcome !== 'ok' || operations.find((each) => each.id === id)?.outcome === 'ok',
+  ) &&
+  operations.every((each) => {
+    const { forgotten, missed } = judgeRead(each, operations) ?? {};
+    return !forgotten && !missed;
+  });
+
+/**
+ * Runs the script as it is in another mode, and returns how long the clients wait in all, or null if a read is still
+ * stale. Another mode also sends other messages, so a second seed tells a cure from luck.
+ */
+function* tryMode(original: Run, changes: ScenarioChanges): Task<number | null> {
+  const changed = changeKeepingLeader(original.protocol, original.scenario, changes);
+  let waitMicros = 0;
+  for (const seed of [changed.seed, changed.seed + 1]) {
+    const trial = yield* runUntil(
+      original,
+      { ...changed, seed },
+      original.nowMicros + GRACE_MICROS,
+    );
+    if (!servesFreshReads(original, trial)) return null;
+    for (const { completedAtMicros, invokedAtMicros } of trial.operations)
+      waitMicros += (completedAtMicros ?? trial.nowMicros) - invokedAtMicros;
+  }
+  return waitMicros;
+}
+
+/**
+ * Lists the modes that seem to avoid a stale read, the one that keeps the clients waiting least first. If taking back
+ * one of the user's own settings is enough, that setting is the cause, and no other is tried.
+ */
+function* listModes(original: Run): Task<readonly Remedy[]> {
+  const { protocol, scenario } = original;
+  const usual = parametersOf(protocol, freePlayOf(protocol).scenario);
+  const groups = partition(
+    variantsOf(protocol, scenario),
+    ({ changes, id }) => parametersOf(protocol, { ...scenario, ...changes })[id] === usual[id],
+  );
+  const found: { readonly remedy: Remedy; readonly waitMicros: number }[] = [];
+  for (const group of groups) {
+    for (const { changes, phrase } of group) {
+      const waitMicros = yield* orNull(tryMode(original, changes));
+      const remedy = { kind: 'remedy', name: `Replay with ${phrase}`, changes } as const;
+      if (waitMicros !== null) found.push({ remedy, waitMicros });
+    }
+    if (found.length > 0) break;
+  }
+  return sortBy(found, ['waitMicros'])
+    .slice(0, MAX_REPLAYED_MODES)
+    .map(({ remedy }) => remedy);
+}
+
+const longerTimeouts = ({ protocol, scenario }: Run, { mishap }: Ending): Remedy => ({
+  kind: 'remedy',
+  name: mishap?.timeoutFactor ? 'Try longer timeouts' : 'Scale timeouts',
+  changes: scaleTimeouts(protocol, scenario, mishap?.timeoutFactor),
+});
+
+/** Replays the user's actions as the button would, and returns whether the harm is gone. */
+function* cures(original: Run, ending: Ending, { changes }: Remedy): Task<boolean> {
+  const { protocol, scenario } = original;
+  const setup = changeKeepingLeader(protocol, setupOf(scenario), changes);
+  const { run } = yield* askAgainInSteps(original, setup);
+  const stop = episodeAt(run)?.stops.at(-1);
+  if (!stop?.ending || stop.ending.claims.some((each) => harmOf(each) === 'damage')) return false;
+  yield* advanceInSteps(run, Math.min(stop.atMicros, run.scenario.untilMicros));
+  if (hasStaleRead(ending)) return servesFreshReads(original, run);
+  const isServed = stop.ending.claims.every(({ result }) => result?.reply !== 'unknown');
+  return isServed && !advisesScaling(stop.ending);
+}
+
+function* searchCopy(
+  shown: Pick<Run, 'nowMicros' | 'protocol' | 'scenario'>,
+  ending: Ending,
+): Task<Remedy | null> {
+  const original = yield* runUntil(shown, shown.scenario, shown.nowMicros);
+  yield* prepareEpisodeAt(original);
+  const candidates = hasStaleRead(ending)
+    ? yield* listModes(original)
+    : [longerTimeouts(original, ending)];
+  for (const remedy of candidates)
+    if (yield* orNull(cures(original, ending, remedy))) return remedy;
+  return null;
+}
+
+/** Begins the search for the remedy that `neededRemedyOf` calls for. It works on a copy, so the run may move meanwhile. */
+export const findRemedy = (run: Run): Task<Remedy | null> => {
+  const { nowMicros, protocol, scenario } = run;
+  const ending = endingAt(run);
+  if (ending === undefined) throw new Error('Only an ending has a remedy.');
+  return searchCopy({ nowMicros, protocol, scenario }, ending);
+};
