@@ -47,7 +47,7 @@ it('tells a write’s steps only the first time', async () => {
     expect.stringMatching(/^The leader n3 appends x=tea/),
     'n1, n2, n4 and n5 store x=tea and reply.',
     expect.stringMatching(/^n3 commits x=tea, now that.* 3 of 5 are enough/),
-    'Your write x=tea is committed, and all 5 servers have applied it.',
+    'Your write x=tea is committed, and all 5 servers have applied it. n3 replied to c1 without waiting for n4 and n5.',
   ]);
   sendTyped(play, 'milk');
   expect(watch(play)).toHaveLength(2);
@@ -152,6 +152,61 @@ it('does not end a caption inside a typed value', async () => {
   const play = await open('raft');
   sendTyped(play, 'Dr. No');
   expect(watch(play)).toEqual(Array(5).fill(expect.stringContaining('x=Dr. No')));
+});
+
+it('rests on a finished write after Undo, while its steps are still being found', async () => {
+  const play = await open('raft');
+  const { session } = play;
+  writeNow(undefined, session);
+  play.follow();
+  tickClock(1);
+  session.animate();
+  session.onFrame(() => {});
+  session.play();
+  toggleCrash(session);
+  for (let frames = 0; frames < 10; frames++) session.frame(FRAME_MILLIS);
+  session.undo();
+  const captions = new Set();
+  for (let frames = 0; frames < 60; frames++) {
+    session.frame(FRAME_MILLIS);
+    captions.add(session.store.getState().playCaption);
+  }
+  expect([...captions].join(' ')).not.toMatch(/asks|appends|store x/);
+  expect([...captions].at(-1)).toMatch(/^Your write x=1 is committed/);
+});
+
+it('keeps a conflict in the caption of a pause, until the run moves', async () => {
+  const play = await open('raft');
+  const { session } = play;
+  session.intervene({ kind: 'partition', groups: [['n3', 'c1']] });
+  play.follow();
+  writeNow({ client: null, server: 'n1' }, session);
+  play.follow();
+  session.play();
+  writeNow({ client: null, server: 'n3' }, session);
+  const caption = () => session.store.getState().playCaption;
+  for (let frames = 0; frames < 600 && !/diverged/.test(caption()); frames++) playFrame(play);
+  const told = caption();
+  expect(told).toContain('diverged and conflict');
+  session.pressPause();
+  expect(session.store.getState().aside).toBe(told);
+  session.play();
+  expect(session.store.getState()).toMatchObject({ aside: null, playCaption: told });
+});
+
+it('tells that two writes are concurrent before it tells that one is discarded', async () => {
+  const play = await open('multi-master');
+  play.session.intervene({ kind: 'partition', groups: [['n1', 'c1']] });
+  for (const [id, value] of Object.entries({ 1: 'tea', 2: 'milk' })) {
+    play.follow();
+    const operation = { kind: 'put', key: 'x', value };
+    play.session.intervene({ kind: 'operation', client: `c${id}`, to: `n${id}`, operation });
+  }
+  play.follow();
+  play.session.intervene({ kind: 'heal' });
+  expect(watch(play).slice(1, 3)).toEqual(
+    [/are concurrent/, /discarded/].map((words) => expect.stringMatching(words)),
+  );
 });
 
 it('says that a request is queued', async () => {

@@ -1,4 +1,10 @@
-import { awaitsGuide, captionOf, currentOutcome, isForecasting } from '../../../narration/index.ts';
+import {
+  awaitsGuide,
+  captionOf,
+  currentOutcome,
+  isForecasting,
+  pausedCaptionOf,
+} from '../../../narration/index.ts';
 import { explainOnce } from '../../../session/lecture/explain-once.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
@@ -29,7 +35,9 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   const caption =
     heldCaption ??
     playCaption ??
-    (outcome && run ? explainOnce(captionOf(outcome, run), outcome, run) : fallback);
+    (outcome && run
+      ? explainOnce((isMoving ? captionOf : pausedCaptionOf)(outcome, run), outcome, run)
+      : fallback);
   const text = useSession((state) => addressViewer(caption, outcome, state));
   const isPresenting = usePageLayout((layout) => layout.isPresenting);
   const showsWait = useSession(({ sideView }) => isPresenting && isWaitTab(sideView));

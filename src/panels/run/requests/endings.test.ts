@@ -57,6 +57,16 @@ it('lists a write between the crash and the restart that it was made between', a
   expect(rows.map((row) => row.split(':')[0])).toEqual(['n3 crashed', 'x=1', 'n3 restarted']);
 });
 
+it('names the stale leader, and not its first follower, as the server that is cut off', async () => {
+  const { caption } = await resultOf(
+    'raft',
+    `nodes 9, ${CLIENTS}`,
+    '1.5 s partition n1 n2 n3 n4 c1 | n5 n6 n7 n8 n9 c2',
+    '3 s c1 put x=1 to n3',
+  );
+  expect(caption).toContain('n3 cannot reach');
+});
+
 it('keeps the failed elections of a minority when the other side later uses their terms', async () => {
   const setup = ['raft', CLIENTS, '1.5 s partition n1 n2 n3 c1 c2 | n4 n5'] as const;
   const before = await resultOf(...setup);

@@ -1,8 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { loadGuide, setAnimated } from '../../../narration/index.ts';
+import { freePlayOf } from '../../../protocols/free-play.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { session } from '../../../session/store.ts';
 import { story } from '../../../session/story/story.ts';
+import { Run } from '../../../sim/run/run.ts';
 import { bandContentOf } from './band-content.ts';
 
 const run = () => session.store.getState().run;
@@ -12,6 +15,24 @@ beforeEach(() => {
   const playground = raft.scenarios.find(({ id }) => id === 'playground');
   if (playground === undefined) throw new Error('Raft has a playground.');
   session.open(raft, playground.scenario, 0, { isPausePressed: true });
+});
+
+it.each([raft, gossip])('tells a link’s partition at time 0 in $id', async (protocol) => {
+  await loadGuide(protocol);
+  const intervention = { kind: 'partition', groups: [['n1']] } as const;
+  const scenario = { ...freePlayOf(protocol).scenario, script: [{ atMicros: 0, intervention }] };
+  session.open(protocol, scenario, 0, { isPausePressed: true });
+  expect(text()).toMatch(/^A partition separates n1/);
+});
+
+it('does not introduce the protocol while a link’s caption is being computed', async () => {
+  await loadGuide(raft);
+  const script = [{ atMicros: 1_000_000, intervention: { kind: 'kill', node: 'n3' } }];
+  session.open(raft, { ...freePlayOf(raft).scenario, script }, 1_100_000, { isPausePressed: true });
+  const fresh = Run.start(raft, { ...run().scenario, seed: 9 });
+  fresh.advanceTo(1_100_000);
+  setAnimated(fresh, true);
+  expect(bandContentOf({ ...session.store.getState(), run: fresh }).text).toBe('');
 });
 
 describe('the band above the stage', () => {
