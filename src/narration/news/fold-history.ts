@@ -3,7 +3,7 @@ import type { Operation } from '../../sim/clients/operation.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
-import { hasTakenEffect, type Tone } from '../model/result.ts';
+import { hasTakenEffect, isDropped, type Tone } from '../model/result.ts';
 import type { EventEntry, Placed, RequestEntry } from './history.ts';
 
 /** Consecutive requests with the same result. */
@@ -118,12 +118,23 @@ export const foldHistory = (
   });
 };
 
-/** Shortens a history to its latest rows. The last row and every unresolved request stay, even beyond `count`. */
+/** Whether a request has become lost or discarded since an event. */
+const isDroppedSince = (entry: HistoryEntry, event: number): boolean => {
+  if (entry.type === 'fold') return entry.entries.some((each) => isDroppedSince(each, event));
+  if (entry.type !== 'request') return false;
+  const { changes, result } = entry.row;
+  return isDropped(result) && (changes?.at(-1)?.event ?? -1) >= event;
+};
+
+/** Shortens a history to its latest rows. Even beyond `count`, it keeps the last row, unresolved requests, and those that the last action has dropped. */
 export const shortenHistory = (
   history: readonly HistoryEntry[],
   count: number,
 ): readonly HistoryEntry[] => {
-  const optional = history.slice(0, -1).filter((entry) => !isUnresolved(entry));
+  const actionEvent = history.findLast(({ type }) => !type.endsWith('election'))?.event ?? 0;
+  const optional = history
+    .slice(0, -1)
+    .filter((entry) => !isUnresolved(entry) && !isDroppedSince(entry, actionEvent));
   const dropped = optional.slice(0, Math.max(0, history.length - count));
   return history.filter((entry) => !dropped.includes(entry));
 };

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { captionOf, currentOutcome, formatAsEarlier } from '../../../narration/index.ts';
+import { shortenHistory } from '../../../narration/results.ts';
 import { harmAt } from '../../../narration/violations.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { loadProtocol } from '../../../protocols/index.ts';
@@ -65,6 +66,16 @@ it('names the stale leader, and not its first follower, as the server that is cu
     '3 s c1 put x=1 to n3',
   );
   expect(caption).toContain('n3 cannot reach');
+});
+
+it('keeps a write in a short table while its loss is the last action’s result', async () => {
+  const script = ['1.5 s partition n3 c1 | n1 n2 n4 n5 c2', '3 s c1 put x=1 to n3', '5 s heal'];
+  const namesAfter = async (...later: string[]) => {
+    const { run } = await resultOf('raft', CLIENTS, ...script, ...later);
+    return shortenHistory(historyEntriesOf(run), 1).map(({ row, title }) => row?.name ?? title);
+  };
+  expect(await namesAfter()).toEqual(['x=1', 'Network healed']);
+  expect(await namesAfter('7 s crash n5')).toEqual(['n5 crashed']);
 });
 
 it('keeps the failed elections of a minority when the other side later uses their terms', async () => {
