@@ -83,9 +83,7 @@ describe('Next in free play', () => {
   it('ends a write by saying that it is committed', async () => {
     const { session, follow } = await openFreePlay(raft);
     writeNow(undefined, session);
-    expect(follow().at(-1)).toMatch(
-      /^Your write x=1 is committed, and all 5 servers have applied it\. n3 replied to c1 without waiting for n\d and n\d\.$/,
-    );
+    expect(follow().at(-1)).toBe('Your write x=1 is committed, and all 5 servers have applied it.');
   });
 
   it('says why a write is blocked, and after the heal that it was discarded', async () => {
