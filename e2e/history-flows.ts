@@ -52,11 +52,10 @@ const expectActionsInAddress = (tab: Tab, count: number, view = 'window') =>
     }, LONG)
     .toBe(count);
 
-/** Uses up the browser's allowance, and returns whether it has then refused a change. */
-const FLOOD = `Array.from({ length: 1500 }, () => {
-  const before = history.state;
-  try { history.replaceState({ ...before }, ''); } catch {}
-  return history.state === before;
+/** Uses up the browser's allowance, and returns whether it has then refused a change. WebKit's state is a new object at each reading. */
+const FLOOD = `Array.from({ length: 1500 }, (_, call) => {
+  try { history.replaceState({ ...history.state, call }, ''); } catch {}
+  return history.state.call !== call;
 }).includes(true)`;
 
 const actQuickly = async (tab: Tab, { url }: Host): Promise<void> => {
@@ -64,9 +63,11 @@ const actQuickly = async (tab: Tab, { url }: Host): Promise<void> => {
   await untilReady(tab);
   const length = await tab.evaluate('history.length');
   // Play and then Pause, which outlasts the actions.
-  await tab.type(`  1${'k'.repeat(200)}`);
+  await tab.type('  1');
+  // On a slow computer, one command with all the keys would outlast a driver's time limit.
+  for (let count = 0; count < 200; count += 10) await tab.type('k'.repeat(10));
   await expectActionsInAddress(tab, 200);
-  await tab.control('z'.repeat(100));
+  for (let count = 0; count < 100; count += 10) await tab.control('z'.repeat(10));
   await expectActionsInAddress(tab, 100);
   await tab.control('ZZZZ');
   await tab.control('zz');

@@ -8,7 +8,7 @@ import { exportHtml } from '../src/course/export/standalone-html.ts';
 import { loadProtocol } from '../src/protocols/index.ts';
 import { followMessages } from './follow-messages.ts';
 import { buildFolder, test } from './host.ts';
-import { drivers, type Tab, withBrowser } from './system-browsers.ts';
+import { drivers, withBrowser, ZoomedWebKit } from './system-browsers.ts';
 import { sendTwoWords, typeWhileStarting } from './typing.ts';
 
 const END_OF_STORY = '#/primary-backup/stale-read?t=99';
@@ -58,23 +58,11 @@ for (const [name, driver] of Object.entries(drivers))
       pageLoadStrategy: 'none',
     }));
 
-/** Enlarges the page twice with the browser's own keys. */
-const zoomIn = async (tab: Tab): Promise<void> => {
-  const width = Number(await tab.evaluate('innerWidth'));
-  await tab.control('==');
-  await expect.poll(() => tab.evaluate('innerWidth')).toBeLessThan(width / 1.15);
-};
-
-for (const [name, driver, isZoomed] of [
-  ['Firefox', drivers.Firefox, false],
-  ['WebKit', drivers.WebKit, false],
-  ['A zoomed WebKit', drivers.WebKit, true],
-] as const)
+for (const [name, driver] of Object.entries({ ...drivers, 'A zoomed WebKit': ZoomedWebKit }))
   test(`${name} moves messages along their links, and glides to a partition`, ({ baseURL }, info) =>
     withBrowser(driver, info.outputPath('profile'), async (tab) => {
       await tab.goto(`${baseURL}#/raft/free-play?t=1`);
-      await tab.shows('Write');
-      if (isZoomed) await zoomIn(tab);
+      expect(Number(await tab.evaluate('innerWidth')) < 1200).toBe(driver === ZoomedWebKit);
       await tab.press('Write');
       expect(await tab.evaluate(`(${followMessages})(3)`)).toEqual({
         isAnimated: true,

@@ -32,6 +32,7 @@ type Send = (name: keyof typeof PATHS, body: Record<string, unknown>) => Promise
 
 interface Driver {
   readonly command: (port: number, folder: string) => readonly [string, ...string[]];
+  readonly env?: Readonly<Record<string, string>>;
   readonly connect: (port: number, capabilities: object) => Promise<Send>;
 }
 
@@ -118,6 +119,9 @@ const WebKit: Driver = {
 
 export const drivers = { Firefox, WebKit };
 
+/** WebDriver cannot zoom a page, but WebKitGTK applies the desktop's text scale as the page's zoom. */
+export const ZoomedWebKit: Driver = { ...WebKit, env: { GDK_DPI_SCALE: '1.25' } };
+
 const findFreePort = async (): Promise<number> => {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -173,19 +177,17 @@ const createTab = (send: Send) => {
   };
 };
 
-export type Tab = ReturnType<typeof createTab>;
-
 /** Starts a browser with its profile in a folder, passes its tab to `visit`, and stops it. */
 export const withBrowser = async (
   driver: Driver,
   folder: string,
-  visit: (tab: Tab) => Promise<void>,
+  visit: (tab: ReturnType<typeof createTab>) => Promise<void>,
   capabilities: { readonly pageLoadStrategy?: 'none' } = {},
 ): Promise<void> => {
   mkdirSync(folder, { recursive: true });
   const port = await findFreePort();
   const [program, ...args] = driver.command(port, folder);
-  const env = { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
+  const env = { ...process.env, ...driver.env, WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
   const child = spawn(program, args, { detached: true, stdio: 'ignore', env });
   await once(child, 'spawn');
   const stop = () => child.exitCode === null && process.kill(-child.pid!);
