@@ -1,7 +1,7 @@
 import { isTab, RELEASED_QUESTION } from '../routing/shown-view.ts';
 import { session } from '../store.ts';
 import { PICTURES, pageLayout, usePageLayout } from './layout.ts';
-import { hasOnlyTable } from './stepping.ts';
+import { hasOnlyTable } from './open-table.ts';
 
 const readAddress = (): void => {
   const query = new URLSearchParams(location.search);
