@@ -10,7 +10,7 @@ const Inspector = lazyComponent(
 export const InspectorSlot = ({ isFloating = false }: { readonly isFloating?: boolean }) => (
   <div className={styles['slot']} data-floating={isFloating}>
     <PanelBoundary name="The selection’s panel">
-      <Inspector />
+      <Inspector isGradual />
     </PanelBoundary>
   </div>
 );
