@@ -1,0 +1,41 @@
+import { expect, it, vi } from 'vitest';
+import { isForecasting } from '../../narration/stops/guide.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { writeNow } from '../../session/actions/instant-requests.ts';
+import { partitionServers } from '../../session/network/create-partition.ts';
+import { openFreePlay } from '../../session/testing/open-free-play.ts';
+import { watchStage } from '../testing/watched-stage.ts';
+
+const startPlaying = async (id = 'raft') => {
+  const { run, session } = await openFreePlay(await loadProtocol(id), undefined, {}, 1_000_000);
+  const stage = await watchStage(session);
+  session.animate();
+  session.play();
+  return { run, session, stage };
+};
+
+it.each([
+  ['a slow device advances less often during a press', 150, true, 2],
+  ['a slow device advances in every frame without one', 150, false, 20],
+  ['a fast device advances in every frame during a press', 0, true, 20],
+])('%s', async (_, scriptMillis, isPressed, expected) => {
+  const { session, stage } = await startPlaying();
+  writeNow(undefined, session);
+  for (let frame = 0; frame < 5; frame++) await stage.frame(scriptMillis);
+  await stage.frame();
+  vi.stubGlobal('document', { documentElement: { matches: () => isPressed } });
+  const advance = vi.spyOn(session.playback, 'advanceFrame');
+  for (let frame = 0; frame < 20; frame++) await stage.frame();
+  expect(advance).toHaveBeenCalledTimes(expected);
+});
+
+it.each(['raft', 'zab', 'paxos'])('no frame of Play computes a forecast, in %s', async (id) => {
+  const { run, session, stage } = await startPlaying(id);
+  const afterFrame = vi.spyOn(session.relay, 'afterFrame').mockImplementation(() => {});
+  partitionServers(['n3'], session);
+  for (let frame = 0; frame < 300; frame++) await stage.frame();
+  expect(isForecasting(run())).toBe(true);
+  afterFrame.mockRestore();
+  for (let frame = 0; frame < 2; frame++) await stage.frame();
+  expect(isForecasting(run())).toBe(false);
+});
