@@ -32,6 +32,13 @@ export const revealTab = (tab: HTMLElement | null): void => {
   row.scrollLeft += offset - (row.clientWidth - tab.offsetWidth) / 2;
 };
 
+/** Reveals a tab once the browser has laid it out. Measuring it during a render would force a layout. */
+const revealAfterLayout = (tab: HTMLElement | null): (() => void) => {
+  const observer = new ResizeObserver(() => revealTab(tab));
+  if (tab) observer.observe(tab);
+  return () => observer.disconnect();
+};
+
 /** A row of tabs, navigated with the arrow keys, Home and End. */
 export const TabList = <Id extends string>({
   label,
@@ -63,7 +70,7 @@ export const TabList = <Id extends string>({
       {tabs.map(({ id, label: words }) => (
         <button
           key={id}
-          ref={id === active ? revealTab : null}
+          ref={id === active ? revealAfterLayout : null}
           id={tabId(panelId, id)}
           type="button"
           role="tab"

@@ -71,6 +71,14 @@ it('lets the marks set off a frame before any panel renders', async () => {
   expect(heard).toContain('panel 0→2');
 });
 
+it('is idle only once every part has shown an action', async () => {
+  const { act, heard, relay } = setUp();
+  await act();
+  void relay.whenIdle().then(() => heard.push('idle'));
+  await vi.advanceTimersByTimeAsync(50);
+  expect(heard.slice(-2)).toEqual(['panel 0→2', 'idle']);
+});
+
 it('gives work a task after the frame, unless an action comes first', async () => {
   const { act, heard, relay } = setUp();
   relay.afterFrame(() => heard.push('forecast'));

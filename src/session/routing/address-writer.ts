@@ -103,9 +103,9 @@ export const createAddressWriter = (bar: AddressBar) => {
     else refreshFinalAddress(bar.id(), hash);
   };
 
-  /** An action is drawn first. */
+  /** An action is shown first: encoding a link would hold up its glide and its messages. */
   const writeAfterPaint = async (): Promise<void> => {
-    await Promise.all([loadEncoder(), new Promise<void>(session.relay.whenPainted)]);
+    await Promise.all([loadEncoder(), session.relay.whenIdle()]);
     write();
   };
 
