@@ -16,7 +16,7 @@ import { measureDrawing } from './bench/drawing.ts';
 import { figureTable } from './bench/figure-table.ts';
 import { measureFirstLoads, type Site } from './bench/first-load.ts';
 import { measureHourPage } from './bench/hour-page.ts';
-import { measurePresented } from './bench/presented.ts';
+import { measurePresented, type PresentedOptions } from './bench/presented.ts';
 import { measureRendering } from './bench/rendering.ts';
 import { measureResponse } from './bench/response.ts';
 import { isNodeSection, type NodeSection, nodeSections, pageSections } from './bench/sections.ts';
@@ -52,6 +52,12 @@ Sections: ${sectionNames.join(', ')}; all of them unless named.
   --only=node|page   Measure only in Node or only in the browser. The hour runs in both.
   --case=TEXT        In Node and in presented, measure only the cases whose name starts
                      with TEXT, such as "5 nodes", "raft" or "slowed election".
+
+In presented:
+  --slowdown=N       Slow the CPU N times (default 4). Given a built site's folder, slow it
+                     until that site presents at most 30 frames a second in a write.
+  --rounds=N         Measure each site N times (default 5).
+  --protocol=ID      Time the clicks in this protocol (default raft). Repeatable.
 `;
 
 const print = (text: string): void => {
@@ -88,7 +94,7 @@ const measureInNode = (
 const measureSites = async (
   asked: readonly string[],
   sites: readonly Site[],
-  prefix: string,
+  presented: PresentedOptions,
 ): Promise<void> => {
   if (asked.includes('size')) print(firstLoadTable(await measureFirstLoads(sites)));
   const printEach = async (measure: (folder: string) => Promise<string>): Promise<void> => {
@@ -101,7 +107,7 @@ const measureSites = async (
     await printEach(async (folder) => hourTable(await measureHourPage(folder)));
   if (asked.includes('drawing'))
     await printEach(async (folder) => drawingTable(await measureDrawing(folder)));
-  if (asked.includes('presented')) await measurePresented(sites, prefix, print);
+  if (asked.includes('presented')) await measurePresented(sites, presented, print);
   if (asked.includes('diagram'))
     await printEach(async (folder) => diagramTable(await measureDiagram(folder)));
   if (asked.includes('response')) {
@@ -137,6 +143,9 @@ await runMain(async () => {
       site: { type: 'string', multiple: true, default: [] },
       only: { type: 'string' },
       case: { type: 'string', default: '' },
+      slowdown: { type: 'string', default: '4' },
+      rounds: { type: 'string', default: '5' },
+      protocol: { type: 'string', multiple: true, default: ['raft'] },
       help: { type: 'boolean', short: 'h' },
     },
   });
@@ -155,6 +164,14 @@ await runMain(async () => {
   if (inNode.length + inPage.length === 0)
     throw new ToolingError(`--only=${only} excludes every section that you named. Leave it out.`);
   const sites = values.site.map(findSite);
+  const presented = {
+    prefix: values.case,
+    protocols: values.protocol,
+    rounds: Number(values.rounds),
+    slowdown: Number(values.slowdown) >= 1 ? Number(values.slowdown) : findSite(values.slowdown),
+  };
+  if (!Number.isInteger(presented.rounds) || presented.rounds < 1)
+    throw new ToolingError(`--rounds takes a positive whole number, not "${values.rounds}".`);
   const commits = values.against.map((name) => findCommit(root, name));
   for (const commit of commits) {
     extractCommit(root, commit);
@@ -165,8 +182,8 @@ await runMain(async () => {
   if (inNode.length > 0) await measureInNode(inNode, commits, values.case);
   if (inPage.length === 0) return;
   const earlier = commits.map((commit) => ({ name: commit.name, folder: buildCommitSite(commit) }));
-  if (sites.length > 0) return measureSites(inPage, [...sites, ...earlier], values.case);
+  if (sites.length > 0) return measureSites(inPage, [...sites, ...earlier], presented);
   await withBuiltPage((folder) =>
-    measureSites(inPage, [{ name: THIS_CHECKOUT, folder }, ...earlier], values.case),
+    measureSites(inPage, [{ name: THIS_CHECKOUT, folder }, ...earlier], presented),
   );
 });

@@ -1,8 +1,10 @@
-import type { Browser, Page } from 'playwright';
+import type { Browser } from 'playwright';
 import { markdownTable } from '../../scenario/table.ts';
 import { slowCpu, tracePresented, withSites } from './browser.ts';
+import { measureClicks } from './clicks.ts';
 import type { Site } from './first-load.ts';
 import { LOG_PLACEMENTS, type Placement } from './presented-frames.ts';
+import { type Figures, measureInRounds, withPage } from './rounds.ts';
 
 /** A pattern of the label of a button or a menu's item to press, or milliseconds to wait. */
 type Step = string | number;
@@ -29,18 +31,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
   pair: { hash: '#/pair/who-answers?t=1', steps: ['^Play$'], millis: 6_500 },
 };
 
-/** Each click's target, and the time that its result takes. */
-const CLICKS = {
-  Write: ['[role=toolbar] button:has-text("Write")', 4_000],
-  Crash: ['[role=toolbar] button:has-text("Crash")', 4_000],
-  'a menu': ['[role=toolbar] button:has-text("Partition")', 1_000],
-  Partition: ['[role=menuitem]', 3_000],
-  'a server': ['[data-node="n2"] circle', 1_000],
-  Pause: ['[aria-label="Time"] button[aria-label="Pause"]', 1_000],
-} as const;
-
-const ROUNDS = 5;
-/** Processors differ, so the CPU is slowed until the last site presents no more frames than this in a first write. */
+/** Processors differ, so the CPU is slowed until a reference build presents no more frames than this in a first write. */
 const CALIBRATION = { framesPerSecond: 30, least: 4, most: 16 } as const;
 
 /** Returns a script that takes steps. Its clicks come from within the page, so that they wait for no frame. */
@@ -56,24 +47,6 @@ const scriptOf = (steps: readonly Step[]): string => `(async () => {
     else await sleep(step);
   }
 })()`;
-
-const withPage = async <Found>(
-  browser: Browser,
-  url: string,
-  use: (page: Page) => Promise<Found>,
-): Promise<Found> => {
-  const viewport = { width: 1_366, height: 768 };
-  const page = await browser.newPage({ viewport, serviceWorkers: 'block' });
-  try {
-    await page.goto(url, { waitUntil: 'networkidle' });
-    await page.waitForTimeout(1_000);
-    return await use(page);
-  } finally {
-    await page.close();
-  }
-};
-
-type Figures = Readonly<Record<string, number>>;
 
 const measureScene = (
   browser: Browser,
@@ -112,27 +85,6 @@ const measureScene = (
     };
   });
 
-/** Returns the milliseconds from each real click to its paint, by Event Timing, which reports none below 16. */
-const measureClicks = (browser: Browser, url: string, slowdown: number): Promise<Figures> =>
-  withPage(browser, url + FREE_PLAY, async (page) => {
-    await page.evaluate(`globalThis.durations = [];
-      new PerformanceObserver((list) => {
-        for (const each of list.getEntries()) if (each.interactionId) durations.push(each.duration);
-      }).observe({ type: 'event', durationThreshold: 16 })`);
-    await slowCpu(page, slowdown);
-    const figures: Record<string, number> = {};
-    for (const [name, [selector, millis]] of Object.entries(CLICKS)) {
-      await page.locator(selector).first().hover({ force: true });
-      await page.waitForTimeout(300);
-      await page.mouse.down();
-      await page.waitForTimeout(80);
-      await page.mouse.up();
-      await page.waitForTimeout(millis);
-      figures[`${name}, ms`] = await page.evaluate<number>('Math.max(16, ...durations.splice(0))');
-    }
-    return figures;
-  });
-
 const calibrate = async (browser: Browser, url: string): Promise<number> => {
   for (let slowdown: number = CALIBRATION.least; slowdown < CALIBRATION.most; slowdown++) {
     const figures = await measureScene(browser, url, FIRST_WRITE, slowdown);
@@ -141,64 +93,51 @@ const calibrate = async (browser: Browser, url: string): Promise<number> => {
   return CALIBRATION.most;
 };
 
-const formatRounds = (values: readonly number[]): string => {
-  const sorted = values.map(Math.round).sort((one, other) => one - other);
-  return `${sorted[sorted.length >> 1]} (${sorted[0]} to ${sorted.at(-1)})`;
-};
+/** The options of the section `presented`. */
+export interface PresentedOptions {
+  /** Selects the cases whose name starts with it, such as `slowed election` or `unslowed`. */
+  readonly prefix: string;
+  /** A factor, or the site on which to calibrate one. */
+  readonly slowdown: number | Site;
+  readonly rounds: number;
+  /** The protocols whose clicks are timed. */
+  readonly protocols: readonly string[];
+}
 
-/** Returns the rows of one case. The sites take turns, in the opposite order in every second round. */
-const measureInRounds = async (
-  name: string,
-  urls: readonly string[],
-  measure: (url: string) => Promise<Figures>,
-): Promise<readonly string[][]> => {
-  const rounds: (readonly [string, Figures])[] = [];
-  for (let round = 0; round < ROUNDS; round++)
-    for (const url of round % 2 === 0 ? urls : urls.toReversed())
-      rounds.push([url, await measure(url)]);
-  return Object.keys(rounds[0]?.[1] ?? {}).map((figure) => [
-    `${name}: ${figure}`,
-    ...urls.map((url) =>
-      formatRounds(
-        rounds.flatMap(([each, figures]) => (each === url ? (figures[figure] ?? []) : [])),
-      ),
-    ),
-  ]);
-};
-
-/**
- * Measures what Raft's free play presents, and how soon a click is painted, and prints a table for each case whose
- * name starts with `prefix`, such as `slowed election` or `unslowed`.
- */
+/** Measures what free play presents, and how soon a click is painted, and prints a table for each case. */
 export const measurePresented = (
   sites: readonly Site[],
-  prefix: string,
+  { prefix, protocols, rounds, slowdown: given }: PresentedOptions,
   print: (table: string) => void,
 ): Promise<void> =>
   withSites(
-    sites.map(({ folder }) => folder),
-    async (browser, urls) => {
-      const isSlowed = !prefix.startsWith('un');
+    [...sites, ...(typeof given === 'number' ? [] : [given])].map(({ folder }) => folder),
+    async (browser, served) => {
+      const urls = served.slice(0, sites.length);
       const slowed =
-        isSlowed && urls.length > 1
-          ? await calibrate(browser, urls.at(-1) ?? '')
-          : CALIBRATION.least;
+        typeof given === 'number' ? given : await calibrate(browser, served.at(-1) ?? '');
       for (const [speed, slowdown] of Object.entries({ slowed, unslowed: 1 })) {
         const cases = [
           ...Object.entries(SCENES).map(
             ([name, scene]) =>
               [name, (url: string) => measureScene(browser, url, scene, slowdown)] as const,
           ),
-          ['clicks', (url: string) => measureClicks(browser, url, slowdown)] as const,
+          ...protocols.map(
+            (id) =>
+              [
+                `clicks in ${id}`,
+                (url: string) => measureClicks(browser, `${url}#/${id}/free-play?t=1`, slowdown),
+              ] as const,
+          ),
         ];
         for (const [name, measure] of cases.filter(([each]) =>
           `${speed} ${each}`.startsWith(prefix),
         )) {
           const head = [
-            `CPU slowed ${slowdown} times, median and range`,
+            `${name}, CPU slowed ${slowdown} times: median and range`,
             ...sites.map((site) => site.name),
           ];
-          print(markdownTable(head, await measureInRounds(name, urls, measure)));
+          print(markdownTable(head, await measureInRounds(rounds, urls, measure)));
         }
       }
     },
