@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
+import { useState } from 'react';
 import { afterEach, expect, it } from 'vitest';
 import type { MenuItem } from './Menu.tsx';
 import { MenuButton } from './MenuButton.tsx';
@@ -93,18 +94,34 @@ it('performs the item that the keyboard has reached', async () => {
   expect(chosen).toEqual(['Isolate n1']);
 });
 
-it('enables an item and checks a radio button under the pointer', async () => {
-  const itemsWith = (isReady) => [
-    { label: 'Move', isDisabled: !isReady },
-    { label: 'Slides', isChecked: isReady },
-  ];
-  const { chosen, offer, user } = await openMenu(itemsWith(false));
-  await user.click(screen.getByRole('menuitem'));
-  await user.click(screen.getByRole('menuitemradio'));
-  offer(itemsWith(true));
-  expect(screen.getByRole('menuitemradio').getAttribute('aria-checked')).toBe('true');
-  await user.click(screen.getByRole('menuitem'));
-  expect(chosen).toEqual(['Slides', 'Move']);
+it('enables an item under the pointer', async () => {
+  const { chosen, offer, user } = await openMenu([{ label: 'Move', isDisabled: true }]);
+  await user.pointer({ keys: '[MouseLeft]', target: screen.getByRole('menuitem') });
+  await user.pointer('[MouseLeft>]');
+  offer(['Move']);
+  await user.pointer('[/MouseLeft]');
+  expect(chosen).toEqual(['Move']);
+});
+
+const Adder = ({ added }) => {
+  const [part, setPart] = useState('Run');
+  const radios = ['Run', 'Table'].map((label) => ({
+    label,
+    isChecked: label === part,
+    onSelect: () => setPart(label),
+  }));
+  const add = { label: 'New lecture', onSelect: () => added.push(part) };
+  return <MenuButton groups={() => [radios, [add]]}>Add to</MenuButton>;
+};
+
+it.each(['pointer', 'keyboard'])('acts on the radio button chosen by %s', async (device) => {
+  const added = [];
+  render(<Adder added={added} />);
+  const user = userEvent.setup();
+  await user.click(screen.getByRole('button'));
+  if (device === 'keyboard') await user.keyboard('{ArrowDown}{Enter}{ArrowDown}{Enter}');
+  else for (const name of ['Table', 'New lecture']) await user.click(screen.getByText(name));
+  expect(added).toEqual(['Table']);
 });
 
 it('becomes an ordinary button without replacing its element', async () => {

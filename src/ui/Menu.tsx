@@ -66,16 +66,14 @@ const Item = ({ item, close }: { readonly item: MenuItem; readonly close: () => 
   );
 };
 
-/** Returns a menu's groups as they are shown. Even in a steady menu, a radio button changes and an item can become enabled. */
+/** Returns a menu's groups as they are shown. Even in a steady menu, a disabled item can become enabled. */
 const useGroups = (groups: MenuGroups) => {
   const live = groups
     .map((group) => group.filter((item) => item !== false))
     .filter(({ length }) => length > 0);
   const [steady, handlers] = useSteady(live);
   const update = (item: MenuItem): MenuItem =>
-    item.isDisabled || item.isChecked !== undefined
-      ? (live.flat().find(({ label }) => label === item.label) ?? item)
-      : item;
+    (item.isDisabled && live.flat().find(({ label }) => label === item.label)) || item;
   return [steady.map((items) => items.map(update)), handlers] as const;
 };
 

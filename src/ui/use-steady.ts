@@ -8,9 +8,11 @@ export const useSteady = <Content extends object>(live: Content) => {
   const [held, setHeld] = useState<Content | null>(null);
   const hold = (): void => setHeld(held ?? live);
   const handlers = {
-    onPointerEnter: hold,
+    onPointerMove: hold,
     onPointerDown: hold,
     onKeyDownCapture: hold,
+    // The user's own choice, such as a radio button, may change the other items.
+    onClick: () => setHeld(null),
     // A finger leaves before its click arrives.
     onPointerLeave: ({ pointerType }: PointerEvent) => pointerType === 'mouse' && setHeld(null),
   };
