@@ -206,6 +206,7 @@ const measure = (
 
 const DASHES_NOTE =
   'the dashes are read as time lines; to make an operation last longer, give its bar two ends, as in |--W(x)1--|';
+const ONE_PROCESS_NOTE = 'no process is named, so all operations belong to one, P1';
 const STACKED_NOTE =
   'the operations start in the same column, so they all overlap; if they happen one after another, number the lines';
 
@@ -220,8 +221,11 @@ export const readDrawing = (lines: readonly Line[]): Layout => {
   const rows = joinBars(withoutRules(found)).filter(({ operations }) => operations.length > 0);
   const periods = statedTimes(rows);
   const [timing, spans] = measure(rows, periods);
-  // Rows of bars need no names, since each is one process.
-  const isNameless = timing === 'bars' && rows.every(({ client }) => client === null);
+  // Rows of bars need no names, since each is one process. Nor does a history of one row.
+  const isOneProcess =
+    rows.length === 1 && rows[0]?.operations.every(({ subscript }) => !subscript) === true;
+  const isNameless =
+    (timing === 'bars' || isOneProcess) && rows.every(({ client }) => client === null);
   const intervals = rows
     .flatMap((row, rowIndex) =>
       row.operations.map((operation, index) => ({ row, rowIndex, operation, index })),
@@ -257,10 +261,10 @@ export const readDrawing = (lines: readonly Line[]): Layout => {
     rows.length > 1 &&
     intervals.length === rows.length &&
     new Set(intervals.map(({ start }) => start)).size === 1;
-  return {
-    timing,
-    intervals,
-    prose,
-    notes: ignoresDashes ? [DASHES_NOTE] : isStacked ? [STACKED_NOTE] : [],
-  };
+  const notes = [
+    ignoresDashes && DASHES_NOTE,
+    !ignoresDashes && isStacked && STACKED_NOTE,
+    isOneProcess && isNameless && intervals.length > 1 && ONE_PROCESS_NOTE,
+  ];
+  return { timing, intervals, prose, notes: notes.filter((note) => note !== false) };
 };

@@ -176,3 +176,20 @@ it('points out that operations in one column overlap, and how to order them', ()
   expect(notesOf('T1: w(x=1)\nT2:         r(x=null)')).toEqual([]);
   expect(runCheck(['h'], () => '1. T1: w(x=1)\n2. T2: r(x=null)').exitStatus).toBe(1);
 });
+
+it.each([
+  ['|- put(x, 1) -|\n       |- get(x) -> 1 -|', 'P1 P2'],
+  ['|<- W(x)1 ->|\n  |<- R(x)1 ->|', 'P1 P2'],
+  ['|= W(x)1 =|\n  |= R(x)1 =|', 'P1 P2'],
+  ['| W(x)1 |\n    | R(x)1 |', 'P1 P2'],
+  ['|- W(x)1 ...\n   |- R(x)1 -|', 'P1 P2'],
+  ['|- W(x)1 -| |- R(x)1 -|', 'P1 P1'],
+  ['| W(x)1 | R(x)1 |', 'P1 P1'],
+  ['W(x)1 R(x)1', 'P1 P1'],
+  ['W(x)1\tR(x)1', 'P1 P1'],
+  ['put(x, 1), get(x) -> 1', 'P1 P1'],
+])('reads %j, which names no process', (text, clients) => {
+  const { history } = readHistory(text, null);
+  expect(history.map(({ client }) => client).join(' ')).toBe(clients);
+  expect(runCheck(['h'], () => text).exitStatus).toBe(0);
+});

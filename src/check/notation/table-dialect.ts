@@ -6,10 +6,18 @@ import { blankBullet, isProcessName, type Line, splitLabel } from './lines.ts';
 import { isVerb, scanOperations } from './operations.ts';
 
 const MARKDOWN_RULE = /^\|? ?:?-+:? ?(?:\| ?:?-+:? ?)+\|?$/;
+/** The start of a bar with one dash. A dash alone between two pipes is an empty cell. */
+const SHORT_BAR = /\|[<←]?[-–—─=_~][^|]*\p{L}/u;
+/** What is left of a line that has only an operation in its bar. */
+const LONE_BAR = /^\s*\|[^\p{L}\p{N}|]*\|\s*$/u;
 
 /** Returns whether the pipes in these lines are the borders of cells, and not the ends of bars. */
 const hasBorders = (lines: readonly Line[], all: readonly Line[]): boolean => {
-  if (lines.every(({ text }) => /^\s*\|/.test(text) && !hasDashes(text) && !/\|-\p{L}/u.test(text)))
+  const pipes = lines.map(({ text }) => [...text.matchAll(/\|/g)].map(({ index }) => index));
+  const areAligned = new Set(pipes.map(String)).size === 1;
+  const isLoneBar = ({ text }: Line): boolean => LONE_BAR.test(scanOperations(text).rest);
+  if (!areAligned && all.filter(({ text }) => text.includes('|')).every(isLoneBar)) return false;
+  if (lines.every(({ text }) => /^\s*\|/.test(text) && !hasDashes(text) && !SHORT_BAR.test(text)))
     return true;
   const labels = lines.map(({ text }) => splitLabel(blankBullet(text)));
   const scans = labels.map((label, index) =>
@@ -18,8 +26,6 @@ const hasBorders = (lines: readonly Line[], all: readonly Line[]): boolean => {
   if (scans.some(({ rest }) => /\|[-–—─=_~.]|[-–—─=_~.]\|/.test(rest))) return false;
   if (all.some(({ text }) => MARKDOWN_RULE.test(text.trim()))) return true;
   if (scans.some(isSeparatedByPipes)) return true;
-  const pipes = lines.map(({ text }) => [...text.matchAll(/\|/g)].map(({ index }) => index));
-  const areAligned = new Set(pipes.map(String)).size === 1;
   const followNames = lines.every(({ text }) => /^[^|]*[^\s|:] ?\|/.test(text));
   const startEmpty = scans.some(({ rest, operations }) =>
     /\|\s*\|/.test(rest.slice(0, operations[0]?.from)),
@@ -40,6 +46,9 @@ const hasTabbedCells = (rows: readonly Row[]): boolean =>
     }),
   );
 
+const isOneNamelessLine = (lines: readonly Line[]): boolean =>
+  lines.length === 1 && lines.every(({ text }) => !/[\p{L}\p{N}]/u.test(scanOperations(text).rest));
+
 /** Returns how to recognise the table of a history among these lines. */
 export const historyDialect = (lines: readonly Line[]): Dialect => ({
   isOperation: (text) =>
@@ -50,10 +59,11 @@ export const historyDialect = (lines: readonly Line[]): Dialect => ({
       .some(({ from }) => !/\p{L}/u.test(text.slice(0, from))),
   isOwner: (text) => isProcessName(text.replace(/ ?:$/, '')),
   isOtherLayout: (rows, separator) =>
-    separator === '|'
+    isOneNamelessLine(lines) ||
+    (separator === '|'
       ? !hasBorders(
           rows.map(({ line }) => line),
           lines,
         )
-      : /\s/.test(separator) && !hasTabbedCells(rows),
+      : /\s/.test(separator) && !hasTabbedCells(rows)),
 });
