@@ -6,6 +6,7 @@ export {
   copiesInFlight,
   holdingsAt,
   holdingsOf,
+  isCopyOf,
   requestCopies,
 } from './cluster/copies.ts';
 export { delayOf } from './cluster/delay.ts';

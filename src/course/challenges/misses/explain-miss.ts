@@ -8,6 +8,7 @@ import type { WinCondition } from '../../../sim/scenario/challenge.ts';
 import { isResult } from '../conditions.ts';
 import type { Game } from '../game.ts';
 import { explainField } from './fields.ts';
+import { findLateMove } from './late-move.ts';
 import { explainReads } from './reads.ts';
 import { explainResult } from './results.ts';
 
@@ -60,7 +61,11 @@ const explainVerdict = (run: Run, id: string): Sentences => {
 };
 
 const sentencesOf = (game: Game, condition: WinCondition): Sentences => {
-  if ('verdict' in condition) return explainVerdict(game.run, condition.verdict);
+  if ('verdict' in condition)
+    return [
+      condition.holds ? null : findLateMove(game)?.reason,
+      ...explainVerdict(game.run, condition.verdict),
+    ];
   return isResult(condition.node, condition.field)
     ? explainResult(game.run, condition.node, condition.value)
     : explainField(game, condition);

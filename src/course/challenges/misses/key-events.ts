@@ -7,6 +7,7 @@ import type { Run } from '../../../sim/run/run.ts';
 import { isRoutine } from '../advance.ts';
 import type { Game } from '../game.ts';
 import { describeTiming, nameMessage } from './fault-timing.ts';
+import { findLateMove, isRepair } from './late-move.ts';
 import { describeReply } from './results.ts';
 
 /** One line of the account of a lost attempt. */
@@ -15,11 +16,12 @@ export interface KeyEvent {
   readonly index: number;
   readonly atMicros: Micros;
   readonly text: string;
+  /** Set for the step that defeated the attack. */
+  readonly isDeciding?: boolean;
 }
 
 const MAX_ACTIONS = 9;
 const MAX_STEPS = 5;
-const REPAIRS = ['heal', 'restart', 'resume'];
 const MAX_NAMED_MESSAGES = 4;
 /** Equal steps of several servers share a line if they are this close. */
 const SAME_MOMENT_MICROS = 2_000;
@@ -110,7 +112,7 @@ const listSteps = (game: Game, records: readonly EventRecord[]): readonly Step[]
   let isAfterRepair = false;
   for (const record of records) {
     const { atMicros, kind, node } = record;
-    if (kind === 'intervention') isAfterRepair ||= REPAIRS.includes(record.entry.intervention.kind);
+    isAfterRepair ||= isRepair(record);
     if (kind === 'intervention' || kind === 'lost' || node === null || !isServerId(node)) continue;
     const text = narration(game.run.protocol, record)?.text;
     if (text === undefined || told.has(`${node} ${text}`)) continue;
@@ -153,5 +155,13 @@ export const listKeyEvents = (game: Game): readonly KeyEvent[] => {
     .toSorted((one, other) => other.rank - one.rank)
     .slice(0, MAX_STEPS);
   const latest = inOrder([...actions, ...answers]).slice(-MAX_ACTIONS);
-  return inOrder([...latest, ...telling.map(describeStep)]);
+  const told = [...latest, ...telling.map(describeStep)];
+  const late = findLateMove(game);
+  if (late === undefined) return inOrder(told);
+  const { atMicros, index } = late.catchUp;
+  const text = told.find((each) => each.index === index)?.text ?? late.reason;
+  return inOrder([
+    ...told.filter((each) => each.index !== index),
+    { index, atMicros, text, isDeciding: true },
+  ]);
 };

@@ -131,6 +131,26 @@ it.each([
   expect((await miss(id, moves)).events).toMatch(event);
 });
 
+it.each([
+  [
+    'stale-candidate',
+    'partition n3; c1 put x=1 to n1; wait 100 ms; heal; wait 1 s; campaign n3',
+    /^n3 already had x=1 when its timeout fired: it caught up \d+ ms after the heal\./,
+  ],
+  [
+    'longest-log',
+    'c2 put x=b to n3; wait 100 ms; restart n1; wait 1 s; campaign n1; campaign n1',
+    /^n1 already had x=b when its timeout fired: it caught up \d+ ms after the restart\./,
+  ],
+])(
+  '%s opens with a candidate that had caught up, and marks that step',
+  async (id, moves, reason) => {
+    const { game, reasons } = play(await loadChallenge(id), moves.split('; '));
+    expect(reasons[0]).toMatch(reason);
+    expect(listKeyEvents(game).filter(({ isDeciding }) => isDeciding)).toHaveLength(1);
+  },
+);
+
 it.each(builtInChallenges)('$id explains each solution that lacks a move', async ({ id }) => {
   const challenge = await loadChallenge(id);
   const solution = storedSolution(challenge.scenario);

@@ -10,9 +10,10 @@ export const MissAccount = ({ game }: { readonly game: Game }) => {
   return (
     events.length > 0 && (
       <ol className={styles['account']} aria-label="What happened in your run">
-        {events.map(({ atMicros, index, text }) => (
+        {events.map(({ atMicros, index, isDeciding, text }) => (
           <li key={index}>
-            <small>{formatTime(atMicros)}</small> <span>{text}</span>
+            <small>{formatTime(atMicros)}</small>{' '}
+            {isDeciding ? <strong>{text}</strong> : <span>{text}</span>}
           </li>
         ))}
       </ol>
