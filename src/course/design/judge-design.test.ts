@@ -185,3 +185,32 @@ it.each([
     expect([verdicts[0].isMet, verdicts[0].caveat?.label]).toEqual([true, label]);
   },
 );
+
+it.each([
+  ['raft', 'va va du du ca', {}],
+  ['abd', 'va du ca', {}],
+])(
+  'gives each tick of %s a run that puts its own requirement to the test',
+  async (id, sites, modes) => {
+    const design = designOf(id, sites, modes);
+    const play = async (requirement) => {
+      const { isMet, witness } = await judge(design, requirement);
+      expect(isMet).toBe(true);
+      const run = Run.start(await loadProtocol(id), witness.scenario);
+      run.advanceTo(witness.untilMicros);
+      const fault = witness.scenario.script.find(({ intervention }) =>
+        ['kill', 'partition'].includes(intervention.kind),
+      );
+      return { claim: witness.claim, faultMicros: fault.atMicros, requests: run.operations };
+    };
+    const kept = await play(DURABLE);
+    expect(kept.requests[0].completedAtMicros).toBeLessThanOrEqual(kept.faultMicros);
+    expect(kept.requests.at(-1).result).toMatchObject({ value: kept.requests[0].operation.value });
+    expect(kept.claim).toMatch(/^The write of tea is saved, and it is not lost after Virginia’s/);
+    const fresh = await play({ ...FRESH, failures: ['region-cut-off'] });
+    const [write, read] = fresh.requests.slice(-2);
+    expect([write.outcome, read.operation.kind]).toEqual(['ok', 'get']);
+    expect(read.outcome).not.toBe('ok');
+    expect(fresh.claim).toMatch(/while Virginia is cut off, and gets no result/);
+  },
+);

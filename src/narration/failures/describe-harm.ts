@@ -35,7 +35,9 @@ const timeOfFirst = ({ scenario }: Run, kind: Intervention['kind']): Micros =>
 export const endsAfterHeal = (run: Run, { completedAtMicros }: OperationRecord): boolean =>
   (completedAtMicros ?? 0) > timeOfFirst(run, 'heal');
 
-const wordOf = ({ operation }: OperationRecord): string => writtenBy(operation)[0]?.value ?? '';
+/** Returns the value that a request writes. */
+export const wordOf = ({ operation }: OperationRecord): string =>
+  writtenBy(operation)[0]?.value ?? '';
 
 /** Lists the servers that have stored a write at any time. */
 const listPastHolders = (

@@ -21,11 +21,23 @@ export const addServer = (design: Design, region: WorldRegion): Design => {
     : { ...design, servers: servers.toSpliced(servers.length - countManagers(design), 0, region) };
 };
 
-/** Removes a server, unless the design is at its smallest. */
-export const removeServer = (design: Design, index: number): Design =>
-  design.servers.length <= DESIGN_SIZES.minimum
-    ? design
-    : { ...design, servers: design.servers.toSpliced(index, 1) };
+/**
+ * Removes a server, unless the design is at its smallest. Names have no gaps, so the last server takes the free one and
+ * the others keep theirs. Where names give an order, the later servers move up instead.
+ */
+export const removeServer = (design: Design, index: number, leaderIndex = -1): Design => {
+  const { servers } = design;
+  if (servers.length <= DESIGN_SIZES.minimum) return design;
+  if (OFFERS[design.protocol].roles === 'order')
+    return { ...design, servers: servers.toSpliced(index, 1) };
+  // The winner of the first election keeps its place and its region, or building the design would rename every server.
+  const heir = servers.findLastIndex((region, at) => at !== index && region === servers[index]);
+  const gap = index === leaderIndex && heir >= 0 ? heir : index;
+  const donor = servers.findLastIndex((_, at) => at === gap || at !== leaderIndex);
+  const left = servers.toSpliced(gap, 1, ...servers.slice(donor, donor + 1)).toSpliced(donor, 1);
+  const leader = gap === leaderIndex && (left[gap] ?? left.at(-1));
+  return { ...design, servers: left, ...(leader && { leader }) };
+};
 
 /** Moves a server to a region. The first leader takes its role along. */
 export const moveServer = (

@@ -5,11 +5,19 @@ import {
   type LinkedProblem,
   readDesignAddress,
 } from '../../course/design/address.ts';
+import { buildDesign } from '../../course/design/build-design.ts';
 import { DESIGN_PROTOCOLS, type Design } from '../../course/design/problem.ts';
 import { PROBLEMS } from '../../course/design/problems.ts';
 import { mergeResults } from '../../course/merge-work.ts';
+import { loadProtocol } from '../../protocols/index.ts';
 import { loadResult } from '../course/results.ts';
-import { addServer, changeProtocol, moveServer, resizeDesign } from './edit-design.ts';
+import {
+  addServer,
+  changeProtocol,
+  moveServer,
+  removeServer,
+  resizeDesign,
+} from './edit-design.ts';
 import { parseLimitMillis, setUsers } from './edit-problem.ts';
 import { findHelp } from './score-view.ts';
 import { isKnownSolvable } from './shared-view.ts';
@@ -141,6 +149,25 @@ describe('editing a design', () => {
     for (let size = 2; size <= 7; size++) {
       const { servers } = resizeDesign(chain, size);
       expect([servers.length, servers.at(-1)]).toEqual([size, 'tokyo']);
+    }
+  });
+
+  it.each([
+    ['raft', 1],
+    ['zab', 2],
+    ['abd', 1],
+    ['dynamo', 1],
+  ])('gives no name of %s but %i to another region when a server is removed', async (id, most) => {
+    const protocol = await loadProtocol(id);
+    const build = (design) => buildDesign(protocol, { users: ['virginia'] }, design);
+    const servers = ['virginia', 'virginia', 'dublin', 'dublin', 'california'];
+    const { design, leader } = build({ protocol: id, modes: {}, servers });
+    for (const [index, region] of design.servers.entries()) {
+      const left = build(removeServer(design, index, Number(leader?.slice(1) ?? 0) - 1)).design;
+      expect([...left.servers, region].sort()).toEqual(servers.toSorted());
+      expect(left.leader).toBe(design.leader);
+      const moved = left.servers.filter((each, at) => each !== design.servers[at]);
+      expect(moved.length).toBeLessThanOrEqual(most);
     }
   });
 

@@ -82,7 +82,7 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
     if (to && to !== region) change(moveServer(design, index, to, isLeader), to);
   };
   const remove = ({ index, region }: PlacedServer): void =>
-    change(removeServer(design, index), region);
+    change(removeServer(design, index, servers.find(({ isLeader }) => isLeader)?.index), region);
   const menuOf = (server: PlacedServer): MenuGroups => {
     const { index, region } = server;
     const reorder = (label: string, to: number) =>
