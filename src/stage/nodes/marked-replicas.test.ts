@@ -183,3 +183,29 @@ it.each([
     expect(marksAt(run, 1_695).behind).toContain(third);
   },
 );
+
+it.each(['chain-replication', 'raft', 'multi-paxos', 'zab', 'viewstamped-replication'])(
+  'tags no server of %s for what its deposed leader or head could not commit',
+  async (id) => {
+    const protocol = await loadProtocol(id);
+    const { scenario } = storyRun(
+      protocol,
+      '# (ends 5 s)\nwith nodes 5\n1 s c2 put x=tea\n1500 ms partition leader c1\n1501 ms c1 put x=cocoa to leader\n4 s c2 put x=milk',
+    );
+    for (const seed of [1, 2]) {
+      const run = Run.start(protocol, { ...scenario, seed }, { monitors: false });
+      run.advanceTo(milliseconds(1_400));
+      const deposed = currentLeader(run).id;
+      run.advanceTo(milliseconds(1_600));
+      while (run.stepForward() && run.nowMicros < milliseconds(4_700)) {
+        if ([undefined, deposed].includes(currentLeader(run)?.id)) continue;
+        const behind = laggingReplicas(run, new StageViewBuilder().look(run), false);
+        expect(
+          behind.filter((server) => server !== deposed),
+          `seed ${seed}, ${run.nowMicros} µs`,
+        ).toEqual([]);
+      }
+      expect(currentLeader(run).id).not.toBe(deposed);
+    }
+  },
+);
