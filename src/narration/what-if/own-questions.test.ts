@@ -199,6 +199,7 @@ it.each([
 
 it.each([
   ['fast-paxos', 'rival.nothing', -1, { label: 'Collision' }],
+  ['generalized-paxos', 'rival.nothing', -1, { label: 'Collision' }],
   ['send-to-all', 'rival.nothing', -1, { tone: 'bad' }],
   ['spanner', 'stale-read', 1, { outcome: 'done' }],
   ['spanner', 'stale-read', 2, { outcome: 'damage' }],
