@@ -1,5 +1,6 @@
 import { createMachine } from 'xstate';
 import type { EmittedNote, StateChart } from '../../../kit/internal.ts';
+import { isStoredByOthers } from '../algorithm/commit.ts';
 import { startOf, termAt } from '../algorithm/compacted-log.ts';
 import { type Entry, formatEntry } from '../algorithm/log.ts';
 import type { Server } from '../algorithm/state.ts';
@@ -74,12 +75,17 @@ const entry: StateChart<Server> = {
     const { index, label, term } = parseSubject(subject);
     return `${label} (index ${index}, term ${term})`;
   },
-  read({ commitIndex, log }, subject) {
+  read(server, subject) {
+    const { commitIndex, log, role, self } = server;
     const { index, term } = parseSubject(subject);
     // A snapshot does not say which entries it replaced.
     if (index <= startOf(log)) return ['committed', 'missing'];
     if (termAt(log, index) !== term) return 'missing';
-    return index <= commitIndex ? 'committed' : 'stored';
+    if (index > commitIndex) return 'stored';
+    // A leader counts its own copy at once, but that copy commits the entry only when it is on disk.
+    const needsOwnCopy =
+      role === 'leader' && !isStoredByOthers({ id: self.id, readonlyState: server }, index);
+    return needsOwnCopy ? ['committed', 'stored'] : 'committed';
   },
 };
 
