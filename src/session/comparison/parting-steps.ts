@@ -1,3 +1,4 @@
+import { partition } from 'es-toolkit/array';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { isChanged } from '../../sim/changes/changes.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -78,11 +79,42 @@ const selectSteps = (
   });
 
 /** A longer comparison leaves out details. */
-const MAX_DETAILED_STEPS = 12;
+const MAX_STEPS = 12;
 
 /** Whether the runs are in the same phase, with other servers or values. */
 const isDetail = (step: ComparisonStep): boolean =>
   step.every(({ key, role }) => role === 'phase' && key === step[0]?.key);
+
+/** A step that is shown. An author's caption and the key step are never left out. */
+interface ShownStep {
+  readonly stops: ComparisonStep;
+  readonly isKey: boolean;
+  readonly isWritten: boolean;
+}
+
+/** Shortens a long comparison. It tells each phase or violation once, and then leaves out minor phases until it fits. */
+const shorten = (shown: readonly ShownStep[]): readonly ShownStep[] => {
+  // The start and the result are steps too.
+  const spareCount = MAX_STEPS - 2;
+  if (shown.length <= spareCount) return shown;
+  const isRepeat = ({ key, role }: RunStop, side: number, index: number): boolean =>
+    (role === 'phase' || role === 'violation') &&
+    shown.some(({ isKey, stops }, other) => (isKey || other < index) && stops[side]?.key === key);
+  const optional = shown.flatMap((step, index) => {
+    const news = step.stops.flatMap((stop, side) =>
+      stop === shown[index - 1]?.stops[side]
+        ? []
+        : { isMinor: stop.isMinor, isRepeat: isRepeat(stop, side, index) },
+    );
+    const isOptional =
+      !step.isKey && !step.isWritten && news.every((each) => each.isMinor || each.isRepeat);
+    return isOptional ? { step, isRepeat: news.some((each) => each.isRepeat) } : [];
+  });
+  const [repeats, minor] = partition(optional, (each) => each.isRepeat);
+  const excess = Math.max(0, shown.length - repeats.length - spareCount);
+  const dropped = [...repeats, ...minor.slice(0, excess)].map(({ step }) => step);
+  return shown.filter((step) => !dropped.includes(step));
+};
 
 /** Gives the first run its author's captions. Each takes the place of the step that the runs have reached by then. */
 const placeCaptions = (steps: readonly ComparisonStep[], captions: readonly RunStop[]) => {
@@ -164,14 +196,17 @@ export const stepsFromParting = async (
   );
   const key = findKeyStep(rounds, findOwnResults(runs));
   const differing = selectSteps(rounds, written.length === 0);
-  const isLong = differing.length + written.length > MAX_DETAILED_STEPS;
+  const isLong = differing.length + written.length > MAX_STEPS;
   const selected = new Set([key, ...differing.filter((step) => !isLong || !isDetail(step))]);
   const placed = placeCaptions(rounds.flat(), written);
-  const shown = rounds.flat().flatMap((step) =>
-    (placed.get(step) ?? (selected.has(step) ? [step] : [])).map((stops) => ({
-      stops,
-      isKey: step === key,
-    })),
+  const shown = shorten(
+    rounds.flat().flatMap((step) =>
+      (placed.get(step) ?? (selected.has(step) ? [step] : [])).map((stops) => ({
+        stops,
+        isKey: step === key,
+        isWritten: placed.has(step),
+      })),
+    ),
   );
   const steps = inOrder([start, ...shown.map(({ stops }) => stops)], last);
   const keyIndex = shown.findIndex(({ isKey }) => isKey);

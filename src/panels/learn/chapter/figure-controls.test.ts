@@ -124,6 +124,15 @@ describe('a lecturer’s control', () => {
   });
 });
 
+it('tells once, in at most 12 steps, why Figure 8 goes wrong without its rule', async () => {
+  const { parts } = await loadChapter('#/chapter/raft');
+  const part = parts.filter(({ kind }) => kind === 'figure')[4];
+  const figure = await loadFigure(part);
+  const { steps } = (await openFigure(figure, part, [1 - figure.controls[0].initial])).player;
+  expect(steps.length).toBeLessThanOrEqual(12);
+  expect(steps.filter(([, changed]) => /merely because/.test(changed.text))).toHaveLength(1);
+});
+
 const combinations = ([first, ...rest]) =>
   first === undefined
     ? [[]]
