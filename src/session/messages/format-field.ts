@@ -30,6 +30,14 @@ const formatKnown = (name: string, value: object): string | undefined => {
   }
 };
 
+/** Whether a value is a record whose fields have names, unlike a vector, and which has no shorter form. */
+export const isRecord = (name: string, value: unknown): value is object =>
+  value instanceof Object &&
+  !(Symbol.iterator in value) &&
+  !isMap(value) &&
+  formatKnown(name, value) === undefined &&
+  Object.keys(value).every((key) => !/\d/.test(key));
+
 /** Formats the value of a message's field on one line: `term 1, command x=1`. */
 export const formatField = (name: string, value: unknown, depth = 0): string => {
   if (value === null || value === undefined) return 'none';

@@ -1,7 +1,7 @@
 import { drawCopy, type VariableRow } from '../../narration/variables.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
-import { formatField } from '../messages/format-field.ts';
+import { formatField, isRecord } from '../messages/format-field.ts';
 
 interface Field {
   readonly name: string;
@@ -22,6 +22,24 @@ const isProposal = (
   value: unknown,
 ): value is { readonly number: unknown; readonly value: unknown } =>
   value instanceof Object && Object.keys(value).sort().join() === 'number,value';
+
+/** A pair, such as a version or a proposal, reads as one value. */
+const MAX_FIELDS_IN_ROW = 2;
+
+/** Replaces each larger record by its own fields: `w.key`, `w.value`. A name that is only a letter keeps its gloss. */
+export const spreadRecords = (
+  fields: readonly (Field & { readonly gloss?: string })[],
+): readonly Field[] =>
+  fields.flatMap(({ gloss, name, source = name, value }) => {
+    const inner = isRecord(source, value)
+      ? Object.entries(value).filter(([, item]) => item !== undefined)
+      : [];
+    return inner.length > MAX_FIELDS_IN_ROW || inner.some(([, item]) => item instanceof Object)
+      ? spreadRecords(
+          inner.map(([key, item]) => ({ name: `${name}.${key}`, source: key, value: item })),
+        )
+      : { name: gloss ? `${name} (${gloss})` : name, source, value };
+  });
 
 /** Returns the rows of a message's fields. The copies that it carries are chips, and its entries look like a log. */
 export const fieldRows = (

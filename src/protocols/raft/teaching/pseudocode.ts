@@ -191,7 +191,7 @@ on restart, as at the start  @on start  @section §5.2  @part recovery  @id on-s
   currentTerm := ${blanks.restartTerm}; votedFor := ${blanks.restartVote}  // from the disk, after a restart
   keep log up to ${blanks.restartLog}; applyUpTo(${blanks.restartCommit})  // commitIndex starts at 0 or at the snapshot; both indices stay within log
 
-on InstallSnapshot(term, snapshot, lastIncludedIndex) from l  @on installSnapshot  @if snapshots  @section §7, Figure 13  @fields lastIncludedIndex=snapshot.lastIncludedIndex
+on InstallSnapshot(term, snapshot, lastIncludedIndex, lastIncludedTerm) from l  @on installSnapshot  @if snapshots  @section §7, Figure 13  @fields lastIncludedIndex=snapshot.lastIncludedIndex lastIncludedTerm=snapshot.lastIncludedTerm
   if term < currentTerm then reply SnapshotAck(0); return
   if term > currentTerm then stepDown(term)
   become follower; leader := l; reset the election timer

@@ -18,6 +18,8 @@ const MOST_CORE_LINES = 75;
 const BYZANTINE = 'byzantine-';
 /** Nor is this state, in which the simulator plays an attacker. */
 const ATTACKER = 'twoFaced';
+const DEFINED = /(?:^|; )[^=;:]+[=:]/g;
+const ASSIGNED = /[\w, ]+(?:\[[^\]]*\])* :=/g;
 const badWording = /undefined|NaN|\[object/;
 
 export const appliesTo = isFinished;
@@ -35,6 +37,21 @@ export const tests: SharedTests = async (protocol, runs) => {
     expect(linesOf(variantOf(listing, defaultsOf(protocol))).length).toBeLessThanOrEqual(
       MOST_LINES,
     );
+  });
+
+  it('declares, defines or assigns every compound name that is not a setting', () => {
+    const namesIn = (text) => text.match(/(?<![\p{L}.])[a-z]+[A-Z]\w*/gu) ?? [];
+    const introduced = listing.flatMap(({ heading, kind, lines: own }) => [
+      heading.text,
+      ...own.flatMap(({ text }) =>
+        kind === 'durable' || kind === 'volatile' || text.endsWith(':')
+          ? text
+          : (text.match(kind === 'define' ? DEFINED : ASSIGNED) ?? []),
+      ),
+    ]);
+    const known = [...introduced.flatMap(namesIn), ...protocol.parameters.map(({ name }) => name)];
+    const used = lines.flatMap(({ text }) => namesIn(text));
+    expect(used.filter((name) => !known.includes(name))).toEqual([]);
   });
 
   it('has a core that states its assumptions, fits on a page and uses nothing that is folded', () => {

@@ -1,5 +1,5 @@
 import { type ServerVariables, show } from '../../../kit/internal.ts';
-import { formatEntry, type Replica } from '../algorithm/state.ts';
+import { formatEntry, primaryOf, type Replica } from '../algorithm/state.ts';
 
 /** Reads the variables that the pseudocode declares. */
 export const variables: ServerVariables<Replica> = {
@@ -14,5 +14,6 @@ export const variables: ServerVariables<Replica> = {
     store: show.store(server.store.values),
     clientTable: show.sessions(server.store.sessions),
   }),
+  derive: (server) => ({ opNumber: server.log.length, primary: primaryOf(server) }),
   timerNames: { tick: 'heartbeat and resend tick' },
 };

@@ -16,6 +16,7 @@ define
   quorum := a majority of view  @rule virtual-synchrony/majority-of-last-view
   flushing := promised > 0, or it has restarted in this view
   sequencer := the oldest member  @if order=total  @rule virtual-synchrony/one-sequencer
+  wantsChange := it is flushing or leaving, or does not trust some member
 
 on read or write(u) from a client  @on request:put request:get
   if not in view, or restarted, or |trusted| < quorum then fail  // also with 200 messages buffered  @note refuse
