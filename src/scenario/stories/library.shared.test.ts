@@ -41,6 +41,10 @@ export const tests: SharedTests = ({ id, scenarios }) => {
     expect(JSON.stringify(scenarios)).not.toMatch(/\w'\w/);
   });
 
+  it('names no key in its stories, since a phone has none', () => {
+    expect(JSON.stringify(scenarios)).not.toMatch(/(?:Shift|Ctrl)\+|[Pp]ress [A-Z]\b/);
+  });
+
   it('opens its first story at its own address', async () => {
     const [library] = scenarios;
     expect(await resolveLink(decodeLink(`#/${id}`), loadProtocol)).toMatchObject({ library });

@@ -97,10 +97,10 @@ export const isDown = (world: WorldView, id: NodeId): boolean => {
 
 const nobody = (why: string): RequestRoute => ({ kind: 'nobody', why });
 
-const NO_SERVER = 'No server is running. Restart one first (Shift+K).';
+const NO_SERVER = 'No server is running. Restart one first.';
 
 const downText = (server: NodeId): string =>
-  `${server} is down and cannot take requests. Select another server, or restart it (Shift+K).`;
+  `${server} is down and cannot take requests. Select another server, or restart it.`;
 
 /** The requested client and server. Null leaves the choice open. */
 export interface RequestEndpoints {

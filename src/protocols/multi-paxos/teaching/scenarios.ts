@@ -68,7 +68,7 @@ export const library = defineStories(
            question "Must a server wait before it executes slot 3?" option 2
            - "No, slot 3 is already chosen" -> "Slot 2 could still receive a command that affects y. Replicas that executed the slots in different orders would diverge."
            - "Yes, slot 2 must come first" -> "Replicas stay identical only if they execute in slot order, so the hole at slot 2 blocks slot 3."
-  252 ms  "The hole at slot 2 blocks all later commands. Crash the leader (press K) before it retransmits x=2."
+  252 ms  "The hole at slot 2 blocks all later commands. Crash the leader before it retransmits x=2."
            highlight n1
            awaits down leader
   300 ms   campaign n3
@@ -94,7 +94,7 @@ export const library = defineStories(
            - "No reply" is "no answer" -> "Without a majority the slot stays undecided, so the leader keeps retransmitting and the client waits."
   1.25 s   c1 put x=5 to n3
   1.6 s   "Without a majority, no new command can be chosen. Multi-Paxos gives up liveness but keeps safety: every chosen command is still on disk."
-  afterwards "Restart one server with Shift+K and press Play. Three of five servers can make progress again."
+  afterwards "Restart one server and press Play. Three of five servers can make progress again."
   expect safe, multi-paxos/command-decided, multi-paxos/hole-seen
 
   # instances-135-to-140: Leader recovery: instances 135 to 140 (opens 0 ms, ends 400 ms)
