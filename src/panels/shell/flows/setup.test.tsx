@@ -3,7 +3,14 @@
 import { expect, it } from 'vitest';
 import { linkHere } from '../../../session/routing/address.ts';
 import { session } from '../../../session/store.ts';
-import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
+import {
+  all,
+  eventually,
+  expectFocus,
+  expectText,
+  find,
+  openPage,
+} from '../../testing/open-page.tsx';
 
 it('changes a quorum in place, refuses an impossible one, and undoes the change', async () => {
   const page = await openPage('#/dynamo/free-play?t=1.5');
@@ -15,6 +22,12 @@ it('changes a quorum in place, refuses an impossible one, and undoes the change'
   await expectText('region', 'Story').toContain('replayed with W = 1');
   await page.press('Undo');
   await expectText('button', /^Setup/).toContain('W 2');
+});
+
+it('puts the focus in the field for another number of servers', async () => {
+  const page = await openPage('#/raft/free-play?t=1.5');
+  await page.press(/^Setup/, 'Another number');
+  await expectFocus('textbox', 'Number of servers');
 });
 
 it('lists the rule of an option only once that option is on', async () => {
