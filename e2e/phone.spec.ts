@@ -153,3 +153,26 @@ test('a challenge’s result leaves the stage clear', async ({ page }) => {
   for (const name of ['Crash n1', 'Run to end']) await button(page, name).tap();
   await expectClearOfStage(page, page.getByRole('heading', { name: 'Solved in 1 move' }));
 });
+
+test('a challenge shows its whole title and every move, and names the way on', async ({ page }) => {
+  await page.setViewportSize(UPRIGHT);
+  await page.goto('./#/course');
+  for (const id of ['stale-candidate', 'diverging-replicas', 'two-traitors', 'local-timestamp']) {
+    await page.goto(`./#/challenge/${id}`);
+    await expect(button(page, 'Run to end')).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('heading', { level: 1 })).toBeInViewport({ ratio: 1 });
+    if (id === 'stale-candidate')
+      await expect(page.getByText('Next item')).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test('every tool is in view on a small phone on its side', async ({ page }) => {
+  await page.setViewportSize({ width: 568, height: 320 });
+  for (const id of ['raft', 'pbft', 'two-phase-commit', 'causal-broadcast']) {
+    await openLink(page, `#/${id}/free-play?t=1`);
+    const toolbar = page.getByRole('toolbar', { name: 'Tools' });
+    for (const tool of await toolbar.getByRole('button').all())
+      await expect(tool).toBeInViewport({ ratio: 0.99 });
+    expect((await toolbar.boundingBox())?.height).toBeLessThanOrEqual(48);
+  }
+});

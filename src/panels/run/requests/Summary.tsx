@@ -15,6 +15,7 @@ import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { Prose } from '../../common/Prose.tsx';
 import { useShownRun } from '../../common/use-shown-run.ts';
 import { HistoryTable } from './HistoryTable.tsx';
+import styles from './Requests.module.css';
 import { useStepThrough } from './StepThrough.tsx';
 
 const Popover = lazyComponent(async () => (await import('../../../ui/Popover.tsx')).Popover);
@@ -75,15 +76,17 @@ export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
             </p>
           )}
           {rows.length > 0 && (
-            <HistoryTable
-              run={run}
-              entries={rows}
-              omitsOlder={omitsOlderRows(run, rows)}
-              onStepThrough={(atMicros) => {
-                close();
-                stepThrough(atMicros);
-              }}
-            />
+            <div className={styles['summarised']}>
+              <HistoryTable
+                run={run}
+                entries={rows}
+                omitsOlder={omitsOlderRows(run, rows)}
+                onStepThrough={(atMicros) => {
+                  close();
+                  stepThrough(atMicros);
+                }}
+              />
+            </div>
           )}
         </Popover>
       )}
