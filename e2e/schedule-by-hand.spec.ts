@@ -2,7 +2,7 @@ import { nodeOf, openPaused, openSetup } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { buttonOf, captionOf } from './phases.ts';
 
-test('the guide’s schedule by hand overwrites an uncommitted entry', async ({ page }) => {
+test('a schedule with manual timeouts overwrites an uncommitted entry', async ({ page }) => {
   const press = async (name: string | RegExp, caption: string | RegExp): Promise<void> => {
     await buttonOf(page, name).last().click();
     await expect(captionOf(page)).toContainText(caption);

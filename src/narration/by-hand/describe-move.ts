@@ -104,13 +104,19 @@ const describeHold = ({ waitingCount, wasByHand }: MoveFacts, holdsClients: bool
     : 'Time stands still. Send a request, or fire a timer with a server’s stopwatch. Its messages will wait for you.';
 };
 
-const describeCrash = ({ protocol }: MoveFacts, dropped: readonly MessageInFlight[]): string => {
+const describeCrash = (
+  { actions, protocol }: MoveFacts,
+  dropped: readonly MessageInFlight[],
+): string => {
+  const crashed = actions.flatMap(({ entry: { intervention: each } }) =>
+    each.kind === 'kill' ? each.node : [],
+  );
   const [first, second] = dropped;
   const what =
     first && !second
       ? `${quote(protocol, first)} to ${first.to} is`
-      : `The ${dropped.length} messages that it had sent are`;
-  return `${what} dropped too. In a real network, ${second ? 'they' : 'it'} could still arrive: a crash does not recall what was sent.`;
+      : `The ${dropped.length} messages that ${crashed.length > 1 ? 'they' : 'it'} had sent are`;
+  return `${formatServers(crashed, 'crashes', 'crash')}. ${what} dropped too. In a real network, ${second ? 'they' : 'it'} could still arrive: a crash does not recall what was sent.`;
 };
 
 const describeDeliveries = ({ outcomes, protocol, records }: MoveFacts): readonly string[] => {
@@ -141,7 +147,8 @@ const describeTimers = (facts: MoveFacts): readonly string[] => {
 /** Returns a move's sentences. The first names the move, and the others may be left out from the end. */
 const listSentences = (facts: MoveFacts, actionText: string): readonly string[] => {
   const { actions, protocol, records } = facts;
-  const [{ entry, skipped, touched } = {} as Partial<InterventionRecord>] = actions;
+  const { entry, skipped, touched } =
+    actions.find((each) => each.entry.intervention.kind === 'kill') ?? actions[0] ?? {};
   const action = skipped === undefined ? entry?.intervention : undefined;
   const dropped = actions.flatMap(lossesIn).filter(({ lossReason }) => lossReason === 'dropped');
   switch (action?.kind) {
@@ -166,7 +173,7 @@ const listSentences = (facts: MoveFacts, actionText: string): readonly string[] 
     }
     case 'kill':
       if (dropped.length === 0) break;
-      return [`${action.node} crashes. ${describeCrash(facts, dropped)}`];
+      return [describeCrash(facts, dropped)];
   }
   return [actionText, ...describeNodes(facts)];
 };

@@ -59,7 +59,7 @@ export const holdClients = (own: Session, isOn: boolean): void =>
 export const listCrashDrops = (run: Run): readonly InterventionRecord[] => {
   const { interventions } = run;
   const move = interventions.filter(({ atMicros }) => atMicros === interventions.at(-1)?.atMicros);
-  return move[0]?.entry.intervention.kind === 'kill' && !hasLaterAction(run)
+  return move.at(-1)?.entry.intervention.kind === 'kill' && !hasLaterAction(run)
     ? move.filter(({ entry }) => entry.intervention.kind === 'drop')
     : [];
 };

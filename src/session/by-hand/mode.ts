@@ -26,7 +26,7 @@ export const withCrashDrops = (
     .messages()
     .filter(({ from, to }) => crashed.includes(from) && !crashed.includes(to));
   return [
-    ...actions,
     ...sent.map((each) => ({ kind: 'drop', message: messageIdOf(each) }) as const),
+    ...actions,
   ];
 };

@@ -11,14 +11,20 @@ const MOVE_MILLIS = 1_500;
 /** Creates Play for a run by hand, whose moves are too close together for the clock. `release` ends the standstill. */
 export const createPlayByHand = (
   store: StoreApi<SessionState>,
-  { drive, isPlaying, player, theRun }: Playback,
+  { drive, isPlaying, player, theRun, travel }: Playback,
   release: () => void,
 ) => {
   /** Takes over from the clock: shows the recorded moves one at a time, and rests after the last. */
-  const replayMoves = (): void => {
+  const replayMoves = (fromEvent: number): void => {
     if (!isPlaying()) return;
     const run = theRun();
     player.send({ type: 'pause' });
+    // The frame in which time stopped may have passed some moves.
+    const first = run.interventions.find(
+      ({ entry, index }) =>
+        index >= fromEvent && index < run.eventCount && 'byHand' in entry.intervention,
+    );
+    if (first) travel(() => run.seekTo(first.atMicros));
     if (nextStopMicros(run) === null) return;
     let shownMillis = MOVE_MILLIS / 2;
     drive((millis) => {
@@ -34,8 +40,13 @@ export const createPlayByHand = (
     });
   };
 
+  /** The position of the latest frame that the clock has played. */
+  let playedEvents: number | null = null;
   store.subscribe(({ companion, run }) => {
-    if (isDrivenByHand(run) && isPlaying() && companion === null) queueMicrotask(replayMoves);
+    const fromEvent = playedEvents;
+    playedEvents = run && isPlaying() ? run.eventCount : null;
+    if (run && isDrivenByHand(run) && isPlaying() && companion === null)
+      queueMicrotask(() => replayMoves(fromEvent ?? run.eventCount));
   });
 
   return {

@@ -1,4 +1,10 @@
-import { advanceInSteps, episodeAt, prepareEpisodeAt, type Task } from '../../narration/index.ts';
+import {
+  advanceInSteps,
+  episodeAt,
+  loadedGuide,
+  prepareEpisodeAt,
+  type Task,
+} from '../../narration/index.ts';
 import { withAllActions } from '../../narration/setup.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { ShownEnding } from '../state.ts';
@@ -10,7 +16,10 @@ export const MAX_REPLAYED_EVENTS = 100_000;
 export function* lastEndingOf(run: Run): Task<ShownEnding | undefined> {
   const whole = yield* withAllActions(run);
   yield* prepareEpisodeAt(whole);
-  const stop = episodeAt(whole)?.stops.findLast(({ ending }) => ending);
+  const shown = episodeAt(whole);
+  // A move by hand shows no ending, but has one: the cluster at rest.
+  const episode = shown?.isMove ? loadedGuide(whole)?.episodeFrom(whole, shown.fromEvent) : shown;
+  const stop = episode?.stops.findLast(({ ending }) => ending);
   if (stop?.ending === undefined) return undefined;
   const judged =
     run.knownUntilMicros >= stop.atMicros ? run : Run.start(run.protocol, run.scenario);

@@ -3,7 +3,10 @@ import { textWidth } from '../labels/text-fit.ts';
 import {
   type Box,
   boxAround,
+  distance,
+  distanceToBox,
   growBox,
+  interpolate,
   type Lane,
   overlapArea,
   type Point,
@@ -14,10 +17,10 @@ import { pointOn } from '../messages/message-track.ts';
 /** The height of a message's button, and the width of one without a name. */
 const HEIGHT = 26;
 /** The room for its icon and its margins. */
-const PADDING = 32;
+const PADDING = 30;
 const MAX_CHARACTERS = 22;
-/** With more messages than this, names are shortened and none stands beside its link. */
-const MAX_UNCROWDED = 8;
+/** With more messages than this, names are shortened and none stands aside. */
+const MAX_UNCROWDED = 9;
 
 /** A message waits nearer its receiver if there is room, so that a fan is spread out. */
 const SHARES = [0.6, 0.5, 0.7, 0.4, 0.8, 0.3, 0.88, 0.2, 0.12];
@@ -55,12 +58,15 @@ export const coveredArea = (box: Box, taken: readonly Box[], { height, width }: 
 /** Lists a label's forms, longest first: `AppendEntries x=1`, `Append… x=1`, `x=1`. What it carries is kept longest. */
 const formsOf = (label: string): readonly string[] => {
   const [name = '', ...rest] = label.split(/ |(?=\()/);
-  const short = name.length > 9 ? `${name.slice(0, 7)}…` : name;
-  const payload = rest.find((each) => /^\w+=\w+$/.test(each));
+  const shorten = (most: number): string =>
+    name.length > most + 1 ? `${name.slice(0, most)}…` : name;
+  const value = rest.find((each) => /^\w+=\w+$/.test(each));
+  const number = rest.join(' ').match(/\d+/)?.[0] ?? '';
   return [
     label.length > MAX_CHARACTERS ? `${label.slice(0, MAX_CHARACTERS - 1)}…` : label,
-    ...(payload ? [`${short} ${payload}`, payload] : [name, short]),
-  ];
+    `${shorten(7)} ${value ?? number}`.trimEnd(),
+    value ?? `${shorten(3)} ${number}`.trimEnd(),
+  ].filter(Boolean);
 };
 
 const halfWidthOf = (text: string): number => (text ? textWidth(text) + PADDING : HEIGHT) / 2;
@@ -97,47 +103,73 @@ const placesAside = ({ lane, to }: MessageRequest, form: string): readonly Messa
   );
 };
 
-/** Places messages in the longest form that covers nothing. One that had its whole name keeps its place in `before`. */
+/** The room in which messages are placed. */
+interface Surroundings {
+  readonly size: Size;
+  readonly obstacles: readonly Box[];
+  /** The middle of the cluster. A message that stands aside goes away from it, since the inside is for those on their links. */
+  readonly middle: Point;
+  readonly radius: number;
+}
+
+/** Lists a message's places with a name, best first. */
+const listNamedPlaces = (
+  message: MessageRequest,
+  { middle, radius }: Surroundings,
+  isCrowded: boolean,
+): readonly MessagePlace[] => {
+  const [whole = '', ...short] = formsOf(message.label);
+  const shortened = short.flatMap((form) => placesOnLink(message, form));
+  if (isCrowded) return message.isMinor ? [] : shortened;
+  const aside = (message.isMinor ? [] : placesAside(message, whole)).filter(
+    ({ anchor = middle, box }) =>
+      distanceToBox(middle, box) > Math.max(distance(middle, anchor), radius / 2),
+  );
+  return [...placesOnLink(message, whole), ...aside, ...shortened];
+};
+
+/**
+ * Gives every message a nameless place on its link, and then lets each take the longest name that covers nothing.
+ * One that had its whole name keeps its place in `before`.
+ */
 export const placeMessages = (
   messages: readonly MessageRequest[],
-  size: Size,
-  obstacles: readonly Box[],
+  around: Surroundings,
   before: ReadonlyMap<MessageId, MessagePlace>,
 ): ReadonlyMap<MessageId, MessagePlace> => {
   const placed = new Map<MessageId, MessagePlace>();
-  const taken = [...obstacles];
-  const take = (id: MessageId, place: MessagePlace): void => {
-    placed.set(id, place);
-    taken.push(growBox(place.box, 2));
+  /** Returns the cost of a place for a message, given the places of all others. */
+  const costsFor = (id: MessageId): ((place: MessagePlace) => number) => {
+    const others = [...placed].flatMap(([other, { anchor, box }]) =>
+      other === id ? [] : [growBox(box, 2), ...(anchor ? [boxAround(anchor, 6, 6)] : [])],
+    );
+    const taken = [...around.obstacles, ...others];
+    return ({ anchor, box, centre }) =>
+      coveredArea(box, taken, around.size) +
+      (anchor ? [0, 0.25, 0.5] : []).reduce((sum, share) => {
+        const onLeader = boxAround(interpolate(anchor ?? centre, centre, share), 4, 4);
+        return sum + coveredArea(onLeader, taken, around.size);
+      }, 0);
   };
-  const costOf = ({ box }: MessagePlace): number => coveredArea(box, taken, size);
   const isCrowded = messages.length > MAX_UNCROWDED;
   for (const { id, label } of isCrowded ? [] : messages) {
     const old = before.get(id);
-    if (old && old.text === formsOf(label)[0] && costOf(old) === 0) take(id, old);
+    if (old?.text.startsWith(formsOf(label)[0] ?? '') && costsFor(id)(old) === 0)
+      placed.set(id, old);
   }
-  const inOrder = (isCrowded ? messages.toReversed() : messages)
+  const unplaced = (isCrowded ? messages.toReversed() : messages)
     .filter(({ id }) => !placed.has(id))
     .sort((one, other) => Number(one.isMinor) - Number(other.isMinor));
-  for (const message of inOrder) {
-    const forms =
-      (isCrowded && message.isMinor) || !message.label
-        ? []
-        : formsOf(message.label).slice(Number(isCrowded));
-    const named = [
-      ...forms.slice(0, 2).flatMap((form) => placesOnLink(message, form)),
-      ...(isCrowded || message.isMinor ? [] : forms.slice(0, 2)).flatMap((form) =>
-        placesAside(message, form),
-      ),
-      ...forms.slice(2).flatMap((form) => placesOnLink(message, form)),
-    ].find((place) => costOf(place) === 0);
-    take(
-      message.id,
-      named ??
-        placesOnLink(message, '').reduce((one, other) =>
-          costOf(other) < costOf(one) ? other : one,
-        ),
-    );
+  for (const message of unplaced) {
+    const places = placesOnLink(message, '');
+    const costs = places.map(costsFor(message.id));
+    const best = places[costs.indexOf(Math.min(...costs))];
+    if (best) placed.set(message.id, best);
+  }
+  for (const message of unplaced) {
+    const costOf = costsFor(message.id);
+    const named = listNamedPlaces(message, around, isCrowded).find((each) => costOf(each) === 0);
+    if (named) placed.set(message.id, named);
   }
   return placed;
 };

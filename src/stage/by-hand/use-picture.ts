@@ -1,3 +1,4 @@
+import { meanBy } from 'es-toolkit';
 import { useEffect, useMemo, useRef } from 'react';
 import { messageColour } from '../../kit/figures/colours.ts';
 import {
@@ -12,7 +13,7 @@ import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { cssColour } from '../../ui/epoch.ts';
-import { type Box, boxAround, distanceToBox } from '../layout/geometry.ts';
+import { type Box, boxAround, distance, distanceToBox } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { laneBetween } from '../links/lanes.ts';
 import type { StageView } from '../stage-view.ts';
@@ -90,14 +91,19 @@ export const usePicture = (
       .map((each) => ({ ...each, box: placeStopwatch(layout, each.node, words) }));
     const requests = listRequests(run, view, layout);
     const before = shown.current.points === points ? shown.current.places : new Map();
+    const middle = { x: meanBy(centres, ({ x }) => x), y: meanBy(centres, ({ y }) => y) };
     const places = placeMessages(
       requests.filter(({ state }) => state !== 'delivered'),
-      size,
-      [
-        ...words,
-        ...centres.map((centre) => boxAround(centre, metrics.radius, metrics.radius)),
-        ...stopwatches.map(({ box }) => box),
-      ],
+      {
+        size,
+        middle,
+        radius: Math.max(...centres.map((centre) => distance(centre, middle))),
+        obstacles: [
+          ...words,
+          ...centres.map((centre) => boxAround(centre, metrics.radius, metrics.radius)),
+          ...stopwatches.map(({ box }) => box),
+        ],
+      },
       before,
     );
     // A delivered message sets off from where it waited.

@@ -50,6 +50,18 @@ const describeRoles = ({ labels, nodes, protocol }: StageView): readonly string[
   return limited(listByLabel(roles), 'roles');
 };
 
+const describeStandstill = ({ protocol, world }: Run): readonly string[] => {
+  if (!world.isByHand) return [];
+  const messages = world
+    .messages()
+    .toSorted((one, other) => one.cause - other.cause)
+    .map(
+      ({ from, message, to }) =>
+        `${protocol.describeMessage(message).label} waits on its way from ${from} to ${to}.`,
+    );
+  return ['Time stands still.', ...limited(messages, 'messages')];
+};
+
 const describeRegions = ({ scenario }: Run, { members }: StageView): readonly string[] => {
   const regions = [...members.servers, ...members.clients].map((id) => {
     const region = regionNameOf(scenario.regions, id);
@@ -211,5 +223,6 @@ export const describeStage = (
     limited(describeVotes(hidesConclusions ? { ...votes, refusals: [] } : votes), 'votes'),
     describeCards(run, view, hidesConclusions),
     describeWaiting(view, quorums),
+    describeStandstill(run),
   ].flatMap((sentences) => (sentences.length === 0 ? [] : sentences.join(' ')));
 };

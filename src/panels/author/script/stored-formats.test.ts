@@ -13,6 +13,7 @@ import { loadLabDraft } from '../../../session/labs/drafts.ts';
 import { rememberedLayout } from '../../../session/page/layout.ts';
 import { restoreTheme } from '../../../session/page/stored-theme.ts';
 import { loadAnswers } from '../../../session/story/answers.ts';
+import { Run } from '../../../sim/run/run.ts';
 import { answersFile } from '../../run/story/answers-file.ts';
 
 const { version: _version, ...scenario } = JSON.parse(samples.scenarioV1.text);
@@ -36,6 +37,17 @@ describe('data stored by earlier versions', () => {
 
   it.each(['linkV1', 'linkV2'] as const)('opens %s', (name) => {
     expect(decodeLink(samples[name].text)).toEqual({ kind: 'scenario', scenario, position });
+  });
+
+  it('replays a link and a story by hand', async () => {
+    const { position, scenario } = decodeLink(samples.byHandLink.text);
+    const link = Run.start(await loadProtocol(scenario.protocol), scenario);
+    link.advanceTo(position.atMicros);
+    expect(link.fingerprint()).toBe(samples.byHandLink.fingerprint);
+    const file = await readRunnableFile(samples.byHandStory.text, loadProtocol);
+    const story = Run.start(file.protocol, file.scenario);
+    story.advanceTo(file.scenario.untilMicros);
+    expect(story.fingerprint()).toBe(samples.byHandStory.fingerprint);
   });
 
   it('opens a lab link and a lab draft', () => {

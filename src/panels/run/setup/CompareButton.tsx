@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { hasMovesByHand } from '../../../sim/run/by-hand.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import styles from './SetupLine.module.css';
@@ -10,6 +11,7 @@ const DesignChooser = lazyComponent(
 /** Adds a second cluster to free play. */
 export const CompareButton = (kept: Pick<Run, 'protocol' | 'scenario'>) => {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
+  const isByHand = hasMovesByHand(kept);
   return (
     <>
       <button
@@ -17,8 +19,13 @@ export const CompareButton = (kept: Pick<Run, 'protocol' | 'scenario'>) => {
         className={styles['rules']}
         aria-haspopup="dialog"
         aria-expanded={anchor !== null}
-        data-tip="Add a second cluster that takes the same actions"
-        onClick={({ currentTarget }) => setAnchor(currentTarget)}
+        aria-disabled={isByHand}
+        data-tip={
+          isByHand
+            ? 'A second cluster sends other messages, so it cannot take your moves by hand. Change a setting instead'
+            : 'Add a second cluster that takes the same actions'
+        }
+        onClick={({ currentTarget }) => !isByHand && setAnchor(currentTarget)}
       >
         <span className={`${styles['item']} ${styles['value']}`}>Compare with…</span>
       </button>
