@@ -97,6 +97,13 @@ export const harmSceneOf = (state: SessionState, layout: StageLayout): HarmScene
   const view = harm && stageViewOf(state);
   if (!harm || !run || !view) return null;
   const cuts = cutLinksOf(view, layout);
+  // By hand, a waiting message needs its link as a cut needs its mark.
+  const waiting = (run.world.isByHand ? run.world.messages() : [])
+    .filter(({ from, to }) => layout.points.has(from) && layout.points.has(to))
+    .map(({ from, to }): Segment => {
+      const { end, start } = lineBetween(layout, from, to);
+      return [start, end];
+    });
   return {
     size: layout.size,
     frames: framesOf(harm.evidence ?? [], view, layout),
@@ -109,9 +116,11 @@ export const harmSceneOf = (state: SessionState, layout: StageLayout): HarmScene
         ? [...roleBoxesOf(view, layout), ...tagBoxesOf(run, harm, view, layout)]
         : []),
     ],
-    cutLinks: cuts.flatMap(({ end, middle, start }): Segment[] => [
-      [start, middle],
-      [middle, end],
-    ]),
+    cutLinks: cuts
+      .flatMap(({ end, middle, start }): Segment[] => [
+        [start, middle],
+        [middle, end],
+      ])
+      .concat(waiting),
   };
 };
