@@ -1,3 +1,5 @@
+import { xor } from 'es-toolkit/array';
+import { once } from 'es-toolkit/function';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
@@ -7,10 +9,11 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { isDestruction } from '../../sim/scenario/intervention.ts';
 import type { World } from '../../sim/world/world.ts';
 import { isUpdate } from '../cluster/updates.ts';
-import { createRunJudge } from '../forecast/durability.ts';
-import type { RecordedNote } from '../forecast/notes.ts';
+import { createRunJudge, type JudgedCluster } from '../forecast/durability.ts';
+import { notesBetween, type RecordedNote } from '../forecast/notes.ts';
 import { type RetainedEvent, requestedIn } from '../forecast/retained-events.ts';
 import type { FateClaim } from '../model/claim.ts';
 import { hasSameStatus, isDropped, judge } from '../model/result.ts';
@@ -18,6 +21,7 @@ import { viewAt } from './current-view.ts';
 import { phasesFor } from './factual-phases.ts';
 import { fatesOf } from './fates.ts';
 import { NOT_DURABLE } from './lost-writes.ts';
+import { MAX_RECENT, RequestSample } from './request-sample.ts';
 
 /** The moment at which a request got a new reply, status or harm, and its fate then. */
 export interface ResultChange {
@@ -33,11 +37,17 @@ export interface FoundChange extends ResultChange {
 
 /** This many of the latest requests are judged after every decisive event, and the others when there is a reason. */
 const MAX_WATCHED = 6;
+/** A fault has this many of the latest unsettled requests judged one by one, and older ones by a sample. */
+const MAX_SINGLED_OUT = 20;
 /** A fork replays up to this many events, so a copy that is further behind is replaced. */
 const MAX_STEPPED_EVENTS = 1_000;
 
 const isFaultOrRepair = (record: EventRecord): boolean =>
   record.kind === 'intervention' && record.entry.intervention.kind !== 'operation';
+
+const erasesDisk = (record: EventRecord): boolean =>
+  record.kind === 'intervention' &&
+  (isDestruction(record.entry.intervention) || record.entry.intervention.kind === 'wipeDisk');
 
 const isUpheaval = ({ notes, record }: RetainedEvent): boolean =>
   isFaultOrRepair(record) || notes.some(({ effect }) => effect.outcome === 'elected');
@@ -90,6 +100,9 @@ export class ChangeLog {
   readonly #unsettled = new Set<OperationId>();
   /** The indexes of the followed requests among the run's operations, whose records are replaced as they end. */
   readonly #followed: number[] = [];
+  readonly #sample = new RequestSample();
+  /** The writes that the Durability verdict listed when all were last judged. */
+  #lost: ReadonlySet<OperationId> = new Set();
   #lastFault = -1;
   #fork: World | null = null;
   #script: Run['scenario']['script'] | null = null;
@@ -116,6 +129,7 @@ export class ChangeLog {
     for (const effect of effects)
       if (effect.kind === 'invoke') this.#follow(operationIdOf(effect.request));
     if (isFault) this.#lastFault = index;
+    if (erasesDisk(event.record)) this.#sample.includeAll();
     if (!event.isDecisive) return true;
     const changed = this.#update(index + 1, index, isUpheaval(event));
     if (!isUpheaval(event) && changed.some((fate) => this.#isShared(fate)))
@@ -220,40 +234,67 @@ export class ChangeLog {
   /** Returns the latest requests that are unsettled, and the latest that another request can still undo. */
   #listWatched(started: readonly OperationRecord[]): readonly OperationRecord[] {
     const unsettled = [...this.#unsettled].slice(-MAX_WATCHED);
+    const oldest = unsettled.filter((id) => this.#canMove(id));
+    const recentIndex = started.length - MAX_RECENT;
     return started.filter(({ id, operation }, index) => {
-      if (unsettled.includes(id)) return true;
+      if ((index < recentIndex ? oldest : unsettled).includes(id)) return true;
       if (index < started.length - MAX_WATCHED || isRead(operation.kind)) return false;
       const { result } = this.#lastOf(id)?.fate ?? {};
       return !result?.isOverwritten;
     });
   }
 
+  /** Whether a request's client still waits, or a server holds it. Any other is unsettled only because it was given up. */
+  #canMove(id: OperationId): boolean {
+    const { holders, reply = 'open' } = this.#lastOf(id)?.fate.result ?? {};
+    return reply === 'open' || Boolean(holders?.running.length || holders?.crashed.length);
+  }
+
+  /** Returns the notes that some requests need: an update none before it, and a read none before the recent requests. */
+  #notesFor(
+    watched: readonly OperationRecord[],
+    started: readonly OperationRecord[],
+  ): readonly RecordedNote[] {
+    const firstEvent = watched[0]?.invokedByEvent ?? 0;
+    const recentEvent = started.at(-MAX_RECENT - 1)?.invokedByEvent ?? 0;
+    const fromEvent = watched.every(isUpdate) ? firstEvent : Math.min(firstEvent, recentEvent);
+    return notesBetween(this.#notes, fromEvent, Number.POSITIVE_INFINITY);
+  }
+
+  /** Adds to the sample the requests whose results can change one by one: the unsettled, and those that the Durability verdict has begun or ceased to list. */
+  #singleOut(cluster: JudgedCluster): void {
+    const unsettled = [...this.#unsettled].filter((id) => this.#canMove(id));
+    const lost = new Set(cluster.lostWrites?.()?.ids);
+    for (const id of [...unsettled.slice(-MAX_SINGLED_OUT), ...xor([...lost], [...this.#lost])])
+      this.#sample.include(id);
+    this.#lost = lost;
+  }
+
   /** Returns the fates that have changed at a position. */
   #judge(eventCount: number, judgesAll: boolean): readonly FateClaim[] {
-    if (this.changes.size === 0) return [];
     const run = this.#run;
     const { operations } = run;
     const started = this.#followed.map((index) => operations[index] as OperationRecord);
     const watched = judgesAll ? started : this.#listWatched(started);
     if (watched[0] === undefined) return [];
-    // What becomes of an update does not depend on the notes before it.
-    const fromEvent = watched.every(isUpdate) ? watched[0].invokedByEvent : 0;
+    const world = this.#worldAt(eventCount);
     const cluster = viewAt(run, {
-      world: this.#worldAt(eventCount),
+      world,
       requests: started,
-      notes: this.#notes.slice(
-        this.#notes.findLastIndex(({ record }) => record.index < fromEvent) + 1,
-      ),
+      notes: judgesAll ? this.#notes : this.#notesFor(watched, started),
       eventsBefore: () => this.#records,
-      judgeDurability: createRunJudge(run),
+      judgeDurability: once(() => createRunJudge(run)(world)),
     });
-    const requests = operationsAfter(watched, eventCount);
     const phases = phasesFor(run, this.phases);
-    return fatesOf(run.protocol, phases, cluster, requests).flatMap((fresh) => {
-      const last = this.#lastOf(fresh.request.id)?.fate;
-      const fate = withMemory(fresh, last, requests.length === cluster.requests.length);
-      return differs(fate, last) ? fate : [];
-    });
+    const judgeTogether = (requests: readonly OperationRecord[]): readonly FateClaim[] =>
+      fatesOf(run.protocol, phases, cluster, operationsAfter(requests, eventCount)).map((fresh) =>
+        withMemory(fresh, this.#lastOf(fresh.request.id)?.fate, watched.length === started.length),
+      );
+    if (judgesAll) this.#singleOut(cluster);
+    const fates = judgesAll ? this.#sample.judge(started, judgeTogether) : judgeTogether(watched);
+    const changed = fates.filter((fate) => differs(fate, this.#lastOf(fate.request.id)?.fate));
+    if (!judgesAll) for (const { request } of changed) this.#sample.include(request.id);
+    return changed;
   }
 
   /** Records the changes at a position, and returns their fates. */

@@ -1,6 +1,7 @@
 import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
+import type { JudgedCluster } from '../forecast/durability.ts';
 import { type ViewOptions, viewOf } from '../forecast/forecast.ts';
 import { notesOf, type RecordedNote } from '../forecast/notes.ts';
 import { MAX_PAST_EVENTS, retainedBefore } from '../forecast/retained-events.ts';
@@ -40,17 +41,17 @@ export const viewAt = (
   run: Run,
   known: Pick<Parameters<typeof viewOf>[0], 'eventsBefore' | 'notes' | 'requests' | 'world'> &
     ViewOptions,
-): ClusterView<never> => {
-  const actions = run.interventions.filter(
-    ({ atMicros, index }) => atMicros > 0 && index < known.world.eventCount,
-  );
+): JudgedCluster => {
+  const isAction = ({ atMicros, index }: Run['interventions'][number]): boolean =>
+    index < known.world.eventCount && atMicros > 0;
+  const first = run.interventions.find(isAction);
   const present = {
     ...known,
     history: run.operations,
-    firstActedAtMicros: actions[0]?.atMicros ?? 0,
+    firstActedAtMicros: first?.atMicros ?? 0,
     // Other traffic can begin before the first action.
-    firstActionEvent: Math.min(actions[0]?.index ?? 0, known.requests[0]?.invokedByEvent ?? 0),
-    fromMicros: actions.at(-1)?.atMicros ?? 0,
+    firstActionEvent: Math.min(first?.index ?? 0, known.requests[0]?.invokedByEvent ?? 0),
+    fromMicros: run.interventions.findLast(isAction)?.atMicros ?? 0,
   };
   return viewOf(present, []);
 };

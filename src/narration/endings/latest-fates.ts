@@ -7,7 +7,7 @@ import type { FateClaim } from '../model/claim.ts';
 import { viewAt } from './current-view.ts';
 import { phasesFor } from './factual-phases.ts';
 import { fatesOf } from './fates.ts';
-import { MAX_RECENT } from './result-history.ts';
+import { MAX_RECENT } from './request-sample.ts';
 
 /** More would block the page. */
 const MAX_READ_EVENTS = 3_000;

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -9,7 +9,8 @@ import { complete } from '../forecast/task.ts';
 import { judge } from '../model/result.ts';
 import { changeSetup } from '../setup/setup.ts';
 import { findLosses } from './live-news.ts';
-import { followResults, MAX_RECENT, resultsOf } from './result-history.ts';
+import { MAX_RECENT, RequestSample } from './request-sample.ts';
+import { followResults, resultsOf } from './result-history.ts';
 
 const STORES = [
   ['raft', {}],
@@ -92,7 +93,7 @@ const countChanges = (run, phases) =>
 
 describe.each(STORES)('a long run of %s with %j', (id, parameters) => {
   it.each(SEEDS)(
-    'has the same results opened at its end as followed throughout: seed %i',
+    'has the same results opened at its end as followed throughout, and without a sample: seed %i',
     async (seed) => {
       const protocol = await loadProtocol(id);
       const { phases } = await loadGuide(protocol);
@@ -101,6 +102,14 @@ describe.each(STORES)('a long run of %s with %j', (id, parameters) => {
       opened.advanceTo(played.nowMicros);
       expect(summarise(opened, phases)).toEqual(summarise(played, phases));
       expect(countChanges(opened, phases)).toBeLessThan(countChanges(played, phases));
+      const unsampled = vi
+        .spyOn(RequestSample.prototype, 'judge')
+        .mockImplementation((requests, judgeTogether) => judgeTogether(requests));
+      const reference = Run.start(protocol, played.scenario, { monitors: false });
+      reference.advanceTo(played.nowMicros);
+      const expected = summarise(reference, phases);
+      unsampled.mockRestore();
+      expect(summarise(opened, phases)).toEqual(expected);
       for (const share of [0.3, 0.5]) {
         for (const run of [played, opened]) run.seekToEvent(Math.floor(share * run.eventCount));
         expect(summarise(opened, phases)).toEqual(summarise(played, phases));

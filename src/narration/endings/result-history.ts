@@ -18,6 +18,7 @@ import {
 import { currentView } from './current-view.ts';
 import { phasesFor } from './factual-phases.ts';
 import { fatesOf } from './fates.ts';
+import { MAX_RECENT } from './request-sample.ts';
 import { settledFatesOf } from './settled-fates.ts';
 
 /** A request's present fate, and the changes that led to it, oldest first. */
@@ -25,9 +26,6 @@ export interface ResultHistory {
   readonly fate: FateClaim;
   readonly changes: readonly ResultChange[];
 }
-
-/** This many requests are judged again at the moment shown, which keeps their holders and sentences up to date. */
-export const MAX_RECENT = 50;
 
 const logs = new WeakMap<Run, ChangeLog>();
 

@@ -116,7 +116,7 @@ it.each([
   expect(awaitsResults(drawn.run())).toBe(false);
 });
 
-it('shows the latest rows of a long run first, and then an old write that was lost', async () => {
+it('shows the latest rows of a long run first, and then, while it plays, an old write that was lost', async () => {
   const [drawn, plain] = await openBoth('primary-backup');
   const run = plain.run();
   for (let index = 0; index < 60; index++) {
@@ -140,7 +140,16 @@ it('shows the latest rows of a long run first, and then an old write that was lo
   run.advanceTo(run.nowMicros + 100_000);
   open();
   expect(describeRows(drawn.run()).at(-1)).toBe('x=v59 Lost');
+  drawn.session.play();
+  drawn.session.frame(16);
+  expect([awaitsResults(drawn.run()), drawn.session.shownMicros() > run.nowMicros]).toEqual([
+    true,
+    true,
+  ]);
+  while (awaitsResults(drawn.run())) drawn.session.frame(16);
+  expect(describeRows(drawn.run())[0]).toBe('x=v0 Lost');
+  drawn.session.pause();
+  drawn.session.seekTo(run.nowMicros);
   while (awaitsResults(drawn.run())) drawn.session.frame(16);
   expect(describeRows(drawn.run())).toEqual(describeRows(run));
-  expect(describeRows(run)[0]).toBe('x=v0 Lost');
 });

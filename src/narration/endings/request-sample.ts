@@ -1,0 +1,115 @@
+/** A fault can change the result of any earlier request, but it does the same to those that have had the same fate. */
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import type { OperationId } from '../../sim/data/identifiers.ts';
+import type { FateClaim } from '../model/claim.ts';
+import { hasTakenEffect, judge } from '../model/result.ts';
+import { assignedKey } from './overwrites.ts';
+
+/** This many requests are judged again at the moment shown, which keeps their holders and sentences up to date. A run with no more needs no sample. */
+export const MAX_RECENT = 50;
+/** This many of the latest requests are in every sample. */
+const LATEST_COUNT = 10;
+
+/** What was last found of a request. */
+interface Finding {
+  /** Equal for requests of one group. */
+  readonly group: string;
+  readonly status: string;
+  /** Whether it is a write whose value no other has replaced. */
+  readonly isCurrent: boolean;
+}
+
+const toFinding = ({ kind, request, result, source }: FateClaim): Finding => {
+  const { holders, isIncomplete, missing, reply } = result;
+  const { harm, status } = judge(result);
+  // A crash alone moves no request to another group.
+  const servers = holders && [...holders.running, ...holders.crashed].sort();
+  const state = `${reply} ${status} ${harm} ${isIncomplete}`;
+  return {
+    group: `${state} ${request.operation.kind} ${source} ${kind} ${servers} ${missing}`,
+    status: state,
+    isCurrent: status === 'applied' && hasTakenEffect(result),
+  };
+};
+
+/**
+ * Judges a long run's requests by a sample: the latest, and the oldest and newest of each group with the same result
+ * and holders. If either has a new status, or the two no longer agree, their whole group is judged.
+ */
+export class RequestSample {
+  readonly #findings = new Map<OperationId, Finding>();
+
+  /** Puts a request into the next sample. */
+  include(id: OperationId): void {
+    this.#findings.delete(id);
+  }
+
+  /** Makes the next sample complete. */
+  includeAll(): void {
+    this.#findings.clear();
+  }
+
+  /** Returns the fates of the requests that may have changed, in their order. `judgeTogether` finds overwrites among those that it is given. */
+  judge(
+    requests: readonly OperationRecord[],
+    judgeTogether: (requests: readonly OperationRecord[]) => readonly FateClaim[],
+  ): readonly FateClaim[] {
+    if (requests.length <= MAX_RECENT) return judgeTogether(requests);
+    const chosen = new Set(requests.slice(-LATEST_COUNT));
+    const groups = new Map<string, OperationRecord[]>();
+    for (const request of requests.slice(0, -LATEST_COUNT)) {
+      const name = this.#findings.get(request.id)?.group;
+      if (name === undefined) chosen.add(request);
+      else if (!groups.get(name)?.push(request)) groups.set(name, [request]);
+    }
+    for (const group of groups.values()) for (const end of endsOf(group)) chosen.add(end);
+
+    let fates = judgeTogether(this.#withCurrentWrites(requests, chosen));
+    const found = new Map(fates.map((fate) => [fate.request.id, toFinding(fate)]));
+    const doubted = [...groups.values()].flatMap((group) => this.#extend(group, found));
+    const revived = new Set(
+      fates.flatMap(({ request }) =>
+        found.get(request.id)?.isCurrent && this.#findings.get(request.id)?.isCurrent === false
+          ? (assignedKey(request) ?? [])
+          : [],
+      ),
+    );
+    // A write that seems current again may have been replaced by one outside the sample.
+    if (revived.size > 0)
+      doubted.push(...requests.filter((each) => revived.has(assignedKey(each) ?? '')));
+    if (doubted.some(({ id }) => !found.has(id)))
+      fates = judgeTogether(this.#withCurrentWrites(requests, new Set([...chosen, ...doubted])));
+    for (const fate of fates) this.#findings.set(fate.request.id, toFinding(fate));
+    return fates;
+  }
+
+  /** Takes what holds for both ends of a group as true of all its requests. Returns them if they must be judged instead. */
+  #extend(
+    group: readonly OperationRecord[],
+    found: ReadonlyMap<OperationId, Finding>,
+  ): readonly OperationRecord[] {
+    const [oldest, newest] = endsOf(group).map(({ id }) => found.get(id));
+    const before = group[0] && this.#findings.get(group[0].id);
+    if (!oldest || oldest.group !== newest?.group || oldest.status !== before?.status) return group;
+    if (oldest.group !== before.group) for (const { id } of group) this.#findings.set(id, oldest);
+    return [];
+  }
+
+  /** Adds the current write of each key that the chosen requests assign, since it overwrites them or they it. */
+  #withCurrentWrites(
+    requests: readonly OperationRecord[],
+    chosen: ReadonlySet<OperationRecord>,
+  ): readonly OperationRecord[] {
+    const keys = new Set([...chosen].flatMap((request) => assignedKey(request) ?? []));
+    return requests.filter(
+      (each) =>
+        chosen.has(each) ||
+        (keys.has(assignedKey(each) ?? '') && this.#findings.get(each.id)?.isCurrent),
+    );
+  }
+}
+
+const endsOf = <Item>(items: readonly Item[]): readonly Item[] => [
+  ...items.slice(0, 1),
+  ...items.slice(-1),
+];
