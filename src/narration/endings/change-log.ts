@@ -35,6 +35,12 @@ export interface FoundChange extends ResultChange {
   readonly foundAtEvent: number;
 }
 
+/** All the changes before a position, in the order in which they were found. */
+export interface KnownChanges {
+  readonly changes: readonly FoundChange[];
+  readonly eventCount: number;
+}
+
 /** This many of the latest requests are judged after every decisive event, and the others when there is a reason. */
 const MAX_WATCHED = 6;
 /** A fault has this many of the latest unsettled requests judged one by one, and older ones by a sample. */
@@ -94,7 +100,10 @@ export class ChangeLog {
   readonly changes = new Map<OperationId, readonly FoundChange[]>();
   /** The position up to which the changes are complete. */
   eventCount = 0;
+  /** The same changes, in the order in which they were found. */
+  readonly found: FoundChange[] = [];
   readonly #run: Run;
+  readonly #known: KnownChanges | undefined;
   readonly #records: EventRecord[] = [];
   readonly #notes: RecordedNote[] = [];
   readonly #unsettled = new Set<OperationId>();
@@ -107,10 +116,21 @@ export class ChangeLog {
   #fork: World | null = null;
   #script: Run['scenario']['script'] | null = null;
 
-  constructor(run: Run, phases: Phases<never>, events: readonly RetainedEvent[]) {
+  constructor(
+    run: Run,
+    phases: Phases<never>,
+    events: readonly RetainedEvent[],
+    known?: KnownChanges,
+  ) {
     this.#run = run;
+    this.#known = known;
     this.phases = phases;
     this.events = events;
+  }
+
+  /** The time of the last event taken. */
+  get nowMicros(): Micros {
+    return this.#records.at(-1)?.atMicros ?? 0;
   }
 
   /**
@@ -123,14 +143,16 @@ export class ChangeLog {
     if (event === undefined || event.record.index >= eventCount) return false;
     const { effects, index } = event.record;
     const isFault = isFaultOrRepair(event.record);
+    const isKnown = index < (this.#known?.eventCount ?? 0);
     // Whatever has changed unnoticed is not this action's doing.
-    if (isFault) this.#update(index, index, true);
+    if (isFault && !isKnown) this.#update(index, index, true);
     this.#take(event);
     for (const effect of effects)
       if (effect.kind === 'invoke') this.#follow(operationIdOf(effect.request));
     if (isFault) this.#lastFault = index;
     if (erasesDisk(event.record)) this.#sample.includeAll();
-    if (!event.isDecisive) return true;
+    if (isKnown) this.#recordKnown(index);
+    if (isKnown || !event.isDecisive) return true;
     const changed = this.#update(index + 1, index, isUpheaval(event));
     if (!isUpheaval(event) && changed.some((fate) => this.#isShared(fate)))
       this.#update(index + 1, index, true);
@@ -141,6 +163,14 @@ export class ChangeLog {
   #take({ notes, record }: RetainedEvent): void {
     this.#records.push(record);
     this.#notes.push(...notes);
+  }
+
+  #recordKnown(event: number): void {
+    for (;;) {
+      const change = this.#known?.changes[this.found.length];
+      if (change === undefined || change.foundAtEvent > event) return;
+      this.#record(change);
+    }
   }
 
   #lastOf(id: OperationId): FoundChange | undefined {
@@ -315,6 +345,7 @@ export class ChangeLog {
     if (isUnsettled(change.fate)) this.#unsettled.add(id);
     else this.#unsettled.delete(id);
     this.changes.set(id, [...(this.changes.get(id) ?? []), change]);
+    this.found.push(change);
   }
 }
 

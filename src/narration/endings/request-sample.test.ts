@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -7,7 +7,7 @@ import { complete } from '../forecast/task.ts';
 import { judge } from '../model/result.ts';
 import { changeSetup } from '../setup/setup.ts';
 import { findLosses } from './live-news.ts';
-import { followResults, resultsOf } from './result-history.ts';
+import { followResults, inheritResults, resultsOf } from './result-history.ts';
 
 const write = (key, value) => ({
   kind: 'operation',
@@ -58,6 +58,31 @@ it.each(['raft', 'primary-backup', 'dynamo'])(
     });
     expect(early).toBeGreaterThan(100);
     expect(late).toBeLessThan(1.3 * early);
+  },
+);
+
+it.each([
+  ['raft', {}],
+  ['primary-backup', { acknowledge: 'none' }],
+  ['multi-master', {}],
+])(
+  'judges only the end of a run of %s again after Undo, with the same results',
+  async (id, parameters) => {
+    const { act, phases, run } = await start(id, parameters);
+    for (let step = 0; step < 40; step++) act(actionAt(step));
+    const { scenario } = run;
+    // These lose writes, which the earlier scenario must not inherit.
+    act(...SERVERS.map((node) => ({ kind: 'kill', node, destroys: true })));
+    resultsOf(run, phases);
+    const [heir, fresh] = [true, false].map((inherits) => {
+      const undone = Run.start(run.protocol, scenario, { monitors: false });
+      if (inherits) inheritResults(undone, run);
+      undone.advanceTo(run.nowMicros);
+      const fate = vi.fn(phases.fate);
+      return { results: resultsOf(undone, { ...phases, fate }), count: fate.mock.calls.length };
+    });
+    expect(heir.results).toEqual(fresh.results);
+    expect(heir.count).toBeLessThan(fresh.count / 5);
   },
 );
 

@@ -6,6 +6,7 @@ import { createRunJudge, indexDurability } from '../forecast/durability.ts';
 import { MAX_PAST_EVENTS, retainEvents, retainedSoFar } from '../forecast/retained-events.ts';
 import { complete, type Task } from '../forecast/task.ts';
 import type { FateClaim } from '../model/claim.ts';
+import { hasWorkload } from '../outcomes/run-outcomes.ts';
 import {
   backdate,
   ChangeLog,
@@ -18,6 +19,7 @@ import {
 import { currentView } from './current-view.ts';
 import { phasesFor } from './factual-phases.ts';
 import { fatesOf } from './fates.ts';
+import { type Inheritance, selectInherited } from './inherited-changes.ts';
 import { MAX_RECENT } from './request-sample.ts';
 import { settledFatesOf } from './settled-fates.ts';
 
@@ -28,6 +30,19 @@ export interface ResultHistory {
 }
 
 const logs = new WeakMap<Run, ChangeLog>();
+const inheritances = new WeakMap<Run, Inheritance>();
+
+/** Lets a run take over the changes that another run of its protocol has found, as far as the two are the same. */
+export const inheritResults = (run: Run, before: Run): void => {
+  const [log, older] = [logs.get(before), inheritances.get(before)];
+  const hasOwn = log?.events === retainedSoFar(before) && log.eventCount > 0;
+  const inheritance = hasOwn
+    ? { scenario: before.scenario, changes: [...log.found], beforeMicros: log.nowMicros }
+    : older;
+  // Which of a workload's requests are followed depends on the later actions.
+  if (inheritance && run.protocol === before.protocol && !hasWorkload(run))
+    inheritances.set(run, inheritance);
+};
 
 /** Records the changes up to a position, a little at a time. Returns them by request, with any later ones that are known. */
 export function* followResults(
@@ -37,11 +52,11 @@ export function* followResults(
 ): Task<ReadonlyMap<OperationId, readonly FoundChange[]>> {
   yield* indexDurability(run, eventCount);
   const events = yield* retainEvents(run, eventCount);
-  const known = logs.get(run);
+  const [known, inheritance] = [logs.get(run), inheritances.get(run)];
   const log =
     known?.events === events && known.phases === phases
       ? known
-      : new ChangeLog(run, phases, events);
+      : new ChangeLog(run, phases, events, inheritance && selectInherited(run, inheritance));
   logs.set(run, log);
   const last = run.operations.findLastIndex(({ invokedByEvent }) => invokedByEvent < eventCount);
   const recentEvent = run.operations[last + 1 - MAX_RECENT]?.invokedByEvent ?? 0;

@@ -1,0 +1,35 @@
+/** Undo and a change of branch make another run with the same beginning, whose requests need not be judged again. */
+import { isSameValue } from '../../sim/data/same-value.ts';
+import type { Micros } from '../../sim/data/time.ts';
+import type { Run } from '../../sim/run/run.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { FoundChange, KnownChanges } from './change-log.ts';
+
+/** Every change that was found in a scenario before a time. */
+export interface Inheritance {
+  readonly scenario: Scenario;
+  readonly changes: readonly FoundChange[];
+  readonly beforeMicros: Micros;
+}
+
+/** Returns the time before which two scenarios have the same events. */
+const findDivergence = (one: Scenario, other: Scenario): Micros => {
+  const setupOf = (scenario: Scenario) => ({ ...scenario, script: [], untilMicros: 0 });
+  if (!isSameValue(setupOf(one), setupOf(other))) return 0;
+  const count = one.script.findIndex((entry, index) => entry !== other.script[index]);
+  const rest = [one, other].flatMap(({ script }) =>
+    script.slice(count < 0 ? one.script.length : count),
+  );
+  return Math.min(...rest.map(({ atMicros }) => atMicros));
+};
+
+/** Returns the inherited changes that are also true of a run. */
+export const selectInherited = (
+  run: Run,
+  { beforeMicros, changes, scenario }: Inheritance,
+): KnownChanges => {
+  const eventCount = run.events.countUntil(
+    Math.min(beforeMicros, findDivergence(scenario, run.scenario)) - 1,
+  );
+  return { changes: changes.filter(({ foundAtEvent }) => foundAtEvent < eventCount), eventCount };
+};
