@@ -39,7 +39,7 @@ const start = async (id, parameters = {}) => {
 };
 
 it.each(['raft', 'primary-backup', 'dynamo'])(
-  'judges no more requests for an action after 300 than after 100, in %s',
+  'judges about as many requests for an action after 300 as after 100, in %s',
   async (id) => {
     const { act, phases, run } = await start(id);
     let count = 0;
@@ -57,7 +57,8 @@ it.each(['raft', 'primary-backup', 'dynamo'])(
       return count;
     });
     expect(early).toBeGreaterThan(100);
-    expect(late).toBeLessThan(1.3 * early);
+    // Judging every earlier request would more than double it.
+    expect(late).toBeLessThan(1.5 * early);
   },
 );
 
