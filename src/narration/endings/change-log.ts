@@ -1,5 +1,4 @@
-import { xor } from 'es-toolkit/array';
-import { once } from 'es-toolkit/function';
+import { lazy } from '../../kit/protocol/lazy.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
@@ -295,8 +294,8 @@ export class ChangeLog {
   #singleOut(cluster: JudgedCluster): void {
     const unsettled = [...this.#unsettled].filter((id) => this.#canMove(id));
     const lost = new Set(cluster.lostWrites?.()?.ids);
-    for (const id of [...unsettled.slice(-MAX_SINGLED_OUT), ...xor([...lost], [...this.#lost])])
-      this.#sample.include(id);
+    const changed = [...lost, ...this.#lost].filter((id) => lost.has(id) !== this.#lost.has(id));
+    for (const id of [...unsettled.slice(-MAX_SINGLED_OUT), ...changed]) this.#sample.include(id);
     this.#lost = lost;
   }
 
@@ -308,12 +307,13 @@ export class ChangeLog {
     const watched = judgesAll ? started : this.#listWatched(started);
     if (watched[0] === undefined) return [];
     const world = this.#worldAt(eventCount);
+    const durability = lazy(() => ({ lost: createRunJudge(run)(world) }));
     const cluster = viewAt(run, {
       world,
       requests: started,
       notes: judgesAll ? this.#notes : this.#notesFor(watched, started),
       eventsBefore: () => this.#records,
-      judgeDurability: once(() => createRunJudge(run)(world)),
+      judgeDurability: () => durability().lost,
     });
     const phases = phasesFor(run, this.phases);
     const judgeTogether = (requests: readonly OperationRecord[]): readonly FateClaim[] =>

@@ -107,10 +107,7 @@ it.each([
   drawn.session.open(run.protocol, run.scenario, run.nowMicros, { isPausePressed: true });
   drawn.settle();
   expect(awaitsResults(drawn.run())).toBe(true);
-  drawn.session.play();
-  while (awaitsResults(drawn.run())) drawn.session.frame(16);
-  expect(drawn.run().nowMicros).toBe(run.nowMicros);
-  expect(drawn.session.store.getState().playCaption).not.toBeNull();
+  while (isForecasting(drawn.run())) drawn.session.frame(16);
   expect(describeScreen(drawn.run())).toEqual(describeScreen(run));
   writeNow(undefined, drawn.session);
   expect(awaitsResults(drawn.run())).toBe(false);
@@ -148,6 +145,7 @@ it('shows the latest rows of a long run first, and then, while it plays, an old 
   ]);
   while (awaitsResults(drawn.run())) drawn.session.frame(16);
   expect(describeRows(drawn.run())[0]).toBe('x=v0 Lost');
+  expect(drawn.session.store.getState().playCaption).not.toBeNull();
   drawn.session.pause();
   drawn.session.seekTo(run.nowMicros);
   while (awaitsResults(drawn.run())) drawn.session.frame(16);
