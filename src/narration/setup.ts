@@ -54,13 +54,13 @@ export {
   changeSetup,
   DEFAULT_FAR_MICROS,
   findSetupProblem,
-  isSetupEntry,
   setFormula,
   setParameters,
   setRule,
   setupOf,
   spreadClients,
 } from './setup/setup.ts';
+export { isSetupEntry } from './setup/setup-entry.ts';
 export { explainThreeRegions, sizeOnThreeRegions } from './setup/three-regions.ts';
 export {
   hasManualTimeouts,

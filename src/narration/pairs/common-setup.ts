@@ -17,7 +17,8 @@ import {
   withServersIn,
 } from '../setup/placement.ts';
 import type { ScenarioChanges } from '../setup/rebase.ts';
-import { isSetupEntry, setParameters, setupOf } from '../setup/setup.ts';
+import { setParameters, setupOf } from '../setup/setup.ts';
+import { isSetupEntry } from '../setup/setup-entry.ts';
 import { clientScaleOf, timeoutScaleOf } from '../setup/timeouts.ts';
 import { type Cluster, canShareNames, type Ranking, rankServers } from './counterparts.ts';
 import { usualParametersOf } from './designs.ts';

@@ -7,19 +7,15 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { ParameterValue } from '../../sim/protocol/protocol-setup.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { omitFields } from '../../sim/scenario/fields.ts';
-import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { defaultLinkSettings, type Scenario } from '../../sim/scenario/scenario.ts';
 import { checkScenario } from '../../sim/world/check-scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { evenRegions } from './even-regions.ts';
 import { rebaseScenario, type ScenarioChanges } from './rebase.ts';
+import { isSetupEntry } from './setup-entry.ts';
 
 /** A typical one-way latency between continents. */
 export const DEFAULT_FAR_MICROS: Micros = 40_000;
-
-/** Whether a script entry belongs to the setup: a clock error at time 0. */
-export const isSetupEntry = ({ atMicros, intervention: { kind } }: ScriptEntry): boolean =>
-  atMicros === 0 && (kind === 'setClock' || kind === 'jumpClock');
 
 /** Returns a scenario without its actions, and so without a reason for an earlier revision of the engine or for switching rules off late. */
 export const setupOf = (scenario: Scenario): Scenario => ({
