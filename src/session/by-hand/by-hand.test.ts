@@ -8,6 +8,7 @@ import { seconds } from '../../sim/data/time.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { applySetup } from '../setup/apply-setup.ts';
+import { describeChange } from '../setup/describe-change.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
 import { openFreePlay } from '../testing/open-free-play.ts';
 import { historyEntriesOf } from '../view/request-rows.ts';
@@ -85,6 +86,11 @@ describe('a stale read by hand', () => {
     expect(run().world.nextEventMicros()).toBeNull();
     expect(run().operations.map(({ outcome }) => outcome)).toEqual(['open', 'open', 'ok']);
     expect(session.store.getState().setupChange).toMatchObject({ gaps: [], endings: [{}, {}] });
+    const change = session.store.getState().setupChange;
+    expect(run().nowMicros).toBeGreaterThanOrEqual(change.endings[1].atMicros);
+    expect(describeChange(run().protocol, change).atEnding).toBe(
+      'With “Read repair: before replying”, c3’s read of x is no longer stale, and c2’s read of x has no reply.',
+    );
   });
 });
 

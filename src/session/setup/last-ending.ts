@@ -25,8 +25,9 @@ export function* lastEndingOf(run: Run): Task<ShownEnding | undefined> {
     run.knownUntilMicros >= stop.atMicros ? run : Run.start(run.protocol, run.scenario);
   if (judged !== run) yield* advanceInSteps(judged, stop.atMicros);
   return {
-    atMicros: stop.atMicros,
-    allClaims: stop.ending.allClaims,
+    atMicros: Math.min(stop.atMicros, shown?.stops.at(-1)?.atMicros ?? stop.atMicros),
+    // By hand, a condition would take the waiting messages for a broken network.
+    allClaims: stop.ending.allClaims.filter(({ request }) => request || !shown?.isMove),
     answer: stop.ending.claims.find(({ source }) => source === 'answer'),
     violated: judged.broken
       .filter(({ atMicros }) => atMicros <= stop.atMicros)
