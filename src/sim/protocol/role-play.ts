@@ -6,6 +6,8 @@ import type { NodeState } from '../run/record.ts';
 export interface DecisionOption extends Deviation {
   /** An imperative that can follow "You": `Deny the vote`. */
   readonly label: string;
+  /** Its label in an earlier release, under which students' choices are stored. */
+  readonly formerLabel?: string;
   /** How this choice leads to its result. The option that the handler takes has the decision's `reason` instead. */
   readonly feedback?: string;
   /**

@@ -214,13 +214,14 @@ export const rolePlay: RolePlay = {
       variables: ['items', 'requests'],
       options: [
         {
-          label: 'Return only x=lime',
+          label: 'Return the later write',
+          formerLabel: 'Return only x=lime',
           overrides: keepLatest,
           feedback:
             'The writer of x=lime had not seen x=kiwi, so the later time means nothing. c3 never saw x=kiwi, and read repair then erased that confirmed write.',
           cues: ['c3 complete'],
         },
-        { label: 'Return both values' },
+        { label: 'Return a conflict', formerLabel: 'Return both values' },
       ],
       reason:
         'Neither clock includes the other, so the versions are concurrent. You return both, with a context that covers them, and the client reconciles them.',

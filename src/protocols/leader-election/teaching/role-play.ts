@@ -1,6 +1,6 @@
 import type { RolePlay } from '../../../kit/internal.ts';
 
-const goal = 'Elect only the highest running server, and never two at once. Avoid delay.';
+const goal = 'Elect the highest running server, and no other.';
 
 /** Three steps of the bully algorithm, and two of the ring algorithm. */
 export const rolePlay: RolePlay = {
@@ -15,7 +15,7 @@ export const rolePlay: RolePlay = {
         'Four servers run the bully algorithm, and n4 has been the leader. A candidate sends ELECTION to all higher IDs, and waits 50 ms for an ANSWER.',
       goal,
       scene:
-        'You are n2, and n1 sends you ELECTION. You outrank n1, so you start an election of your own. Do you also reply to n1?',
+        'You are n2, and n1 sends you ELECTION. You outrank n1, so you start your own election, whose winner will tell n1. Do you also reply to n1?',
       options: [
         {
           label: 'Ignore n1',
@@ -72,6 +72,7 @@ export const rolePlay: RolePlay = {
         {
           label: 'Send COORDINATOR',
           overrides: { 'is-highest': true },
+          shows: 'leader-election/highest-wins',
           feedback:
             'n3 had restarted and won while you were down. Only the server with the highest ID of all may announce itself without asking.',
         },
@@ -122,7 +123,7 @@ export const rolePlay: RolePlay = {
           overrides: { forwards: false },
           repeatsOn: ['candidate'],
           feedback:
-            'n3 had discarded your lower ID, and you discarded n3’s each time it came. No ID completed the ring, so no leader was elected.',
+            'n3 had discarded your lower ID, and you discarded n3’s each time it came. No ID completed the ring, so n1 could name no leader to c1.',
           cues: ['n3 no-winner', 'n2 again', 'c1 complete'],
         },
       ],

@@ -20,17 +20,18 @@ export const rolePlay: RolePlay = {
         'Three branches of a bank start with $100 each, and transfer money over FIFO channels. n1 has started a Chandy–Lamport snapshot by recording its balance and sending markers.',
       goal,
       scene:
-        'You are n2. n1’s marker arrives, and you record your balance of $100. To whom do you send markers of your own?',
+        'You are n2. n1’s marker arrives, and you record your balance of $100. n1 has already recorded its own. Where do you send the marker?',
       variables,
       options: [
         {
-          label: 'Mark only n3’s channel',
+          label: 'Pass it on to n3',
+          formerLabel: 'Mark only n3’s channel',
           overrides: { 'marker-recipients': ['n3'] },
           feedback:
             'n1 knows of the snapshot, but it records your channel until your marker ends that recording. Without one, n1 can never finish.',
           cues: ['n3 close-channel'],
         },
-        { label: 'Mark both channels' },
+        { label: 'Send it to n1 and n3', formerLabel: 'Mark both channels' },
       ],
       reason:
         'You send a marker on every outgoing channel, before any other message. It separates what you sent before your recording from what you send after it.',

@@ -224,7 +224,7 @@ export const rolePlay: RolePlay = {
             'The prepare record means that you may have voted YES, and n1 had committed with that vote. A crash does not give you back the right to abort.',
           cues: ['c2 complete'],
         },
-        { label: 'Ask the others' },
+        { label: 'Keep b locked', formerLabel: 'Ask the others' },
         {
           label: 'Redo it',
           changes: { 'restart-in-doubt': 'commit' },
@@ -261,6 +261,13 @@ export const rolePlay: RolePlay = {
           changes: { 'restart-committed': 'abort' },
           feedback:
             'The transaction committed when its record reached your disk. n1 and c1 had already been told, and your ABORT made n3 discard c=1.',
+          cues: ['n3 learn-abort', 'c2 complete'],
+        },
+        {
+          label: 'Send nothing',
+          changes: { 'restart-committed': 'forget' },
+          feedback:
+            'You forgot the transaction although n3 had not acknowledged it. When n3 asked, you found no record, and presumed that it had aborted.',
           cues: ['n3 learn-abort', 'c2 complete'],
         },
       ],
