@@ -25,7 +25,7 @@ const readParameters = (
       return { name: ofSystem.word.parameter.name, value: ofSystem.literal ?? text, ofSystem };
     const own = parseSetting(text);
     if (protocol.parameters.every(({ name }) => name !== own?.name))
-      refuseSystemWord(words, text, scenario);
+      refuseSystemWord(protocol, text, scenario);
     if (own === null) throw new UsageError(`--set must be name=value, not "${text}".`);
     return { ...own, ofSystem };
   });

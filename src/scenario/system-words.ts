@@ -6,6 +6,7 @@ import type { ParameterValue } from '../sim/protocol/protocol-setup.ts';
 import { excerpt, foldName } from '../story/names.ts';
 import { parseTime } from '../story/parse-time.ts';
 import { StorySyntaxError } from '../story/tokens.ts';
+import { systemNotesOf } from './real-system-notes.ts';
 import { type Cluster, type ProductSetting, productSettingsOf } from './real-system-settings.ts';
 import { REAL_SYSTEMS } from './real-systems.ts';
 
@@ -24,12 +25,6 @@ export interface SystemSetting {
 
 /** A cluster in which every form of a value has a meaning. */
 const SAMPLE_CLUSTER: Cluster = { nodes: 5, parameters: { N: 5 } };
-
-/** Settings of Redis that no parameter stands for, although `minInSync` looks as if it did. */
-const UNMODELLED = ['replicas', 'slaves'].flatMap((noun) => [
-  `min-${noun}-to-write`,
-  `min-${noun}-max-lag`,
-]);
 
 /** Lists the settings of all the systems that a protocol models. */
 export const listSystemWords = ({ id, parameters }: Protocol): readonly SystemWord[] =>
@@ -141,20 +136,15 @@ export const resolveSystemSetting = (
 };
 
 /** Throws a `StorySyntaxError` with the alternatives if a text that was not recognised starts with a system's word. */
-export const refuseSystemWord = (
-  words: readonly SystemWord[],
-  text: string,
-  cluster: Cluster,
-): void => {
-  const word = words.find(
+export const refuseSystemWord = (protocol: Protocol, text: string, cluster: Cluster): void => {
+  const word = listSystemWords(protocol).find(
     ({ examples = [], name, parameter }) =>
       name !== parameter.name &&
       [name, ...examples].some((each) => textAfterName(text, each) !== undefined),
   );
   if (word) throw new StorySyntaxError(describeRefusal({ text, word }, cluster));
-  const unmodelled = UNMODELLED.find((name) => textAfterName(text, name) !== undefined);
-  if (unmodelled && words.some(({ name }) => name === 'WAIT'))
-    throw new StorySyntaxError(
-      `Redis’s ${unmodelled} is not modelled. The closest settings are "checkQuorum on", with which a cut-off primary steps down, and "WAIT 1 0".`,
-    );
+  const unmodelled = REAL_SYSTEMS.filter((each) => each.protocol === protocol.id)
+    .flatMap((system) => systemNotesOf(system).unmodelled ?? [])
+    .find(({ names }) => names.some((name) => textAfterName(text, name) !== undefined));
+  if (unmodelled) throw new StorySyntaxError(unmodelled.text);
 };

@@ -13,6 +13,10 @@ it.each([
     'Line 3: "minInSync" has no effect while "failover" is election. Remove it, or set "failover" to controller.',
   ],
   ['on redis\nwith nodes 3, min.insync.replicas=2', expect.stringContaining('"minInSync" has no')],
+  ['on kafka\nwith nodes 3', expect.stringContaining('The last server is the controller')],
+  ['on kafka\n0.5 s crash n4', expect.stringContaining('The last server is the controller')],
+  ['on redis\n0.5 s crash n1, wipe n1', expect.stringContaining('Unlike in Redis')],
+  ['on etcd\n0.5 s c1 administer members n1 n2', expect.stringContaining('raft/catch-up-first')],
   ['on raft\nwith snapshotAfter 2', expect.stringContaining('while "snapshots" is off')],
   [
     'on redis\n0.5 s crash n4',
@@ -26,6 +30,7 @@ it.each([
   'on kafka\nwith minInSync 3',
   'on kafka\nwith failover election',
   'on redis',
+  'on etcd',
   'on redis\nwith nodes 5',
   'on redis\nwith nodes 3, failover order',
   'on raft\nwith snapshotAfter 2\nwith snapshots on',
@@ -43,6 +48,13 @@ it('warns about the same setting in JSON', async () => {
 it('says that Redis’s min-replicas-to-write is not modelled', async () => {
   const { problem } = await read('on redis\nwith nodes 3, min-replicas-to-write 1');
   expect(fileProblemText(problem)).toContain('min-replicas-to-write is not modelled');
+});
+
+it.each([
+  ['on mongodb\nwith arbiters 1', 'Arbiters are not modelled'],
+  ['on kafka\nwith replication.factor=3', 'every broker has a replica'],
+])('explains the missing setting in %j', async (lines, text) => {
+  expect(fileProblemText((await read(lines)).problem)).toContain(text);
 });
 
 it('says that a drawing of a queue is not a register', () => {

@@ -6,6 +6,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { StoryNotice } from '../../story/story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';
 import { findIdleChanges } from '../idle-changes.ts';
+import { describeCaveat, systemNotesOf } from '../real-system-notes.ts';
 import type { RealSystem } from '../real-systems.ts';
 import type { ScenarioPath } from '../schema/report.ts';
 import {
@@ -72,6 +73,11 @@ export const listSetupNotices = async (setup: FileSetup): Promise<readonly FileN
   const presets = Object.values(vocabularyOf(protocol).settings);
   const idleChanges = await findIdleChanges(protocol, scenario);
   return [
+    ...at(
+      ['protocol'],
+      system && systemNotesOf(system).meetsCaveat?.(scenario) ? [describeCaveat(system)] : [],
+      false,
+    ),
     ...idleChanges.flatMap(({ id, sentence }) => at(['changes', id], [sentence])),
     ...at(['clientSettings'], explainIdleRouting(scenario)),
     ...at(['network', 'latencyMicros'], explainIdleLatency(protocol, scenario)),

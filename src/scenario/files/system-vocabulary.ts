@@ -65,7 +65,7 @@ const readSystemSetting = (
   const names = protocol.parameters.map(({ name }) => name);
   const isOwnName =
     tokens[0]?.kind !== 'word' || names.includes(new Reader(tokens).name('a setting', names));
-  if (!isOwnName) refuseSystemWord(words, textOf(tokens), { nodes, parameters });
+  if (!isOwnName) refuseSystemWord(protocol, textOf(tokens), { nodes, parameters });
   return null;
 };
 

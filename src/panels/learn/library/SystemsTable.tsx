@@ -1,6 +1,10 @@
 import { formatList } from '../../../kit/presentation/words.ts';
 import type { CatalogueProtocol } from '../../../protocols/catalogue-entry.ts';
-import { describeEvidence, systemNotesOf } from '../../../scenario/real-system-notes.ts';
+import {
+  describeDifferences,
+  describeEvidence,
+  systemNotesOf,
+} from '../../../scenario/real-system-notes.ts';
 import { productSettingsOf } from '../../../scenario/real-system-settings.ts';
 import { REAL_SYSTEMS, type RealSystem } from '../../../scenario/real-systems.ts';
 import { systemAddress } from '../../../session/free-play/preset-address.ts';
@@ -18,7 +22,7 @@ const Row = ({
   onFollow,
   system,
 }: SystemsTableProps & { readonly system: RealSystem }) => {
-  const { omits, source, withdrawn } = systemNotesOf(system);
+  const { omits, source, summary, withdrawn } = systemNotesOf(system);
   const twin = REAL_SYSTEMS.find((each) => systemNotesOf(each).sharesRowWith === system.id);
   const names = Object.values(productSettingsOf(system.id)).map(({ name }) => name);
   return (
@@ -32,11 +36,13 @@ const Row = ({
           </a>
         )}
         <p>
-          {system.summary} {twin && `The same settings model ${twin.name}, which was not measured.`}
+          {summary} {twin && `The same settings model ${twin.name}, which was not measured.`}
         </p>
         <p>Its settings include {formatList([...new Set(names)])}.</p>
       </td>
-      <td data-label={withdrawn ? undefined : 'Left out: '}>{withdrawn ?? omits}</td>
+      <td data-label={withdrawn ? undefined : 'Left out: '}>
+        {withdrawn ?? `${omits} ${describeDifferences(system)}`}
+      </td>
       <td>
         <p>{describeEvidence(system)}</p>
         {source.url === undefined ? (

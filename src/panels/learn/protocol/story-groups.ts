@@ -63,7 +63,7 @@ export const groupStories = ({ id, scenarios }: CatalogueProtocol): readonly Sto
       ).map((system) => ({
         href: systemAddress(system),
         title: system.name,
-        summary: system.summary,
+        summary: systemNotesOf(system).summary,
       })),
     },
   ].filter(({ cards }) => cards.length > 0);

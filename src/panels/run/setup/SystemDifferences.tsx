@@ -1,4 +1,8 @@
-import { describeEvidence, systemNotesOf } from '../../../scenario/real-system-notes.ts';
+import {
+  describeDifferences,
+  describeEvidence,
+  systemNotesOf,
+} from '../../../scenario/real-system-notes.ts';
 import { findSystem } from '../../../scenario/real-systems.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import styles from './SetupRow.module.css';
@@ -11,7 +15,9 @@ export const SystemDifferences = ({ scenario }: { readonly scenario: Scenario })
   return (
     <div className={styles['system']} role="group" aria-label={title}>
       <span className={styles['label']}>{title}</span>
-      <p>Left out: {systemNotesOf(system).omits}</p>
+      <p>
+        Left out: {systemNotesOf(system).omits} {describeDifferences(system)}
+      </p>
       <p>{describeEvidence(system)}</p>
     </div>
   );
