@@ -96,10 +96,9 @@ it.each([
     finish();
     turn(dial, 300_000);
     expect(networkTagOf(run(), true)).toMatchObject({ dial, text });
-    expect(listNetworkFaults(run())).toEqual([
-      `${ends[0] ? title : 'All links'}: up to 300 ms slower`,
-    ]);
-    expect(listHistory(run(), [])).toMatchObject([{ title, detail: 'up to 300 ms slower' }]);
+    const detail = `${ends.length > 0 ? '' : 'up to '}300 ms slower`;
+    expect(listNetworkFaults(run())).toEqual([`${ends[0] ? title : 'All links'}: ${detail}`]);
+    expect(listHistory(run(), [])).toMatchObject([{ title, detail }]);
     expect(bandRequestOf(run(), dial)).toEqual(band);
     expect(offeredAction(run()).kind).toBe('request');
     turn(dial, 0);

@@ -6,7 +6,7 @@ import {
 } from '../../narration/text.ts';
 import { capitalised } from '../../scenario/wording.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { networkFaultOf } from './link-faults.ts';
+import { listLinkFaults, networkFaultOf } from './link-faults.ts';
 
 /** The tag that says what is wrong with the network, and the dial that it opens. */
 interface Tag {
@@ -15,13 +15,17 @@ interface Tag {
   readonly tip: string;
 }
 
-/** Lists every slow or lossy part of the network with its strength: `n3’s links: up to 150 ms slower`. */
+const areDelaysExact = (run: Run): boolean =>
+  listLinkFaults(run).every((each) => each.leastExtraMicros === each.extraDelayMicros);
+
+/** Lists every slow or lossy part of the network with its strength: `n3’s links: 150 ms slower`. */
 export const listNetworkFaults = (run: Run): readonly string[] => {
   const common = networkFaultOf(run);
   return [
     ...(common ? [`All links: ${formatDegradation(common)}`] : []),
     ...listLocalTurns(run).map(
-      (turn) => `${nameLinks(turn)}: ${formatDegradation({ [turn.axis]: turn.strength })}`,
+      (turn) =>
+        `${nameLinks(turn)}: ${formatDegradation({ [turn.axis]: turn.strength }, areDelaysExact(run))}`,
     ),
   ];
 };
@@ -33,7 +37,7 @@ export const networkTagOf = (run: Run, isWide: boolean): Tag | null => {
     return {
       dial,
       text: `${isWide ? nameLinks(dial) : dial.ends.join('–')}: ${abbreviateDegradation(fault)}`,
-      tip: `${nameLinks(dial)}: ${formatDegradation(fault)}.`,
+      tip: `${nameLinks(dial)}: ${formatDegradation(fault, areDelaysExact(run))}.`,
     };
   });
   const common = networkFaultOf(run);

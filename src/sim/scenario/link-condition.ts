@@ -26,6 +26,8 @@ export interface LinkCondition {
   readonly settings: LinkSettings;
   /** By how much actions have raised its longest delay, or 0. */
   readonly extraDelayMicros: Micros;
+  /** The same for its shortest delay, which a slow link raises and a slow network does not. */
+  readonly leastExtraMicros: Micros;
   /** Its probability of loss if actions have raised that, or else 0. */
   readonly loss: number;
 }
@@ -89,6 +91,7 @@ export const linkConditionOf = (
     to,
     settings,
     extraDelayMicros: Math.max(0, settings.latencyMicros[1] - usual.latencyMicros[1]),
+    leastExtraMicros: Math.max(0, settings.latencyMicros[0] - usual.latencyMicros[0]),
     loss: settings.loss > usual.loss ? settings.loss : 0,
   };
 };
@@ -129,7 +132,8 @@ export const listBadLinks = (
 
 /**
  * Sums up the links among some nodes, by default the servers. It is undefined if none is lossy or slow. A written
- * story or an experiment fixes a latency to arrange a race, which it explains itself, so that does not count.
+ * story or an experiment fixes a latency to arrange a race, which it explains itself, so that does not count,
+ * unless it states a distribution, as the dial does.
  */
 export const badNetworkOf = (
   network: Network,
@@ -139,8 +143,8 @@ export const badNetworkOf = (
   const isArranged = captions?.[0] ?? challenge ?? freePlay?.experiment ?? freePlay?.question;
   const counted = withChanges(
     network,
-    ({ settings: { latencyMicros: range, loss } }) =>
-      !(isArranged && range && range[0] === range[1] && loss === undefined),
+    ({ settings: { latencyMicros: range, loss, spread } }) =>
+      !(isArranged && range && range[0] === range[1] && loss === undefined && !spread),
   );
   const links = listBadLinks(counted, nodeIds);
   const common = commonConditionOf(counted);

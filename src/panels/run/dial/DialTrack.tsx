@@ -85,7 +85,7 @@ export const DialTrack = (props: DialTrackProps) => {
       data-whole={band.isWhole}
       role="slider"
       tabIndex={0}
-      aria-label={`${dial.axis === 'loss' ? 'Loss' : 'Longest extra delay'} on ${nameLinks(dial)}`}
+      aria-label={`${dial.axis === 'loss' ? 'Loss' : dial.ends.length > 0 ? 'Extra delay' : 'Longest extra delay'} on ${nameLinks(dial)}`}
       aria-description={SAMPLE}
       aria-valuemin={0}
       aria-valuemax={strengths.length - 1}
