@@ -27,11 +27,7 @@ export const concurrencyControl: Protocol = defineProtocol({
     'Interleave transactions step by step, and see what locks, timestamps, validation and snapshots each prevent.',
   family: 'Transaction isolation',
   paper: cite('§3'),
-  uncheckedSources: [
-    'Bernstein, Hadzilacos and Goodman (1987), chapter 3',
-    'Kung and Robinson (1981)',
-    'Berenson et al. (1995)',
-  ],
+  uncheckedSources: ['Bernstein, Hadzilacos and Goodman (1987), chapter 3'],
   node: databaseNode,
   parameters,
   rules,
