@@ -1,7 +1,10 @@
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 /** The properties whose verdict a release has corrected, each with the latest such release. */
-const CORRECTIONS: ReadonlyMap<string, string> = new Map([['no-lost-writes', '1.8.0']]);
+const CORRECTIONS: ReadonlyMap<string, string> = new Map([
+  ['no-lost-writes', '1.8.0'],
+  ['dynamo/w-have-it', '2.0.0'],
+]);
 
 /** Turns `1.10.0` into a text that sorts after that of `1.9.0`. */
 const toSortKey = (release: string): string =>

@@ -29,15 +29,14 @@ const play = async (id: string, settings: string, ...lines: readonly string[]) =
 const CHAIN = 'four-in-a-row, seed 42, c1 prefers n1, c2 prefers n3';
 
 describe('an ending', () => {
-  it('explains a condition in full after each fault', async () => {
+  it('explains a condition in full after each action', async () => {
     const { endings } = await play(
       'multi-master',
       'nodes 3',
       '1 s crash n1',
-      '2 s link servers extra-delay 200 ms',
-      '4 s isolate n2',
+      '2 s disk n2 latency 5 ms',
     );
-    for (const index of [-3, -1]) expect(endings.at(index)).toContain('no failover is needed');
+    for (const index of [-2, -1]) expect(endings.at(index)).toContain('no failover is needed');
   });
 
   it('says that writes have stopped, although the condition has the same words', async () => {

@@ -11,8 +11,9 @@ import { listTimeoutNeeds, type TimeoutNeed } from '../../scenario/timeout-notic
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import type { Phases } from '../../sim/protocol/phases.ts';
+import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
 import { hasSlowDisk } from '../../sim/protocol/slow-disks.ts';
+import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { clientSettingsOf } from '../../sim/world/nodes.ts';
 import { delayLimitOf } from '../dial/limit.ts';
@@ -24,6 +25,7 @@ import type { NetworkReason } from '../model/stop.ts';
 import { createClassifier } from '../phases/occurrences.ts';
 import { manualValuesOf } from '../setup/timeouts.ts';
 import { warnOfSlowDisks } from './disk-warning.ts';
+import { hasOtherFault } from './mishaps.ts';
 import { listSlowWrites, type SlowWrite } from './slow-writes.ts';
 
 /** An ending that may need a reason. */
@@ -31,8 +33,7 @@ interface DiskReasonInput {
   readonly phases: Phases<never>;
   readonly claims: readonly Claim[];
   readonly eventCount: number;
-  /** A sentence about the other faults in force, or an empty string. */
-  readonly faults: string;
+  readonly cluster: ClusterView<never>;
 }
 
 interface Timeout {
@@ -182,6 +183,14 @@ const hasSuspicion = ({ fromEvent, notes }: Forecast, eventCount: number): boole
       (outcome === 'suspected' || outcome === 'elected'),
   );
 
+/** Whether a server's side could serve with fast disks. If not, a crash or a cut explains its failures. */
+const canServe = ({ log, world }: Forecast, cluster: ClusterView<never>, node: NodeId): boolean => {
+  const states = cluster.reachableFrom(node).map((id) => world.node(id).state);
+  const { length } = cluster.servers;
+  const { describePart } = underRules(log.protocol, world.scenario, [], world.nowMicros);
+  return states.length === length || describePart(states.length, length, states).able === true;
+};
+
 /** Returns a sentence that names the slow disks and the timeout that they outlast, or else the reply that they delay. */
 const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | undefined => {
   const events = lazy(
@@ -194,17 +203,20 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
   const { claims, fate } = selectResult(input.claims);
   const request = fate?.request;
   const hasFailed = (request?.outcome ?? 'ok') !== 'ok' || claims.some(isGrave);
-  const ofClient = request ? listClientExpiries(forecast, request, writes) : [];
+  const relevant = writes.filter(
+    ({ node }) => !hasFailed || canServe(forecast, input.cluster, node),
+  );
+  const ofClient = request ? listClientExpiries(forecast, request, relevant) : [];
   const ofServers =
     hasFailed || hasSuspicion(forecast, input.eventCount)
-      ? listServerExpiries(forecast, input, writes, eventAt)
+      ? listServerExpiries(forecast, input, relevant, eventAt)
       : [];
   // Beside another fault, a timeout that a write does not outlast may have expired anyway.
   const expiries = [
     ...ofServers.filter(({ givesUp }) => givesUp),
     ...ofClient,
     ...ofServers,
-  ].filter((each) => !input.faults || isOutlasted(each));
+  ].filter((each) => !hasOtherFault(forecast) || isOutlasted(each));
   const first = expiries.find(isOutlasted) ?? expiries[0];
   if (first === undefined) return request && describeDelay(forecast, request, writes);
   const reason = describeExpiry(forecast, first, expiries);
@@ -212,7 +224,7 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
   const expiry = first.suspects
     ? `${first.node} suspected another server`
     : `a timeout expired at ${first.node}`;
-  return `${hasFailed ? input.faults : `Meanwhile, ${expiry}:`} ${reason}`.trimStart();
+  return hasFailed ? reason : `Meanwhile, ${expiry}: ${reason}`;
 };
 
 /** Adds the slow disks to the reason that the network gives, if any. A mere count of its mishaps gives way. */

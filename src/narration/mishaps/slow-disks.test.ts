@@ -39,10 +39,11 @@ it('replaces a step that no server has finished', async () => {
   expect(captions[2]).toMatch(/^n2, n3 and n4 are writing to disk, so their replies \(YES\)/);
 });
 
-it('names a slow disk beside a crash', async () => {
+it('does not blame a slow disk if a crash alone prevents the commit', async () => {
   const faults = [{ kind: 'kill', node: 'n2' }];
   const { ending } = await write('two-phase-commit', ['n4'], { faults });
-  expect(ending).toMatch(/n2 is down\. “Vote timeout” is 150 ms, but a disk write on n4 /);
+  expect(ending).toContain('no vote from n2 and n4');
+  expect(ending).not.toContain('disk write');
 });
 
 it('does not blame a slow disk that no quorum needs', async () => {

@@ -44,6 +44,14 @@ const copiesOf = (protocol: Protocol, state: NodeState): readonly Copy[] => {
   return data;
 };
 
+/** Identifies a server's copies, apart from no-ops. */
+export const writesHeldBy = (protocol: Protocol, server: NodeState): ReadonlySet<string> =>
+  new Set(
+    copiesOf(protocol, server).flatMap(({ id, isNoOp, request }) =>
+      isNoOp ? [] : `${id} ${request}`,
+    ),
+  );
+
 /** Lists what a server's copies show that it knows. Of a long log, only the end is listed. */
 export const replicatedItemsOf = (protocol: Protocol, server: NodeState): readonly Holding[] =>
   copiesOf(protocol, server).flatMap((copy): Holding | Holding[] => {

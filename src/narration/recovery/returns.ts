@@ -12,9 +12,10 @@ import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
+import { isUpdate } from '../cluster/updates.ts';
 import type { Claim } from '../model/claim.ts';
 import { formatPosition } from '../outcomes/replica-sentences.ts';
-import { replicatedItemsOf } from './holdings.ts';
+import { replicatedItemsOf, writesHeldBy } from './holdings.ts';
 
 type Standings = ReadonlyMap<NodeId, ReplicaStanding>;
 
@@ -167,8 +168,26 @@ const describeIsolation = (
     : '';
 };
 
+/** Whether a server that differs from the others has missed anything: a decision that it did not ask for itself, or more than no-ops. */
+const hasMissedData = (protocol: Protocol, cluster: ClusterView, id: NodeId): boolean => {
+  const { state } = cluster.world.node(id);
+  const kinds = protocol.replicaData?.(state).map(({ kind }) => kind) ?? [];
+  if (kinds.includes('decisions') && !kinds.includes('log'))
+    return !cluster.requests.some((each) => isUpdate(each) && each.answeredBy === id);
+  const own = writesHeldBy(protocol, state);
+  return (
+    !kinds.includes('log') ||
+    cluster.running.some((other) =>
+      [...writesHeldBy(protocol, cluster.world.node(other.id).state)].some(
+        (each) => !own.has(each),
+      ),
+    )
+  );
+};
+
 /** Says whether the recovering servers have caught up. */
 export const describeReturns = (
+  protocol: Protocol,
   recovery: Recovery,
   { claim, standings, uninformed }: ReplicaComparison,
   cluster: ClusterView,
@@ -179,7 +198,8 @@ export const describeReturns = (
         ([id, now]) =>
           recovery.nodes.includes(id) && kindOf(id, recovery, now, uninformed) === kind,
       )
-      .map(([id]) => id);
+      .map(([id]) => id)
+      .filter((id) => kind !== 'still-behind' || hasMissedData(protocol, cluster, id));
     return nodes.length === 0
       ? []
       : {

@@ -8,6 +8,7 @@ import {
   type Operation,
   type OperationResult,
   operationText,
+  siblingsIn,
   writtenBy,
 } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -43,7 +44,7 @@ const TASKS: Readonly<Record<string, (...values: string[]) => string>> = {
   'interest()': () => 'add interest',
   'lookup(key)': (key) => `look up ${key}`,
   'stabilize()': () => 'stabilise',
-  'query()': () => 'answer the query',
+  'query()': () => 'run a query',
   'input(value)': (value) => `take ${value} as its input`,
   'edge(key+value)': (from, to) => `add the edge ${from} → ${to}`,
   'checkout(key)': (cart) => `check out ${cart}`,
@@ -135,6 +136,8 @@ export const describeResult = (operation: Operation, result: OperationResult): s
   if (result.kind === 'done') return `${request} succeeded`;
   if (result.kind === 'swapped')
     return `${request} ${result.swapped ? 'succeeded' : 'changed nothing, because the value did not match'}`;
+  const siblings = siblingsIn(result);
+  if (siblings && operation.kind === 'get') return `${operation.key}={${siblings.join(', ')}}`;
   if (result.kind === 'value' && operation.kind === 'get')
     return result.value === null || result.value === ''
       ? `${operation.key} is empty`

@@ -149,6 +149,17 @@ const playWithout = async (rule: string): Promise<Run> => {
   return run;
 };
 
+it('says that a read returned siblings, and not that its reply is impossible', async () => {
+  const protocol = await loadProtocol('dynamo');
+  const run = Run.start(protocol, freePlayOf(protocol).scenario);
+  for (const [client, value] of [['c1', 'cocoa'], ['c2', 'milk'], ['c1']]) {
+    const operation = value ? { kind: 'put', key: 'x', value } : { kind: 'get', key: 'x' };
+    run.intervene({ kind: 'operation', client, operation });
+    if (value !== 'cocoa') run.advanceTo(run.nowMicros + 200_000);
+  }
+  expect(harmAt(run, { property: 'linearizable' }).label).toBe('The read returned siblings');
+});
+
 it('names an append that a read shows twice', async () => {
   expect(harmAt(await playWithout('raft/duplicate-detection')).label).toBe(
     'One write took effect twice',

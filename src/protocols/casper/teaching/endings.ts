@@ -1,13 +1,13 @@
 import {
   type ClusterView,
   type Condition,
-  commandText,
   type Fate,
   formatServers,
   isRead,
   type OperationRecord,
   operationIdOf,
 } from '../../../kit/internal.ts';
+import { nameWrite } from '../../families/stores/fates.ts';
 import { serversWhere } from '../../families/stores/reach.ts';
 import {
   type Block,
@@ -25,7 +25,7 @@ export const fate = (
   cluster: ClusterView<Validator>,
 ): Fate | null => {
   if (isRead(operation.kind)) return null;
-  const subject = `Your write ${commandText(operation)}`;
+  const subject = `Your ${nameWrite(operation).text}`;
   const isIn = (tree: Tree, tip: Block): boolean =>
     chainAbove(tree, tip, 0).some(({ transactions }) =>
       transactions.some(({ request }) => operationIdOf(request) === id),

@@ -177,6 +177,8 @@ export const clientValue = (item: Item): string | null => {
   return values.length === 0 ? null : values.join(',');
 };
 
-/** Formats an item as `x=1`, `x=1,2` or `x=nothing`. */
-export const formatItem = (key: string, item: Item): string =>
-  `${key}=${clientValue(item) ?? 'nothing'}`;
+/** Formats an item as `x=1`, `x={1, 2}`, `x=deleted` or `x=nothing`. */
+export const formatItem = (key: string, item: Item): string => {
+  const values = [...new Set(item.versions.map(({ value }) => value ?? 'deleted'))];
+  return `${key}=${values.length > 1 ? `{${values.join(', ')}}` : (values[0] ?? 'nothing')}`;
+};

@@ -109,7 +109,13 @@ type Fact =
       readonly after: Item;
     }
   /** A server has answered a client. */
-  | { readonly kind: 'ended'; readonly node: NodeId; readonly request: Request };
+  | {
+      readonly kind: 'ended';
+      readonly node: NodeId;
+      readonly request: Request;
+      /** Set for a delete without a tombstone, which a node stores by erasing the key. */
+      readonly isErasure: boolean;
+    };
 
 const storedIn = (node: NodeId, before: Server | null, after: Server): readonly Fact[] => {
   const facts: Fact[] = [];
@@ -153,14 +159,18 @@ const sources: FactSources<Server, Fact> = {
     ...createdVersions(node, before, after),
     ...storedIn(node, before, after),
   ],
-  concludes: (node, before, { ended }) =>
-    ended === null || before?.ended === ended ? [] : [{ kind: 'ended', node, request: ended }],
+  concludes: (node, before, { ended, self }) => {
+    if (ended === null || before?.ended === ended) return [];
+    const isErasure =
+      ended.operation.kind === 'delete' && self.rules['dynamo/tombstones'] === false;
+    return [{ kind: 'ended', node, request: ended, isErasure }];
+  },
 };
 
 const always = monitorsOf('always', stableFacts(sources));
 
 const versionText = (key: string, { dot, value }: Version): string =>
-  `${key}=${value ?? 'nothing'} (${formatDot(dot)})`;
+  `${key}=${value ?? 'deleted'} (${formatDot(dot)})`;
 
 /** Returns the versions of the first item that the second lacks. */
 const lackingIn = (item: Item, { versions }: Item): readonly Version[] => {
@@ -274,18 +284,23 @@ const writeQuorumStored = always(
     const known = new Map<string, VersionVector>();
     /** The version that each coordinator created for each write. A retry reuses it. */
     const dots = new Map<string, Dot>();
+    const holding = new Set<string>();
     return (fact) => {
       if (fact.kind === 'taken') dots.set(`${fact.node} ${fact.operationId}`, fact.dot);
       if (fact.kind === 'stored') {
         const name = `${fact.node} ${fact.key}`;
         known.set(name, union(known.get(name) ?? {}, fact.after.known));
+        if (fact.after.versions.length === 0) holding.delete(name);
+        else if (!fact.isHint) holding.add(name);
       }
       if (fact.kind !== 'ended' || isRead(fact.request)) return null;
       const { operation, request } = fact.request;
       const dot = fact.request.dot ?? dots.get(`${fact.node} ${operationIdOf(request)}`);
-      const having = nodes.filter(
-        (node) => dot !== undefined && includes(known.get(`${node} ${operation.key}`) ?? {}, dot),
-      );
+      const having = nodes.filter((node) => {
+        const name = `${node} ${operation.key}`;
+        if (fact.isErasure && fact.request.answered.has(node) && !holding.has(name)) return true;
+        return dot !== undefined && includes(known.get(name) ?? {}, dot);
+      });
       const needed = quorumSize(fact.request, parameters as unknown as Parameters, nodes.length); // validated by the engine
       return having.length >= needed
         ? null

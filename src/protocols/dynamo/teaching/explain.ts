@@ -160,7 +160,7 @@ const labelMessage = messageDescriber<Message>({
   read: ({ key }) => ['vote', `GET ${key}`],
   readReply: ({ item }) => [
     'acknowledgement',
-    `VALUE ${clientValue(item) ?? 'none'}`,
+    `VALUE ${clientValues(item).join(', ') || 'none'}`,
     ...cellsOf(item),
   ],
   repair: ({ item, key }) => ['commit', `REPAIR ${formatItem(key, item)}`, ...cellsOf(item)],

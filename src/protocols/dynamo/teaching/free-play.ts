@@ -1,7 +1,15 @@
-import { type FreePlayExperiment, inNodeOrder, say, withVerb } from '../../../kit/internal.ts';
+import {
+  type FreePlayExperiment,
+  formatList,
+  inNodeOrder,
+  say,
+  siblingsIn,
+  withVerb,
+} from '../../../kit/internal.ts';
 import { answerFromFate, returnedValue } from '../../families/stores/fates.ts';
 import type { Server } from '../algorithm/replica.ts';
-import { fate, notesIn } from './endings.ts';
+import { fate } from './endings.ts';
+import { notesIn } from './read-notes.ts';
 
 /** The experiments that free play offers. */
 export const experiments: readonly FreePlayExperiment<Server>[] = [
@@ -49,7 +57,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
     ],
     answer: answerFromFate(fate, 'read', ({ cluster, request }) =>
       notesIn(cluster, 'siblings-read').some(({ operation }) => operation === request.id)
-        ? say`It returns the siblings ${{ result: returnedValue(request) ?? 'nothing' }}. The version vectors show that the writes were concurrent, so Dynamo keeps them for the client to reconcile.`
+        ? say`It returns the siblings ${{ result: formatList(siblingsIn(request.result) ?? []) }}. The version vectors show that the writes were concurrent, so Dynamo keeps them for the client to reconcile.`
         : cluster.servers[0]?.state.self.parameters.versions === 'lww' &&
             cluster.requests.length === 3 &&
             cluster.requests.every(({ outcome }) => outcome === 'ok')

@@ -16,8 +16,9 @@ import { storeHorizonMicros } from '../../families/stores/fates.ts';
 import type { Server } from '../algorithm/replica.ts';
 import { emptyItem, formatDot, formatItem, isSameDot } from '../algorithm/versions.ts';
 import { charts } from './charts.ts';
-import { condition, fate, notesIn } from './endings.ts';
+import { condition, fate } from './endings.ts';
 import { formatFallbacks, type note } from './notes.ts';
+import { notesIn } from './read-notes.ts';
 
 type Put = NoteOf<Server, typeof note, 'create-version' | 'siblings-settled'>;
 type Progress = NoteOf<

@@ -61,6 +61,19 @@ const stores = (server: Server, request: OperationRecord, claim: ShownClaim<Serv
     itemOf(server, request).versions.some((each) => isSameDot(each.dot, dot)),
   );
 
+/** Whether a server stores a value from before the claim's delete was sent. */
+const holdsDeleted = (server: Server, claim: ShownClaim<Server>): boolean => {
+  const request = claimedRequest(claim);
+  return itemOf(server, request).versions.some(({ dot, value }) =>
+    claim.run.operations.some(
+      (write) =>
+        value !== null &&
+        Number(write.completedByEvent) < request.invokedByEvent &&
+        dotsOf(write, claim).some((each) => isSameDot(each, dot)),
+    ),
+  );
+};
+
 const holdHints = ({ each }: ShownClaim<Server>): boolean => each(({ hints }) => hints.size > 0);
 
 const holdsHintOf = (
@@ -308,7 +321,9 @@ export const checks: SentenceChecks<Server, Message> = {
       const { result } = claimedRequest(claim);
       return (
         result?.kind === 'value' && {
-          states: { result: result.value ?? 'nothing' },
+          states: {
+            result: result.value === null ? 'nothing' : formatList(result.value.split(',')),
+          },
           saysIf: { siblings: result.value?.includes(',') ?? false },
         }
       );
@@ -332,6 +347,9 @@ export const checks: SentenceChecks<Server, Message> = {
       return request.outcome !== 'ok' && (claim.each(isSeen) || isOnlyHinted);
     },
     discarded: discardedCheck(stores),
+    deleted: (claim) => !claim.running.some((id) => holdsDeleted(claim.state(id), claim)),
+    'partly-deleted': (claim) => claim.each((server) => holdsDeleted(server, claim)),
+    resurrected: (claim) => claim.each((server) => holdsDeleted(server, claim)),
     hinted: holdHints,
     'no-quorum': (claim) =>
       (['W', 'R'] as const).some((name) => mostReached(claim) < quorumOf(claim.state('n1'), name)),

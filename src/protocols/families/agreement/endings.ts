@@ -11,6 +11,7 @@ import {
   say,
   withVerb,
 } from '../../../kit/internal.ts';
+import { nameWrite } from '../stores/fates.ts';
 import { serversWhere } from '../stores/reach.ts';
 
 /** How to find one request in a server's log. */
@@ -43,7 +44,7 @@ export const describeWrite = <Server>(
 ): Fate | null => {
   if (isRead(operation.kind) || ['administer', 'cas', 'propose'].includes(operation.kind))
     return null;
-  const subject = say`Your write ${{ write: commandText(operation) }}`;
+  const subject = say`Your ${nameWrite(operation)}`;
   const ever = (test: (server: Server) => boolean): boolean =>
     cluster.servers.some(({ state }) => test(state)) ||
     cluster.notes(...notes).some(({ server }) => test(server));

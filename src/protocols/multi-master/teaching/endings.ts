@@ -21,7 +21,7 @@ export const fate: FateReader<Server> = (request, cluster) => {
     const reason = hasSiblings
       ? 'It found concurrent versions, which the client must reconcile.'
       : `${answeredBy} answered from its own copy, without asking another replica.`;
-    return readFate(request, cluster, () => reason, hasSiblings ? 'the siblings' : '');
+    return readFate(request, cluster, () => reason);
   }
   const isOwn = (version: Version): boolean => operationIdOf(version.request) === id;
   const stores = ({ items }: Server): boolean =>

@@ -1,5 +1,6 @@
 import type { FreePlayExperiment } from '../../../kit/internal.ts';
-import { answerFromFate, returnedValue } from '../../families/stores/fates.ts';
+import { formatList, siblingsIn } from '../../../kit/internal.ts';
+import { answerFromFate } from '../../families/stores/fates.ts';
 import type { Server } from '../algorithm/multi-master.ts';
 import { fate } from './endings.ts';
 import { type Conflict, formatWrite } from './notes.ts';
@@ -54,7 +55,7 @@ export const experiments: readonly FreePlayExperiment<Server>[] = [
     ],
     answer: answerFromFate(fate, 'read', ({ cluster, request }) =>
       cluster.notes('conflict-shown').some(({ operation }) => operation === request.id)
-        ? `It returns the siblings ${returnedValue(request)}. The version vectors show that the writes were concurrent, so none is discarded, and the client must reconcile them.`
+        ? `It returns the siblings ${formatList(siblingsIn(request.result) ?? [])}. The version vectors show that the writes were concurrent, so none is discarded, and the client must reconcile them.`
         : null,
     ),
     expects: {

@@ -1,13 +1,13 @@
 import {
   type ClusterView,
   type Condition,
-  commandText,
   type Fate,
   formatServers,
   isRead,
   type OperationRecord,
 } from '../../../kit/internal.ts';
 import { serversOf } from '../../families/agreement/loyal-servers.ts';
+import { nameWrite } from '../../families/stores/fates.ts';
 import { serversWhere } from '../../families/stores/reach.ts';
 import { ancestry, blockOf, commonAncestor } from '../algorithm/chain.ts';
 import { type Miner, transactionId } from '../algorithm/miner.ts';
@@ -28,7 +28,7 @@ export const fate = (
   cluster: ClusterView<Miner>,
 ): Fate | null => {
   if (isRead(operation.kind)) return null;
-  const subject = `Your write ${commandText(operation)}`;
+  const subject = `Your ${nameWrite(operation).text}`;
   const isConfirmed = (miner: Miner): boolean => depthOf(miner, id) >= requiredDepth(miner);
   const holders = cluster.where((miner) => depthOf(miner, id) >= 0);
   const pooled = cluster.where(({ pool }) => pool.some((each) => transactionId(each) === id));

@@ -1,7 +1,6 @@
 import {
   type ClusterView,
   type Condition,
-  commandText,
   type Fate,
   formatServers,
   type OperationRecord,
@@ -9,6 +8,7 @@ import {
   say,
 } from '../../../kit/internal.ts';
 import { describeLeadership, describeWrite } from '../../families/agreement/endings.ts';
+import { nameWrite } from '../../families/stores/fates.ts';
 import {
   type Entry,
   isPrimary,
@@ -35,7 +35,7 @@ export const fate = (record: OperationRecord, cluster: ClusterView<Replica>): Fa
     )
     .map(({ id }) => id);
   if (holders.length === result.holders.length) return result;
-  const write = `Your write ${commandText(record.operation)}`;
+  const write = `Your ${nameWrite(record.operation).text}`;
   const isCommitted = result.effect === 'done';
   if (holders.length === 0)
     return {
