@@ -55,7 +55,7 @@ test('the manual’s COMMIT reaches one participant, and a link steps through it
   await expect(captionOf(page)).toContainText('n2 receives “COMMIT”');
   await page.keyboard.press('ArrowRight');
   await button(page, 'Let time run').click();
-  await expect(toldOf(page, 'n3')).toHaveAccessibleName(/committed/i, { timeout: 60_000 });
+  await expect(toldOf(page, 'n3')).toHaveAccessibleName(/idle.*holds c=1$/, { timeout: 60_000 });
 });
 
 test('a mouse delivers, drops and duplicates messages, and fires a timer', async ({ page }) => {

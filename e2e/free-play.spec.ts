@@ -5,7 +5,7 @@ import { buttonOf, captionOf, nextUntil } from './phases.ts';
 
 test('the home page is quiet, and Next follows a write to its end', async ({ page }) => {
   await openLink(page, '');
-  await expect(page.getByRole('region', { name: 'Try this' }).getByRole('button')).toHaveCount(2);
+  await expect(page.getByRole('region', { name: 'Try this' }).getByRole('button')).toHaveCount(3);
   // Play would otherwise race Next to the ending.
   await buttonOf(page, 'Pause').click();
   await page.getByRole('button', { name: /^Write x=1/ }).click();

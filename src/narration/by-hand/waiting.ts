@@ -7,7 +7,7 @@ import { descriptionOf } from '../cluster/descriptions.ts';
 /** A message that waits for the user. */
 export interface Waiting {
   readonly message: MessageInFlight;
-  /** Whether it belongs to an epoch that one of its ends has left, or its receiver would ignore it. */
+  /** Whether a later epoch has overtaken it, or its receiver would ignore it. */
   readonly isStale: boolean;
 }
 
@@ -27,13 +27,21 @@ export const messagesByAge = (world: WorldView): readonly MessageInFlight[] =>
         one.copy - other.copy,
     );
 
-const isOutdated = ({ protocol, world }: Run, { from, message, to }: MessageInFlight): boolean => {
+/** Whether a message's receiver is in a later epoch, or its sender has sent one like it there. An older vote still counts. */
+const isOutdated = (
+  { protocol, world }: Run,
+  { from, message, to }: MessageInFlight,
+  all: readonly MessageInFlight[],
+): boolean => {
   const { epoch } = protocol.describeMessage(message);
-  return [from, to].some((id) => {
-    const { kind, state } = world.node(id);
-    const own = kind === 'server' ? descriptionOf(protocol, state).epoch : null;
-    return epoch !== null && own !== null && epoch < own;
-  });
+  const { kind, state } = world.node(to);
+  const successors = all.filter(
+    (each) => each.from === from && each.to === to && each.message.type === message.type,
+  );
+  return [
+    kind === 'server' ? descriptionOf(protocol, state).epoch : null,
+    ...successors.map((each) => protocol.describeMessage(each.message).epoch),
+  ].some((other) => epoch !== null && other !== null && epoch < other);
 };
 
 /** Returns a test of whether a message would change nothing, which delivers it in a copy of the cluster. */
@@ -73,7 +81,8 @@ export const listWaiting = (run: Run): readonly Waiting[] => {
   const waiting = messages.map((message, index) => ({
     message,
     isStale:
-      isOutdated(run, message) || (index < MAX_TRIED && !isRefusal(message) && isIgnored(message)),
+      isOutdated(run, message, messages) ||
+      (index < MAX_TRIED && !isRefusal(message) && isIgnored(message)),
   }));
   if (last) cache.set(last, waiting);
   return waiting;

@@ -6,7 +6,7 @@ import { useOwnSession, useSession } from '../../session/store.ts';
 import type { MessageId } from '../../sim/data/identifiers.ts';
 import { Menu, type MenuGroups } from '../../ui/Menu.tsx';
 import { UNTRANSLATED } from '../../ui/translation/untranslated.ts';
-import { Arrow } from '../labels/Marks.tsx';
+import { Arrow, Pill } from '../labels/Marks.tsx';
 import type { Box } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import styles from './ByHand.module.css';
@@ -41,6 +41,16 @@ const Route = ({ drawn, isLit }: { readonly drawn: DrawnMessage; readonly isLit:
           <circle cx={anchor.x} cy={anchor.y} r={4} />
         </>
       )}
+    </g>
+  );
+};
+
+/** A message's name under its button, for a saved picture, which has only the SVG. */
+const Name = ({ colour, place: { centre, text }, state }: DrawnMessage) => {
+  const name = state === 'lost' ? `× ${text}`.trimEnd() : text;
+  return (
+    <g className={styles['name']} color={colour} data-state={state}>
+      {name && <Pill centre={centre} text={name} />}
     </g>
   );
 };
@@ -92,6 +102,9 @@ export const ByHand = ({ layout, scale, texts, markStore, arrowLayer }: ByHandPr
         <g className={styles['routes']} data-has-lit={lit !== undefined}>
           {routes.map((each) => (
             <Route key={each.id} drawn={each} isLit={each === lit} />
+          ))}
+          {routes.map((each) => (
+            <Name key={each.id} {...each} />
           ))}
         </g>,
         arrowLayer,
