@@ -49,9 +49,9 @@ const listChoices = (play, draws) => {
   ];
 };
 
-/** Returns the timers that have fired since an event although nobody asked, and no step set them to zero. */
-const listUnaskedTimers = (run, fromEvent) => {
-  const records = [...run.records.between(fromEvent, run.eventCount)];
+/** Returns the timers that have fired since a time although nobody asked, and no step set them to zero. */
+const listUnaskedTimers = (run, sinceMicros) => {
+  const records = [...run.records.between(run.events.countUntil(sinceMicros), run.eventCount)];
   return records.some(({ entry }) => entry?.intervention.kind === 'awaitTimer')
     ? []
     : records.filter(
@@ -95,11 +95,11 @@ export const tests: SharedTests = (protocol) => {
         const play = await openByHand(protocol, { seed });
         const { run, session } = play;
         for (let count = 0; count < MOVE_COUNT; count++) {
-          const { eventCount } = run();
+          const { nowMicros } = run();
           draws.weighted(listChoices(play, draws)).take();
           expect(run().world.isByHand).toBe(true);
           expect(run().world.nextEventMicros()).toBeNull();
-          expect(listUnaskedTimers(run(), eventCount)).toEqual([]);
+          expect(listUnaskedTimers(run(), nowMicros)).toEqual([]);
           expect(play.stop().atMicros).toBe(run().nowMicros);
           expect(play.stop().text).not.toMatch(BAD_WORDING);
         }

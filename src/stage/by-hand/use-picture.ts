@@ -1,4 +1,4 @@
-import { meanBy } from 'es-toolkit';
+import { meanBy } from 'es-toolkit/math';
 import { useEffect, useMemo, useRef } from 'react';
 import { messageColour } from '../../kit/figures/colours.ts';
 import {
