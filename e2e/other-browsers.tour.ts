@@ -63,12 +63,18 @@ for (const [name, driver] of Object.entries({ ...drivers, 'A zoomed WebKit': Zoo
     withBrowser(driver, info.outputPath('profile'), async (tab) => {
       await tab.goto(`${baseURL}#/raft/free-play?t=1`);
       expect(Number(await tab.evaluate('innerWidth')) < 1200).toBe(driver === ZoomedWebKit);
-      await tab.press('Write');
+      // WebDriver's clicks do not allow for the page's zoom.
+      const press = async (name: string) => {
+        const button = `[...document.querySelectorAll('button')].find((each) => each.textContent.startsWith('${name}'))`;
+        await tab.shows(name);
+        await tab.evaluate(`${button}.click()`);
+      };
+      await press('Write');
       expect(await tab.evaluate(`(${followMessages})(3)`)).toEqual({
         isAnimated: true,
         faults: [],
       });
-      await tab.press('Partition');
+      await press('Partition');
       await tab.shows('Slow network');
       await tab.evaluate('document.querySelector("[role=menuitem]").click()');
       await tab.shows('cannot elect');

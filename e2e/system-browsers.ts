@@ -196,7 +196,7 @@ export const withBrowser = async (
   try {
     let send!: Send;
     await retry(async () => {
-      send = await driver.connect(port, capabilities);
+      send = await driver.connect(port, { ...capabilities, timeouts: { script: 240_000 } });
     });
     await send('SetWindowRect', { width: 1440, height: 900 });
     await visit(createTab(send));
