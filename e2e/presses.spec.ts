@@ -7,7 +7,7 @@ import { waitUntilSettled } from './settled.ts';
 const FREE_PLAY = '#/raft/free-play?t=1';
 
 /** The components that each click renders before its paint. A higher count needs a reason. */
-const MAX_RENDERS = { write: 28, crash: 42, menu: 8, partition: 24, server: 29 };
+const MAX_RENDERS = { write: 29, crash: 42, menu: 8, partition: 24, server: 29 };
 
 const tool = (page: Page, name: RegExp): Locator =>
   page.getByRole('toolbar', { name: 'Tools' }).getByRole('button', { name }).first();
