@@ -18,6 +18,7 @@ it('lets other code write a translation in pixels only for HTML elements', () =>
     'panels/run/outcomes/ActionLabel.tsx',
     'panels/run/outcomes/OutcomeTimeline.tsx',
     'panels/run/setup/use-token-drag.ts',
+    'ui/place-menu.ts',
     'ui/svg-translate.ts',
   ]);
 });

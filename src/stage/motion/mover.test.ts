@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest';
 import { stopClock } from '../../runtime/testing/test-clock.ts';
 import { STANDING } from '../../session/playback/trajectory.ts';
+import { translate } from '../../ui/svg-translate.ts';
 import { FakeMark } from '../testing/compositor.ts';
 import { Mover } from './mover.ts';
-import { translate } from './track.ts';
 
 /** A parabola, from 0 at 1,000 µs to 100 at 11,000 µs. */
 const createTrack = (width = 100) => ({
