@@ -9,6 +9,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
+import { memoizeWeakly } from '../model/memoize.ts';
 import { type Declaration, declarationsOf } from './declarations.ts';
 import { isInUse, isSameValue, toValue, type Value } from './values.ts';
 
@@ -38,10 +39,6 @@ export interface VariableReader {
 type Settings = Parameters<typeof variantOf>[1];
 
 const MAX_FIELD_ITEMS = 20;
-
-/** Keeps a result only as long as its key is in use. `memoize` needs neither `size` nor `clear` of its cache. */
-const memoizeWeakly = <Key extends object, Result>(compute: (key: Key) => Result) =>
-  memoize(compute, { cache: new WeakMap() as Map<Key, Result> });
 
 const readFields = (protocol: Protocol, state: NodeState): readonly Variable[] => {
   const { fields } = descriptionOf(protocol, state);
