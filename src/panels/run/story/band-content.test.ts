@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { loadGuide, setAnimated } from '../../../narration/index.ts';
+import { awaitsResults, loadGuide, setAnimated } from '../../../narration/index.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
@@ -33,6 +33,31 @@ it('does not introduce the protocol while a link’s caption is being computed',
   fresh.advanceTo(1_100_000);
   setAnimated(fresh, true);
   expect(bandContentOf({ ...session.store.getState(), run: fresh }).text).toBe('');
+});
+
+it('has a caption in every frame of Play while a long run’s results are computed', async () => {
+  await loadGuide(raft);
+  const script = Array.from({ length: 40 }, (_, index) => ({
+    atMicros: 1_000_000 + index * 100_000,
+    intervention: {
+      kind: 'operation',
+      client: 'c1',
+      operation: { kind: 'put', key: 'x', value: `v${index}` },
+    },
+  }));
+  const stopAnimating = session.animate();
+  session.open(raft, { ...freePlayOf(raft).scenario, script }, 5_100_000, { isPausePressed: true });
+  while (session.store.getState().pendingSeek !== null) session.frame(16);
+  const captions = [text()];
+  session.play();
+  expect(awaitsResults(run())).toBe(true);
+  while (awaitsResults(run())) {
+    session.frame(16);
+    captions.push(text());
+  }
+  stopAnimating();
+  expect(captions[0]).toBe('Computing the results…');
+  expect(captions.filter((caption) => !caption)).toEqual([]);
 });
 
 describe('the band above the stage', () => {
