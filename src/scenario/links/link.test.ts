@@ -147,6 +147,21 @@ describe('a link to the library', () => {
       difference: { set: { seed: 12 } },
     });
   });
+
+  it('bases a long script only on a story that shares entries with it', () => {
+    const added = Array.from({ length: 150 }, (_, index) => ({
+      atMicros: 4_000_000 + index,
+      intervention: { kind: 'heal' } as const,
+    }));
+    const { scenario } = oldLeader;
+    expect(hashOf({ ...scenario, script: [...scenario.script, ...added] })).toMatch(
+      /^#\/raft\/old-leader\//,
+    );
+    expect(decodeLink(hashOf({ ...scenario, script: added }))).toMatchObject({
+      kind: 'scenario',
+      scenario: { script: added },
+    });
+  });
 });
 
 describe('an empty link', () => {

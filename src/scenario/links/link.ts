@@ -42,6 +42,9 @@ export const MAXIMUM_LINK_CHARACTERS = 65_536;
 /** From this payload length on, a difference from a library scenario is preferred. */
 const LONG_PAYLOAD_CHARACTERS = 420;
 
+/** A story that shares no entry with so long a script would shorten its link too little to be worth compressing it again. */
+const LONG_SCRIPT_ENTRIES = 100;
+
 /**
  * A position in a run. `eventCount` distinguishes simultaneous events; null means after all of
  * them.
@@ -133,7 +136,10 @@ export const encodeLink = (
       if (entry.scenario.protocol !== scenario.protocol) continue;
       const base = parseScenario(entry.scenario);
       if (base.kind === 'problem') continue;
-      const difference = payloadText(differenceBetween(base.scenario, parsed.scenario), revision);
+      const changes = differenceBetween(base.scenario, parsed.scenario);
+      const addedCount = changes.script?.[2].length ?? 0;
+      if (addedCount > LONG_SCRIPT_ENTRIES && addedCount === scenario.script.length) continue;
+      const difference = payloadText(changes, revision);
       if (!fitsPayload(difference)) continue;
       const path = `#/${scenario.protocol}/${entry.id}/${CURRENT_VERSION}/`;
       candidates.push(path + packText(difference) + query);
