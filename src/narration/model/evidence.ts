@@ -13,7 +13,7 @@ import { underRules } from '../../sim/protocol/under-rules.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { ClusterModel } from '../cluster/cluster-model.ts';
-import { storedValue } from '../cluster/descriptions.ts';
+import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
 import { type Comparison, ReplicaComparer } from '../cluster/replica-difference.ts';
 
 /** What a client knows of its write. Unknown if the write began before the events that were read. */
@@ -101,7 +101,7 @@ export const formatPartPhrase = (text: string): string =>
 /** Returns the `key=value` that all of the servers show, or null. */
 const sharedValue = ({ protocol, world }: Cluster, nodes: readonly NodeId[], key: string) => {
   const values = nodes.map((id) => {
-    const value = storedValue(protocol.describeNode(world.node(id).state), key);
+    const value = storedValue(descriptionOf(protocol, world.node(id).state), key);
     return value === null ? null : `${key}=${value}`;
   });
   return new Set(values).size === 1 ? (values[0] ?? null) : null;
