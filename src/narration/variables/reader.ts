@@ -9,7 +9,7 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeView } from '../../sim/protocol/world-view.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
-import { memoizeWeakly } from '../model/memoize.ts';
+import { memoizeWeakly } from '../cluster/memoize.ts';
 import { type Declaration, declarationsOf } from './declarations.ts';
 import { isInUse, isSameValue, toValue, type Value } from './values.ts';
 
