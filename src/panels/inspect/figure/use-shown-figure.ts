@@ -1,5 +1,4 @@
 import { recolourFigure } from '../../../figures/recolour.ts';
-import { awaitsResults } from '../../../narration/index.ts';
 import { isSeekingFar } from '../../../session/history/run-reader.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { useIsAsking } from '../../../session/story/use-is-asking.ts';
@@ -35,11 +34,10 @@ export const useShownFigure = (
   const own = useOwnSession();
   const isAsking = useIsAsking();
   const isPlaying = useSession(({ mode }) => mode === 'playing');
-  const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
-  const isPassing = isSeekingFar(run) || (isSeeking && awaitsResults(run));
   const plain = built && matchCopies(built, summary?.servers ?? []);
   // Like the notes below, the marks could give away an answer. They would also slow a long seek down.
-  const marks = plain && !isAsking && !isPassing ? replicaMarksOf(run, nodes, isPlaying) : null;
+  const marks =
+    plain && !isAsking && !isSeekingFar(run) ? replicaMarksOf(run, nodes, isPlaying) : null;
   const drawn = plain && marks ? markReplicas(plain, marks) : plain;
   const showsLogs = plain?.diagrams.some((each) => each.kind === 'grid' && each.log !== undefined);
   const difference =
