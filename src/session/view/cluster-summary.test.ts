@@ -1,11 +1,27 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
 import { raft } from '../../protocols/raft/index.ts';
 import { OPEN_SUBJECT } from '../../scenario/stories/subject.ts';
+import { Run } from '../../sim/run/run.ts';
+import { readerOf } from '../history/run-reader.ts';
 import { performExperiment } from '../testing/standard-experiments.ts';
 import { clusterSummaryOf } from './cluster-summary.ts';
 
 await loadGuide(raft);
+
+it('makes no forecast at a moment that a seek only passes', () => {
+  const run = Run.start(raft, freePlayOf(raft).scenario);
+  run.advanceTo(1_000_000);
+  run.intervene({ kind: 'kill', node: 'n3' });
+  const fork = vi.spyOn(run, 'fork');
+  const forked = [true, false].map((isSeeking, revision) => {
+    readerOf(run).isSuspended = isSeeking;
+    clusterSummaryOf({ run, revision, subject: OPEN_SUBJECT });
+    return fork.mock.calls.length > 0;
+  });
+  expect(forked).toEqual([false, true]);
+});
 
 it('strikes out a write at the stop that tells of its discarding, from either direction', () => {
   const { run, pausesMicros } = performExperiment(raft, 'partition');
