@@ -1,3 +1,4 @@
+import { minBy } from 'es-toolkit/array';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import { textWidth } from '../labels/text-fit.ts';
 import {
@@ -19,7 +20,7 @@ const HEIGHT = 26;
 /** The room for its icon and its margins. */
 const PADDING = 30;
 const MAX_CHARACTERS = 22;
-/** With more messages than this, names are shortened and none stands aside. */
+/** With more messages than this, names are shortened. */
 const MAX_UNCROWDED = 9;
 
 /** A message waits nearer its receiver if there is room, so that a fan is spread out. */
@@ -27,7 +28,7 @@ const SHARES = [0.6, 0.5, 0.7, 0.4, 0.8, 0.3, 0.88, 0.2, 0.12];
 /** How far a button slides off its link's middle, which still passes through it. */
 const SLIDES = [0, 0.5, -0.5, 1, -1];
 /** The gaps and angles from its link at which a button may stand aside. */
-const GAPS = [14, 26, 40, 56];
+const GAPS = [14, 26, 40, 56, 76, 100];
 const TURNS_DEGREES = [-90, 90, -60, 60, -120, 120];
 
 /** A message that needs a place on its link. */
@@ -36,8 +37,10 @@ export interface MessageRequest {
   readonly label: string;
   readonly to: NodeId;
   readonly lane: Lane;
-  /** A minor message is the last to get a place, stays on its link and has no name in a crowd. */
+  /** A minor message is the last to get a place, and stays on its link. */
   readonly isMinor: boolean;
+  /** Whether the main button delivers it. It is the first to get a name. */
+  readonly isNext: boolean;
 }
 
 export interface MessagePlace {
@@ -55,9 +58,11 @@ export const coveredArea = (box: Box, taken: readonly Box[], { height, width }: 
     ? Number.MAX_SAFE_INTEGER
     : taken.reduce((sum, each) => sum + overlapArea(box, each), 0);
 
+const wordsOf = (label: string): readonly string[] => label.split(/ |(?=\()/);
+
 /** Lists a label's forms, longest first: `AppendEntries x=1`, `Append… x=1`, `x=1`. What it carries is kept longest. */
 const formsOf = (label: string): readonly string[] => {
-  const [name = '', ...rest] = label.split(/ |(?=\()/);
+  const [name = '', ...rest] = wordsOf(label);
   const shorten = (most: number): string =>
     name.length > most + 1 ? `${name.slice(0, most)}…` : name;
   const value = rest.find((each) => /^\w+=\w+$/.test(each));
@@ -67,6 +72,20 @@ const formsOf = (label: string): readonly string[] => {
     `${shorten(7)} ${value ?? number}`.trimEnd(),
     value ?? `${shorten(3)} ${number}`.trimEnd(),
   ].filter(Boolean);
+};
+
+/** Lists the forms of a label that cannot stand for a message with another name, as `ACC… 1` can for ACCEPT and ACCEPTED. */
+export const distinctFormsOf = (label: string, labels: readonly string[]): readonly string[] => {
+  const [name = ''] = wordsOf(label);
+  const others = labels.filter((each) => wordsOf(each)[0] !== name);
+  const [whole = '', ...short] = formsOf(label);
+  const isAmbiguous = (form: string): boolean => {
+    const [, prefix] = form.match(/^(\S+)…/) ?? [];
+    return others.some(
+      (each) => formsOf(each).includes(form) || (prefix && each.startsWith(prefix)),
+    );
+  };
+  return [isAmbiguous(whole) ? label : whole, ...short.filter((form) => !isAmbiguous(form))];
 };
 
 const halfWidthOf = (text: string): number => (text ? textWidth(text) + PADDING : HEIGHT) / 2;
@@ -115,61 +134,117 @@ interface Surroundings {
 /** Lists a message's places with a name, best first. */
 const listNamedPlaces = (
   message: MessageRequest,
+  [whole = '', ...short]: readonly string[],
   { middle, radius }: Surroundings,
   isCrowded: boolean,
 ): readonly MessagePlace[] => {
-  const [whole = '', ...short] = formsOf(message.label);
-  const shortened = short.flatMap((form) => placesOnLink(message, form));
-  if (isCrowded) return message.isMinor ? [] : shortened;
-  const aside = (message.isMinor ? [] : placesAside(message, whole)).filter(
+  const [best = whole, ...others] = isCrowded ? short : [whole, ...short];
+  const aside = (message.isMinor ? [] : placesAside(message, best)).filter(
     ({ anchor = middle, box }) =>
       distanceToBox(middle, box) > Math.max(distance(middle, anchor), radius / 2),
   );
-  return [...placesOnLink(message, whole), ...aside, ...shortened];
+  return [
+    ...placesOnLink(message, best),
+    ...aside,
+    ...others.flatMap((form) => placesOnLink(message, form)),
+  ];
+};
+
+type Places = ReadonlyMap<MessageId, MessagePlace>;
+
+/** Returns the cost of a place for a message, given the places of all others. */
+const costsFor = (
+  id: MessageId,
+  placed: Places,
+  { obstacles, size }: Surroundings,
+): ((place: MessagePlace) => number) => {
+  const others = [...placed].flatMap(([other, { anchor, box }]) =>
+    other === id ? [] : [growBox(box, 2), ...(anchor ? [boxAround(anchor, 6, 6)] : [])],
+  );
+  const taken = [...obstacles, ...others];
+  return ({ anchor, box, centre }) =>
+    coveredArea(box, taken, size) +
+    (anchor ? [0, 0.25, 0.5] : []).reduce((sum, share) => {
+      const onLeader = boxAround(interpolate(anchor ?? centre, centre, share), 4, 4);
+      return sum + coveredArea(onLeader, taken, size);
+    }, 0);
+};
+
+/** A message tries to clear this many places for its name. */
+const MAX_CLEARINGS = 6;
+
+/** Returns the places after a message has taken a named one from nameless messages, if those all find room elsewhere. */
+const clearPlace = (
+  { id }: MessageRequest,
+  choices: readonly MessagePlace[],
+  nameless: readonly MessageRequest[],
+  placed: Places,
+  around: Surroundings,
+): Places | undefined => {
+  const costOf = costsFor(id, new Map([...placed].filter(([, { text }]) => text !== '')), around);
+  for (const place of choices.filter((each) => costOf(each) === 0).slice(0, MAX_CLEARINGS)) {
+    const trial = new Map(placed).set(id, place);
+    const displaced = nameless.filter((each) => {
+      const old = placed.get(each.id);
+      return each.id !== id && old && costsFor(id, new Map([[each.id, old]]), around)(place) > 0;
+    });
+    for (const each of displaced) trial.delete(each.id);
+    const fits = displaced.every((each) => {
+      const costOfOther = costsFor(each.id, trial, around);
+      const free = placesOnLink(each, '').find((other) => costOfOther(other) === 0);
+      return free && trial.set(each.id, free);
+    });
+    if (fits) return trial;
+  }
+  return undefined;
 };
 
 /**
  * Gives every message a nameless place on its link, and then lets each take the longest name that covers nothing.
- * One that had its whole name keeps its place in `before`.
+ * One message of each broadcast goes first, and may push nameless ones away. One that had its whole name keeps its place in `before`.
  */
 export const placeMessages = (
   messages: readonly MessageRequest[],
   around: Surroundings,
-  before: ReadonlyMap<MessageId, MessagePlace>,
-): ReadonlyMap<MessageId, MessagePlace> => {
-  const placed = new Map<MessageId, MessagePlace>();
-  /** Returns the cost of a place for a message, given the places of all others. */
-  const costsFor = (id: MessageId): ((place: MessagePlace) => number) => {
-    const others = [...placed].flatMap(([other, { anchor, box }]) =>
-      other === id ? [] : [growBox(box, 2), ...(anchor ? [boxAround(anchor, 6, 6)] : [])],
-    );
-    const taken = [...around.obstacles, ...others];
-    return ({ anchor, box, centre }) =>
-      coveredArea(box, taken, around.size) +
-      (anchor ? [0, 0.25, 0.5] : []).reduce((sum, share) => {
-        const onLeader = boxAround(interpolate(anchor ?? centre, centre, share), 4, 4);
-        return sum + coveredArea(onLeader, taken, around.size);
-      }, 0);
-  };
+  before: Places,
+): Places => {
+  let placed = new Map<MessageId, MessagePlace>();
   const isCrowded = messages.length > MAX_UNCROWDED;
   for (const { id, label } of isCrowded ? [] : messages) {
     const old = before.get(id);
-    if (old?.text.startsWith(formsOf(label)[0] ?? '') && costsFor(id)(old) === 0)
+    if (old?.text.startsWith(formsOf(label)[0] ?? '') && costsFor(id, placed, around)(old) === 0)
       placed.set(id, old);
   }
   const unplaced = (isCrowded ? messages.toReversed() : messages)
     .filter(({ id }) => !placed.has(id))
-    .sort((one, other) => Number(one.isMinor) - Number(other.isMinor));
+    .sort(
+      (one, other) =>
+        Number(other.isNext) - Number(one.isNext) || Number(one.isMinor) - Number(other.isMinor),
+    );
   for (const message of unplaced) {
-    const places = placesOnLink(message, '');
-    const costs = places.map(costsFor(message.id));
-    const best = places[costs.indexOf(Math.min(...costs))];
+    const best = minBy(placesOnLink(message, ''), costsFor(message.id, placed, around));
     if (best) placed.set(message.id, best);
   }
-  for (const message of unplaced) {
-    const costOf = costsFor(message.id);
-    const named = listNamedPlaces(message, around, isCrowded).find((each) => costOf(each) === 0);
+  const labels = [...new Set(messages.map(({ label }) => label))];
+  const choicesOf = (message: MessageRequest): readonly MessagePlace[] =>
+    listNamedPlaces(message, distinctFormsOf(message.label, labels), around, isCrowded);
+  const isNameless = ({ id }: MessageRequest): boolean => !placed.get(id)?.text;
+  const takeFreePlace = (message: MessageRequest): void => {
+    const costOf = costsFor(message.id, placed, around);
+    const named = choicesOf(message).find((each) => costOf(each) === 0);
     if (named) placed.set(message.id, named);
+  };
+  for (const message of unplaced.filter(({ isMinor, isNext }) => isNext || !isMinor)) {
+    if (
+      !message.isNext &&
+      messages.some((each) => each.label === message.label && !isNameless(each))
+    )
+      continue;
+    takeFreePlace(message);
+    if (!isNameless(message)) continue;
+    const nameless = unplaced.filter(isNameless);
+    placed = new Map(clearPlace(message, choicesOf(message), nameless, placed, around) ?? placed);
   }
+  for (const message of unplaced.filter(isNameless)) takeFreePlace(message);
   return placed;
 };

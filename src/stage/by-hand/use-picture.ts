@@ -28,8 +28,6 @@ const MAX_SHOWN = 40;
 export interface DrawnMessage extends MessageShown, MessageRequest {
   readonly name: string;
   readonly colour: string;
-  /** Whether the main button delivers it. */
-  readonly isNext: boolean;
   readonly place: MessagePlace;
 }
 
