@@ -113,6 +113,8 @@ const otherSettingsOf = (protocol: Protocol, scenario: Scenario): readonly Copya
     seed,
   } = scenario;
   const clients = scenario.clients.filter(({ byHand }) => !byHand);
+  const addedCount = scenario.clients.length - clients.length;
+  const clientCount = `${clients.length}${addedCount > 0 ? ` + ${addedCount} added` : ''}`;
   return [
     link('latencyMicros', 'Latency', formatRange(links.latencyMicros)),
     link(
@@ -132,7 +134,7 @@ const otherSettingsOf = (protocol: Protocol, scenario: Scenario): readonly Copya
         phrase: `servers ${describePlacement(scenario)}`,
       }),
     },
-    other('clients', 'Clients', `${clients.length}`, clients.length, () => ({ clients })),
+    other('clients', 'Clients', clientCount, clients.length, () => ({ clients })),
     client('attempts', 'Client attempts', `${retries.attempts}`),
     client('timeoutMicros', 'Client timeout', formatDuration(retries.timeoutMicros)),
     client('nextServer', 'Server for retries', retries.nextServer),
