@@ -27,6 +27,8 @@ interface LabelSpace {
   readonly maxWidth: number;
   /** Points of crosses and text that no label may cover. */
   readonly marks: readonly Point[];
+  /** Whether the steps are so narrow that a label over an arrowhead would hide several of them. */
+  readonly isNarrow: boolean;
 }
 
 const overlap = (a: BoxShape, b: BoxShape): boolean =>
@@ -43,7 +45,7 @@ const lengthOf = ({ from, to }: DrawnArrow): number => Math.hypot(to.x - from.x,
  */
 export const placeLabels = (
   arrows: readonly DrawnArrow[],
-  { left, right, top, maxWidth, marks }: LabelSpace,
+  { left, right, top, maxWidth, marks, isNarrow }: LabelSpace,
 ): readonly BoxShape[] => {
   const placed = new Map<string, BoxShape>();
   const sorted = arrows.toSorted((a, b) => b.step - a.step || lengthOf(b) - lengthOf(a));
@@ -92,7 +94,7 @@ export const placeLabels = (
       free.find(
         (candidate) =>
           !arrows.some((other) => covers(candidate, other.to) || covers(candidate, other.from)),
-      ) ?? (isRecent ? free[0] : undefined);
+      ) ?? (isRecent && !isNarrow ? free[0] : undefined);
     if (best !== undefined) placed.set(key, best);
   }
   return [...placed.values()];

@@ -1,5 +1,5 @@
 import { clamp, sum } from '../sim/data/arithmetic.ts';
-import type { Lifeline, SequenceDiagram } from '../sim/protocol/figure.ts';
+import type { Lifeline, SequenceArrow, SequenceDiagram } from '../sim/protocol/figure.ts';
 import { cssColour } from '../ui/epoch.ts';
 import { type DrawnArrow, placeLabels } from './arrow-labels.ts';
 import {
@@ -15,6 +15,7 @@ import {
   label,
   type Point,
   path,
+  ringPath,
   type Shape,
   type Size,
   SOFT,
@@ -24,6 +25,8 @@ import { FONT, textWidth, wrapText } from './text.ts';
 
 const MIN_STEP_WIDTH = 58;
 const MAX_STEP_WIDTH = 250;
+/** The least width of a step in a diagram that keeps its steps. */
+const NARROW_STEP_WIDTH = 18;
 /** Between lifelines that are closer than this, a label would hide its own arrows. */
 const ROOMY_PITCH = 26;
 
@@ -53,7 +56,7 @@ const twoLineWidthOf = (name: string): number => {
 
 /** Returns the latest steps that fit, followed by the remaining phases that fit. */
 const columnsOf = (
-  { steps, remainingPhases, rounds = [] }: SequenceDiagram,
+  { keepsSteps, steps, remainingPhases, rounds = [] }: SequenceDiagram,
   left: number,
   room: number,
 ): readonly Column[] => {
@@ -61,6 +64,13 @@ const columnsOf = (
     (rounds[step] ?? 1) > 1 ? `${name} ×${rounds[step]}` : name,
   );
   const widthOf = (from: number, to: number): number => sum(names.slice(from, to).map(minWidthOf));
+  if (keepsSteps && steps.length > 1 && widthOf(0, steps.length) > room) {
+    const count = clamp(Math.floor(room / NARROW_STEP_WIDTH), 1, steps.length);
+    const [skipped, width] = [steps.length - count, room / count];
+    return names
+      .slice(skipped, steps.length)
+      .map((name, index) => ({ name, step: skipped + index, x: left + index * width, width }));
+  }
   let [first, end] = [0, names.length];
   while (end - first > 1 && widthOf(first, end) > room) {
     if (end > steps.length) end -= 1;
@@ -77,6 +87,26 @@ const columnsOf = (
     x: left + sum(widths.slice(0, index)) + index * extra,
     width: (widths[index] ?? 0) + extra,
   }));
+};
+
+/** A line of a step's title. `x` is its middle. */
+interface TitleLine {
+  readonly text: string;
+  readonly x: number;
+  readonly row: number;
+}
+
+/** Titles that are wider than their steps take turns in several rows. */
+const staggerTitles = (columns: readonly Column[], right: number): readonly TitleLine[][] => {
+  const rowEnds: number[] = [];
+  return columns.map(({ name, width, x }) => {
+    const half = textWidth(name, FONT.small) / 2 + 3;
+    const middle = Math.min(x + width / 2, right - half);
+    const free = rowEnds.findIndex((end) => end <= middle - half);
+    const row = free < 0 ? rowEnds.length : free;
+    rowEnds[row] = middle + half;
+    return [{ text: name, x: middle, row }];
+  });
 };
 
 /** Removes a label's first word if the heading of its step already shows it. */
@@ -137,9 +167,15 @@ export const layoutSequence = (diagram: SequenceDiagram, space: Size): Layout =>
       name.split(' ').every((word) => textWidth(word, FONT.normal) <= width - 4) &&
       wrapText(name, FONT.normal, width - 4).length <= 2,
   );
-  const size = fitsNormal ? FONT.normal : FONT.small;
-  const titles = columns.map(({ name, width }) => wrapText(name, size, width - 4));
-  const top = 10 + LINE_HEIGHT * Math.max(1, ...titles.map(({ length }) => length));
+  const isNarrow =
+    diagram.keepsSteps === true && columns.some(({ name, width }) => width < minWidthOf(name));
+  const size = fitsNormal && !isNarrow ? FONT.normal : FONT.small;
+  const titles = isNarrow
+    ? staggerTitles(columns, right)
+    : columns.map(({ name, width, x }) =>
+        wrapText(name, size, width - 4).map((text, row) => ({ text, row, x: x + width / 2 })),
+      );
+  const top = 10 + LINE_HEIGHT * Math.max(1, ...titles.flat().map(({ row }) => row + 1));
   const pitch = clamp((space.height - top - 8) / Math.max(1, lifelines.length), 19, 130);
   const height = top + pitch * lifelines.length + 8;
   const yOf = (name: string): number =>
@@ -154,11 +190,12 @@ export const layoutSequence = (diagram: SequenceDiagram, space: Size): Layout =>
   const columnShapes = columns.flatMap(({ step, x, width }, index): Shape[] => {
     const isCurrent = step === steps.length - 1;
     const colour = step < steps.length ? INK : SOFT;
+    const edgeTop = isNarrow ? top - 4 : 0;
     return [
-      ...(isCurrent ? [band(x, 0, width, height)] : []),
-      ...(index > 0 ? [path(`M${x} 2V${height}`, TRACK, { isDashed: true })] : []),
-      ...(titles[index] ?? []).map((line, row) =>
-        label(line, x + width / 2, 13 + row * LINE_HEIGHT, {
+      ...(isCurrent ? [band(x, edgeTop, width, height - edgeTop)] : []),
+      ...(index > 0 ? [path(`M${x} ${edgeTop + 2}V${height}`, TRACK, { isDashed: true })] : []),
+      ...(titles[index] ?? []).map((line) =>
+        label(line.text, line.x, 13 + line.row * LINE_HEIGHT, {
           size,
           isBold: step < steps.length,
           colour: isCurrent ? cssColour('accent') : colour,
@@ -170,7 +207,7 @@ export const layoutSequence = (diagram: SequenceDiagram, space: Size): Layout =>
   const arrows = diagram.arrows
     // Of the messages sent before the first column, only long-delayed ones are worth the clutter.
     .filter(({ start, end }) => start >= firstStep || end >= firstStep + 1)
-    .map((each): DrawnArrow & { readonly isLost: boolean; readonly rest: string | null } => {
+    .map((each): DrawnArrow & Pick<SequenceArrow, 'status'> & { readonly rest: string | null } => {
       const from = { x: xOf(each.start), y: yOf(each.from) };
       const step = Math.floor(each.start);
       return {
@@ -184,15 +221,20 @@ export const layoutSequence = (diagram: SequenceDiagram, space: Size): Layout =>
         tip: `${each.from} to ${each.to}: ${each.label} (${each.status})`,
         colour: cssColour(each.colour),
         subject: { nodes: [each.from, each.to], message: each.id },
-        isLost: each.status === 'lost',
+        status: each.status,
         // Without the rest of its route, an arrow in flight can seem to end at a lifeline that it crosses.
         rest: each.status === 'in flight' ? `L${xOf(each.end)} ${yOf(each.to)}` : null,
       };
     });
   const arrowShapes = arrows.flatMap(
-    ({ from, to, step, colour, subject, tip, isLost, rest }): Shape[] => {
+    ({ from, to, step, colour, subject, tip, status, rest }): Shape[] => {
       const strokeWidth = arrows.filter((other) => other.step === step).length > 6 ? 1.3 : 2;
-      if (!isLost)
+      if (status === 'waiting')
+        return [
+          path(`M${from.x} ${from.y}L${to.x} ${to.y}`, colour, { isDashed: true, subject, tip }),
+          path(ringPath(to), colour, { subject, tip }),
+        ];
+      if (status !== 'lost')
         return [
           ...(rest === null ? [] : [path(`M${to.x} ${to.y}${rest}`, colour, { isDashed: true })]),
           { ...arrow(from, to, colour, strokeWidth), subject, tip },
@@ -245,6 +287,7 @@ export const layoutSequence = (diagram: SequenceDiagram, space: Size): Layout =>
         right,
         top: top - 4,
         maxWidth,
+        isNarrow,
         marks: [...crashes, ...cutLabels],
       }),
     ],

@@ -235,3 +235,7 @@ export const heading = (
     ...(hasDetail ? [label(fitText(detail, FONT.small, width), x, y + 7, shared)] : []),
   ];
 };
+
+/** Returns the path data of a small circle. */
+export const ringPath = ({ x, y }: Point): string =>
+  `M${x - 3.5} ${y}a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0`;

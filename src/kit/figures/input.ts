@@ -1,4 +1,5 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
 import type { FigureHeading } from '../../sim/protocol/figure.ts';
 import type { FigureInput } from '../../sim/protocol/parts/presentation.ts';
 import { isErased, withoutUnsavedSteps } from '../../sim/protocol/unsaved-steps.ts';
@@ -9,9 +10,19 @@ import { isOrdinaryRole } from './roles.ts';
 /** Fewer than a long run keeps in memory, so that a figure does not force repeated replays. */
 const RECENT_EVENTS = 800;
 
+/** Returns the time of the first action after the one that has stopped time. */
+const findFirstMove = (interventions: Run['interventions'], eventCount: number): Micros => {
+  const past = interventions.filter(({ index }) => index < eventCount);
+  const since = past.slice(
+    past.findLastIndex(({ entry }) => entry.intervention.kind === 'release') + 1,
+  );
+  const stopMicros = since.find(({ entry }) => 'byHand' in entry.intervention)?.atMicros ?? 0;
+  return since.find(({ atMicros }) => atMicros > stopMicros)?.atMicros ?? Infinity;
+};
+
 /** Returns the input for a protocol's figures at the run's current moment. Its `observe` caches nothing. */
 export const figureInput = (
-  { protocol, world, records, eventCount, nowMicros }: Run,
+  { protocol, world, records, eventCount, interventions, nowMicros }: Run,
   settings: FigureInput['settings'] = {},
 ): FigureInput => ({
   protocol,
@@ -22,6 +33,7 @@ export const figureInput = (
   eventCount,
   nowMicros,
   settings,
+  firstMoveMicros: world.isByHand ? findFirstMove(interventions, eventCount) : undefined,
   observe: (create) => {
     const observer = create();
     for (const record of records.between(0, eventCount)) observer.observe(record);

@@ -1,8 +1,9 @@
-import type { NodeId } from '../../sim/data/identifiers.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { Micros } from '../../sim/data/time.ts';
 import type { WireMessage } from '../../sim/machine/effect.ts';
 import type { Lifeline, SequenceArrow, SequenceDiagram } from '../../sim/protocol/figure.ts';
 import type { FigureInput } from '../../sim/protocol/parts/presentation.ts';
-import { fractionTravelled, messageIdOf } from '../../sim/run/record.ts';
+import { type EventRecord, fractionTravelled, messageIdOf } from '../../sim/run/record.ts';
 import { inNodeOrder } from '../replica/quorum.ts';
 import { messageColour } from './colours.ts';
 import { nodeHeading, recentEvents } from './input.ts';
@@ -36,7 +37,7 @@ const typeName = ({ type }: WireMessage): string =>
   type.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
 const phaseNamer = <Message extends WireMessage>(
-  { protocol }: FigureInput,
+  { firstMoveMicros = Infinity, protocol }: FigureInput,
   { phases = {} }: SequenceOptions<Message>,
 ): PhaseOf => {
   // Each function is called only with messages of the type under which it is listed.
@@ -44,7 +45,7 @@ const phaseNamer = <Message extends WireMessage>(
     string,
     string | null | ((message: WireMessage) => string | null)
   >;
-  return ({ message }, answersHidden) => {
+  const usual: PhaseOf = ({ message }, answersHidden) => {
     const phase = byType.get(message.type);
     if (phase !== undefined) return typeof phase === 'function' ? phase(message) : phase;
     const { family, isRoutine = false } = protocol.describeMessage(message);
@@ -52,6 +53,14 @@ const phaseNamer = <Message extends WireMessage>(
       isRoutine || family === 'heartbeat' || (answersHidden && family === 'acknowledgement');
     return isHidden ? null : typeName(message);
   };
+  // By hand, a heartbeat is a move like any other. Only routine messages, such as a channel's receipts, stay hidden.
+  return (sent, answersHidden) =>
+    usual(sent, answersHidden) ??
+    (sent.sentAtMicros >= firstMoveMicros &&
+    [sent.from, sent.to].every(isServerId) &&
+    !protocol.describeMessage(sent.message).isRoutine
+      ? typeName(sent.message)
+      : null);
 };
 
 /** Returns a provisional end for a message in flight, after the messages that have overtaken it. */
@@ -69,12 +78,14 @@ const expectedEnd = (
 
 const stateOf = (
   { sent, end, isLost }: PlacedMessage,
-  nowMicros: number,
+  { firstMoveMicros, nowMicros }: FigureInput,
   rows: number,
 ): Pick<SequenceArrow, 'status' | 'progress'> => {
   if (end !== null && !isLost) return { status: 'delivered', progress: 1 };
   // However many rows a lost message crosses, it ends next to its own receiver's lifeline.
   if (isLost) return { status: 'lost', progress: 1 - 0.2 / Math.max(1, rows) };
+  if (firstMoveMicros !== undefined)
+    return { status: 'waiting', progress: 1 - 0.4 / Math.max(1, rows) };
   // A message that has only just been sent must already show its direction.
   return { status: 'in flight', progress: 0.45 + 0.45 * fractionTravelled(sent, nowMicros) };
 };
@@ -90,7 +101,24 @@ const operationStart = (phases: readonly string[], normalCase: readonly string[]
   return start;
 };
 
-/** Returns a sequence diagram of the latest messages. Of a large cluster it shows the last active servers. */
+/** Returns the step of the earliest message that has waited since time was stopped, or was sent by a move. */
+const standstillStart = (
+  { messages, phases }: Steps,
+  events: readonly EventRecord[],
+  firstMoveMicros: Micros,
+): number => {
+  const moved = new Set(
+    events.flatMap((each) =>
+      each.atMicros >= firstMoveMicros && 'message' in each ? messageIdOf(each.message) : [],
+    ),
+  );
+  const steps = [...messages].flatMap(([id, { end, sent, step }]) =>
+    end === null || sent.sentAtMicros >= firstMoveMicros || moved.has(id) ? step : [],
+  );
+  return Math.min(phases.length, ...steps);
+};
+
+/** Returns a sequence diagram of the latest messages, or by hand of all moves. Of a large cluster it shows the last active servers. */
 export const sequenceDiagram = <Message extends WireMessage = WireMessage>(
   input: FigureInput,
   options: SequenceOptions<Message> = {},
@@ -107,11 +135,14 @@ export const sequenceDiagram = <Message extends WireMessage = WireMessage>(
           repeats.has(messageIdOf(sent)) ? null : phaseOf(sent, answersHidden),
         );
   const hasOnlyHeartbeats = filtered.phases.length === 0 && options.phases === undefined;
-  const { phases, messages, outages, points } = hasOnlyHeartbeats
-    ? new Steps(events, ({ message }) => typeName(message))
-    : filtered;
+  const all = hasOnlyHeartbeats ? new Steps(events, ({ message }) => typeName(message)) : filtered;
+  const { phases, messages, outages, points } = all;
 
-  const first = Math.max(0, operationStart(phases, normalCase), phases.length - MAX_STEPS);
+  const { firstMoveMicros } = input;
+  const isByHand = firstMoveMicros !== undefined;
+  const first = isByHand
+    ? standstillStart(all, events, firstMoveMicros)
+    : Math.max(0, operationStart(phases, normalCase), phases.length - MAX_STEPS);
   const latest = [...messages.values()].filter(({ step, end }) => (end?.step ?? step) >= first);
 
   const active = new Set(latest.toReversed().flatMap(({ sent }) => [sent.from, sent.to]));
@@ -127,7 +158,7 @@ export const sequenceDiagram = <Message extends WireMessage = WireMessage>(
   const shown = latest
     .filter(({ sent }) => [sent.from, sent.to].every((id) => isClient(id) || servers.includes(id)))
     .slice(-MAX_ARROWS);
-  const ends = shown.map((placed) => placed.end ?? expectedEnd(placed, shown));
+  const ends = shown.map((placed) => placed.end ?? expectedEnd(placed, isByHand ? [] : shown));
   const positionOf = positionPoints([...new Set([...points, ...ends])]);
 
   const lifelineOf = (id: NodeId): Lifeline => {
@@ -154,6 +185,7 @@ export const sequenceDiagram = <Message extends WireMessage = WireMessage>(
     lifelines,
     steps,
     ...(repeats.size > 0 && { rounds: countRounds(phases, messages, repeats).slice(first) }),
+    ...(isByHand && { keepsSteps: true }),
     remainingPhases: isNormal ? normalCase.slice(reached) : [],
     arrows: shown.map((placed, index): SequenceArrow => {
       const description = input.protocol.describeMessage(placed.sent.message);
@@ -163,11 +195,7 @@ export const sequenceDiagram = <Message extends WireMessage = WireMessage>(
         to: labelOf(placed.sent.to),
         start: positionOf(placed.start) - first,
         end: positionOf(ends[index] ?? placed.start) - first,
-        ...stateOf(
-          placed,
-          input.nowMicros,
-          Math.abs(rowOf(placed.sent.to) - rowOf(placed.sent.from)),
-        ),
+        ...stateOf(placed, input, Math.abs(rowOf(placed.sent.to) - rowOf(placed.sent.from))),
         label: description.label,
         colour: messageColour(description),
       };

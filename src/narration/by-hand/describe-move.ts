@@ -171,6 +171,10 @@ const listSentences = (facts: MoveFacts, actionText: string): readonly string[] 
           : deeds),
       ];
     }
+    case 'processEvent':
+      // The node's own sentence names the event.
+      if (describeNodes(facts).length === 0) break;
+      return describeNodes(facts);
     case 'kill':
       if (dropped.length === 0) break;
       return [describeCrash(facts, dropped)];

@@ -34,6 +34,12 @@ const clause = (verb: string, copies: readonly Pick<Copy, 'label'>[]): readonly 
 const isSameCopy = (one: Copy, other: Copy): boolean =>
   one.id === other.id && one.version === other.version && isSameValue(one.place, other.place);
 
+/** A pending write is not the server's value of its key, and a note says why another copy is only held. */
+const isPending = ({ isVariable, note, place, state }: Copy): boolean =>
+  !isVariable &&
+  state !== 'applied' &&
+  (place.kind === 'key' || (place.kind === 'slot' && note !== undefined));
+
 /** Words the difference between two states of a server: its epoch, its role and its copies. */
 export const describeChanges = (
   protocol: Protocol,
@@ -58,7 +64,13 @@ export const describeChanges = (
     ...(is.role !== was.role && is.role !== '' ? [`changes its role to “${is.role}”`] : []),
     ...clause(
       'now has',
-      gained.filter(({ isVariable }) => !isVariable),
+      gained.filter((copy) => !copy.isVariable && !isPending(copy)),
+    ),
+    ...clause(
+      'holds',
+      gained
+        .filter(isPending)
+        .map(({ label, note = 'pending' }) => ({ label: `${label} (${note})` })),
     ),
     ...clause(
       'now shows',

@@ -1,4 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { layoutSequence } from '../../figures/sequence.ts';
+import { suspectsOf } from '../../hunt/why/suspects.ts';
+import { figureInput } from '../../kit/figures/input.ts';
+import { sequenceDiagram } from '../../kit/figures/sequence.ts';
 import { deliveryOf, listWaiting, nextMoveOf, stopTime } from '../../narration/by-hand.ts';
 import { captionOf, listRunStops, toStory } from '../../narration/index.ts';
 import { setParameters } from '../../narration/setup.ts';
@@ -226,4 +230,48 @@ it('leaves every timer its time left, so that none is overdue when time runs aga
   expect(waited[0]).toBe(before[0] - Math.min(...before));
   run.intervene({ kind: 'release' });
   expect(timesLeft()).toEqual(waited);
+});
+
+describe('a figure by hand', () => {
+  it('keeps every move in a narrow diagram, and leaves the waiting messages unfinished', async () => {
+    const { run, waiting } = await drawStrictQuorum();
+    const diagram = sequenceDiagram(figureInput(run()));
+    const { arrows, steps } = diagram;
+    expect(arrows[0]).toMatchObject({ to: 'n1', label: 'put x=1' });
+    expect(
+      arrows
+        .filter(({ status }) => status === 'waiting')
+        .map(({ id }) => id)
+        .sort(),
+    ).toEqual(waiting().map(messageIdOf).sort());
+    expect(steps.length).toBeGreaterThan(7);
+    const { shapes } = layoutSequence(diagram, { width: 400, height: 200 });
+    expect(new Set(shapes.flatMap(({ subject }) => subject?.message ?? [])).size).toBe(
+      arrows.length,
+    );
+  });
+
+  it('tells a pending write from a stored one, in the caption and in the table', async () => {
+    const { ask, caption, run } = await openByHand('abd');
+    ask('c1', put('1'), 'n1');
+    expect(caption()).toMatch(/holds x=1 \(pending\)\.$/);
+    const [{ diagrams }] = (await run().protocol.loadFigure()).figures(figureInput(run()));
+    expect(diagrams[1].rows[0].cells[0]).toMatchObject({
+      text: 'empty',
+      details: ['x=1 pending'],
+    });
+  });
+
+  it('names its messages in Why?', async () => {
+    const { run } = await drawStrictQuorum();
+    const labels = suspectsOf(run().protocol, run().scenario).map(({ label }) => label);
+    expect(labels.at(-1)).toMatch(/^deliver “VALUE none” from n2 to n3/);
+    expect(labels.join()).not.toMatch(/>|hold time/);
+  });
+
+  it('tells an event of a process once', async () => {
+    const { caption, session } = await openByHand('messages');
+    session.intervene({ kind: 'processEvent', node: 'n1', name: 'b', receivers: ['n2'] });
+    expect(caption()).toMatch(/^n1 sends b to n2 \([^.]*\)\.$/);
+  });
 });

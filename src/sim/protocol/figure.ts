@@ -107,7 +107,8 @@ export interface SequenceArrow {
   readonly to: string;
   readonly start: number;
   readonly end: number;
-  readonly status: 'delivered' | 'in flight' | 'lost';
+  /** By hand, a message that has not arrived is `waiting`. */
+  readonly status: 'delivered' | 'in flight' | 'waiting' | 'lost';
   /** The fraction of the arrow that is drawn. */
   readonly progress: number;
   readonly label: string;
@@ -130,6 +131,8 @@ export interface SequenceDiagram {
   /** The phases that follow in the normal case, whatever this run goes on to do. */
   readonly remainingPhases: readonly string[];
   readonly arrows: readonly SequenceArrow[];
+  /** Set if the early steps matter as much as the latest, so that steps get narrow before any is left out. */
+  readonly keepsSteps?: boolean;
   /** The points at which a cut crosses the lifelines. */
   readonly cut?: readonly {
     readonly lifeline: string;

@@ -1,4 +1,4 @@
-import { arrow, INK, type Point, path, type Shape } from '../../../figures/shapes.ts';
+import { arrow, INK, type Point, path, ringPath, type Shape } from '../../../figures/shapes.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { ArrowMark } from './model.ts';
 import type { PlacedColumn } from './strip.ts';
@@ -44,10 +44,6 @@ export const listFlights = (
       return { ...start, to: { x: left, y: laneOf(node) - shortfall }, kind, colour, isRefusal };
     });
 };
-
-/** Returns the path data of a small circle. */
-export const ringPath = ({ x, y }: Point): string =>
-  `M${x - 3.5} ${y}a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0`;
 
 /** Returns an arrow with a hollow head, which differs from the others even in black and white. */
 const hollowArrow = (from: Point, to: Point, colour: string, strokeWidth: number): Shape => {

@@ -7,6 +7,7 @@ import {
   label,
   type Point,
   path,
+  ringPath,
   type Shape,
   SOFT,
   TRACK,
@@ -16,7 +17,7 @@ import { clamp } from '../../../sim/data/arithmetic.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { BoxStyle } from '../../../sim/protocol/figure.ts';
 import { cssColour, type Palette } from '../../../ui/epoch.ts';
-import { drawFlight, type Flight, ringPath } from './arrows.ts';
+import { drawFlight, type Flight } from './arrows.ts';
 import type { Note, RunDiagram } from './model.ts';
 import { type Obstacle, routeAround } from './route.ts';
 import type { PlacedColumn, PlacedMark } from './strip.ts';

@@ -18,7 +18,15 @@ const PHASES = {
 /** The two phases of each operation, and each replica's value and timestamp. */
 export const figures: Figures = (input) => {
   const replicas = input.nodes.flatMap(({ state }) => abdNode.read(state) ?? []);
-  const keys = [...new Set(replicas.flatMap(({ copies }) => [...copies.keys()]))].sort();
+  // By hand, a write stays in its query phase long enough to be mistaken for its coordinator's copy.
+  const pending = (input.firstMoveMicros === undefined ? [] : replicas).flatMap(
+    ({ operations, self }) =>
+      [...operations.values()].flatMap(({ key, phase, write }) =>
+        phase === 'query' && write !== undefined ? { key, node: self.id, write } : [],
+      ),
+  );
+  const stored = replicas.flatMap(({ copies }) => [...copies.keys()]);
+  const keys = [...new Set([...stored, ...pending.map(({ key }) => key)])].sort();
   const phases = sequenceDiagram<Message>(input, {
     phases: PHASES,
     normalCase: ['request', ...Object.values(PHASES), 'reply'],
@@ -28,13 +36,21 @@ export const figures: Figures = (input) => {
     columns: replicas.map(({ self }) => ({ label: self.id, node: self.id })),
     rows: (keys.length === 0 ? ['copy'] : keys).map((key) => ({
       label: key,
-      cells: replicas.map(({ copies }): FigureBox => {
+      cells: replicas.map(({ copies, self }): FigureBox => {
         const copy = copies.get(key);
-        if (copy === undefined) return { text: 'empty', details: ['t = 0'], style: 'dashed' };
+        const waiting = pending
+          .filter((each) => each.key === key && each.node === self.id)
+          .map(({ write }) => `${key}=${write ?? 'none'} pending`);
+        if (copy === undefined)
+          return {
+            text: 'empty',
+            details: waiting.length > 0 ? waiting : ['t = 0'],
+            style: 'dashed',
+          };
         const text = `${key}=${copy.value ?? 'none'}`;
         return {
           text,
-          details: [`t = (${copy.stamp.count}, ${copy.stamp.writer})`],
+          details: [`t = (${copy.stamp.count}, ${copy.stamp.writer})`, ...waiting],
           colour: { value: text },
           style: 'filled',
         };
