@@ -1,4 +1,3 @@
-import { minBy } from 'es-toolkit/array';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import { textWidth } from '../labels/text-fit.ts';
 import {
@@ -222,7 +221,9 @@ export const placeMessages = (
         Number(other.isNext) - Number(one.isNext) || Number(one.isMinor) - Number(other.isMinor),
     );
   for (const message of unplaced) {
-    const best = minBy(placesOnLink(message, ''), costsFor(message.id, placed, around));
+    const places = placesOnLink(message, '');
+    const costs = places.map(costsFor(message.id, placed, around));
+    const best = places[costs.indexOf(Math.min(...costs))];
     if (best) placed.set(message.id, best);
   }
   const labels = [...new Set(messages.map(({ label }) => label))];

@@ -1,4 +1,3 @@
-import { meanBy } from 'es-toolkit/math';
 import { useEffect, useMemo, useRef } from 'react';
 import { messageColour } from '../../kit/figures/colours.ts';
 import {
@@ -9,6 +8,7 @@ import {
   nextMoveOf,
 } from '../../narration/by-hand.ts';
 import { useSession } from '../../session/store.ts';
+import { mean } from '../../sim/data/arithmetic.ts';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -89,7 +89,10 @@ export const usePicture = (
       .map((each) => ({ ...each, box: placeStopwatch(layout, each.node, words) }));
     const requests = listRequests(run, view, layout);
     const before = shown.current.points === points ? shown.current.places : new Map();
-    const middle = { x: meanBy(centres, ({ x }) => x), y: meanBy(centres, ({ y }) => y) };
+    const middle = {
+      x: mean(centres.map(({ x }) => x)),
+      y: mean(centres.map(({ y }) => y)),
+    };
     const places = placeMessages(
       requests.filter(({ state }) => state !== 'delivered'),
       {
