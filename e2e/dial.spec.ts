@@ -54,7 +54,9 @@ test('what is shared after the leader’s crash has the screen’s band and name
   const zones = page.locator('[data-whole="true"] [data-tone]');
   await expect(zones.first()).toContainText('Committed', { timeout: 90_000 });
   const band = await zones.evaluateAll((all) => all.map((each) => each.dataset.tip));
-  expect(`${await savePicture(page, 'SVG')}`).toContain('All links: up to 150 ms slower');
+  expect(`${await savePicture(page, 'Cluster as SVG')}`).toContain(
+    'All links: up to 150 ms slower',
+  );
   await page.setViewportSize({ width: 960, height: 600 });
   await page.goto(`./?embed${new URL(page.url()).hash}`);
   await expect(zones).toHaveCount(band.length, { timeout: 90_000 });
