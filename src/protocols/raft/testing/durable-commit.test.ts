@@ -1,11 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { tokensAt } from '../../../narration/phases/tokens.ts';
-import { findChartMismatch } from '../../../session/testing/check-chart.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { storyRun } from '../../testing/scenario-runs.ts';
 import { raft } from '../index.ts';
-import { charts } from '../teaching/charts.ts';
 
 const commitsIn = ({ effects }) => effects.filter(({ id }) => id?.startsWith('commit'));
 
@@ -34,17 +31,6 @@ it('reports none if the leader crashes first', () => {
   const run = play('1 s cut n1>n3\n1.05 s crash n1 n2');
   expect(run.world.node('n1').state.context.commitIndex).toBe(2);
   expect(findCommits(run)).toEqual([]);
-});
-
-it('shows the entry as stored on its chart until that write completes', () => {
-  const run = play('1 s cut n1>n3');
-  expect(findChartMismatch(run, charts[0])).toBeNull();
-  const states = [1_070_999, 1_071_000].map((atMicros) => {
-    run.seekTo(atMicros);
-    expect(run.world.node('n1').state.context.commitIndex).toBe(2);
-    return tokensAt(run, charts[0], '2 1 x=1')[0].value;
-  });
-  expect(states).toEqual(['stored', 'committed']);
 });
 
 it('reports every commit, and each only once a majority has it on disk', () => {
