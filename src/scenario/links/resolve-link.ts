@@ -14,12 +14,8 @@ import { identifyStory } from '../stories/story-titles.ts';
 import { quoted, uncapitalised } from '../wording.ts';
 import type { SharedTree } from './branch-tree.ts';
 import { applyDifference, type Difference } from './difference.ts';
-import formerBasesOfLibrary from './former-bases.json' with { type: 'json' };
 import type { DecodedLink, LinkPosition } from './link.ts';
 import { type LinkFailure, libraryChanged, linkFailure } from './link-problem.ts';
-
-/** Version 1 links identify a library story by a checksum of its whole text as it was then. */
-const formerBases: Readonly<Record<string, readonly string[]>> = formerBasesOfLibrary;
 
 /** A link with its protocol and scenario loaded. */
 export type ResolvedLink =
@@ -43,12 +39,15 @@ const currentScenario = ({ branches, current }: SharedTree): Scenario => {
   return branch.scenario;
 };
 
-/** Applies a difference to earlier versions of a story whose run has changed since a release. */
+/** Applies a difference that names a story by an earlier checksum, or a version whose run has changed since a release. */
 const applyToRetired = async (
   address: string,
+  present: Scenario,
   difference: Difference,
 ): Promise<ReturnType<typeof applyDifference>> => {
-  const { retiredStories } = await import('./retired-stories.ts');
+  const { formerBases, retiredStories } = await import('./retired-stories.ts');
+  const formerly = formerBases[address] ?? [];
+  if (formerly.includes(difference.of)) return applyDifference(present, difference, formerly);
   for (const { scenario, checksums } of retiredStories[address] ?? []) {
     const base = parseScenario(scenario);
     if (base.kind === 'scenario' && checksums.includes(difference.of))
@@ -88,14 +87,13 @@ const scenarioOf = async (
   if (link.difference === null) return { kind: 'found', scenario: library.scenario, library };
   const base = parseScenario(library.scenario);
   const address = `${link.protocol}/${link.scenarioId}`;
-  const formerly = formerBases[address] ?? [];
-  const current =
-    base.kind === 'problem' ? base : applyDifference(base.scenario, link.difference, formerly);
+  if (base.kind === 'problem') return libraryChanged(link.protocol, library.id);
+  const current = applyDifference(base.scenario, link.difference);
   const changed =
-    current.kind === 'other-base' ? await applyToRetired(address, link.difference) : current;
-  if (base.kind === 'problem' || changed.kind === 'other-base') {
-    return libraryChanged(link.protocol, library.id);
-  }
+    current.kind === 'other-base'
+      ? await applyToRetired(address, base.scenario, link.difference)
+      : current;
+  if (changed.kind === 'other-base') return libraryChanged(link.protocol, library.id);
   return changed.kind === 'problem'
     ? linkFailure(
         'invalid',
