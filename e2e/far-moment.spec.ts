@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { encodeLink } from '../src/scenario/links/link.ts';
+import { encodeLink } from '../src/scenario/links/encode-link.ts';
 import { milliseconds, seconds } from '../src/sim/data/time.ts';
 import type { Scenario } from '../src/sim/scenario/scenario.ts';
 import { stageOf } from './cluster.ts';

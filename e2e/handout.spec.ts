@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { packText } from '../src/scenario/links/payload.ts';
+import { packText } from '../src/scenario/links/pack-text.ts';
 import { root } from '../src/tools/tooling/process.mjs';
 import { seriousAxeViolations } from './axe.ts';
 import { button, link } from './course-steps.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { packText } from '../src/scenario/links/payload.ts';
+import { packText } from '../src/scenario/links/pack-text.ts';
 import { choose, goToLink, openLink } from './cluster.ts';
 import { button } from './course-steps.ts';
 import { expect, test } from './fixtures.ts';

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { holdingsAt } from '../src/narration/cluster/copies.ts';
 import { outcomesOf } from '../src/narration/outcomes/run-outcomes.ts';
 import { loadProtocol, protocols } from '../src/protocols/index.ts';
-import { encodeLink } from '../src/scenario/links/link.ts';
+import { encodeLink } from '../src/scenario/links/encode-link.ts';
 import { EXPERIMENTS, performExperiment } from '../src/session/testing/standard-experiments.ts';
 import { isServerId } from '../src/sim/data/identifiers.ts';
 import { isSoak } from '../src/sim/testing/soak.ts';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { encodeLink } from '../src/scenario/links/link.ts';
+import { encodeLink } from '../src/scenario/links/encode-link.ts';
 import { milliseconds, seconds } from '../src/sim/data/time.ts';
 import type { Scenario } from '../src/sim/scenario/scenario.ts';
 import { goToLink, shared, shownSeconds, visibleState, waitForRun } from './cluster.ts';

@@ -8,7 +8,7 @@ import { loadLab } from '../src/labs/load.ts';
 import { withRuntime } from '../src/labs/python/file.ts';
 import { SOLUTIONS } from '../src/labs/python/testing/solutions.ts';
 import { labProtocolId } from '../src/labs/submission.ts';
-import { encodeLink } from '../src/scenario/links/link.ts';
+import { encodeLink } from '../src/scenario/links/encode-link.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixtures.ts';
 import { test as hosted } from './host.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import decodeQr from 'jsqr';
-import { encodeLink } from '../src/scenario/links/link.ts';
+import { encodeLink } from '../src/scenario/links/encode-link.ts';
 import { openLink } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 

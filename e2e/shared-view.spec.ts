@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import decodeQr from 'jsqr';
 import { freePlayOf } from '../src/protocols/free-play.ts';
 import { loadProtocol } from '../src/protocols/index.ts';
-import { encodeLink } from '../src/scenario/links/link.ts';
+import { encodeLink } from '../src/scenario/links/encode-link.ts';
 import { packNote } from '../src/scenario/links/note.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { nodeOf, openLink, stageOf, visibleState, waitForRun } from './cluster.ts';

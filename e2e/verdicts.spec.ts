@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { raft } from '../src/protocols/raft/index.ts';
-import { encodeLink } from '../src/scenario/links/link.ts';
+import { encodeLink } from '../src/scenario/links/encode-link.ts';
 import { counterexampleOf } from '../src/scenario/stories/counterexample.ts';
 import { seconds } from '../src/sim/data/time.ts';
 import type { Scenario } from '../src/sim/scenario/scenario.ts';

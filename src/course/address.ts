@@ -1,6 +1,7 @@
 import { detectFileKind, wrongKindMessages } from '../scenario/files/file-kind.ts';
 import { normalizeLink } from '../scenario/links/link-text.ts';
-import { packText, unpackText } from '../scenario/links/payload.ts';
+import { packText } from '../scenario/links/pack-text.ts';
+import { unpackText } from '../scenario/links/payload.ts';
 import { cleanText } from '../text/clean-text.ts';
 import { COURSE_HOME, loadBuiltInCourse } from './built-in-address.ts';
 import { COURSE_VERSION, type Course, CourseError, courseLimits } from './course.ts';

@@ -1,4 +1,5 @@
-import { packText, unpackText } from '../scenario/links/payload.ts';
+import { packText } from '../scenario/links/pack-text.ts';
+import { unpackText } from '../scenario/links/payload.ts';
 import { hashOf } from '../sim/run/fingerprint.ts';
 import type { Block, Course } from './course.ts';
 import { formatCourse } from './format-course.ts';

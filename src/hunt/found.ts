@@ -1,4 +1,4 @@
-import { type EncodedLink, encodeLink } from '../scenario/links/link.ts';
+import { type EncodedLink, encodeLink } from '../scenario/links/encode-link.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import { withoutOrigin } from '../sim/scenario/origin.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';

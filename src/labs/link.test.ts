@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { normalizeLink } from '../scenario/links/link-text.ts';
-import { packText } from '../scenario/links/payload.ts';
+import { packText } from '../scenario/links/pack-text.ts';
 import { type LabLink, labAddress, readLabAddress } from './link.ts';
 
 const source = "// Café ✓\nexport const a = '&?#';\n";

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { formatInteger } from '../kit/presentation/words.ts';
-import { packText, unpackText } from '../scenario/links/payload.ts';
+import { packText } from '../scenario/links/pack-text.ts';
+import { unpackText } from '../scenario/links/payload.ts';
 import { type Complaint, LabError } from './lab.ts';
 import type { LabSource } from './load.ts';
 import { LIMITS } from './sandbox/limits.ts';

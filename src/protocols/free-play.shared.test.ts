@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { decodeLink, encodeLink } from '../scenario/links/link.ts';
+import { encodeLink } from '../scenario/links/encode-link.ts';
+import { decodeLink } from '../scenario/links/link.ts';
 import { resolveLink } from '../scenario/links/resolve-link.ts';
 import releasedExperiments from '../scenario/pins/released-experiments.json' with { type: 'json' };
 import { parseScenario } from '../scenario/schema/schema.ts';

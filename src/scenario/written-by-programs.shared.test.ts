@@ -3,7 +3,8 @@ import { loadProtocol } from '../protocols/index.ts';
 import { isRegistered } from '../protocols/testing/every-folder/selected.ts';
 import { formatWithRevision } from './files/file.ts';
 import { readScenarioFile } from './files/read-file.ts';
-import { decodeLink, encodeLink } from './links/link.ts';
+import { encodeLink } from './links/encode-link.ts';
+import { decodeLink } from './links/link.ts';
 import { resolveLink } from './links/resolve-link.ts';
 
 export const appliesTo = isRegistered;

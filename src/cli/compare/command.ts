@@ -6,7 +6,7 @@ import type { Cell, Comparison, RunReference } from '../../compare/table/compari
 import { differencesOf, legend, tableOf } from '../../compare/table/format.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { csvTable } from '../../scenario/csv.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { explainIdleParameter } from '../../scenario/setup-warnings.ts';
 import { escapeMarkdown, markdownTable, textTable } from '../../scenario/table.ts';
 import { wrapWords } from '../../text/text-width.ts';

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
 import { formatScenario } from '../../scenario/files/file.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { seconds } from '../../sim/data/time.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { simCommand } from './command.ts';

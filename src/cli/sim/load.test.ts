@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { storyCommand } from '../story/command.ts';
 import { simCommand } from './command.ts';
 import { loadScenario } from './load.ts';

@@ -13,7 +13,8 @@ import {
   type StoryDetails,
   unknownProtocolText,
 } from '../../scenario/files/read-file.ts';
-import { decodeLink, encodeLink, type LinkPosition } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
+import { decodeLink, type LinkPosition } from '../../scenario/links/link.ts';
 import { linkNotices } from '../../scenario/links/link-notices.ts';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
 import { findNamedPartner, withoutPartner } from '../../scenario/links/partner-link.ts';

@@ -1,5 +1,6 @@
 import { ENGINE_REVISION, restoreEngine } from '../../scenario/engine-revision.ts';
-import { packText, unpackText } from '../../scenario/links/payload.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
+import { unpackText } from '../../scenario/links/payload.ts';
 import { limits, parseScenario } from '../../scenario/schema/schema.ts';
 import { CURRENT_VERSION, upgrade } from '../../scenario/schema/versions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';

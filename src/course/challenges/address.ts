@@ -1,8 +1,10 @@
 import { loadProtocol } from '../../protocols/index.ts';
 import { withCurrentEngine } from '../../scenario/engine-revision.ts';
 import { findProblems } from '../../scenario/files/find-problems.ts';
-import { decodeLink, payloadText } from '../../scenario/links/link.ts';
-import { packText, unpackText } from '../../scenario/links/payload.ts';
+import { payloadText } from '../../scenario/links/encode-link.ts';
+import { decodeLink } from '../../scenario/links/link.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
+import { unpackText } from '../../scenario/links/payload.ts';
 import { resolveLink } from '../../scenario/links/resolve-link.ts';
 import { CURRENT_VERSION } from '../../scenario/schema/versions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';

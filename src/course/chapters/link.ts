@@ -1,6 +1,7 @@
 import { decodeEngineRevision } from '../../scenario/engine-revision.ts';
 import { keepFormerSize } from '../../scenario/files/former-size.ts';
-import { packText, unpackText } from '../../scenario/links/payload.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
+import { unpackText } from '../../scenario/links/payload.ts';
 import { CourseError, courseLimits } from '../course.ts';
 import { type Chapter, type Part, parseChapter } from './chapter.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { normalizeLink } from '../../scenario/links/link-text.ts';
-import { packText } from '../../scenario/links/payload.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
 import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { designAddress, type OwnProblem, problemLimits, readDesignAddress } from './address.ts';
 import { COVERED_FAILURES } from './problem.ts';

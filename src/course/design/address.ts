@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import { packText, unpackText } from '../../scenario/links/payload.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
+import { unpackText } from '../../scenario/links/payload.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { unknownName } from '../../story/names.ts';
 import {

@@ -1,5 +1,6 @@
 import { base64urlnopad } from '@scure/base';
-import { packText, unpackText } from '../../scenario/links/payload.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
+import { unpackText } from '../../scenario/links/payload.ts';
 import { excerpt } from '../../story/names.ts';
 import { CourseError } from '../course.ts';
 import {

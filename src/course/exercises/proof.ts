@@ -1,6 +1,6 @@
 import { loadProtocol } from '../../protocols/index.ts';
 import { fileProblemText, parseFile } from '../../scenario/files/read-file.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { limits } from '../../scenario/schema/schema.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';

@@ -1,6 +1,7 @@
 import { sortBy } from 'es-toolkit/array';
 import * as v from 'valibot';
-import { fitsPayload, packText, textChecksum, unpackText } from '../../scenario/links/payload.ts';
+import { fitsPayload, packText } from '../../scenario/links/pack-text.ts';
+import { textChecksum, unpackText } from '../../scenario/links/payload.ts';
 import { formerKeyOf } from '../former-keys.ts';
 import type { Item } from '../items/item.ts';
 import { type Answer, EDITION, type ItemWork, itemWorkSchema, type Work } from '../work.ts';

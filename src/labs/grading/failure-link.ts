@@ -1,4 +1,4 @@
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { LabError } from '../lab.ts';
 import { labAddress } from '../link.ts';
 import type { Submission } from '../submission.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../hunt/replay.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { isSoak } from '../../sim/testing/soak.ts';
 import { labHandlers } from '../grading/handlers.ts';
 import { answers as abd } from '../ladder/abd/answers.testing.ts';

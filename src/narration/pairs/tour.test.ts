@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { withPartner } from '../../scenario/links/partner-link.ts';
 import { PREPARED_PAIRS } from '../../scenario/prepared-pairs.ts';
 import { Run } from '../../sim/run/run.ts';

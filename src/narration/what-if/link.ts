@@ -1,5 +1,5 @@
 import { freePlayOf } from '../../protocols/free-play.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type CaseTable, scenarioOf, type Trial } from './table.ts';
 

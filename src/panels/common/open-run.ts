@@ -1,5 +1,5 @@
 import type { Opening } from '../../compare/runs/opening.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { goTo } from '../../session/routing/opening.ts';
 import { session } from '../../session/store.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';

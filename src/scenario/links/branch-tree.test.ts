@@ -6,8 +6,9 @@ import { tenInterventions, typicalScenario } from '../testing/example.ts';
 import { hasControl } from '../wording.ts';
 import { MAXIMUM_BRANCH_NAME, MAXIMUM_BRANCHES } from './branch-limits.ts';
 import { plainTree, type SharedBranch, type SharedTree } from './branch-tree.ts';
-import { decodeLink, encodeTreeLink, MAXIMUM_LINK_CHARACTERS } from './link.ts';
-import { packText } from './payload.ts';
+import { encodeTreeLink } from './encode-link.ts';
+import { decodeLink, MAXIMUM_LINK_CHARACTERS } from './link.ts';
+import { packText } from './pack-text.ts';
 import { resolveLink } from './resolve-link.ts';
 
 const main: SharedBranch = {

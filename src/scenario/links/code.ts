@@ -4,7 +4,8 @@
  *     #/ring-code-0123456789ab/free-play?t=1.5&code=1/PAYLOAD
  */
 import { normalizeLink } from './link-text.ts';
-import { packText, type UnpackedPayload, unpackText } from './payload.ts';
+import { packText } from './pack-text.ts';
+import { type UnpackedPayload, unpackText } from './payload.ts';
 
 /** Returns the value of `code` for a protocol file. */
 export const packCode = (source: string): string => `1/${packText(source)}`;

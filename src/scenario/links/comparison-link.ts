@@ -2,7 +2,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { MAXIMUM_BRANCH_NAME } from './branch-limits.ts';
-import { type EncodedLink, encodeTreeLink } from './link.ts';
+import { type EncodedLink, encodeTreeLink } from './encode-link.ts';
 import { formatPairedView, type PairedView } from './paired-view.ts';
 
 interface LinkedComparison {

@@ -5,7 +5,8 @@ import { findUnsafeValue } from '../schema/plain.ts';
 import { parseScenario } from '../schema/schema.ts';
 import { applyDifference, differenceBetween, parseDifference } from './difference.ts';
 import { MAXIMUM_LINK_CHARACTERS } from './link.ts';
-import { packText, unpackText } from './payload.ts';
+import { packText } from './pack-text.ts';
+import { unpackText } from './payload.ts';
 
 /** The run before a change of setup, and sentences about the actions that did not carry over. */
 interface EarlierRun {

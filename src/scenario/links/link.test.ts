@@ -9,8 +9,10 @@ import {
   tenInterventions,
   typicalScenario,
 } from '../testing/example.ts';
-import { type DecodedLink, decodeLink, encodeLink, MAXIMUM_LINK_CHARACTERS } from './link.ts';
-import { MAXIMUM_PAYLOAD_BYTES, packText } from './payload.ts';
+import { encodeLink } from './encode-link.ts';
+import { type DecodedLink, decodeLink, MAXIMUM_LINK_CHARACTERS } from './link.ts';
+import { packText } from './pack-text.ts';
+import { MAXIMUM_PAYLOAD_BYTES } from './payload.ts';
 
 /**
  * The link that `encodeLink` produced for the typical scenario when format version 1 was frozen.

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { normalizeLink } from './link-text.ts';
 import { countExcess, packNote, unpackNote } from './note.ts';
-import { packText, unpackText } from './payload.ts';
+import { packText } from './pack-text.ts';
+import { unpackText } from './payload.ts';
 import { readView, withView } from './view.ts';
 
 const send = (text) =>

@@ -4,7 +4,8 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { PreparedPair } from '../prepared-pairs.ts';
-import { type EncodedLink, encodeLink, MAXIMUM_LINK_CHARACTERS } from './link.ts';
+import { type EncodedLink, encodeLink } from './encode-link.ts';
+import { MAXIMUM_LINK_CHARACTERS } from './link.ts';
 import { linkFailure } from './link-problem.ts';
 
 /*

@@ -1,11 +1,12 @@
 import { base64urlnopad } from '@scure/base';
-import { deflateSync, inflateSync } from 'fflate';
+import { inflateSync } from 'fflate';
 import { dictionary } from './dictionary.ts';
 
 /** The maximum size of an inflated payload. */
 export const MAXIMUM_PAYLOAD_BYTES = 262_144;
 
-const CHECKSUM_BYTES = 3;
+/** The length of the checksum with which a payload begins. */
+export const CHECKSUM_BYTES = 3;
 
 /** fflate's code for a stream that ends too early. */
 const UNEXPECTED_END = 0;
@@ -19,29 +20,14 @@ const FNV_OFFSET = 0x811c9dc5;
 const mix = (hash: number, byte: number): number => Math.imul(hash ^ byte, 0x01000193);
 
 /** Returns the low 24 bits of the FNV-1a hash. It detects corruption, not forgery. */
-const checksum = (bytes: Uint8Array): Uint8Array => {
+export const checksum = (bytes: Uint8Array): Uint8Array => {
   const hash = bytes.reduce(mix, FNV_OFFSET);
   return Uint8Array.of(hash & 0xff, (hash >>> 8) & 0xff, (hash >>> 16) & 0xff);
 };
 
-const encoder = new TextEncoder();
-
 /** Returns a 24-bit checksum as four characters. */
 export const textChecksum = (text: string): string =>
-  base64urlnopad.encode(checksum(encoder.encode(text)));
-
-/** Whether a text is small enough for `unpackText` to accept its payload. */
-export const fitsPayload = (text: string): boolean =>
-  encoder.encode(text).length <= MAXIMUM_PAYLOAD_BYTES;
-
-/** Packs text into a payload: a checksum and the deflated text, in base64url. */
-export const packText = (text: string): string => {
-  const deflated = deflateSync(encoder.encode(text), { level: 9, dictionary });
-  const packed = new Uint8Array(CHECKSUM_BYTES + deflated.length);
-  packed.set(checksum(deflated));
-  packed.set(deflated, CHECKSUM_BYTES);
-  return base64urlnopad.encode(packed);
-};
+  base64urlnopad.encode(checksum(new TextEncoder().encode(text)));
 
 type Inflated =
   | { readonly kind: 'bytes'; readonly bytes: Uint8Array }

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { customProtocolHint } from '../../protocols/registry.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { firstElection, library, oldLeader, typicalScenario } from '../testing/example.ts';
-import { decodeLink, encodeLink } from './link.ts';
+import { encodeLink } from './encode-link.ts';
+import { decodeLink } from './link.ts';
 import { resolveLink } from './resolve-link.ts';
 
 // Returns the only protocol fields that links need.

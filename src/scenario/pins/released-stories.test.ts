@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '../../protocols/index.ts';
 import { differenceBetween } from '../links/difference.ts';
 import { decodeLink } from '../links/link.ts';
-import { packText } from '../links/payload.ts';
+import { packText } from '../links/pack-text.ts';
 import { resolveLink } from '../links/resolve-link.ts';
 import released from './released-stories.json' with { type: 'json' };
 

@@ -5,7 +5,8 @@ import { deliveryOf, listTimers, listWaiting, stopTime } from '../../narration/b
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
-import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
+import { decodeLink } from '../../scenario/links/link.ts';
 import { Draws } from '../../sim/data/draws.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import { seconds } from '../../sim/data/time.ts';

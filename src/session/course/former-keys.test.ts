@@ -4,7 +4,8 @@ import { createAssignment } from '../../course/course.ts';
 import { parseStudentFile } from '../../course/homework/submission.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { decodeScores, decodeState } from '../../course/platforms/saved-state.ts';
-import { packText, textChecksum } from '../../scenario/links/payload.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
+import { textChecksum } from '../../scenario/links/payload.ts';
 import { loadResult } from './results.ts';
 import { writeRow } from './storage.ts';
 

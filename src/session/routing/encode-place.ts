@@ -1,7 +1,7 @@
 /* This loads with the codec. Encoding is synchronous, so that a page can still do it while it unloads. */
 import { FREE_PLAY, hasFreeActions, isFreePlay, scenariosOf } from '../../protocols/free-play.ts';
 import { withEarlierRun } from '../../scenario/links/earlier-run.ts';
-import { encodeLink, encodeTreeLink } from '../../scenario/links/link.ts';
+import { encodeLink, encodeTreeLink } from '../../scenario/links/encode-link.ts';
 import { withPartner } from '../../scenario/links/partner-link.ts';
 import { withView } from '../../scenario/links/view.ts';
 import { pendingStopsBefore } from '../../scenario/stories/pending-stops.ts';

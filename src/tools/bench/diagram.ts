@@ -1,7 +1,7 @@
 import type { Browser, Locator, Page } from 'playwright';
 import type { Distribution } from '../../check/metrics/distribution.ts';
 import { raft } from '../../protocols/raft/index.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { type Micros, milliseconds, seconds } from '../../sim/data/time.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';

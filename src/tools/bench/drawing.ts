@@ -3,7 +3,7 @@ import type { Distribution } from '../../check/metrics/distribution.ts';
 import { formatInteger } from '../../kit/presentation/words.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { raft } from '../../protocols/raft/index.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { type Micros, milliseconds, seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { withoutStoryId } from '../../sim/scenario/origin.ts';

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright';
 import { type Distribution, distributionOf } from '../../check/metrics/distribution.ts';
 import { raft } from '../../protocols/raft/index.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { draw, randomBelow, streamKey } from '../../sim/data/random.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { CPU_SLOWDOWNS, openPage, slowCpu, withBrowser } from './browser.ts';

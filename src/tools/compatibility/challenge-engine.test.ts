@@ -8,7 +8,7 @@ import { judgeChallenge } from '../../course/challenges/judge.ts';
 import { loadItem } from '../../course/load-course.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { readRunnableFile } from '../../scenario/files/read-file.ts';
-import { packText } from '../../scenario/links/payload.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
 
 /** Only revision 1 of the engine lets a pause bring the reply before the run ends. */
 const { protocol, scenario } = await readRunnableFile(

@@ -9,7 +9,7 @@ import {
   stateEngine,
 } from '../../compare/sweeps/sweep-file.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { packText } from '../../scenario/links/payload.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
 import { endFingerprint } from '../../scenario/pins/fingerprints.ts';
 import sweeps from './released/sweeps-9a1875c5.json';
 

@@ -7,7 +7,7 @@ import { ownChapterAddress, readOwnChapter } from '../../course/chapters/link.ts
 import { readText } from '../../panels/author/authoring/story-text.ts';
 import { saveUnappliedText, unappliedText } from '../../panels/author/authoring/text-draft.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { packText } from '../../scenario/links/payload.ts';
+import { packText } from '../../scenario/links/pack-text.ts';
 import files from './released/files-f81e6c70.json';
 
 const STORY = '# Standbys (ends 3 s)\non postgresql\n1 s crash n2 n3\n1.1 s c1 put x=1\n';

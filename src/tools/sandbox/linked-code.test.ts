@@ -9,7 +9,7 @@ import { freePlayOf } from '../../protocols/free-play.ts';
 import { listSources, loadProtocol, protocols, withCode } from '../../protocols/index.ts';
 import { stampedId } from '../../protocols/stamp.ts';
 import { packCode } from '../../scenario/links/code.ts';
-import { encodeLink } from '../../scenario/links/link.ts';
+import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { STARTER } from '../../session/own/starter.ts';
 import { storyName } from '../../sim/scenario/origin.ts';
 

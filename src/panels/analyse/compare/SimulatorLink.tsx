@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { encodeLink } from '../../../scenario/links/link.ts';
+import { encodeLink } from '../../../scenario/links/encode-link.ts';
 import type { ComparisonPlayer } from '../../../session/comparison/player.ts';
 import styles from './SideBySide.module.css';
 

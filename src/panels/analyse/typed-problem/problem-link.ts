@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { ROLES } from '../../../check/tables/headings.ts';
-import { packText, unpackText } from '../../../scenario/links/payload.ts';
+import { packText } from '../../../scenario/links/pack-text.ts';
+import { unpackText } from '../../../scenario/links/payload.ts';
 
 const VERSION = 1;
 /** More than any of the boxes judges, and few enough for any text to fit in a link. */

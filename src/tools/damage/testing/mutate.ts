@@ -1,4 +1,5 @@
-import { packText, unpackText } from '../../../scenario/links/payload.ts';
+import { packText } from '../../../scenario/links/pack-text.ts';
+import { unpackText } from '../../../scenario/links/payload.ts';
 import { draw as drawBits, randomBelow, streamKey } from '../../../sim/data/random.ts';
 
 /** Returns a whole number from 0 up to, but without, its argument. */

@@ -14,7 +14,8 @@ import {
   parseFile,
   readRunnableFile,
 } from '../../../scenario/files/read-file.ts';
-import { decodeLink, encodeLink } from '../../../scenario/links/link.ts';
+import { encodeLink } from '../../../scenario/links/encode-link.ts';
+import { decodeLink } from '../../../scenario/links/link.ts';
 import { withRevision } from '../../../scenario/revisions.ts';
 import { blanksOf } from '../../../sim/changes/blank.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
