@@ -7,9 +7,13 @@ import topBar from '../top-bar/TopBar.module.css';
 
 /** The caption and the toolbar measure their text, so they also wait for the font. */
 const loadPanels = async () => {
-  const font = document.fonts?.load(`1em ${getComputedStyle(document.body).fontFamily}`);
-  const [panels] = await Promise.all([import('./first-panels.ts'), font?.catch(() => {})]);
-  return panels;
+  const font = document.fonts
+    ?.load(`1em ${getComputedStyle(document.body).fontFamily}`)
+    .catch(() => {});
+  const { PlayButton, RunTopBar, SeekStatus, Steps, StoryBand, TimeBar, Timeline, ToolRow } =
+    await import('./first-panels.ts');
+  await font;
+  return { PlayButton, RunTopBar, SeekStatus, Steps, StoryBand, TimeBar, Timeline, ToolRow };
 };
 
 export const RunTopBar = lazyComponent(
