@@ -16,6 +16,7 @@ import { createLinker, toClassicScript, withoutPreloads } from '../src/standalon
 import { root } from '../src/tools/tooling/process.mjs';
 import { seriousAxeViolations } from './axe.ts';
 import { choose, openLink, toldOf, waitForRun } from './cluster.ts';
+import { download } from './course-steps.ts';
 import { expect, test } from './fixtures.ts';
 import { openOffline } from './navigation.ts';
 
@@ -111,7 +112,9 @@ test('a file from Share has free play, verdicts and the search, and no way to a 
     /Light/,
     /Dark/,
   ]);
-  await page.keyboard.press('Escape');
+  const notices = await download(page, () => page.getByRole('menuitem').nth(1).click());
+  for (const name of ['quorate', 'react', 'xstate', '@fontsource-variable/\\S+', 'quickjs\\S*'])
+    expect(String(notices.buffer)).toMatch(new RegExp(`^${name} \\d`, 'm'));
   await button(page, 'Save picture').click();
   const saved = page.waitForEvent('download');
   await page.getByRole('menuitem', { name: 'Figure as PNG' }).click();

@@ -35,6 +35,8 @@ export interface Manifest {
   readonly loader: { readonly code: string; readonly hash: string };
   readonly page: BundleParts;
   readonly worker: BundleParts;
+  /** The licences of what an exported file can contain. */
+  readonly notices: string;
 }
 
 /** Built ES modules by file name. */

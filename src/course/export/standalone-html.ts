@@ -71,7 +71,7 @@ const customElement = async (
 
 /** Returns one HTML file that plays a run or a lecture without a server, and has its protocols' stories and free play. */
 export const exportHtml = async (source: ExportSource, opening: Opening): Promise<string> => {
-  const { loader, page, worker }: Manifest = JSON.parse(
+  const { loader, notices, page, worker }: Manifest = JSON.parse(
     strFromU8(await source.read(MANIFEST_PATH)),
   );
   const { hasComparisons, protocols, rolePlays = [], slides, title } = opening;
@@ -98,7 +98,7 @@ export const exportHtml = async (source: ExportSource, opening: Opening): Promis
     workerEntry: worker.entry,
     workerModules,
     css: await readCss(source, filesOf(page, ids)),
-    notices: strFromU8(await source.read('notices.txt')),
+    notices,
   };
   const scriptSources = `'${loader.hash}' blob:${custom ? ' data:' : ''}${sources.length > 0 ? " 'wasm-unsafe-eval'" : ''}`;
   // Apart from the title, the author's text is only in the payload, where the HTML parser cannot see it.
