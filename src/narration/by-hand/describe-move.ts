@@ -68,11 +68,13 @@ const describeNodes = ({ protocol, records }: MoveFacts, subject?: NodeId): read
   ];
   return nodes.flatMap((node) => {
     const own = records.filter((each) => each.node === node && each.kind !== 'operation');
-    const deeds = isServerId(node)
+    const predicates = isServerId(node)
       ? listDeeds(protocol, own)
       : own.flatMap((record) => narration(protocol, record)?.text ?? []).slice(-1);
-    return deeds.map((deed, index) =>
-      toSentence(`${index > 0 || (node === subject && node === nodes[0]) ? 'It' : node} ${deed}`),
+    return predicates.map((predicate, index) =>
+      toSentence(
+        `${index > 0 || (node === subject && node === nodes[0]) ? 'It' : node} ${predicate}`,
+      ),
     );
   });
 };
@@ -163,12 +165,12 @@ const listSentences = (facts: MoveFacts, actionText: string): readonly string[] 
       if (touched === undefined || records.length === 0) break;
       // A client's own sentence names the reply.
       if (!isServerId(touched.to) && describeNodes(facts).length > 0) return describeNodes(facts);
-      const deeds = describeNodes(facts, touched.to);
+      const predicates = describeNodes(facts, touched.to);
       return [
         `${touched.to} receives ${quote(protocol, touched)} from ${touched.from}.`,
-        ...(records.every((each) => each.before === each.after) && deeds.length === 0
+        ...(records.every((each) => each.before === each.after) && predicates.length === 0
           ? ['Nothing changes.']
-          : deeds),
+          : predicates),
       ];
     }
     case 'processEvent':

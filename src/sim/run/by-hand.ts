@@ -9,7 +9,7 @@ import type { Run } from './run.ts';
 /** Each move has a millisecond of its own, so that timestamps differ. */
 const MOVE_GAP_MICROS = milliseconds(1);
 
-/** A move ends after this many instants, because a client may be redirected for ever. */
+/** A move ends after this many instants, because a client may be redirected forever. */
 const MAX_INSTANTS = 1_000;
 
 /** Returns the action that has stopped time before a position, or undefined if time runs there. */

@@ -6,7 +6,7 @@ import { stopTimers } from './timers.ts';
 /** By hand, a message that does not wait takes this long on any link, so that the clocks hardly move. */
 export const PASSAGE_MICROS: Micros = 100;
 
-/** `deliverAll` ends after this many messages, because a token may circle for ever. */
+/** `deliverAll` ends after this many messages, because a token may circle forever. */
 const MAX_DELIVERED_AT_ONCE = 300;
 
 /** A waiting message is drawn about this far along its link, and goes on from there. */
