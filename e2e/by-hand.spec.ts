@@ -185,7 +185,11 @@ test('a user’s own machine is driven by hand', async ({ page }) => {
   await openLink(page, '#/write');
   await expect(page.getByRole('button', { name: /^n1,.*primary/i })).toBeVisible();
   await stopTime(page);
-  await button(page, /^Wait for/).click();
+  // The cluster was playing, so time may have stopped with copies in flight.
+  const wait = button(page, /^Wait for/);
+  await expect(wait.or(waitingOf(page)).first()).toBeVisible();
+  if (!(await wait.isVisible())) await button(page, 'Deliver all').click();
+  await wait.click();
   await waitingOf(page).first().click();
   await expect(captionOf(page)).toContainText(/n\d receives/);
 });
