@@ -26,6 +26,7 @@ export const tests: SharedTests = (protocol) => {
         reader: await loadVariableReader(protocol),
         listing: (await loadListing(protocol)) ?? [],
         charts: await loadCharts(protocol),
+        hasSideView: true,
       };
       for (const seed of seeds) {
         tryEveryIntervention(protocol, seed, (run) => {

@@ -26,6 +26,7 @@ export const tests: SharedTests = (protocol) => {
         reader: await loadVariableReader(protocol),
         listing: (await loadListing(protocol)) ?? [],
         charts: await loadCharts(protocol),
+        hasSideView: true,
       };
       const renderBody = (run: Run, id: string): string[] => {
         const node = run.world.node(id);

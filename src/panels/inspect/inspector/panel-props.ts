@@ -8,6 +8,8 @@ export interface PanelProps {
   readonly run: Run;
   readonly reader: VariableReader;
   readonly listing: Listing;
+  /** Whether the panel may link to Algorithm and States. */
+  readonly hasSideView: boolean;
 }
 
 /** The props of the panel of a server or a client. */

@@ -1,4 +1,5 @@
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
+import type { InspectorProps } from '../../inspect/inspector/Inspector.tsx';
 import { PanelBoundary } from '../errors/PanelBoundary.tsx';
 import styles from './InspectorSlot.module.css';
 
@@ -7,10 +8,13 @@ const Inspector = lazyComponent(
 );
 
 /** The selection's panel, which loads when it opens. It fills its container, or floats at the container's right edge. */
-export const InspectorSlot = ({ isFloating = false }: { readonly isFloating?: boolean }) => (
+export const InspectorSlot = ({
+  isFloating = false,
+  ...props
+}: InspectorProps & { readonly isFloating?: boolean }) => (
   <div className={styles['slot']} data-floating={isFloating}>
     <PanelBoundary name="The selection’s panel">
-      <Inspector isGradual />
+      <Inspector {...props} isGradual />
     </PanelBoundary>
   </div>
 );

@@ -25,6 +25,7 @@ const request = async (id: string, settings = {}) => {
     reader: await loadVariableReader(protocol),
     listing: listingFor(await loadListing(protocol), protocol, run.scenario),
     charts: await loadCharts(protocol),
+    hasSideView: true,
   };
   run.advanceTo(1_000_000);
   const operation = nextWrite(run);
