@@ -33,7 +33,10 @@ const guarantees: readonly Guarantee[] = [
   holdsUnder('dynamo/somebody-can-be-served', nonByzantineFaults),
   holdsUnder('dynamo/only-what-was-read-goes', nonByzantineFaults, { versions: 'dotted' }),
   holdsUnder('dynamo/no-false-sibling', nonByzantineFaults, { versions: 'dotted' }),
-  holdsUnder('no-lost-writes', nonByzantineFaults, { versions: 'dotted' }),
+  {
+    ...holdsUnder('no-lost-writes', nonByzantineFaults, { versions: 'dotted' }),
+    deleteBound: 'tombstoneGrace',
+  },
   violatedUnder('no-lost-writes', [], { versions: 'lww' }),
   violatedUnder('dynamo/only-what-was-read-goes', [], { versions: 'lww' }),
   violatedUnder('dynamo/no-false-sibling', [], { versions: 'vector' }),

@@ -149,6 +149,7 @@ const guarantee = shape({
     delayBound: name,
     roundTripBound: name,
     driftBound: name,
+    deleteBound: name,
     needsSession: flag,
     needsFifo: flag,
     toleratesAnyByzantine: flag,

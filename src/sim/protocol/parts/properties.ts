@@ -23,6 +23,8 @@ export interface Guarantee {
   readonly roundTripBound?: string;
   /** For a guarantee that tolerates some clock drift: the parameter with the largest error in a clock's rate, in per cent. */
   readonly driftBound?: string;
+  /** For a store that forgets its deletes: the duration parameter for which it remembers one. */
+  readonly deleteBound?: string;
   /** Set if the guarantee depends on the token that a client loses when it crashes. */
   readonly needsSession?: true;
   /** Set if the guarantee needs FIFO links. Delivering a message by hand withdraws it, since that can overtake others. */
