@@ -21,11 +21,12 @@ test('the keyboard unfolds a related question and follows its link', async ({ pa
 test('a protocol’s page loads its questions when they are unfolded', async ({ page }) => {
   const QUESTION = 'Why are election timeouts random?';
   const scripts = [];
-  page.on('response', (each) => each.url().endsWith('.js') && scripts.push(each.text()));
+  page.on('response', (each) => each.url().endsWith('.js') && scripts.push(each));
   await page.goto('./#/library?page=raft');
   const summary = page.getByText('Common questions');
   await expect(summary).toBeVisible();
-  expect((await Promise.all(scripts)).join().includes(`## ${QUESTION}`)).toBe(false);
+  const texts = await Promise.all(scripts.map((each) => each.text()));
+  expect(texts.join().includes(`## ${QUESTION}`)).toBe(false);
   await summary.press('Enter');
   await page.getByText(QUESTION).click();
   await expect(page.getByRole('link', { name: 'Story: A split vote' })).toBeVisible();
