@@ -1,3 +1,4 @@
+import { countBelow } from '../../sim/data/bisect.ts';
 import { type CausalGraph, causesOf, findCycle, INITIAL } from './causality.ts';
 
 /** A causal-memory violation in one client's view. */
@@ -132,7 +133,7 @@ const judgeSession = (
       const known = reasons[earlier] ?? null;
       put(placeOf[source] as number, { node: earlier, next, read: readOf(block), known });
     };
-    let block = placeFrom(seen.last, place);
+    let block = countBelow(seen.last, place);
     if (isFinder(seen.last[block])) block += 1;
     const mine = blockOf[node] as number; // a valid node index
     if (mine !== NONE) {
@@ -191,17 +192,4 @@ const nodesOf = (reasons: readonly Reason[]): readonly number[] => {
   return [
     ...new Set([...seen].flatMap(({ node, read }) => (read === null ? [node] : [node, read]))),
   ];
-};
-
-/** Returns the index of the first sorted number that is at least `bound`, or else the length. */
-const placeFrom = (rising: readonly number[], bound: number): number => {
-  let low = 0;
-  let high = rising.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((rising[middle] as number) < bound)
-      low = middle + 1; // low <= middle < high
-    else high = middle;
-  }
-  return low;
 };

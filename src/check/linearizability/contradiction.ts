@@ -1,3 +1,4 @@
+import { bisect, countBelow } from '../../sim/data/bisect.ts';
 import { describeAcknowledgement, describeOperation, describeValue } from '../describe.ts';
 import type { HistoryOperation } from '../history.ts';
 import { endOf } from '../history.ts';
@@ -127,7 +128,8 @@ const boundsOf = (
     const moments = counted.map(({ micros }) => micros);
     const until = [0];
     for (const { amount } of counted) until.push((until.at(-1) ?? 0) + amount);
-    return (isOver: (micros: number) => boolean): number => until[countWhile(moments, isOver)] ?? 0;
+    return (isOver: (micros: number) => boolean): number =>
+      until[bisect(moments.length, (index) => isOver(moments[index] ?? 0))] ?? 0;
   };
   const sureAt = (record: HistoryOperation): number =>
     record.outcome === 'ok' ? endOf(record) : Number.POSITIVE_INFINITY;
@@ -141,19 +143,6 @@ const boundsOf = (
     const isPossible = (micros: number): boolean => micros <= endOf(read);
     return { least: sureUp(isSure) + down(isPossible), most: up(isPossible) + sureDown(isSure) };
   };
-};
-
-/** Counts the leading items of a sorted list that satisfy a monotonic predicate. */
-const countWhile = (rising: readonly number[], isSo: (value: number) => boolean): number => {
-  let low = 0;
-  let high = rising.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (isSo(rising[middle] as number))
-      low = middle + 1; // in range
-    else high = middle;
-  }
-  return low;
 };
 
 const valuesOf = ({ result }: HistoryOperation): readonly string[] =>
@@ -181,7 +170,7 @@ const lacking = (operations: readonly HistoryOperation[], name: string): Contrad
   const known = [...knownBy].sort(([, a], [, b]) => endOf(a) - endOf(b));
   const moments = known.map(([, record]) => endOf(record));
   for (const read of reads) {
-    const expected = countWhile(moments, (micros) => micros < read.invokedAtMicros);
+    const expected = countBelow(moments, read.invokedAtMicros);
     const shown = new Set(valuesOf(read));
     const unasked = [...shown].find((each) => !((askedAt.get(each) ?? Infinity) <= endOf(read)));
     if (unasked !== undefined)
@@ -225,7 +214,7 @@ const apart = (
   const sizes: number[] = [];
   for (const read of readsIn(operations)) {
     const values = valuesOf(read);
-    const place = countWhile(sizes, (size) => size < values.length);
+    const place = countBelow(sizes, values.length);
     for (const other of [chain[place - 1], chain[place]]) {
       if (other === undefined) continue;
       const said = isSet ? setsApart(read, other, name) : listsApart(read, other, name);
@@ -304,7 +293,7 @@ const textsApart = (
   const known: HistoryOperation[] = [];
   for (const read of readsIn(operations)) {
     const [text, most] = [textOf(read), longest === undefined ? '' : textOf(longest)];
-    const place = countWhile(moments, (micros) => micros < read.invokedAtMicros);
+    const place = countBelow(moments, read.invokedAtMicros);
     const before = known[place - 1];
     const [short, long] = text.length < most.length ? [text, most] : [most, text];
     const said = (other: HistoryOperation, from: number): Contradiction => ({

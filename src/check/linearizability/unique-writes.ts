@@ -1,3 +1,4 @@
+import { countBelow } from '../../sim/data/bisect.ts';
 import type { HistoryOperation } from '../history.ts';
 import { numbering } from './compiled-model.ts';
 import type { SearchedOperation } from './linear-search.ts';
@@ -103,8 +104,8 @@ export const judgeUniqueWrites = (
     lastAskedBy[cluster] = index;
     asked.set(placeOf[cluster] as number, NONE);
     const contradicting = asked.firstAbove(
-      placeOfFirst(firstAnswers, before),
-      placeOfFirst(firstAnswers, from),
+      countBelow(firstAnswers, before),
+      countBelow(firstAnswers, from),
       firstAnswer[cluster] as number,
     );
     asked.set(placeOf[cluster] as number, from);
@@ -195,12 +196,12 @@ const rankEvents = (
   times.set(starts);
   times.set(ends, starts.length);
   times.sort(); // NaN sorts last
-  const events = new Int32Array(placeOfFirst(times, Number.POSITIVE_INFINITY));
+  const events = new Int32Array(countBelow(times, Number.POSITIVE_INFINITY));
   const startOf = new Int32Array(starts.length).fill(NONE);
   /** For the instant that starts at each position, the number of events placed so far. */
   const placed = new Int32Array(events.length);
   const put = (event: number, micros: number): number => {
-    const first = placeOfFirst(times, micros);
+    const first = countBelow(times, micros);
     const place = first + (placed[first] as number); // in range
     placed[first] = place + 1 - first;
     events[place] = event;
@@ -217,7 +218,7 @@ const rankEvents = (
     const micros = times[rank] as number; // in range
     const isFirstAnswer = (events[rank - 1] as number) >= 0 && (events[rank] as number) < 0;
     if (!isFirstAnswer || times[rank - 1] !== micros) continue;
-    const first = placeOfFirst(times, micros);
+    const first = countBelow(times, micros);
     const begun = events.slice(first, rank);
     const ended = events.slice(rank, first + (placed[first] as number));
     const pairs = [...begun].flatMap((later) =>
@@ -268,19 +269,6 @@ const orderOf = (
       order.push(read);
   }
   return order;
-};
-
-/** Counts the sorted numbers that are less than a bound. */
-const placeOfFirst = (rising: ArrayLike<number>, bound: number): number => {
-  let low = 0;
-  let high = rising.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((rising[middle] as number) < bound)
-      low = middle + 1; // in range
-    else high = middle;
-  }
-  return low;
 };
 
 /** A segment tree for range-maximum queries. */

@@ -1,4 +1,5 @@
 import { isRead } from '../../sim/clients/operation.ts';
+import { bisect } from '../../sim/data/bisect.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isMap } from '../../sim/data/shared-map.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -172,16 +173,10 @@ export class ReplicaHistory {
 
   /** Counts the changes up to a time and an event count. */
   #changesUntil(micros: Micros, eventCount: number): number {
-    let low = 0;
-    let high = this.#changes.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const change = this.#changes[middle];
-      const isBefore = change !== undefined && change.atMicros <= micros;
-      if (isBefore && change.event < eventCount) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return bisect(this.#changes.length, (index) => {
+      const change = this.#changes[index];
+      return change !== undefined && change.atMicros <= micros && change.event < eventCount;
+    });
   }
 
   /** Processes the next event. */

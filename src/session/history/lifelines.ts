@@ -1,4 +1,5 @@
 import type { LifelineStatus } from '../../narration/cluster.ts';
+import { bisect } from '../../sim/data/bisect.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { NodeDescription } from '../../sim/protocol/descriptions.ts';
 
@@ -66,17 +67,8 @@ export class Lifelines {
 }
 
 /** Finds the last matching index by binary search, or -1. Matching items must come first. */
-export const bisectLast = <Item>(
-  items: readonly Item[],
-  passes: (item: Item) => boolean,
-): number => {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    const item = items[middle];
-    if (item !== undefined && passes(item)) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
-};
+export const bisectLast = <Item>(items: readonly Item[], passes: (item: Item) => boolean): number =>
+  bisect(items.length, (index) => {
+    const item = items[index];
+    return item !== undefined && passes(item);
+  }) - 1;

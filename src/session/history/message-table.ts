@@ -1,3 +1,4 @@
+import { bisect } from '../../sim/data/bisect.ts';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import { widened } from '../../sim/run/event-columns.ts';
 import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
@@ -103,14 +104,7 @@ export class MessageTable {
 
   /** Returns the first row sent at or after a time, or the row count if there is none. */
   firstSentAfter(micros: number): number {
-    let low = 0;
-    let high = this.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#sent[middle] ?? 0) < micros) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return bisect(this.length, (index) => (this.#sent[index] ?? 0) < micros);
   }
 
   /** A message's row, or -1. */

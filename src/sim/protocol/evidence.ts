@@ -1,3 +1,4 @@
+import { countBelow } from '../data/bisect.ts';
 import type { Micros } from '../data/time.ts';
 import type { EventRecord } from '../run/record.ts';
 
@@ -55,17 +56,6 @@ export interface Examination extends Evidence {
 
 type AtEvent = Pick<EventRecord, 'index'>;
 
-/** Returns how many of these ascending event indexes are below `eventCount`. */
-const countBefore = (indexes: readonly number[], eventCount: number): number => {
-  let [low, high] = [0, indexes.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((indexes[middle] ?? 0) < eventCount) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-};
-
 /** A clause that changes from event to event. */
 class Clauses {
   readonly #from: number[] = [];
@@ -78,7 +68,7 @@ class Clauses {
   }
 
   after(eventCount: number): string | null {
-    return this.#clauses[countBefore(this.#from, eventCount) - 1] ?? null;
+    return this.#clauses[countBelow(this.#from, eventCount) - 1] ?? null;
   }
 }
 
@@ -152,8 +142,8 @@ export class Tally {
   /** Returns the work done in the first `eventCount` events. */
   after(eventCount: number): Examination {
     const { isCompared, noun, plural = `${noun}s`, result, verb = 'completed' } = this.#cases;
-    const count = countBefore(this.#counted, eventCount);
-    const unmet = countBefore(this.#unmet, eventCount) - countBefore(this.#metLate, eventCount);
+    const count = countBelow(this.#counted, eventCount);
+    const unmet = countBelow(this.#unmet, eventCount) - countBelow(this.#metLate, eventCount);
     const counted = `${digitsOf(count)} ${count === 1 ? noun : plural}`;
     const whole = result === undefined ? `${counted} checked` : `${counted}, ${result}`;
     const assumption = this.#assumption.after(eventCount);

@@ -30,7 +30,6 @@ it('stores any number of events, and discards those after a truncation', () => {
         const kept = Math.min(count, left);
         expect(columns.length).toBe(kept);
         expect(columns.atMicrosOf(kept)).toBeUndefined();
-        expect(columns.kindOf(kept)).toBeUndefined();
         expect(columns.causeOf(kept)).toBe(-1);
         expect(columns.matters(kept)).toBe(false);
         for (let index = kept; index < kept + more; index++) push(index);
@@ -38,7 +37,6 @@ it('stores any number of events, and discards those after a truncation', () => {
           if (index < 0 || index >= columns.length) continue;
           expect(columns.atMicrosOf(index)).toBe(index * 10);
           expect(columns.causeOf(index)).toBe(index - 3);
-          expect(columns.kindOf(index)).toBe('timer');
           expect(columns.matters(index)).toBe(index % 7 === 0);
         }
         expect(columns.countUntil(10 * kept)).toBe(Math.min(columns.length, kept + 1));

@@ -1,28 +1,15 @@
+import { bisect } from '../data/bisect.ts';
 import type { Micros } from '../data/time.ts';
-import type { EventKind, EventRecord } from './record.ts';
-
-const kinds: readonly EventKind[] = [
-  'start',
-  'deliver',
-  'lost',
-  'timer',
-  'diskDone',
-  'operation',
-  'peersChanged',
-  'intervention',
-];
-
-const placeOfKind = new Map(kinds.map((kind, place) => [kind, place]));
+import type { EventRecord } from './record.ts';
 
 /** The growth factor of a full column. It is small so that little capacity is wasted. */
 const GROWTH = 1.5;
 
-/** A compact index of all events, at 14 bytes each. Full records are recovered by replay. */
+/** A compact index of all events. Full records are recovered by replay. */
 export class EventColumns {
   #length = 0;
   #atMicros = new Float64Array(1_024);
   #cause = new Int32Array(1_024);
-  #kind = new Uint8Array(1_024);
   #matters = new Uint8Array(1_024);
 
   get length(): number {
@@ -30,11 +17,10 @@ export class EventColumns {
   }
 
   /** Adds the next event; `matters` marks a key event. */
-  push({ atMicros, cause, kind }: EventRecord, matters: boolean): void {
+  push({ atMicros, cause }: EventRecord, matters: boolean): void {
     if (this.#length === this.#atMicros.length) this.#widen();
     this.#atMicros[this.#length] = atMicros;
     this.#cause[this.#length] = cause;
-    this.#kind[this.#length] = placeOfKind.get(kind) ?? 0;
     this.#matters[this.#length] = matters ? 1 : 0;
     this.#length += 1;
   }
@@ -49,11 +35,6 @@ export class EventColumns {
     return index < this.#length ? (this.#cause[index] ?? -1) : -1;
   }
 
-  /** Returns an event's kind, or undefined for an unknown event. */
-  kindOf(index: number): EventKind | undefined {
-    return index < this.#length ? kinds[this.#kind[index] ?? -1] : undefined;
-  }
-
   /** Whether an event is a key event. */
   matters(index: number): boolean {
     return index < this.#length && this.#matters[index] === 1;
@@ -61,14 +42,7 @@ export class EventColumns {
 
   /** Returns the number of events at or before a time. */
   countUntil(micros: Micros): number {
-    let low = 0;
-    let high = this.#length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#atMicros[middle] ?? 0) <= micros) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return bisect(this.#length, (index) => (this.#atMicros[index] ?? 0) <= micros);
   }
 
   /** Discards all events except the first `length`. */
@@ -80,7 +54,6 @@ export class EventColumns {
     const width = Math.ceil(this.#atMicros.length * GROWTH);
     this.#atMicros = widened(this.#atMicros, new Float64Array(width));
     this.#cause = widened(this.#cause, new Int32Array(width));
-    this.#kind = widened(this.#kind, new Uint8Array(width));
     this.#matters = widened(this.#matters, new Uint8Array(width));
   }
 }

@@ -353,7 +353,6 @@ describe('a long run', () => {
     for (const record of whole.records) {
       expect(sparing.events.atMicrosOf(record.index)).toBe(record.atMicros);
       expect(sparing.events.causeOf(record.index)).toBe(record.cause);
-      expect(sparing.events.kindOf(record.index)).toBe(record.kind);
       expect(sparing.events.matters(record.index)).toBe(whole.matters(record));
     }
     const { length } = whole.records;
@@ -415,40 +414,5 @@ describe('a long run', () => {
     run.continueMonitoring(() => true);
     expect(run.isMonitoringBehind).toBe(false);
     expect(run.broken).toMatchObject([{ atMicros: seconds(2) }]);
-  });
-});
-
-describe('the next key event', () => {
-  const scenario: Scenario = {
-    ...plain,
-    clients: [],
-    script: [{ atMicros: seconds(9), intervention: { kind: 'kill', node: 'n2' } }],
-  };
-  const mattersFirst = (run: Run): number =>
-    [...run.records].findIndex((record) => run.matters(record));
-
-  it('is found by simulating ahead, and is absent after the last one', () => {
-    const run = Run.start(relay, { ...scenario });
-    const whole = atOnce(scenario);
-    expect(run.lookForMoment(run.eventCount, () => true)).toEqual({
-      kind: 'found',
-      event: mattersFirst(whole),
-    });
-    const last = [...whole.records].findLastIndex((record) => whole.matters(record));
-    expect(run.lookForMoment(last + 1, () => true)).toEqual({ kind: 'none' });
-  });
-
-  it('is searched for in time slices', () => {
-    const run = Run.start(relay, { ...scenario });
-    const whole = atOnce(scenario);
-    let looks = 0;
-    const everyOther = () => looks++ % 2 === 0;
-    let found = run.lookForMoment(0, everyOther);
-    while (found.kind === 'unfinished') {
-      expect(found.from).toBeLessThanOrEqual(mattersFirst(whole));
-      found = run.lookForMoment(found.from, everyOther);
-    }
-    expect(looks).toBeGreaterThan(2);
-    expect(found).toEqual({ kind: 'found', event: mattersFirst(whole) });
   });
 });

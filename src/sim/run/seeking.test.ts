@@ -153,10 +153,9 @@ describe('a run with frequent checkpoints reaches the same world', () => {
           const fresh = Run.start(relay, run.scenario);
           fresh.advanceTo(plain.untilMicros);
           expect([...run.records]).toEqual([...fresh.records]);
-          for (const { index, atMicros, cause, kind } of fresh.records) {
+          for (const { index, atMicros, cause } of fresh.records) {
             expect(run.events.atMicrosOf(index)).toBe(atMicros);
             expect(run.events.causeOf(index)).toBe(cause);
-            expect(run.events.kindOf(index)).toBe(kind);
           }
           const first = Math.min(...run.scenario.script.map((entry) => entry.atMicros));
           const shared = run.sharedAtLeast(atOnce(plain));

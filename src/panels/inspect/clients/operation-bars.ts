@@ -1,6 +1,7 @@
 import { resultText } from '../../../kit/presentation/words.ts';
 import type { Judged } from '../../../session/verdicts/messages.ts';
 import { type OperationRecord, operationText } from '../../../sim/clients/operation.ts';
+import { countBelow } from '../../../sim/data/bisect.ts';
 import type { NodeId, OperationId } from '../../../sim/data/identifiers.ts';
 
 /** One operation as a bar from its invocation to its response. */
@@ -47,14 +48,8 @@ export const effectOf = (
 ): number | null => {
   if (judged === null) return null;
   const { effectPlaces, effectMicros } = judged;
-  let low = 0;
-  let high = effectPlaces.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((effectPlaces[middle] ?? 0) < place) low = middle + 1;
-    else high = middle;
-  }
-  return effectPlaces[low] === place ? (effectMicros[low] ?? null) : null;
+  const index = countBelow(effectPlaces, place);
+  return effectPlaces[index] === place ? (effectMicros[index] ?? null) : null;
 };
 
 /** Returns bars for the operations that overlap a time range. Operations must be sorted by invocation. */
