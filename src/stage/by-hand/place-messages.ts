@@ -8,11 +8,11 @@ import {
   growBox,
   interpolate,
   type Lane,
-  overlapArea,
   type Point,
   type Size,
+  totalOverlap,
 } from '../layout/geometry.ts';
-import { pointOn } from '../messages/message-track.ts';
+import { pointOn } from '../links/lanes.ts';
 
 /** The height of a message's button, and the width of one without a name. */
 const HEIGHT = 26;
@@ -55,7 +55,7 @@ export interface MessagePlace {
 export const coveredArea = (box: Box, taken: readonly Box[], { height, width }: Size): number =>
   box.left < 0 || box.top < 0 || box.right > width || box.bottom > height
     ? Number.MAX_SAFE_INTEGER
-    : taken.reduce((sum, each) => sum + overlapArea(box, each), 0);
+    : totalOverlap(box, taken);
 
 const wordsOf = (label: string): readonly string[] => label.split(/ |(?=\()/);
 

@@ -1,8 +1,7 @@
 import type { ShownHarm } from '../../session/state.ts';
 import { type Box, boxesAlong } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
-import { lineBetween } from '../links/lanes.ts';
-import { pointOn } from '../messages/message-track.ts';
+import { lineBetween, pointOn } from '../links/lanes.ts';
 
 /** The points that approximate a bent line. */
 const SHARES = [0, 0.2, 0.4, 0.6, 0.8, 1];

@@ -12,7 +12,7 @@ import {
   type Point,
   type Size,
 } from '../layout/geometry.ts';
-import { laneX, laneY } from '../links/lanes.ts';
+import { pointOn } from '../links/lanes.ts';
 import type { Boundary } from '../partitions/boundaries.ts';
 import { pillBox } from './pill-box.ts';
 
@@ -34,11 +34,6 @@ const BOUNDARY_COST = 60;
 const MAX_LEAD = 16;
 /** Among places that are equally near, a label takes the most central. */
 const CENTRE_WEIGHT = 0.2;
-
-const pointOn = (lane: Lane, share: number): Point => ({
-  x: laneX(lane, share),
-  y: laneY(lane, share),
-});
 
 /** Returns the centre of each arrow's label: the nearest free place, on its sender's side if possible. */
 export const placeRouteLabels = (

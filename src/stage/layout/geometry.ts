@@ -69,6 +69,14 @@ export const overlapArea = (a: Box, b: Box): number =>
   Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
   Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
 
+/** Returns the sum of the areas that a box shares with others. */
+export const totalOverlap = (box: Box, others: readonly Box[]): number => {
+  let sum = 0;
+  for (const each of others)
+    if (each.top < box.bottom && box.top < each.bottom) sum += overlapArea(box, each);
+  return sum;
+};
+
 /** Returns whether one box contains the other. */
 export const insideBox = (inner: Box, outer: Box): boolean =>
   inner.left >= outer.left &&

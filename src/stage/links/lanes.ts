@@ -215,6 +215,12 @@ export const laneX = (lane: Lane, share: number): number => coordinateAt(lane, s
 /** Returns the y coordinate at a fraction of a lane. */
 export const laneY = (lane: Lane, share: number): number => coordinateAt(lane, share, 'y');
 
+/** Returns the point at a fraction of a lane. */
+export const pointOn = (lane: Lane, share: number): Point => ({
+  x: laneX(lane, share),
+  y: laneY(lane, share),
+});
+
 /** The lane as SVG path data. */
 export const lanePath = ({ start, control, end, via }: Lane): string =>
   via === undefined

@@ -2,21 +2,18 @@ import {
   type Box,
   boxAround,
   insideBox,
-  overlapArea,
   type Point,
   type Size,
+  totalOverlap,
 } from '../layout/geometry.ts';
 
 const DIRECTIONS = 16;
 /** Much of an obstacle is empty room that a node reserves, whereas all of a mark is words. */
 const MARK_WEIGHT = 100;
 
-const coveredArea = (box: Box, others: readonly Box[]): number =>
-  others.reduce((sum, each) => sum + overlapArea(box, each), 0);
-
 /** Whether a button at a point covers one of these marks. */
 export const coversMark = (point: Point, button: Size, marks: readonly Box[]): boolean =>
-  coveredArea(boxAround(point, button.width / 2, button.height / 2), marks) > 0;
+  totalOverlap(boxAround(point, button.width / 2, button.height / 2), marks) > 0;
 
 /** Returns the centre of a button that touches a circle, where it stays on the stage and covers the least. Outwards wins a tie. */
 export const placeButton = (
@@ -40,7 +37,7 @@ export const placeButton = (
       y: centre.y + sin * (radius + halfHeight),
     };
     const box = boxAround(point, halfWidth, halfHeight);
-    const covered = coveredArea(box, obstacles) + MARK_WEIGHT * coveredArea(box, marks);
+    const covered = totalOverlap(box, obstacles) + MARK_WEIGHT * totalOverlap(box, marks);
     return {
       point,
       cost: insideBox(box, bounds)

@@ -1,6 +1,6 @@
 import { clamp } from '../../sim/data/arithmetic.ts';
 import { boxAt } from '../layout/free-space.ts';
-import { type Box, overlapArea, type Point, type Size } from '../layout/geometry.ts';
+import { type Box, type Point, type Size, totalOverlap } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { nodeBox, nodeParts } from '../layout/node-metrics.ts';
 
@@ -30,8 +30,7 @@ export const placeMenu = (
     own.top - menu.height,
   ];
   const obstacles = [own, ...[...points.values()].map((point) => nodeParts(metrics, point)[0])];
-  const covered = (box: Box): number =>
-    obstacles.reduce((sum, each) => sum + overlapArea(box, each), 0);
+  const covered = (box: Box): number => totalOverlap(box, obstacles);
   const { left, top } = ys
     .flatMap((y) =>
       xs.map((x) =>

@@ -1,8 +1,8 @@
 import { fractionTravelled, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import { translate } from '../../ui/svg-translate.ts';
-import { laneBetween } from '../links/lanes.ts';
+import { laneBetween, pointOn } from '../links/lanes.ts';
 import type { Loss } from '../stage-view.ts';
-import { type MessageRoutes, pointOn } from './message-track.ts';
+import type { MessageRoutes } from './message-track.ts';
 import { lossOpacity } from './progress.ts';
 
 interface Cross {

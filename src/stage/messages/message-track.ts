@@ -1,7 +1,7 @@
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { translate } from '../../ui/svg-translate.ts';
-import type { Lane, Point } from '../layout/geometry.ts';
+import type { Lane } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import { laneX, laneY } from '../links/lanes.ts';
 import type { Track } from '../motion/track.ts';
@@ -19,12 +19,6 @@ export interface MessageRoutes {
 
 /** The number of straight pieces that stand for a lane in an animation. */
 const STEPS = { curve: 10, detour: 32 } as const;
-
-/** Returns the point at a fraction of a lane. */
-export const pointOn = (lane: Lane, share: number): Point => ({
-  x: laneX(lane, share),
-  y: laneY(lane, share),
-});
 
 /** Returns the track of a mark that is at some fraction of a lane at each time. */
 export const trackAlong = (

@@ -1,4 +1,4 @@
-import { type Box, overlapArea, type Size } from '../layout/geometry.ts';
+import { type Box, type Size, totalOverlap } from '../layout/geometry.ts';
 
 /** A corner of the stage. */
 export type Corner = 'top right' | 'top left' | 'bottom right' | 'bottom left';
@@ -35,7 +35,7 @@ const TOLERATED_SHARE = 0.2;
 export const emptiestCorner = (obstacles: readonly Box[], size: Size, scale = 1): Corner => {
   const covered = (corner: Corner, buttons: number): number => {
     const box = cornerBox(corner, size, buttons, scale);
-    return obstacles.reduce((sum, obstacle) => sum + overlapArea(box, obstacle), 0);
+    return totalOverlap(box, obstacles);
   };
   const single = cornerBox('top left', size, 1, scale);
   const tolerated = single.right * single.bottom * TOLERATED_SHARE;
