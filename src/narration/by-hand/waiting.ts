@@ -1,7 +1,7 @@
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import { type EventRecord, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { unlessRefused } from '../../sim/scenario/errors.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 
 /** A message that waits for the user. */
@@ -52,13 +52,11 @@ const createTrial = (run: Run): ((message: MessageInFlight) => boolean) => {
     const records: EventRecord[] = [];
     world.restore(checkpoint);
     world.recordTo((record) => records.push(record));
-    try {
+    // The run itself reports the error if the user delivers the message.
+    unlessRefused(() => {
       world.intervene(world.entryFor({ kind: 'deliverNow', message: messageIdOf(message) }), []);
       world.advanceTo(world.nowMicros);
-    } catch (error) {
-      // The run itself reports the error if the user delivers the message.
-      if (!(error instanceof ScenarioError)) throw error;
-    }
+    });
     return records.some(
       ({ after, before, effects, kind }) =>
         kind === 'deliver' && after === before && effects.every((each) => each.kind === 'note'),

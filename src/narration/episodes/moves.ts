@@ -2,7 +2,7 @@ import type { Phases } from '../../sim/protocol/phases.ts';
 import { findStandstill, instantsOfMove } from '../../sim/run/by-hand.ts';
 import type { InterventionRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { unlessRefused } from '../../sim/scenario/errors.ts';
 import { describeMove } from '../by-hand/describe-move.ts';
 import { messagesByAge } from '../by-hand/waiting.ts';
 import { phasesFor } from '../endings/factual-phases.ts';
@@ -22,12 +22,10 @@ import { actionStops } from './opening.ts';
 const durationOf = (run: Run, fromEvent: number): number => {
   const world = run.fork(fromEvent);
   const fromMicros = world.nowMicros;
-  try {
+  // The run itself reports the error.
+  unlessRefused(() => {
     for (const micros of instantsOfMove(world)) world.advanceTo(micros);
-  } catch (error) {
-    // The run itself reports the error.
-    if (!(error instanceof ScenarioError)) throw error;
-  }
+  });
   return world.nowMicros - fromMicros;
 };
 

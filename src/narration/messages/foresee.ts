@@ -1,7 +1,7 @@
 import type { MessageId } from '../../sim/data/identifiers.ts';
-import { type EventRecord, messageIdOf } from '../../sim/run/record.ts';
+import { type EventRecord, messageIdOf, messagesEndedBy } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { unlessRefused } from '../../sim/scenario/errors.ts';
 import { lossText } from '../text/events.ts';
 import { describeReaction } from './reaction.ts';
 
@@ -16,9 +16,7 @@ export interface Foresight {
 }
 
 const endsMessage = (record: EventRecord, id: MessageId): boolean =>
-  record.kind === 'intervention'
-    ? record.destroyed.some((each) => messageIdOf(each) === id)
-    : 'message' in record && messageIdOf(record.message) === id;
+  messagesEndedBy(record).some((each) => messageIdOf(each) === id);
 
 /** Plays a copy of a run, with the rest of its script, until a message arrives or is lost. The run does not move. */
 export const foreseeMessage = (run: Run, id: MessageId): Foresight => {
@@ -26,12 +24,10 @@ export const foreseeMessage = (run: Run, id: MessageId): Foresight => {
   const found: EventRecord[] = [];
   const limit = run.eventCount + MAX_EVENTS;
   world.recordTo((record) => endsMessage(record, id) && found.push(record));
-  try {
+  // The run itself reports the error if the user gets that far.
+  unlessRefused(() => {
     while (found.length === 0 && world.eventCount < limit && world.step(run.scenario.untilMicros));
-  } catch (error) {
-    // The run itself reports the error if the user gets that far.
-    if (!(error instanceof ScenarioError)) throw error;
-  }
+  });
   const [record] = found;
   const to = run.world.message(id)?.to;
   const describeFate = (): string => {

@@ -3,7 +3,7 @@ import type { Partner } from '../../scenario/links/partner-link.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { unlessRefused } from '../../sim/scenario/errors.ts';
 import { omitFields } from '../../sim/scenario/fields.ts';
 import type { Regions } from '../../sim/scenario/regions.ts';
 import {
@@ -182,12 +182,10 @@ export const createPartner = (first: Cluster, second: Cluster): Partner => {
       source.seekToEvent(index + 1);
       target.advanceTo(atMicros);
       const action = skipped ? null : translateAction(entry.intervention, source, target, map);
-      try {
+      // The table marks the action as taken in one cluster only.
+      unlessRefused(() => {
         if (action !== null) target.intervene(action);
-      } catch (error) {
-        // The table marks the action as taken in one cluster only.
-        if (!(error instanceof ScenarioError)) throw error;
-      }
+      });
     }
   }
   return { protocol, scenario: target.scenario, opposite, basis };

@@ -6,6 +6,7 @@ import {
   fractionTravelled,
   type MessageInFlight,
   messageIdOf,
+  messagesEndedBy,
 } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { type CriticalPath, departureMicrosOf } from './critical-path.ts';
@@ -26,11 +27,6 @@ const triggerOf = ({ records }: Run, { cause }: MessageInFlight): MessageInFligh
   const sending = records.at(cause);
   const handling = sending?.kind === 'diskDone' ? records.at(sending.cause) : sending;
   return handling?.kind === 'deliver' ? handling.message : undefined;
-};
-
-const messagesEndedBy = (event: EventRecord): readonly MessageInFlight[] => {
-  if (event.kind === 'intervention') return event.destroyed;
-  return 'message' in event ? [event.message] : [];
 };
 
 const awaitsDisk = ({ effects, sent }: EventRecord): boolean =>

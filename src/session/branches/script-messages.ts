@@ -3,7 +3,7 @@ import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { MessageInFlight } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { unlessRefused } from '../../sim/scenario/errors.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import { parseMessagePattern } from '../../sim/scenario/message-pattern.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -13,15 +13,10 @@ import { scriptRows } from './script-edits.ts';
 /** The page waits for these replays, so later messages stay unnamed. */
 const MAX_EVENTS = 10_000;
 
-const reaches = (run: Run, atMicros: Micros): boolean => {
-  try {
-    return run.eventCount < MAX_EVENTS && run.advanceSome(atMicros, MAX_EVENTS - run.eventCount);
-  } catch (error) {
-    // Playback reports the problem when it gets there.
-    if (error instanceof ScenarioError) return false;
-    throw error;
-  }
-};
+/** Playback reports any problem when it gets there. */
+const reaches = (run: Run, atMicros: Micros): boolean =>
+  run.eventCount < MAX_EVENTS &&
+  unlessRefused(() => run.advanceSome(atMicros, MAX_EVENTS - run.eventCount)) === true;
 
 const messageOf = ({ intervention }: ScriptEntry): MessageId | null =>
   'message' in intervention && parseMessagePattern(intervention.message) === null

@@ -1,6 +1,6 @@
 import { type Micros, milliseconds } from '../data/time.ts';
 import type { WorldView } from '../protocol/world-view.ts';
-import { ScenarioError } from '../scenario/errors.ts';
+import { unlessRefused } from '../scenario/errors.ts';
 import type { Intervention } from '../scenario/intervention.ts';
 import { MAX_RUN_MICROS, type Scenario } from '../scenario/scenario.ts';
 import type { InterventionRecord } from './record.ts';
@@ -59,14 +59,12 @@ export const findMoveEnd = (run: Run, atMicros: Micros): Micros => {
   moveEnds.set(scenario, known);
   if (!known.has(atMicros)) {
     const world = run.forkNow();
-    try {
+    // The run itself reports the error when it gets there.
+    unlessRefused(() => {
       world.advanceTo(atMicros);
       const limitMicros = world.isByHand ? nextActionMicros(world) : 0;
       for (const micros of instantsOfMove(world, limitMicros)) world.advanceTo(micros);
-    } catch (error) {
-      // The run itself reports the error when it gets there.
-      if (!(error instanceof ScenarioError)) throw error;
-    }
+    });
     known.set(atMicros, world.nowMicros);
   }
   return Math.max(atMicros, known.get(atMicros) ?? 0);

@@ -55,6 +55,16 @@ export class ScenarioError extends Error {
   }
 }
 
+/** Returns what a function computes, or undefined if it meets a scenario that cannot run. */
+export const unlessRefused = <Result>(attempt: () => Result): Result | undefined => {
+  try {
+    return attempt();
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  }
+};
+
 /**
  * An internal invariant of the engine or a protocol is violated. This is a bug, never bad input.
  */

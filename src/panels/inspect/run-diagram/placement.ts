@@ -2,13 +2,17 @@ import { Columns } from '../../../kit/figures/columns.ts';
 import { isReplacedChange } from '../../../narration/text.ts';
 import { isServerId } from '../../../sim/data/identifiers.ts';
 import type { FigureColour } from '../../../sim/protocol/figure.ts';
-import type { EventRecord, InterventionRecord } from '../../../sim/run/record.ts';
+import {
+  type EventRecord,
+  type InterventionRecord,
+  messagesEndedBy,
+} from '../../../sim/run/record.ts';
 import type { InterventionKind } from '../../../sim/scenario/intervention.ts';
 import type { Limits } from './extent.ts';
 import type { ArrowMark, Mark, Note, RunColumn, StatusMark } from './model.ts';
 import type { Notes } from './notes.ts';
 import type { Selection } from './select.ts';
-import { endedBy, type Step, type Trace, type TracedMessage } from './trace.ts';
+import type { Step, Trace, TracedMessage } from './trace.ts';
 
 const STATUS_MARKS: Partial<Record<InterventionKind, StatusMark['kind']>> = {
   kill: 'crash',
@@ -80,7 +84,7 @@ export class Placement {
       this.endEvent = event.index + 1;
       if (event.kind === 'intervention' && step.isFault && !isReplaced(event, faults))
         this.#addFault(event);
-      for (const sent of endedBy(event)) this.#addEnd(find(sent), event);
+      for (const sent of messagesEndedBy(event)) this.#addEnd(find(sent), event);
       this.#addNotes(notes.get(event.index) ?? [], step);
       for (const message of sends) {
         const into = folded.get(message);

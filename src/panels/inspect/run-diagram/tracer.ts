@@ -4,13 +4,13 @@ import type { MessageId } from '../../../sim/data/identifiers.ts';
 import { effectsByKind } from '../../../sim/machine/effects-by-kind.ts';
 import type { MessageDescription } from '../../../sim/protocol/descriptions.ts';
 import type { WorldView } from '../../../sim/protocol/world-view.ts';
-import { type EventRecord, messageIdOf } from '../../../sim/run/record.ts';
+import { type EventRecord, messageIdOf, messagesEndedBy } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { listBoxes } from './boxes.ts';
 import { findCutOff, isNamedFault } from './faults.ts';
 import type { CutOff } from './model.ts';
 import type { Moment } from './moment.ts';
-import { endedBy, type Step, type Trace, type TracedMessage } from './trace.ts';
+import type { Step, Trace, TracedMessage } from './trace.ts';
 
 /** A build can pause after this many events. */
 const BATCH_EVENTS = 64;
@@ -126,7 +126,7 @@ export class Tracer {
   }
 
   #endMessages(event: EventRecord): void {
-    for (const id of endedBy(event).map(messageIdOf)) {
+    for (const id of messagesEndedBy(event).map(messageIdOf)) {
       const message = this.#inFlight.get(id);
       if (message === undefined) continue;
       message.isLost = event.kind !== 'deliver';
