@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
 import { message, recordsOf } from '../testing/records.ts';
-import { countMessages } from './message-counts.ts';
+import { MessageCounter } from './message-counts.ts';
+
+const countMessages = (records) => {
+  const counter = new MessageCounter();
+  for (const record of records) counter.observe(record);
+  return counter.counts;
+};
 
 it('counts the messages of each type by outcome', () => {
   const first = message('ping');

@@ -60,10 +60,3 @@ export class MessageCounter {
     return tally;
   }
 }
-
-/** Counts the messages of a whole run by type. */
-export const countMessages = (records: Iterable<EventRecord>): readonly MessageCount[] => {
-  const counter = new MessageCounter();
-  for (const record of records) counter.observe(record);
-  return counter.counts;
-};

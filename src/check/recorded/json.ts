@@ -12,19 +12,6 @@ export type Json = { readonly line: number } & (
 );
 
 /**
- * Reads one JSON text (RFC 8259).
- *
- * @throws BadInput with the line
- */
-export const readJson = (text: string): Json => {
-  const [value, other] = valuesOfJson(text);
-  if (value === undefined) throw new BadInput(1, 'expected a value, found the end');
-  if (other !== undefined)
-    throw new BadInput(other.line, 'found another value after the end of the first');
-  return value;
-};
-
-/**
  * Lazily parses consecutive JSON values, such as JSON Lines.
  *
  * @throws BadInput with the line

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { atomicHistory } from '../bench.ts';
-import { readJson } from './json.ts';
+import { valuesOfJson } from './json.ts';
 import { BadInput } from './located.ts';
 import { readHistory } from './read-history.ts';
 
@@ -88,17 +88,16 @@ describe('invalid operations are rejected with their line', () => {
 describe('invalid JSON is rejected with its line', () => {
   test.each([
     ['[1,\n2', '2: expected a comma or ], found the end'],
-    ['[1] 2', '1: found another value after the end of the first'],
     ['[tru]', '1: expected a value, found tru'],
     ['"\\q"', '1: expected a valid escape sequence, found "\\q"'],
     ['{"a" 1}', '1: expected a colon, found 1'],
     ['['.repeat(10_000), '1: brackets are nested too deeply'],
   ])('%j', (text, problem) => {
-    expect(problemOf(() => readJson(text))).toBe(problem);
+    expect(problemOf(() => [...valuesOfJson(text)])).toBe(problem);
   });
 });
 
-test('accepts exactly what JSON.parse accepts', () => {
+test('reads as one value exactly what JSON.parse accepts', () => {
   const pieces = fc.constantFrom(...'{}[],:" \n-0', '1', '1.5', '"a"', 'null', 'true', '\\', 'e1');
   fc.assert(
     fc.property(
@@ -113,8 +112,13 @@ test('accepts exactly what JSON.parse accepts', () => {
         } catch {
           isJson = false;
         }
-        if (isJson) readJson(text);
-        else expect(() => readJson(text)).toThrow(BadInput);
+        let count = 0;
+        try {
+          count = [...valuesOfJson(text)].length;
+        } catch (error) {
+          expect(error).toBeInstanceOf(BadInput);
+        }
+        expect(count === 1).toBe(isJson);
       },
     ),
     { numRuns: 3000 },

@@ -26,11 +26,10 @@ const hasPattern = ({ intervention }: ScriptEntry): boolean =>
 const isMatch = (record: InterventionRecord): boolean =>
   hasPattern(scriptEntryOf(record)) && !hasPattern(record.entry);
 
-/** Reads back the actions that a run has reached, after its first `skipped` interventions. The protocol's guide must be loaded. */
-export const readActions = (run: Run, skipped = 0): readonly Action[] =>
-  complete(readActionsInSteps(run, skipped));
+/** Reads back the actions that a run has reached. The protocol's guide must be loaded. */
+export const readActions = (run: Run): readonly Action[] => complete(readActionsInSteps(run));
 
-/** Like `readActions`, a little at a time. */
+/** Like `readActions`, a little at a time, and without the first `skipped` interventions. */
 export function* readActionsInSteps(run: Run, skipped = 0): Task<readonly Action[]> {
   const records = run.interventions
     .slice(skipped)

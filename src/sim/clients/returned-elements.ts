@@ -18,17 +18,15 @@ export const listResult = (
     { elements: { value: elements }, collection: { value: collection } },
   );
 
-/** Returns the siblings or members that a request returned for one of its keys. A deleted sibling is `TOMBSTONE`. */
+/** Returns the siblings or members that a request returned for its first key. A deleted sibling is `TOMBSTONE`. */
 export const returnedElements = (
   { operation, result }: Pick<OperationRecord, 'operation' | 'result'>,
   history: readonly Pick<OperationRecord, 'operation'>[],
-  keyIndex = 0,
 ): readonly string[] => {
   if (result?.kind !== 'value' && result?.kind !== 'values') return [];
-  const found: ListedValue =
-    result.kind === 'value' ? result : { value: result.values[keyIndex] ?? null };
+  const found: ListedValue = result.kind === 'value' ? result : { value: result.values[0] ?? null };
   if (found.elements || !found.value?.includes(',')) return elementsOf(found);
-  const key = keysOf(operation)[keyIndex];
+  const key = keysOf(operation)[0];
   const written = history
     .flatMap((each) => writtenBy(each.operation))
     .flatMap((write) => (key === undefined || write.key === key ? write.value : []));

@@ -23,8 +23,6 @@ export interface SpreadingPoint {
 /** The spread of one update. */
 export interface Epidemic {
   readonly update: Entry;
-  /** The index of the event that created the update. */
-  readonly injectedByEvent: number;
   readonly injectedAtMicros: Micros;
   /** When each site first stored this update or a later one of the same key. */
   readonly arrivals: Map<NodeId, Micros>;
@@ -86,10 +84,9 @@ export class EpidemicLog implements MetricsCollector {
     this.#turn(node, site.rumours, atMicros);
   }
 
-  #inject({ index, atMicros }: EventRecord, update: Entry): void {
+  #inject({ atMicros }: EventRecord, update: Entry): void {
     const epidemic: Epidemic = {
       update,
-      injectedByEvent: index,
       injectedAtMicros: atMicros,
       arrivals: new Map(),
       points: [],

@@ -4,8 +4,11 @@ import type { NodeId, RequestId } from '../../../sim/data/identifiers.ts';
 import type { Micros } from '../../../sim/data/time.ts';
 import type { EventRecord, MessageInFlight } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
-import { recordText } from '../../families/commit/log.ts';
-import { coordinatorOf, type TransactionId } from '../../families/commit/transactions.ts';
+import {
+  coordinatorOf,
+  operationOf,
+  type TransactionId,
+} from '../../families/commit/transactions.ts';
 import { storyRun } from '../../testing/scenario-runs.ts';
 import type { Message, TwoPhase } from '../algorithm/state.ts';
 import { twoPhaseNode } from '../algorithm/two-phase-commit.ts';
@@ -74,7 +77,10 @@ class Node extends DrivenNode<TwoPhase> {
   /** Its log: a star for a forced record, brackets for one in memory only. */
   get log(): readonly string[] {
     const { log, forcedLength } = this.readonlyState;
-    return log.slice(0).map((record, place) => recordText(record, place < forcedLength));
+    return log.slice(0).map(({ forced, kind, transaction }, index) => {
+      const text = `${kind}${forced ? '*' : ''} ${operationOf(transaction)}`;
+      return index < forcedLength ? text : `(${text})`;
+    });
   }
 
   /** Its written values and locked keys. */
