@@ -15,9 +15,9 @@ import { backgroundQueue } from '../../workers/queue.ts';
 const protocolsAtStart = [...protocols];
 
 const clearStorage = (): void => {
-  if (typeof document === 'undefined') return;
-  localStorage.clear();
-  sessionStorage.clear();
+  // From version 25, Node has a session storage too.
+  globalThis.sessionStorage?.clear();
+  if (typeof document !== 'undefined') localStorage.clear();
 };
 
 // Once for the file's own code and `beforeAll`, and again after each test that may have moved it.
