@@ -76,13 +76,6 @@ const writeDrafts = (key: string, drafts: readonly Draft[]): void => {
   saveValue(key, [...needed, ...drafts.filter((draft) => !needed.has(draft)).slice(0, room)]);
 };
 
-/** Deletes every version of a draft. */
-export const dropDraft = (id: string): void =>
-  writeDrafts(
-    STORAGE_KEY,
-    readDrafts().filter((draft) => idOf(draft) !== id),
-  );
-
 /**
  * Returns a function that saves a draft in place of the last one that it added. Other versions are kept.
  * Without an ID, a draft follows the one with its title. `baseTexts` are the versions that it supersedes: by default, the latest.

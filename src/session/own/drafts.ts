@@ -1,8 +1,7 @@
 /* The code that a user has written in the page. A draft's key is the hash of its text, so two tabs never overwrite each other. */
 import * as v from 'valibot';
 import { hashOf } from '../../sim/run/fingerprint.ts';
-import { useDeviceStorage } from '../storage/device.ts';
-import { listStored } from '../storage/local.ts';
+import { listSaved, useDeviceStorage } from '../storage/device.ts';
 import { loadValue, saveValue } from '../storage/values.ts';
 import { STARTER } from './starter.ts';
 
@@ -15,12 +14,10 @@ export type CodeDraft = v.InferOutput<typeof draftSchema>;
 
 const keyOf = (source: string): string => PREFIX + hashOf(source);
 
-const unsavedKeys = (): readonly string[] => Object.keys(useDeviceStorage.getState().unsaved);
-
 /** Lists the drafts, newest first. */
 export const listCodeDrafts = (): readonly CodeDraft[] =>
-  [...new Set([...listStored(), ...unsavedKeys()])]
-    .flatMap((key) => (key.startsWith(PREFIX) && loadValue(key, draftSchema)) || [])
+  listSaved(PREFIX)
+    .flatMap((hash) => loadValue(PREFIX + hash, draftSchema) ?? [])
     .sort((a, b) => b.savedAtMillis - a.savedAtMillis);
 
 /** Stores code as the newest draft, unless it is blank or the starter. Returns false if it is only in memory. */
@@ -45,7 +42,7 @@ const countRemoved = (before: string, after: string): number => {
 export const saveCodeEdit = (before: string, after: string): void => {
   const isSaved = saveCodeDraft(after);
   // A stored draft is not given up for one that is only in memory.
-  const mayReplace = isSaved || unsavedKeys().includes(keyOf(before));
+  const mayReplace = isSaved || keyOf(before) in useDeviceStorage.getState().unsaved;
   const isRewrite = countRemoved(before, after) >= Math.max(REWRITE_CHARACTERS, before.length / 2);
   if (mayReplace && !isRewrite && before !== after) deleteCodeDraft(before);
 };
