@@ -1,5 +1,5 @@
-import { linesOf } from '../kit/algorithm/listing.ts';
 import { loadListing } from '../kit/algorithm/parse.ts';
+import { lineOfBlank } from '../kit/algorithm/slots.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 
@@ -10,10 +10,9 @@ export const findIdleChanges = async (
 ): Promise<readonly { readonly id: string; readonly sentence: string }[]> => {
   const ids = Object.keys(changes);
   if (ids.length === 0 || rulesOff.length === 0 || rulesOffFromMicros) return [];
-  const lines = linesOf((await loadListing(protocol)) ?? []);
+  const listing = (await loadListing(protocol)) ?? [];
   return ids.flatMap((id) => {
-    const line = lines.find(({ slots }) => slots?.some(({ blank }) => blank === id));
-    const rule = line?.rules.find((each) => rulesOff.includes(each));
+    const rule = lineOfBlank(listing, id)?.rules.find((each) => rulesOff.includes(each));
     const sentence = `The formula of "${id}" has no effect while ${rule} is switched off. Remove the change, or switch the rule on.`;
     return rule === undefined ? [] : { id, sentence };
   });

@@ -1,5 +1,5 @@
 /** Formats rows as text columns, the first left-aligned and the others right-aligned. */
-export const textTable = (rows: readonly (readonly string[])[], indent = '  '): string => {
+export const textTable = (rows: readonly (readonly string[])[]): string => {
   const columns = Math.max(0, ...rows.map((row) => row.length));
   const widths = Array.from({ length: columns }, (_, column) =>
     Math.max(...rows.map((row) => row[column]?.length ?? 0)),
@@ -13,7 +13,7 @@ export const textTable = (rows: readonly (readonly string[])[], indent = '  '): 
         .join('  ')
         .trimEnd(),
     )
-    .map((line) => `${indent}${line}\n`)
+    .map((line) => `  ${line}\n`)
     .join('');
 };
 

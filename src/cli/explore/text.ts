@@ -6,14 +6,13 @@ import type {
 } from '../../hunt/explore/explore.ts';
 import { isFinished, type Round, widestFinished } from '../../hunt/explore/widen.ts';
 import { linkOf } from '../../hunt/found.ts';
-import { formatInteger, formatList } from '../../kit/presentation/words.ts';
+import { formatCount, formatInteger, formatList } from '../../kit/presentation/words.ts';
 import { formatScenario } from '../../scenario/files/file.ts';
 import { withRevision } from '../../scenario/revisions.ts';
 import type { Monitor } from '../../sim/protocol/monitor.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { modifiedText } from '../sim/text.ts';
-import { countText } from '../sim/words.ts';
 
 /** Formats the progress line of model checking. `earlierStates` are those of the searches before this one. */
 export const progressText = (
@@ -22,7 +21,7 @@ export const progressText = (
   seconds: number,
 ): string => {
   const rate = formatInteger(Math.round((earlierStates + states) / Math.max(seconds, 0.001)));
-  return `${countText(states, 'state')}, ${formatInteger(states - done)} queued, ${countText(depth, 'move')} deep, ${rate} states/s`;
+  return `${formatCount(states, 'state')}, ${formatInteger(states - done)} queued, ${formatCount(depth, 'move')} deep, ${rate} states/s`;
 };
 
 const namesOf = (monitors: readonly Monitor[]): string => formatList(monitors.map(({ id }) => id));
@@ -42,7 +41,7 @@ const endText = (end: Exploration['end'], { depth, states }: ExploreBounds): str
 
 const brokenText = (broken: Counterexample, protocol: Protocol): string => {
   const { monitor, moves, scenario, sentence } = broken;
-  const summary = `${monitor.id} breaks after ${countText(moves, 'move')} (a shortest counterexample): ${sentence}\n`;
+  const summary = `${monitor.id} breaks after ${formatCount(moves, 'move')} (a shortest counterexample): ${sentence}\n`;
   if (scenario === null) {
     return `${summary}It cannot be replayed, because these steps behave differently when clocks advance.\n`;
   }
@@ -53,7 +52,7 @@ const brokenText = (broken: Counterexample, protocol: Protocol): string => {
 
 /** Formats the bounds on faults: `2 timers and 1 crash`. */
 export const faultsText = ({ crashes, timers }: ExploreBounds): string =>
-  `${countText(timers, 'timer')} and ${formatInteger(crashes)} ${crashes === 1 ? 'crash' : 'crashes'}`;
+  `${formatCount(timers, 'timer')} and ${formatInteger(crashes)} ${crashes === 1 ? 'crash' : 'crashes'}`;
 
 const boundsLine = (label: string, rounds: readonly Round[]): string =>
   rounds.length === 0
@@ -77,16 +76,16 @@ export const explorationText = (
   const clean = [
     boundsLine('Also finished', alsoFinished),
     boundsLine(
-      `Not finished, with no violation in ${countText(bounds.states, 'state')} each`,
+      `Not finished, with no violation in ${formatCount(bounds.states, 'state')} each`,
       unfinished,
     ),
     `Kept in every state: ${namesOf(kept)}\n`,
   ];
   const { clients, nodes } = scenario;
   return [
-    `${protocol.title}: ${countText(nodes, 'server')}, ${countText(clients.length, 'client')}; at most ${faultsText(bounds)} in a run\n`,
+    `${protocol.title}: ${formatCount(nodes, 'server')}, ${formatCount(clients.length, 'client')}; at most ${faultsText(bounds)} in a run\n`,
     modifiedText(scenario, protocol),
-    `${countText(states, 'state')}, ${countText(moves, 'move')} between them, ${countText(depth, 'move')} deep. ${endText(end, bounds)}\n`,
+    `${formatCount(states, 'state')}, ${formatCount(moves, 'move')} between them, ${formatCount(depth, 'move')} deep. ${endText(end, bounds)}\n`,
     ...(broken === null ? clean : []),
     seen.length > 0 ? `Seen: ${namesOf(seen)}\n` : '',
     unseen.length > 0 ? `Not seen: ${namesOf(unseen)}\n` : '',

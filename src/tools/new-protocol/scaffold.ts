@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { titleFromId } from '../../kit/protocol/defaults.ts';
 
 /** The ID of the template for new protocols. */
 const template = 'failure-detector';
@@ -16,10 +17,6 @@ const inPascalCase = (name: string): string =>
 const inCamelCase = (name: string): string =>
   name.replace(/-(\w)/g, (_, c: string) => c.toUpperCase());
 
-/** Converts `my-protocol` to `My protocol`. */
-const asTitle = (name: string): string =>
-  (name.charAt(0).toUpperCase() + name.slice(1)).replaceAll('-', ' ');
-
 /** Substitutes the new protocol's name in a template file's text or path. */
 export const renamed = (text: string, name: string): string =>
   text
@@ -27,7 +24,7 @@ export const renamed = (text: string, name: string): string =>
     .replaceAll(template, name)
     .replaceAll(inCamelCase(template), inCamelCase(name))
     .replaceAll(inPascalCase(template), inPascalCase(name))
-    .replace(new RegExp(`${asTitle(template)}\\b`, 'g'), asTitle(name));
+    .replace(new RegExp(`${titleFromId(template)}\\b`, 'g'), titleFromId(name));
 
 const reserved =
   'await break case catch class const continue debugger default delete do else enum export extends false finally for function if implements import in instanceof interface let new null package private protected public return static super switch this throw true try typeof var void while with yield'.split(
@@ -89,7 +86,7 @@ export const scaffold = (root: string, name: string): void => {
   const list = join(root, 'src', 'protocols', 'index.ts');
   const line = `\n  {
     id: '${name}',
-    title: '${asTitle(name)}',
+    title: '${titleFromId(name)}',
     load: async () => (await import('./${name}/index.ts')).${inCamelCase(name)},
   },`;
   writeFileSync(list, readFileSync(list, 'utf8').replace(endOfList, `${line}${endOfList}`));

@@ -26,11 +26,8 @@ export const accessOf = (kind: Access['kind'], transaction: number, key: string)
 });
 
 /** Draws a read or a write by a transaction. */
-export const drawAccess = (
-  random: Random,
-  transaction: number,
-  items: readonly string[] = ITEMS,
-): Access => accessOf(random.pick(['read', 'write']), transaction, random.pick(items));
+export const drawAccess = (random: Random, transaction: number): Access =>
+  accessOf(random.pick(['read', 'write']), transaction, random.pick(ITEMS));
 
 /** Merges the steps of several transactions at random, keeping the order within each. */
 export const interleave = (random: Random, programs: readonly Schedule[]): Schedule => {
