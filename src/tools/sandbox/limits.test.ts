@@ -25,10 +25,6 @@ const failureOf = (parts: object) =>
     (error) => ({ message: error.message, line: locationOf(error)?.line }),
   );
 
-const describing = (members: string) => ({
-  members: `presentation: { describeNode: () => nodeDescription({ role: 'r', belief: 'b', fields: {}, ${members} }) },`,
-});
-
 describe('the sandbox', () => {
   it.each([
     [
@@ -82,11 +78,6 @@ describe('the sandbox', () => {
       10,
     ],
     [
-      'a colour in CSS',
-      describing("valueColour: 'url(https://example.com)'"),
-      /"valueColour", which must be a named colour/,
-    ],
-    [
       'a description without its parts',
       { members: 'presentation: { describeNode: () => ({}) },' },
       /result of describeNode lacks.*nodeDescription/,
@@ -119,6 +110,16 @@ describe('the sandbox', () => {
     const failure = await failureOf(parts);
     expect(failure?.message).toMatch(message);
     if (line !== undefined) expect(failure.line).toBe(line);
+  });
+
+  it('refuses a colour in CSS by name', async () => {
+    const copy = `{ id: 'a', place: { kind: 'key', key: 'x' }, value: '1', label: 'x=1', state: 'held', colour: 'url(https://example.com)' }`;
+    const { protocol, world } = await start({
+      members: `presentation: { holdings: () => ({ copies: [${copy}], places: [] }) },`,
+    });
+    expect(() => protocol.holdings(world.node('n1').state)).toThrow(
+      /"copies.0.colour", which must be a named colour/,
+    );
   });
 
   it('runs a variable outside functions that no step changes, and maths whose result is rounded', async () => {

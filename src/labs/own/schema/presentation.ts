@@ -73,7 +73,6 @@ const nodeDescription = shape({
     items: list(sentence),
     detail: label,
     isValueName: flag,
-    valueColour: colour,
     groups: list(shape({ name: label, epoch: number, leads: flag })),
     suspects: nodeIds,
     declaredFailed: nodeIds,

@@ -97,7 +97,7 @@ export default defineProtocol({
   ],
   presentation: {
     describeNode: ({ value, context }) =>
-      nodeDescription({ role: value, belief: 'is in term ' + context.term, epoch: context.term, leads: value === 'beating', replica: context.values, valueColour: 'good', fields: { seen: context.seen.size } }),
+      nodeDescription({ role: value, belief: 'is in term ' + context.term, epoch: context.term, leads: value === 'beating', replica: context.values, fields: { seen: context.seen.size } }),
     holdings: ({ context }) => storeHoldings(Object.entries(context.values), [], (key) => key === 'x'),
     topology: (input) => starTopology(input, ({ state }) => state.value === 'beating'),
     whyNot: (_, { others, reach }) => others.filter((id) => reach(id) !== 'open').map((id) => ({ question: 'Why?', answer: id + ' is away.' })),
