@@ -57,7 +57,8 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
       <button
         type="button"
         className={styles['face']}
-        aria-label={label}
+        // Voice control finds a button by its visible words.
+        aria-label={label.includes(text) ? label : `${label}, shown as ${text}`}
         aria-keyshortcuts="Delete"
         data-tip={text === drawn.label && state !== 'stale' ? undefined : label}
         // The second click of a double click would land on the reply.
