@@ -42,7 +42,8 @@ const untilReady = async (tab: Tab, view = 'window'): Promise<void> => {
   ).toBe(true);
 };
 
-const expectActionsInAddress = (tab: Tab, count: number, view = 'window') =>
+/** Waits until the address holds a number of actions. */
+export const expectActionsInAddress = (tab: Tab, count: number, view = 'window') =>
   expect
     .poll(async () => {
       const link = decodeLink(String(await tab.evaluate(`${view}.location.hash`)));

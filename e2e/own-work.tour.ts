@@ -1,0 +1,149 @@
+/* A run by hand, a user's machine and stored work, in Firefox and WebKit. */
+import { readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import { stampedId } from '../src/protocols/stamp.ts';
+import { STARTER } from '../src/session/own/starter.ts';
+import { expectActionsInAddress, type Tab } from './history-flows.ts';
+import { test } from './host.ts';
+import { drivers, withBrowser } from './system-browsers.ts';
+
+test.describe.configure({ timeout: 900_000 });
+
+/** WebDriver's codes for those keys. */
+const ENTER = '\uE007';
+const DELETE = '\uE017';
+
+const TEXT = 'document.body.innerText';
+
+const eventually = (tab: Tab, expression: string) =>
+  // A page that is loading cannot be asked.
+  expect.poll(() => tab.evaluate(expression).catch(String), { timeout: 120_000 });
+
+const untilSettled = (tab: Tab) =>
+  eventually(tab, `!window.isOld && document.documentElement.dataset.pending`).toBe('0');
+
+const reload = async (tab: Tab): Promise<void> => {
+  await tab.evaluate('void (window.isOld = setTimeout(() => location.reload()))');
+  await untilSettled(tab);
+};
+
+const buttonOf = (name: RegExp): string =>
+  `[...document.querySelectorAll('button:enabled')].find((each) => ${name}.test(each.ariaLabel ?? each.textContent))`;
+
+const focus = async (tab: Tab, element: string): Promise<void> => {
+  await untilSettled(tab);
+  await eventually(tab, `(${element}.focus(), document.activeElement === ${element})`).toBe(true);
+};
+
+/** Presses a key on a button. A click could miss a message that is still moving to its place. */
+const press = async (tab: Tab, name: RegExp, key = ENTER): Promise<void> => {
+  await focus(tab, buttonOf(name));
+  await tab.type(key);
+};
+
+/** Chooses a file with an expression's text, without the system's dialog. */
+const chooseFile = (tab: Tab, selector: string, text: string) =>
+  tab.evaluate(`((input, transfer) => {
+    transfer.items.add(new File([${text}], 'saved.json'));
+    input.files = transfer.files;
+    input.dispatchEvent(new Event('change', { bubbles: true }));
+  })(document.querySelector('${selector}'), new DataTransfer())`);
+
+const expectAborted = async (tab: Tab): Promise<void> => {
+  await eventually(tab, TEXT).toContain('It aborts');
+  await eventually(
+    tab,
+    `[...document.querySelectorAll('[data-by-hand] [aria-label^="Drop"]')].map((each) => each.ariaLabel).sort()`,
+  ).toEqual([
+    'Drop ABORT from n1 to n2',
+    'Drop ABORT from n1 to n3',
+    'Drop ABORT from n1 to n4',
+    'Drop PREPARE d=1 from n1 to n4',
+    'Drop YES from n3 to n1',
+  ]);
+  await eventually(tab, `document.querySelector('[aria-label^="n3, "]').ariaLabel`).toMatch(
+    /prepared/i,
+  );
+};
+
+const runByHand = async (tab: Tab, site: string): Promise<void> => {
+  await tab.goto(`${site}#/two-phase-commit/free-play?t=1`);
+  await press(tab, /^More$/);
+  await press(tab, /^By hand one message/);
+  await eventually(tab, TEXT).toContain('Time stands still');
+  await press(tab, /^Transaction/);
+  const message = /^Deliver .* from n1 to n3/;
+  await eventually(
+    tab,
+    `((button, { x, y, width, height } = button.getBoundingClientRect()) =>
+      button.contains(document.elementFromPoint(x + width / 2, y + height / 2)))(${buttonOf(message)})`,
+  ).toBe(true);
+  await press(tab, message);
+  await eventually(tab, TEXT).toContain('n3 receives');
+  await press(tab, /^Deliver .* from n1 to n2/, DELETE);
+  await eventually(tab, TEXT).toContain('is dropped');
+  await press(tab, /^Fire n1’s vote timeout/);
+  await expectAborted(tab);
+  await expectActionsInAddress(tab, 5);
+  await reload(tab);
+  await expectAborted(tab);
+};
+
+const saveAndOpen = async (tab: Tab): Promise<void> => {
+  // Keeps the file in the page, and out of the computer's downloads.
+  await tab.evaluate(`void (URL.createObjectURL = (blob) => { window.saved = blob; return ''; },
+    HTMLAnchorElement.prototype.click = () => {})`);
+  await press(tab, /^Share$/);
+  await eventually(tab, 'document.activeElement.tagName').toBe('INPUT');
+  await press(tab, /^File$/);
+  await press(tab, /^Save this run/);
+  await eventually(tab, 'window.saved?.type').toBe('application/json');
+  await chooseFile(tab, '[role=dialog] [type=file]', 'window.saved');
+  await eventually(tab, TEXT).toContain('A coordinator collects votes');
+  await eventually(tab, 'location.hash').toMatch(/\?t=0$/);
+  await expectActionsInAddress(tab, 5);
+};
+
+const runOwnMachine = async (tab: Tab, site: string): Promise<void> => {
+  const comment = '// 1 ';
+  const editor = `document.querySelector('[aria-label="Your code"]')`;
+  const primary = `document.querySelector('[aria-label^="n1, "]').ariaLabel`;
+  await tab.goto(`${site}#/write`);
+  await eventually(tab, primary).toMatch(/primary/i);
+  await focus(tab, editor);
+  await tab.type(comment);
+  await eventually(tab, `${editor}.textContent`).toContain(`${comment}// Every server`);
+  await tab.control(ENTER);
+  const id = stampedId('my-protocol', comment + STARTER);
+  await eventually(tab, 'location.hash').toContain(id);
+  await eventually(tab, primary).toMatch(/primary/i);
+  await press(tab, /^Partition$/);
+  await press(tab, /^Isolate the primary/);
+  await eventually(tab, `document.querySelector('[data-harm]').textContent`).toContain(
+    'Two primaries',
+  );
+  await reload(tab);
+  await eventually(tab, `${editor}.textContent`).toContain(`${comment}// Every server`);
+  await eventually(tab, `${buttonOf(/^Heal/)} !== undefined`).toBe(true);
+};
+
+const importProgress = async (tab: Tab, site: string): Promise<void> => {
+  const path = new URL('../src/tools/compatibility/released/work-2.0.0.json', import.meta.url);
+  const files: Record<string, string> = JSON.parse(readFileSync(path, 'utf8'));
+  await tab.goto(site + files['assignment-link.txt']);
+  await eventually(tab, TEXT).toContain('0 of 2 done');
+  await focus(tab, buttonOf(/^Import progress/));
+  await chooseFile(tab, ':focus + [type=file]', JSON.stringify(files['progress.json']));
+  await eventually(tab, TEXT).toContain('1 of 2 done');
+  await reload(tab);
+  await eventually(tab, TEXT).toContain('1 of 2 done');
+};
+
+for (const [name, driver] of Object.entries(drivers))
+  test(`${name} keeps a run by hand, a user’s machine and imported progress`, ({ baseURL }, info) =>
+    withBrowser(driver, info.outputPath('profile'), async (tab) => {
+      await test.step('by hand', () => runByHand(tab, `${baseURL}`));
+      await test.step('its file', () => saveAndOpen(tab));
+      await test.step('a machine', () => runOwnMachine(tab, `${baseURL}`));
+      await test.step('progress', () => importProgress(tab, `${baseURL}`));
+    }));
