@@ -4,9 +4,8 @@ import {
   useItemQuestion,
   useShownItemQuestion,
 } from '../lecture/item-question.ts';
-import { useSlideIndex } from '../lecture/slides.ts';
+import { useIsInClass } from '../lecture/slides.ts';
 import { shownSpan } from '../lecture/span.ts';
-import { usePageLayout } from '../page/layout.ts';
 import { useSession } from '../store.ts';
 import { markedQuestionAt, predictionsAt } from './predictions.ts';
 import { storyPositionOf } from './story-state.ts';
@@ -25,8 +24,7 @@ export const useIsAsking = (): boolean => {
 /** Returns the question that an audience has just left. One that was answered at this device gets feedback instead. */
 export const useMarkedQuestion = (): Prediction | null => {
   const question = useItemQuestion();
-  const isPresenting = usePageLayout((layout) => layout.isPresenting);
-  const isInClass = useSlideIndex() !== null || isPresenting;
+  const isInClass = useIsInClass();
   return useSession(({ answers, run }) => {
     if (question)
       return (itemQuestionStatus(run) ?? 'open') === 'open' ? null : (question.ask ?? null);

@@ -43,38 +43,58 @@ const TALL_CLUSTER = { servers: 7, height: 390 };
 const greatestScale = ({ height }: Size, servers: number): number =>
   servers < TALL_CLUSTER.servers ? GREATEST : clamp(height / TALL_CLUSTER.height, 1, GREATEST);
 
+const scaleToFit = (pixels: Size, units: Size): number =>
+  Math.min(pixels.width / units.width, pixels.height / units.height);
+
 /** The height in units at which five servers still stand on a circle. */
 const MIN_CIRCLE_HEIGHT = 339;
 
-const leastScale = (pixels: Size, servers: number, isPresenting: boolean): number => {
-  if (!isPresenting || servers > MAX_TRIED) return 1;
+const leastScaleInHall = (pixels: Size, servers: number): number => {
+  if (servers > MAX_TRIED) return 1;
   const legible = Math.min(LEGIBLE_IN_HALL, greatestScale(pixels, servers));
   // A wide stage that lends some height to a question shrinks its type only in proportion.
   if (pixels.width >= USUAL.width) return clamp(pixels.height / MIN_CIRCLE_HEIGHT, 1, legible);
-  const room = Math.min(pixels.width / MIN_PRESENTED.width, pixels.height / MIN_PRESENTED.height);
+  const room = scaleToFit(pixels, MIN_PRESENTED);
   return pixels.width >= LEGIBLE_IN_HALL * MIN_PRESENTED.width ? clamp(room, 1, legible) : 1;
 };
 
-/** The size in units that a circle needs with ample rows beside it, and with the shorter rows of a presentation. */
-const CIRCLE: Size = { width: 920, height: 500 };
-const PRESENTED_CIRCLE: Size = { width: 740, height: 420 };
+/** How large a stage is drawn for its viewers. */
+export interface Sizing {
+  /** The size in units that a circle needs with the rows beside it. */
+  readonly circle: Size;
+  readonly leastScale: (pixels: Size, servers: number) => number;
+  readonly wantedScale: (pixels: Size) => number;
+}
+
+/** The sizing for a reader at a screen. */
+export const DESK: Sizing = {
+  circle: { width: 920, height: 500 },
+  leastScale: () => 1,
+  wantedScale: (pixels) => scaleToFit(pixels, USUAL),
+};
+
+/** The sizing for a presentation, whose rows are shorter. */
+export const HALL: Sizing = {
+  circle: { width: 740, height: 420 },
+  leastScale: leastScaleInHall,
+  wantedScale: (pixels) =>
+    Math.max(scaleToFit(pixels, USUAL) * PRESENTED, scaleToFit(pixels, BESIDE_FIGURE)),
+};
 
 /** A page that fills a full HD screen may be projected, so its values have 28 px. */
 const FULL_HD = { width: 1_260, height: 750, scale: 1.65 };
 
 /** Returns the scale that leaves room for rows beside a circle, as far as the text stays legible. */
-export const circleScale = (pixels: Size, servers: number, isPresenting: boolean): number => {
-  const { width, height } = isPresenting ? PRESENTED_CIRCLE : CIRCLE;
-  return Math.max(
-    leastScale(pixels, servers, isPresenting),
+export const circleScale = (pixels: Size, servers: number, sizing: Sizing): number =>
+  Math.max(
+    sizing.leastScale(pixels, servers),
     pixels.width >= FULL_HD.width &&
       pixels.height >= FULL_HD.height &&
       servers < TALL_CLUSTER.servers
       ? FULL_HD.scale
       : 1,
-    Math.min(GREATEST, pixels.width / width, pixels.height / height),
+    Math.min(GREATEST, scaleToFit(pixels, sizing.circle)),
   );
-};
 
 /**
  * Returns CSS pixels per stage unit, at least 1. Text grows with the stage as long as nodes can still
@@ -83,15 +103,13 @@ export const circleScale = (pixels: Size, servers: number, isPresenting: boolean
 export const stageScale = (
   pixels: Size,
   servers: number,
-  isPresenting: boolean,
+  sizing: Sizing,
   detailAt: (units: Size) => Detail,
 ): number => {
-  const usual = Math.min(pixels.width / USUAL.width, pixels.height / USUAL.height);
-  const beside = Math.min(pixels.width / BESIDE_FIGURE.width, pixels.height / BESIDE_FIGURE.height);
-  const least = leastScale(pixels, servers, isPresenting);
+  const least = sizing.leastScale(pixels, servers);
   const most = Math.min(
     greatestScale(pixels, servers),
-    Math.max(least, isPresenting ? Math.max(usual * PRESENTED, beside) : usual),
+    Math.max(least, sizing.wantedScale(pixels)),
   );
   const scales = scalesFrom(most, least, servers);
   const sized = (scale: number): Size => ({

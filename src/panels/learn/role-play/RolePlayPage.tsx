@@ -4,7 +4,12 @@ import { MARKS } from '../../../hunt/role-play/marks.ts';
 import type { Direction } from '../../../session/page/controls.ts';
 import { viewExit } from '../../../session/page/step-key.ts';
 import { noteAtDecision, type OpenedRolePlay } from '../../../session/role-play/opened.ts';
-import { captionOf, resultOf } from '../../../session/role-play/page-text.ts';
+import {
+  captionOf,
+  presenterActionOf,
+  readerActionOf,
+  resultOf,
+} from '../../../session/role-play/page-text.ts';
 import type { RolePlayer, RolePlayState } from '../../../session/role-play/player.ts';
 import { SessionProvider } from '../../../session/store.ts';
 import { directionOf } from '../../../text/direction.ts';
@@ -132,7 +137,10 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
               )}
             </>
           )}
-          <RolePlaySteps player={player} isPresenting={mode === 'presenting'} />
+          <RolePlaySteps
+            player={player}
+            chooseAction={mode === 'presenting' ? presenterActionOf : readerActionOf}
+          />
         </main>
       </SessionProvider>
     </div>

@@ -2,7 +2,6 @@ import { useEffect, useRef } from 'react';
 import { type ActionRow, type Cell, describeCost } from '../../../narration/pairs.ts';
 import { formatWait } from '../../../narration/results.ts';
 import { traceWait } from '../../../narration/waits.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
 import type { Session } from '../../../session/store.ts';
 import { waitColourOf } from '../../../session/view/shown-wait.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -16,13 +15,12 @@ import { waitAxisOf } from '../../inspect/wait/wait-axis.ts';
 import { paletteOf } from '../caption/mention-colours.ts';
 import styles from './PairWaits.module.css';
 
-/** The greatest magnification on a slide. Both diagrams take less if only that shows them whole. */
-const PRESENTED_ZOOM = 1.35;
-
 interface PairWaitsProps {
   readonly row: ActionRow;
   readonly sessions: readonly Session[];
   readonly titles: readonly string[];
+  /** The greatest magnification. Both diagrams take less if only that shows them whole. */
+  readonly zoom: number;
   readonly onGoBack: () => void;
   readonly onOpenAlone: (side: number, cell: Cell) => void;
   readonly onClose: () => void;
@@ -36,6 +34,7 @@ export const PairWaits = ({
   row,
   sessions,
   titles,
+  zoom,
 }: PairWaitsProps) => {
   const sides = sessions.flatMap(({ store }, side) => {
     const state = store.getState();
@@ -47,7 +46,6 @@ export const PairWaits = ({
     return { cell, colour, side, wait, cost: describeCost(run, wait.request) };
   });
   const axis = waitAxisOf(sides.map(({ wait }) => wait));
-  const zoom = usePageLayout(({ isPresenting }) => (isPresenting ? PRESENTED_ZOOM : 1));
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
     // The row that had the focus has gone.

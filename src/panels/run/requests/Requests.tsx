@@ -2,7 +2,6 @@ import { useState } from 'react';
 import { awaitsResults } from '../../../narration/index.ts';
 import { shortenHistory } from '../../../narration/results.ts';
 import { isSeekingFar } from '../../../session/history/run-reader.ts';
-import { usePageLayout } from '../../../session/page/layout.ts';
 import { useSession } from '../../../session/store.ts';
 import {
   historyEntriesOf,
@@ -21,12 +20,16 @@ import { useRowRoom } from './use-row-room.ts';
 /** More rows would crowd out the figure. */
 const ROWS = { spacious: 5, compact: 3 } as const;
 
+export interface RequestsProps {
+  /** Keeps to fewer rows even in a tall window. */
+  readonly isCompact: boolean;
+}
+
 /** The end of the history, below the side view, kept current while the run plays. */
-export const Requests = () => {
+export const Requests = ({ isCompact }: RequestsProps) => {
   const run = useShownRun();
   const view = useSession(({ sideView }) => sideView);
-  const isPresenting = usePageLayout((state) => state.isPresenting);
-  const size = useIsSpacious() && !isPresenting && view !== 'states' ? 'spacious' : 'compact';
+  const size = useIsSpacious() && !isCompact && view !== 'states' ? 'spacious' : 'compact';
   const [showsAll, setShowsAll] = useState(false);
   const [rowRoom, observe] = useRowRoom();
   // A phone has Summary beside the caption.
