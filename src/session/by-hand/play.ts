@@ -11,7 +11,7 @@ const MOVE_MILLIS = 1_500;
 /** Creates Play for a run by hand, whose moves are too close together for the clock. `release` ends the standstill. */
 export const createPlayByHand = (
   store: StoreApi<SessionState>,
-  { drive, isPlaying, player, theRun, travel }: Playback,
+  { clockLink, drive, isPlaying, player, theRun, travel }: Playback,
   release: () => void,
 ) => {
   /** Takes over from the clock: shows the recorded moves one at a time, and rests after the last. */
@@ -42,10 +42,10 @@ export const createPlayByHand = (
 
   /** The position of the latest frame that the clock has played. */
   let playedEvents: number | null = null;
-  store.subscribe(({ companion, run }) => {
+  store.subscribe(({ run }) => {
     const fromEvent = playedEvents;
     playedEvents = run && isPlaying() ? run.eventCount : null;
-    if (run && isDrivenByHand(run) && isPlaying() && companion === null)
+    if (run && isDrivenByHand(run) && isPlaying() && !clockLink().isLinked)
       queueMicrotask(() => replayMoves(fromEvent ?? run.eventCount));
   });
 

@@ -31,17 +31,23 @@ const canTurn = ({ scenario, world }: Run, { ends }: Dial): boolean =>
     ...world.linkChanges,
   ].some((each) => !isScenery(scenario, each));
 
-const isObsolete = ({ companion, dial: shown, run, tree }: SessionState): boolean => {
+const isObsolete = (
+  { dial: shown, run, tree }: SessionState,
+  secondRun: () => Run | undefined,
+): boolean => {
   if (shown === null) return false;
   if (run === null || (shown.isSecond && !partnerOf(tree))) return true;
   // A pair's second cluster opens a little after the first.
-  const turned = shown.isSecond ? companion?.clock?.secondRun() : run;
+  const turned = shown.isSecond ? secondRun() : run;
   return turned !== undefined && !canTurn(turned, shown.dial);
 };
 
 /** Closes a session's dial whenever Heal, Undo or another page has removed its fault. */
-export const closeObsoleteDials = (store: StoreApi<SessionState>): void => {
+export const closeObsoleteDials = (
+  store: StoreApi<SessionState>,
+  secondRun: () => Run | undefined,
+): void => {
   store.subscribe((state) => {
-    if (isObsolete(state)) store.setState({ dial: null });
+    if (isObsolete(state, secondRun)) store.setState({ dial: null });
   });
 };

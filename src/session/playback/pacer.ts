@@ -29,14 +29,12 @@ export interface Pace {
 /** What the pace depends on, besides the session's state. */
 export interface PaceInput {
   readonly isDriven: boolean;
+  /** The runs of which the slowest sets the pace. */
+  readonly pacesetters: readonly Run[];
   readonly unreadMillis: () => number;
   /** The moment at which Play stops by itself. */
   readonly planned: { readonly atMicros: Micros; readonly awaitsCaption: boolean } | null;
 }
-
-/** Returns the runs of which the slowest sets the pace. */
-export const pacesettersOf = (run: Run, { companion }: SessionState): readonly Run[] =>
-  companion?.clock?.pacesetters() ?? [run];
 
 /** Eases Play's pace from frame to frame, within the limits of `pace.ts` and `speed-limit.ts`. */
 export class Pacer {
@@ -51,10 +49,9 @@ export class Pacer {
   /** Returns the pace after some real time. */
   adjust(run: Run, state: SessionState, input: PaceInput, millis: number): Pace {
     const { hasConstantSpeed, speed } = state;
-    const { isDriven, planned, unreadMillis } = input;
+    const { isDriven, pacesetters, planned, unreadMillis } = input;
     const isSteady = hasConstantSpeed || speed >= CONSTANT_SPEED_FROM;
     const isLimited = !isSteady && !isDriven && isHurried(run);
-    const pacesetters = pacesettersOf(run, state);
     const slowest = (factorOf: (run: Run) => number): number =>
       Math.min(...pacesetters.map(factorOf));
     const limit = (): number =>

@@ -2,7 +2,6 @@ import type { StoreApi } from 'zustand';
 import { type Clock, readClock } from '../../runtime/clock.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { isFollower } from '../companion.ts';
 import type { Relay } from '../paint/relay.ts';
 import type { Moment, SessionState } from '../state.ts';
 import { accountStopAfter } from '../story/account-stops.ts';
@@ -10,6 +9,7 @@ import { pendingCommentary } from '../story/added-stops.ts';
 import { stopAfter } from '../story/story-state.ts';
 import { monitorViolations } from '../verdicts/violation-stops.ts';
 import { advanceUntil, advanceWithin, FRAME_BUDGET_MILLIS } from './advance.ts';
+import type { ClockLink } from './clock-link.ts';
 import { Pacer } from './pacer.ts';
 import { followPlayCaption } from './play-caption.ts';
 import { frameTarget, LONGEST_FRAME_MILLIS, type Player, positionOf } from './player.ts';
@@ -35,6 +35,7 @@ export const createPlaying = (
   store: StoreApi<SessionState>,
   relay: Relay,
   player: Player,
+  clockLink: () => ClockLink,
   steering: Steering,
   stopping: Stopping,
   { showError, showPlayed }: Reporting,
@@ -60,6 +61,8 @@ export const createPlaying = (
     store,
     () => driver !== null,
     () => player.getSnapshot().context.isHeld,
+    // A pair has a caption of its own.
+    () => clockLink().isLinked,
     relay,
   );
 
@@ -78,10 +81,11 @@ export const createPlaying = (
       stopAfter(run, positionMicros) ?? (isDriven ? null : accountStopAfter(run, positionMicros));
     const planned = stopping.plannedStopOf(run);
     const { unreadMillis } = caption;
+    const pacesetters = clockLink().pacesetters(run);
     return {
       stop,
       planned,
-      pace: pacer.adjust(run, get(), { isDriven, planned, unreadMillis }, millis),
+      pace: pacer.adjust(run, get(), { isDriven, pacesetters, planned, unreadMillis }, millis),
       lastMicros: Math.min(stop?.atMicros ?? endMicros, planned?.atMicros ?? endMicros),
       isLeaping: nextLeap !== null,
     };
@@ -145,7 +149,7 @@ export const createPlaying = (
     const target = Math.min(leapMicros ?? Math.max(pacedMicros, due?.micros ?? 0), leg.lastMicros);
     const budgetMillis = Math.max(FRAME_BUDGET_MILLIS, CATCH_UP_SHARE * (due?.millis ?? 0));
     const { eventCount } = run;
-    const secondRun = get().companion?.clock?.secondRun();
+    const secondRun = clockLink().secondRun();
     const hasArrived = run.live(() =>
       mustBrake !== null && leapMicros === null
         ? advanceUntil(run, target, clock, mustBrake, secondRun, budgetMillis)
@@ -181,9 +185,9 @@ export const createPlaying = (
    */
   const catchUp = (options: CatchUpOptions = {}): void => {
     const { isStop = false, mostMicros = Number.POSITIVE_INFINITY } = options;
-    const { companion } = get();
+    const { catchUpFollower, catchUpLeader } = clockLink();
     const run = runBehindStage();
-    if (isFollower(companion)) companion?.catchUp(options);
+    catchUpLeader(options);
     if (run === null) return;
     if (isStop) relay.beginStop();
     const leg = planLeg(run, 0);
@@ -196,7 +200,7 @@ export const createPlaying = (
     });
     // An action publishes these events with its own.
     if (isStop) showPlayed();
-    companion?.catchUp(options);
+    catchUpFollower();
   };
 
   /** Returns where Play goes on in an edited run: if that is the present moment, then after catching up. */

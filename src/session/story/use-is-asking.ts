@@ -1,30 +1,38 @@
+import type { Run } from '../../sim/run/run.ts';
 import type { Prediction } from '../../sim/scenario/scenario.ts';
 import {
   itemQuestionStatus,
   useItemQuestion,
   useShownItemQuestion,
 } from '../lecture/item-question.ts';
-import { useIsInClass } from '../lecture/slides.ts';
+import { useSlideIndex } from '../lecture/slides.ts';
 import { shownSpan } from '../lecture/span.ts';
+import { usePageLayout } from '../page/layout.ts';
 import { useSession } from '../store.ts';
 import { markedQuestionAt, predictionsAt } from './predictions.ts';
 import { storyPositionOf } from './story-state.ts';
 
-/** Returns whether a question is open, in which case the page hides conclusions that would answer it. */
-export const useIsAsking = (): boolean => {
+/** Returns whether a pair or a lecture's item asks a question, or else whether the run's story passes a test. */
+export const useQuestionTest = (testStory: (run: Run) => boolean): boolean => {
   const question = useShownItemQuestion();
   return useSession(({ companion, run }) => {
     if (companion) return companion.isAsking();
-    if (question) return true;
-    const place = run === null ? null : storyPositionOf(run);
-    return place !== null && predictionsAt(place, {}).asked !== null;
+    return Boolean(question) || (run !== null && testStory(run));
   });
 };
+
+/** Returns whether a question is open, in which case the page hides conclusions that would answer it. */
+export const useIsAsking = (): boolean =>
+  useQuestionTest((run) => {
+    const position = storyPositionOf(run);
+    return position !== null && predictionsAt(position, {}).asked !== null;
+  });
 
 /** Returns the question that an audience has just left. One that was answered at this device gets feedback instead. */
 export const useMarkedQuestion = (): Prediction | null => {
   const question = useItemQuestion();
-  const isInClass = useIsInClass();
+  const isPresenting = usePageLayout((layout) => layout.isPresenting);
+  const isInClass = useSlideIndex() !== null || isPresenting;
   return useSession(({ answers, run }) => {
     if (question)
       return (itemQuestionStatus(run) ?? 'open') === 'open' ? null : (question.ask ?? null);

@@ -1,19 +1,15 @@
-import { useShownItemQuestion } from '../lecture/item-question.ts';
 import { shownSpan } from '../lecture/span.ts';
-import { useSession } from '../store.ts';
 import { storyPositionOf } from './story-state.ts';
+import { useQuestionTest } from './use-is-asking.ts';
 
 /** Stops this close before a question usually set up the situation that it asks about. */
 const SET_UP_MICROS = 200_000;
 
 /** Returns whether a question is open or imminent, in which case the page hides availability labels. */
-export const useIsNearQuestion = (): boolean => {
-  const question = useShownItemQuestion();
-  return useSession(({ companion, run }) => {
-    if (companion) return companion.isAsking();
-    if (question) return true;
-    const position = run === null ? null : storyPositionOf(run);
-    if (run === null || position === null || position.isOver) return false;
+export const useIsNearQuestion = (): boolean =>
+  useQuestionTest((run) => {
+    const position = storyPositionOf(run);
+    if (position === null || position.isOver) return false;
     const endMicros = shownSpan(run.scenario)?.end?.atMicros ?? run.scenario.untilMicros;
     return position.stops.some(
       ({ ask, atMicros }) =>
@@ -22,4 +18,3 @@ export const useIsNearQuestion = (): boolean => {
         atMicros <= Math.min(run.nowMicros + SET_UP_MICROS, Math.max(run.nowMicros, endMicros)),
     );
   });
-};

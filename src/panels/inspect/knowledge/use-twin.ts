@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import type { Twin } from '../../../narration/local.ts';
 import { canOfferOtherRun, searchOtherRun } from '../../../session/branches/other-run.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
-import { session, useOwnSession, useSession } from '../../../session/store.ts';
+import { leaderOf, session, useOwnSession, useSession } from '../../../session/store.ts';
 import { useIsNearQuestion } from '../../../session/story/use-is-near-question.ts';
 import type { NodeId } from '../../../sim/data/identifiers.ts';
 import { useAsync } from '../../common/use-async.ts';
@@ -14,7 +14,7 @@ export const useTwin = (id: NodeId): Twin | null => {
   const hasOnlyColumn = usePageLayout(({ pictures }) => pictures === 'side');
   const isInColumn = useSession(({ inspectorPlace }) => inspectorPlace === 'column');
   // Only the page's own run, or its pair, has a strip that leads back.
-  const isOnPage = useSession(({ companion }) => own === session || companion !== null);
+  const isOnPage = leaderOf(own) === session;
   const isAllowed = !useIsNearQuestion() && !(isInColumn && hasOnlyColumn) && isOnPage;
   const scenario = useSession(({ run }) => run?.scenario);
   const moment = useSession((state) =>

@@ -1,0 +1,40 @@
+import type { Run } from '../../sim/run/run.ts';
+import type { Strain } from './strain.ts';
+import type { Bearing, CatchUpOptions } from './trajectory.ts';
+
+/** The link between a session's clock and the other cluster of a pair. The first cluster keeps the time for both. */
+export interface ClockLink {
+  readonly isLinked: boolean;
+  /** True in the second cluster, which never advances by itself. */
+  readonly isFollower: boolean;
+  /** Returns the run of the cluster that follows this clock. */
+  readonly secondRun: () => Run | undefined;
+  /** Returns the runs of which the slowest sets the pace of Play. */
+  readonly pacesetters: (own: Run) => readonly Run[];
+  /** Brings the second cluster to the time of the first, and draws it. */
+  readonly frame: (elapsedMillis: number, strain: Strain) => void;
+  readonly isBusy: () => boolean;
+  /** Replaces Next and Back: goes to the neighbouring stop of either cluster. Returns false if there is none. */
+  readonly step?: (direction: 'next' | 'back') => boolean;
+  /** Returns the clock of the first cluster while the second is at the same time. */
+  readonly leaderBearing: () => Bearing | null;
+  /** Has the first cluster catch up with the stage. */
+  readonly catchUpLeader: (options: CatchUpOptions) => void;
+  /** Brings the second cluster to where the first has caught up. */
+  readonly catchUpFollower: () => void;
+}
+
+const doNothing = (): void => {};
+
+/** The link of a cluster that is alone. */
+export const UNLINKED: ClockLink = {
+  isLinked: false,
+  isFollower: false,
+  secondRun: () => undefined,
+  pacesetters: (own) => [own],
+  frame: doNothing,
+  isBusy: () => false,
+  leaderBearing: () => null,
+  catchUpLeader: doNothing,
+  catchUpFollower: doNothing,
+};
