@@ -67,43 +67,54 @@ export class Grid {
   }
 
   /**
-   * Visits cells that share a side, cheapest first, until one is a goal. `costOf` returns the total cost
-   * of reaching a cell from its neighbour, or infinity if it cannot be entered.
+   * Visits cells that share a side, cheapest first, until one is a goal or costs more than `maxCost`. `costOf`
+   * returns the total cost of reaching a cell from its neighbour, or infinity if it cannot be entered.
    */
   #flood(
     sources: readonly number[],
     costOf: (cell: number, origin: number, costBefore: number) => number,
     isGoal: (cell: number) => boolean = () => false,
+    maxCost = Number.POSITIVE_INFINITY,
   ) {
-    const costs = new Float64Array(this.count).fill(Number.POSITIVE_INFINITY);
-    const previous = new Int32Array(this.count).fill(-1);
-    const origins = new Int32Array(this.count);
-    const isDone = new Uint8Array(this.count);
+    const { columns, count } = this;
+    const costs = new Float64Array(count).fill(Number.POSITIVE_INFINITY);
+    const previous = new Int32Array(count).fill(-1);
+    const origins = new Int32Array(count);
+    const isDone = new Uint8Array(count);
     // Costs are small, so one bucket for each whole number serves as the priority queue.
     const buckets = [[...sources]];
     for (const cell of sources) [costs[cell], origins[cell]] = [0, cell];
-    for (let level = 0; level < buckets.length; level++)
+    let level = 0;
+    const enter = (next: number, cell: number): void => {
+      if (next < 0 || next >= count || isDone[next] === 1) return;
+      const origin = origins[cell] ?? cell;
+      const cost = costOf(next, origin, costs[cell] ?? 0);
+      if (cost >= (costs[next] ?? 0)) return;
+      costs[next] = cost;
+      previous[next] = cell;
+      origins[next] = origin;
+      const bucket = Math.max(level, Math.round(cost));
+      buckets[bucket] ??= [];
+      buckets[bucket].push(next);
+    };
+    for (; level < buckets.length && level <= maxCost; level++)
       for (const cell of buckets[level] ?? []) {
         if (isDone[cell] === 1) continue;
         isDone[cell] = 1;
         if (isGoal(cell)) return { costs, previous, origins, goal: cell };
-        const column = cell % this.columns;
-        const left = column === 0 ? -1 : cell - 1;
-        const right = column === this.columns - 1 ? -1 : cell + 1;
-        for (const next of [left, right, cell - this.columns, cell + this.columns]) {
-          if (next < 0 || isDone[next] !== 0) continue;
-          const origin = origins[cell] ?? cell;
-          const cost = costOf(next, origin, costs[cell] ?? 0);
-          if (cost >= (costs[next] ?? 0)) continue;
-          costs[next] = cost;
-          previous[next] = cell;
-          origins[next] = origin;
-          const bucket = Math.max(level, Math.round(cost));
-          buckets[bucket] ??= [];
-          buckets[bucket].push(next);
-        }
+        if (cell % columns > 0) enter(cell - 1, cell);
+        if (cell % columns < columns - 1) enter(cell + 1, cell);
+        enter(cell - columns, cell);
+        enter(cell + columns, cell);
       }
     return { costs, previous, origins, goal: -1 };
+  }
+
+  #distanceBetween(cell: number, source: number): number {
+    const { columns } = this;
+    const across = (cell % columns) - (source % columns);
+    const down = Math.floor(cell / columns) - Math.floor(source / columns);
+    return this.side * Math.sqrt(across * across + down * down);
   }
 
   /**
@@ -112,15 +123,19 @@ export class Grid {
    */
   grow(
     sources: readonly number[],
-    isFree: (cell: number, source: number) => boolean = () => false,
+    isFree: (cell: number, source: number) => boolean,
   ): { readonly origins: Int32Array; readonly distances: Float64Array } {
-    const { columns } = this;
-    const { origins, costs } = this.#flood(sources, (cell, source) => {
-      const across = (cell % columns) - (source % columns);
-      const down = Math.floor(cell / columns) - Math.floor(source / columns);
-      return isFree(cell, source) ? 0 : this.side * Math.sqrt(across * across + down * down);
-    });
+    const { origins, costs } = this.#flood(sources, (cell, source) =>
+      isFree(cell, source) ? 0 : this.#distanceBetween(cell, source),
+    );
     return { origins, distances: costs };
+  }
+
+  /** Returns each cell's distance from the sources in stage units. Beyond `reach`, it may be infinite. */
+  distancesFrom(sources: readonly number[], reach: number): Float64Array {
+    const costOf = (cell: number, source: number): number => this.#distanceBetween(cell, source);
+    // A cell within reach can be entered from a neighbour that is just beyond it.
+    return this.#flood(sources, costOf, undefined, reach + this.side).costs;
   }
 
   /** Returns the corners of the cheapest path from a source to a goal, or null if there is none. */
@@ -129,7 +144,7 @@ export class Grid {
     isGoal: (cell: number) => boolean,
     weightOf: (cell: number) => number,
   ): readonly Point[] | null {
-    const { previous, goal } = this.#flood(
+    const { costs, previous, goal } = this.#flood(
       sources,
       (cell, _, before) => before + weightOf(cell),
       isGoal,
@@ -138,17 +153,18 @@ export class Grid {
     const cells = [goal];
     for (let cell = previous[goal] ?? -1; cell !== -1; cell = previous[cell] ?? -1)
       cells.unshift(cell);
-    const weigh = (along: readonly number[]): number =>
-      along.slice(1).reduce((sum, cell) => sum + weightOf(cell), 0);
+    const isShortCut = (from: number, to: number): boolean => {
+      let spare = (costs[to] ?? 0) - (costs[from] ?? 0);
+      return this.cellsAlong([this.centreOf(from), this.centreOf(to)]).every((cell, index) => {
+        if (index > 0) spare -= weightOf(cell);
+        return spare >= 0;
+      });
+    };
     const corners: Point[] = [];
     for (let from = 0; from < cells.length; ) {
-      const start = this.centreOf(cells[from] ?? goal);
-      corners.push(start);
-      const furthest = cells.findLastIndex(
-        (cell, to) =>
-          to <= from + 1 ||
-          weigh(this.cellsAlong([start, this.centreOf(cell)])) <= weigh(cells.slice(from, to + 1)),
-      );
+      const start = cells[from] ?? goal;
+      corners.push(this.centreOf(start));
+      const furthest = cells.findLastIndex((cell, to) => to <= from + 1 || isShortCut(start, cell));
       from = Math.max(from + 1, furthest);
     }
     return corners;

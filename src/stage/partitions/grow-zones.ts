@@ -76,7 +76,8 @@ class Claims {
   }
 
   #weightsFor(group: number): (cell: number) => number {
-    const { distances } = this.#grid.grow(this.cellsOf((other) => other !== group));
+    const others = this.cellsOf((other) => other !== group);
+    const distances = this.#grid.distancesFrom(others, GOOD_GAP);
     return (cell) => {
       if (this.owners[cell] === group) return 1;
       const gap = distances[cell] ?? 0;
@@ -128,10 +129,11 @@ const lengthOf = (line: readonly Point[]): number =>
 export const growZones = (sites: readonly Site[], size: Size, cellSide = CELL): Zones => {
   const grid = new Grid(size, cellSide);
   const groups = [...new Set(sites.map(({ group }) => group))];
+  // A lone node claims no way to another.
+  const joined = groups.filter((group) => sites.filter((site) => site.group === group).length > 1);
   const attempt = (order: readonly number[], linksFirst: boolean) => {
     const claims = new Claims(grid, sites);
     for (const group of order) {
-      if (sites.filter((site) => site.group === group).length < 2) continue;
       claims.joinNodes(group);
       if (linksFirst) claims.claimLinks(group);
     }
@@ -151,8 +153,9 @@ export const growZones = (sites: readonly Site[], size: Size, cellSide = CELL): 
     const cost = length + claims.blockedLinks * LINK_WORTH + extraPieces * PIECE_WORTH;
     return { zones, cost, isWhole: extraPieces === 0 };
   };
+  if (joined.length < 2) return attempt(joined, true).zones;
   const bestOf = (linksFirst: boolean) => {
-    const [one, other] = [attempt(groups, linksFirst), attempt(groups.toReversed(), linksFirst)];
+    const [one, other] = [attempt(joined, linksFirst), attempt(joined.toReversed(), linksFirst)];
     return other.cost < one.cost ? other : one;
   };
   const usual = bestOf(true);

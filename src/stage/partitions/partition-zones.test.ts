@@ -1,8 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { connectedComponents, linkKey, linksOf } from '../../narration/cluster/partitions.ts';
 import { insidePolygon } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { planStage } from '../layout/stage-plan.ts';
+import { Grid } from './grid.ts';
 import { partitionZones } from './partition-zones.ts';
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9'];
@@ -21,6 +22,12 @@ const cutOff = (side: readonly string[]) =>
 describe('the zones of a partitioned cluster', () => {
   it('do not exist without a partition', () => {
     expect(partitionZones(layout, connectedComponents(members, new Set()))).toBeNull();
+  });
+
+  it('flood the whole stage once for each order in which the sides can claim it', () => {
+    const grow = vi.spyOn(Grid.prototype, 'grow');
+    partitionZones(layout, connectedComponents(members, cutOff(['n1', 'n5'])));
+    expect(grow).toHaveBeenCalledTimes(2);
   });
 
   it('contain every node of their side, for any partition of nine servers and two clients', () => {

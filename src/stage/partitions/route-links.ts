@@ -61,8 +61,8 @@ export const withLinksInZones = (
   const { radius } = layout.metrics;
   let weights: Float64Array | undefined;
   const weigh = (): Float64Array => {
-    const { distances } = grid.grow(boundaries.flatMap(({ line }) => grid.cellsAlong(line)));
-    const all = distances.map((far) => {
+    const onBoundary = boundaries.flatMap(({ line }) => grid.cellsAlong(line));
+    const all = grid.distancesFrom(onBoundary, CLEARANCE).map((far) => {
       if (far === 0) return Number.POSITIVE_INFINITY;
       return far < CLEARANCE ? NEAR_BOUNDARY_WEIGHT : 1;
     });

@@ -62,7 +62,14 @@ const outerEdges = (grid: Grid, groups: Int32Array): Map<number, GroupEdge[]> =>
       : (groups[row * columns + column] ?? -1);
   const edges = new Map<number, GroupEdge[]>();
   groups.forEach((group, cell) => {
-    const [x, y] = [cell % columns, Math.floor(cell / columns)];
+    const x = cell % columns;
+    const y = Math.floor(cell / columns);
+    const isInner =
+      groupAt(x, y - 1) === group &&
+      groupAt(x + 1, y) === group &&
+      groupAt(x, y + 1) === group &&
+      groupAt(x - 1, y) === group;
+    if (isInner) return;
     const own = edges.get(group) ?? [];
     edges.set(group, own);
     const add = (beyond: number, fromX: number, fromY: number, toX: number, toY: number): void => {
