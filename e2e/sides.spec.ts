@@ -41,12 +41,17 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const)
     await page.emulateMedia({ reducedMotion });
     await openLink(page, '#/raft/playground?t=1.5');
     const seen = await stageOf(page).evaluateHandle((stage) => {
-      const changes: MutationRecord[] = [];
-      new MutationObserver((records) => changes.push(...records)).observe(stage, {
+      const changes: string[] = [];
+      const record = () => getComputedStyle(stage.querySelector('[data-node] text')).textRendering;
+      new MutationObserver((records) => changes.push(...records.map(record))).observe(stage, {
         attributeFilter: ['data-gliding'],
       });
       return changes;
     });
     await splitOffTwo(page);
-    expect(await seen.evaluate(({ length }) => length)).toBe(reducedMotion === 'reduce' ? 0 : 2);
+    // Other text would be shaped again in each frame of the glide.
+    const renderings = (await seen.jsonValue()).map((each) => each.toLowerCase());
+    expect(renderings).toEqual(
+      reducedMotion === 'reduce' ? [] : ['geometricprecision', 'optimizelegibility'],
+    );
   });
