@@ -132,3 +132,11 @@ test('a server’s panel shows its body only once that is fitted', async ({ page
   });
   expect([...new Set(frames)]).toEqual(['opening', expect.any(Number)]);
 });
+
+test('a server’s panel opens without a download once the page has settled', async ({ page }) => {
+  await openPaused(page, '#/dynamo/free-play?t=1');
+  await waitUntilSettled(page, { includesPrefetch: true });
+  await page.route('**/assets/*', () => {});
+  await nodeOf(page, 'n2').dispatchEvent('click');
+  await expect(page.locator('[data-density] [data-variable]').first()).toBeVisible();
+});

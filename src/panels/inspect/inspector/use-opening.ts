@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useLayoutEffect, useState } from 'react';
 import { usePending } from '../../../ui/pending.ts';
 
 /**
@@ -11,9 +11,9 @@ export const OPENING = { header: 0, variables: 1, step: 2, density: 3, shown: 4 
 export const useOpening = (isGradual: boolean): number => {
   const [opening, setOpening] = useState<number>(isGradual ? OPENING.header : OPENING.shown);
   usePending(opening < OPENING.shown);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (opening === OPENING.shown) return undefined;
-    // React renders this in a task after the frame.
+    // React renders this in a task after the frame. On a busy page, a passive effect would miss that frame.
     const frame = requestAnimationFrame(() => setOpening(opening + 1));
     return () => cancelAnimationFrame(frame);
   }, [opening]);

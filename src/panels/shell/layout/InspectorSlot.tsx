@@ -3,11 +3,12 @@ import type { InspectorProps } from '../../inspect/inspector/Inspector.tsx';
 import { PanelBoundary } from '../errors/PanelBoundary.tsx';
 import styles from './InspectorSlot.module.css';
 
-const Inspector = lazyComponent(
+/** The selection's panel, without its slot. */
+export const Inspector = lazyComponent(
   async () => (await import('../../inspect/inspector/Inspector.tsx')).Inspector,
 );
 
-/** The selection's panel, which loads when it opens. It fills its container, or floats at the container's right edge. */
+/** The selection's panel, which loads when it opens unless it was prefetched. It fills its container, or floats at the container's right edge. */
 export const InspectorSlot = ({
   isFloating = false,
   ...props
