@@ -79,6 +79,19 @@ it('is idle only once every part has shown an action', async () => {
   expect(heard.slice(-2)).toEqual(['panel 0→2', 'idle']);
 });
 
+it('tells the panels of a forecast’s end in a later task than the stage, and leaves an action its order', async () => {
+  const { act, change, heard, relay } = setUp();
+  relay.beginFollowing();
+  change();
+  expect([heard.splice(0), relay.isBusy()]).toEqual([['stage 0→1'], true]);
+  vi.advanceTimersByTime(1);
+  expect([heard.splice(0), relay.isBusy()]).toEqual([['marks 0→1', 'panel 0→1'], false]);
+  await act();
+  relay.beginFollowing();
+  vi.advanceTimersByTime(1);
+  expect([heard, relay.awaitsPaint()]).toEqual([['stage 1→3'], true]);
+});
+
 it('gives work a task after the frame, unless an action comes first', async () => {
   const { act, heard, relay } = setUp();
   relay.afterFrame(() => heard.push('forecast'));

@@ -39,3 +39,15 @@ it.each(['raft', 'zab', 'paxos'])('no frame of Play computes a forecast, in %s',
   for (let frame = 0; frame < 2; frame++) await stage.frame();
   expect(isForecasting(run())).toBe(false);
 });
+
+it.each([
+  ['during Play', true, 1],
+  ['unless the run is paused', false, 0],
+])('the panels follow the end of a forecast in their own tasks %s', async (_, plays, count) => {
+  const { run, session, stage } = await startPlaying('two-phase-commit');
+  const beginFollowing = vi.spyOn(session.relay, 'beginFollowing');
+  writeNow(undefined, session);
+  if (!plays) session.pause();
+  while (isForecasting(run())) await stage.frame();
+  expect(beginFollowing).toHaveBeenCalledTimes(count);
+});
