@@ -1,30 +1,32 @@
 import { useCallback } from 'react';
 import { useSession } from '../../../session/store.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { standalone } from '../../../standalone/page.ts';
 import { mayBeMetered } from '../../../ui/metered.ts';
 import { whenSettled } from '../../../ui/when-idle.ts';
 import { useAsync } from '../../common/use-async.ts';
 import { Inspector } from './InspectorSlot.tsx';
 
+const prefetch = async (protocol: Protocol | undefined, signal: AbortSignal): Promise<void> => {
+  if (protocol === undefined || standalone) return;
+  await whenSettled();
+  if (signal.aborted || mayBeMetered()) return;
+  // The panel shows a failure when it opens.
+  await Promise.allSettled([
+    Inspector.preload(),
+    import('../../inspect/inspector/Inspector.tsx').then(({ loadPanelData }) =>
+      loadPanelData(protocol),
+    ),
+  ]);
+};
+
 /** Downloads a server's panel once the page has settled, where one click opens it. That click would wait for two downloads in turn. */
 export const useInspectorPrefetch = (): void => {
   const protocol = useSession(({ inspectorPlace, route, run }) =>
     inspectorPlace === 'column' && route.kind === 'run' ? run?.protocol : undefined,
   );
-  const prefetch = useCallback(
-    async (signal: AbortSignal): Promise<void> => {
-      if (protocol === undefined || standalone) return;
-      await whenSettled();
-      if (signal.aborted || mayBeMetered()) return;
-      // The panel shows a failure when it opens.
-      await Promise.allSettled([
-        Inspector.preload(),
-        import('../../inspect/inspector/Inspector.tsx').then(({ loadPanelData }) =>
-          loadPanelData(protocol),
-        ),
-      ]);
-    },
-    [protocol],
+  useAsync(
+    useCallback((signal) => prefetch(protocol, signal), [protocol]),
+    'prefetching',
   );
-  useAsync(prefetch, 'prefetching');
 };
