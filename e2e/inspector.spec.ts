@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { axeViolationsInBothThemes, seriousAxeViolations } from './axe.ts';
 import { nodeOf, openLink, openPaused, shownSeconds, stageOf, toldOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
+import { waitUntilSettled } from './settled.ts';
 
 const RAFT = '#/raft/free-play?t=1';
 const RAFT_AFTER_WRITE =
@@ -13,9 +14,12 @@ const clickServer = (page: Page, id: string) =>
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
-test('one click shows a whole server, which loads on demand, and the stage does not move', async ({
+test('one click shows a whole server, which Save-Data loads on demand, and the stage does not move', async ({
   page,
 }) => {
+  await page.addInitScript(
+    `Object.defineProperty(navigator.connection, 'saveData', { value: true })`,
+  );
   const scripts: Promise<string>[] = [];
   page.on(
     'response',
@@ -27,6 +31,7 @@ test('one click shows a whole server, which loads on demand, and the stage does 
   const boxes = () =>
     Promise.all([stageOf(page), toldOf(page, 'n1')].map((each) => each.boundingBox()));
   const before = await boxes();
+  await waitUntilSettled(page, { includesPrefetch: true });
   expect(await isLoaded()).toBe(false);
   await clickServer(page, 'n3');
   await expect(panelOf(page, 'n3').getByText('Timers')).toBeInViewport({ ratio: 1 });

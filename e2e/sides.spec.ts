@@ -42,7 +42,8 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const)
     await openLink(page, '#/raft/playground?t=1.5');
     const seen = await stageOf(page).evaluateHandle((stage) => {
       const changes: string[] = [];
-      const record = () => getComputedStyle(stage.querySelector('[data-node] text')).textRendering;
+      const record = () =>
+        getComputedStyle(stage.querySelector('[data-node="n1"] text')).textRendering;
       new MutationObserver((records) => changes.push(...records.map(record))).observe(stage, {
         attributeFilter: ['data-gliding'],
       });
