@@ -130,12 +130,10 @@ test('an animated reorganisation ends in the same picture as no animation', asyn
     drawingOf(page)
       .locator('rect')
       .evaluateAll((all) =>
-        all
-          .map((each) => {
-            const { x, y } = each.getBoundingClientRect();
-            return `${Math.round(x)} ${Math.round(y)} ${getComputedStyle(each).fillOpacity}`;
-          })
-          .sort(),
+        all.map((each) => {
+          const { x, y } = each.getBoundingClientRect();
+          return { x, y, opacity: getComputedStyle(each).fillOpacity };
+        }),
       );
   const reorganise = async (
     page: Page,
@@ -157,7 +155,15 @@ test('an animated reorganisation ends in the same picture as no animation', asyn
   await expect(async () => {
     const exact = await boxes(still);
     expect(exact).not.toEqual([]);
-    expect(await boxes(animated)).toEqual(exact);
+    const moved = await boxes(animated);
+    expect(moved).toHaveLength(exact.length);
+    const near = ({ x, y, opacity }) => ({
+      x: expect.closeTo(x, 0),
+      y: expect.closeTo(y, 0),
+      opacity,
+    });
+    expect(moved).toEqual(expect.arrayContaining(exact.map(near)));
+    expect(exact).toEqual(expect.arrayContaining(moved.map(near)));
   }).toPass({ timeout: 20_000 });
 });
 
