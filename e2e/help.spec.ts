@@ -6,7 +6,7 @@ test('Help serves the manual and follows links between its pages', async ({ page
   await page.goto('./#/help');
   await expect(page.getByRole('main')).toContainText(`Version ${packageVersion}.`);
   await page.getByRole('link', { name: 'Teaching', exact: true }).click();
-  await page.getByRole('link', { name: 'embed it' }).click();
+  await page.getByRole('link', { name: 'Embed', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Embedding', exact: true })).toBeInViewport();
   expect(await seriousAxeViolations(page)).toEqual([]);
   await page.goto('./#/help/formats');
