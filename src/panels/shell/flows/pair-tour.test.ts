@@ -90,6 +90,17 @@ it.each(Object.keys(WRITTEN_STOPS))('the remote plays %s to its table, and back'
   expect(showsTable()).toBe(false);
 });
 
+it('Back returns to the table of a pair in which the lecturer has crashed a server', async () => {
+  await present();
+  await lecture('#/pair/who-was-told');
+  await press('next');
+  session.intervene({ kind: 'kill', node: 'n3' });
+  for (let count = 0; count < 30 && !showsTable(); count++) await press('next');
+  await leaveAndReturn();
+  await press('back');
+  expect(showsTable()).toBe(false);
+});
+
 it('outside a lecture the main button takes the repair, which Undo and links follow', async () => {
   const [question, answer] = textsOf('who-answers').slice(-3);
   const page = await open('#/pair/who-answers?t=4.3');
