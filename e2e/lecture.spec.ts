@@ -10,6 +10,7 @@ import {
   CUSTOM,
   type Manifest,
   rolePlayPart,
+  SANDBOX,
   SLIDE_BLOCKS,
 } from '../src/standalone/format.ts';
 import { createLinker, toClassicScript, withoutPreloads } from '../src/standalone/link-modules.ts';
@@ -148,12 +149,14 @@ test('every protocol’s file has all the modules that they import, without cycl
     for (const id of [
       ...protocols.map((each) => each.id),
       CUSTOM,
+      SANDBOX,
       COMPARISONS,
       ...(entry === manifest.page.entry
         ? [SLIDE_BLOCKS, ...ROLE_PLAYS.map(({ protocol }) => rolePlayPart(protocol))]
         : []),
     ]) {
-      expect(parts[id], id).not.toHaveLength(0);
+      // A user's bundle needs nothing but the worker's shared files.
+      if (id !== CUSTOM || entry === manifest.page.entry) expect(parts[id], id).not.toHaveLength(0);
       const names = [...shared, ...parts[id]].filter((name) => name.endsWith('.js'));
       const modules = Object.fromEntries(
         names.map((name) => [name, withoutPreloads(read(`assets/${name}`))]),
