@@ -3,13 +3,13 @@ import { expect, test } from './fixtures.ts';
 
 /** About 15% above the measured counts, which differ by a few percent between runs. */
 const BUDGETS = {
-  write: { restyled: 1_010, forcedLayouts: 8, paints: 275 },
-  explanation: { restyled: 500, forcedLayouts: 5, paints: 185 },
-  ending: { restyled: 260, forcedLayouts: 3, paints: 80 },
-  election: { restyled: 770, forcedLayouts: 5, paints: 180 },
+  write: { restyled: 850, forcedLayouts: 7, paints: 215 },
+  explanation: { restyled: 600, forcedLayouts: 5, paints: 185 },
+  ending: { restyled: 190, forcedLayouts: 3, paints: 50 },
+  election: { restyled: 610, forcedLayouts: 5, paints: 125 },
   leader: { restyled: 330, forcedLayouts: 4, paints: 70 },
-  partition: { restyled: 1_670, forcedLayouts: 13, paints: 310 },
-  pair: { restyled: 980, forcedLayouts: 5, paints: 385 },
+  partition: { restyled: 1_560, forcedLayouts: 9, paints: 275 },
+  pair: { restyled: 880, forcedLayouts: 4, paints: 365 },
 };
 
 test('a write, an election, a partition and a pair stay within their budgets for rendering', async ({
