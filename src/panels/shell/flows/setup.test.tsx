@@ -30,6 +30,15 @@ it('puts the focus in the field for another number of servers', async () => {
   await expectFocus('textbox', 'Number of servers');
 });
 
+it('offers manual timeouts in Setup, and names them on its line only once they are chosen', async () => {
+  const page = await openPage('#/raft/free-play?t=1.5');
+  await expectText('button', /^Setup/).not.toContain('Timeouts');
+  await page.press(/^Setup/);
+  await page.click('button', /manual/i, await find('group', 'Timeouts'));
+  await page.keys('{Escape}');
+  await expectText('button', /^Setup/).toMatch(/Timeouts.*manual/);
+});
+
 it('lists the rule of an option only once that option is on', async () => {
   const page = await openPage('#/raft/free-play?t=1.5');
   await page.press('All rules on');
