@@ -120,6 +120,8 @@ export const SCENES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await open(page, '#/abd/first-visit');
     await captionOf(page).waitFor();
     await press(page, 'Share');
+    // Share takes the focus a moment after it opens, which would close the menu.
+    await page.locator('[role=dialog] input:focus').waitFor();
     await press(page, 'Add to');
     await page.getByText('New assignment').click();
     await page.getByLabel('Link for students').waitFor();
