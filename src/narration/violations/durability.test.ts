@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { lostWritesOf } from '../../check/durability/run-lost-writes.ts';
 import { loadProtocol } from '../../protocols/index.ts';
-import { storyRun } from '../../protocols/testing/scenario-runs.ts';
+import { libraryRun, storyRun } from '../../protocols/testing/scenario-runs.ts';
 import { holdingsAt } from '../cluster/copies.ts';
 import { loadGuide } from '../index.ts';
+import { harmAt } from './choose-harm.ts';
 import { describeDurability } from './testing/describe-durability.ts';
 import { defineOutboxStore } from './testing/outbox-store.ts';
 import { failover, journal } from './testing/own-protocols.ts';
@@ -51,6 +52,11 @@ it('keeps a queued write whose value was applied before', async () => {
     4 s c1 put x=1 to n3`,
   );
   expect(verdict.kind).toBe('holds');
+});
+
+it('calls a lost delete a delete', async () => {
+  const run = libraryRun(await loadProtocol('dynamo'), 'zombie');
+  expect(harmAt(run)?.label).toMatch(/^An acknowledged delete is /);
 });
 
 it('names a discarded write where the last writer wins', async () => {
