@@ -217,6 +217,11 @@ test('on a phone, Run returns to the stage, and Code returns to the cursor', asy
   await button(page, 'Code').press('Enter');
   await expect(button(page, 'Run')).toBeInViewport({ ratio: 1 });
   await expect(editorOf(page).getByText('Two primaries')).toBeInViewport();
+  await editorOf(page).press('Escape');
+  await expect(paneOf(page)).toBeVisible();
+  await button(page, 'Run').press('Escape');
+  await expect(paneOf(page)).toBeHidden();
+  await expect(button(page, 'Code')).toBeFocused();
 });
 
 test('the blank lab sends a new author here, and keeps Python and its own draft', async ({
