@@ -52,6 +52,26 @@ it('names the assumption if only other parameter values tolerate the fault', () 
   expect(broken(leased('slow'), [clock], 'safe', 1)).toBeNull();
 });
 
+it('takes held messages for a delay, and a timer that is fired by hand for clock drift', () => {
+  const fire = { kind: 'fireTimer', node: 'n1', timer: 'lease' };
+  const byHand = { kind: 'hold', byHand: true };
+  const said = (about, ...interventions) =>
+    broken(
+      about,
+      interventions.map((intervention) => ({ atMicros: 0, intervention })),
+      'safe',
+      1,
+    );
+  const early = 'after n1’s timer fired early at 0.000 s: Raft assumes bounded clock drift';
+  expect(said(safe, byHand, fire)).toBe(early);
+  expect(said(safe, byHand, { kind: 'release' }, fire)).toBeNull();
+  const inRounds = protocol({ verdict: 'safe', under, holds: true, delayBound: 'round' });
+  expect(said(inRounds, fire)).toBe(early);
+  expect(said(inRounds, { kind: 'hold' })).toBe(
+    'after messages were held at 0.000 s: Raft assumes bounded message delay',
+  );
+});
+
 it('ignores interventions without effect, and client links for server properties', () => {
   const fragile = protocol({ verdict: 'x/safe', under: ['crashes'], holds: true });
   const said = (...interventions: readonly Intervention[]) =>

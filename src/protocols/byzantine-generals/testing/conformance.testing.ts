@@ -21,7 +21,7 @@ const forger = (protocol: Protocol): Protocol =>
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { hastyWalks: [771_006], results: [12] },
+  regressionSeeds: { byHand: [565_992_396], hastyWalks: [771_006], results: [12] },
   answersWithoutProgress: true,
   witnesses: {
     'byzantine-generals/unforgeable': (protocol) => storyRun(forger(protocol), SIGNED_BATTLE),
