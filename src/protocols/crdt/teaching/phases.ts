@@ -6,10 +6,10 @@ import {
   phaseBuilder,
   type Sentence,
   say,
+  seconds,
   type TypedPhases,
   withVerb,
 } from '../../../kit/internal.ts';
-import { storeHorizonMicros } from '../../families/stores/fates.ts';
 import { type Family, formatObject } from '../algorithm/objects.ts';
 import type { Replica, Update } from '../algorithm/state.ts';
 import { contains, formatTag } from '../algorithm/vectors.ts';
@@ -49,7 +49,8 @@ export const phases: TypedPhases<Replica> = {
   charts: [],
   fate,
   condition,
-  horizonMicros: storeHorizonMicros,
+  // Durability judges a counter only once its replicas have had 5 s to merge.
+  horizonMicros: seconds(6),
   commonStops: [],
   play: { merge: 'whole' },
   stops: {

@@ -8,7 +8,7 @@ const oneIncrement = `# (ends 2 s)
 
 /** Adjustments to the shared protocol tests. */
 export const conformance: Conformance = {
-  regressionSeeds: { holders: [315_355_607] },
+  regressionSeeds: { agreement: [565_992_395], holders: [315_355_607] },
   hasTypedObjects: true,
   // A key's value does not identify its writes once it mixes registers, counters and sets.
   checkableOperations: ['put', 'get'],
