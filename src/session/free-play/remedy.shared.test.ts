@@ -12,6 +12,12 @@ import { createPick, drawSetup } from '../testing/walks.ts';
 import { findRemedy, neededRemedyOf } from './remedy.ts';
 import { takeStep } from './take-step.ts';
 
+const REGRESSION_SEEDS = {
+  'chain-reaction': [565_992_404],
+  'partial-replication': [565_992_394],
+  'session-guarantees': [565_992_394],
+};
+
 export const appliesTo = ({ id }) => STORES.includes(id);
 
 const finish = ({ session, settle }): void => {
@@ -52,7 +58,7 @@ const readAtSlowServer = async (protocol, seed: number) => {
 export const tests: SharedTests = (protocol) => {
   randomSearch(
     'keeps the server of a stale read marked, names it, and offers only a remedy that works',
-    { count: 4, cost: 20 },
+    { count: 4, cost: 20, regressions: REGRESSION_SEEDS[protocol.id] },
     async (seeds, note) => {
       for (const seed of seeds) {
         const play = await readAtSlowServer(protocol, seed);

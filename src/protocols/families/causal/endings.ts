@@ -51,8 +51,9 @@ export const causalFate = <Server extends VersionedStore>(
         .map(({ state }) => findDefeat(state, missed.id))
         .find((each) => each?.[0].value === returnedValue(request));
       if (defeat) return `That write lost a conflict: ${explainWinner(...defeat)}.`;
-      if (missed.client === request.client) return 'A client should at least read its own writes.';
-      return 'Causal consistency covers only the writes that the reader depends on.';
+      return missed.client === request.client
+        ? `${request.answeredBy} answered without it, although a client should read its own writes.`
+        : `${request.answeredBy} answered without it: causal consistency covers only the writes that the reader depends on.`;
     });
   const stores = ({ store }: Server): boolean =>
     [...store.values()].some(({ id }) => id === request.id);
