@@ -19,9 +19,14 @@ import { fatesAt } from './rows.ts';
 
 const REGRESSION_SEEDS = {
   'bracha-broadcast': [4],
+  'byzantine-generals': [565_992_409],
+  'cache-consistency': [565_992_396],
   casper: [5],
+  leases: [565_992_397],
   'multi-raft': [591_946_199],
   pbft: [5],
+  snapshot: [565_992_394],
+  'total-order-multicast': [565_992_402],
 };
 
 const checkFiles = import.meta.glob('../../protocols/*/testing/claims.testing.ts');
@@ -87,8 +92,9 @@ export const tests: SharedTests = async (protocol) => {
             play.look();
             play.follow();
             // A fault that leaves no side able must not read as if nothing had happened.
-            if (count > 0 && play.stop().text === previous.text)
-              expect(describeInability(episodeAt(play.run()).stops[0])).toBeNull();
+            const inability = describeInability(episodeAt(play.run()).stops[0]);
+            if (count > 0 && inability && play.stop().text === previous.text)
+              expect(previous.text.toLowerCase()).toContain(inability.toLowerCase());
           }
           sendMainRequest(play);
           play.follow();
