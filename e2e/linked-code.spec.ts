@@ -6,7 +6,9 @@ import { machineFile } from '../src/labs/own/testing/machine-file.ts';
 import { stampedId } from '../src/protocols/stamp.ts';
 import { packCode } from '../src/scenario/links/code.ts';
 import { STARTER } from '../src/session/own/starter.ts';
+import { axeViolationsInBothThemes } from './axe.ts';
 import { choose, openLink, stageOf, waitForRun } from './cluster.ts';
+import { activate } from './course-steps.ts';
 import { expect, test } from './fixtures.ts';
 import { openOffline } from './navigation.ts';
 
@@ -44,6 +46,21 @@ test('a link with code has States, What if, a search and Present', async ({ page
   await button(page, 'Present').click();
   await expect(button(page, 'Share')).toBeHidden();
   await expect(labelOf(page)).toBeVisible();
+});
+
+test('the keyboard breaks its cluster and reaches its code, and axe finds no fault', async ({
+  page,
+}) => {
+  await openLink(page, starter('free-play?t=1'));
+  await activate(button(page, 'Partition'));
+  await expect(page.getByRole('menuitem', { name: /^Isolate the primary/ })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await activate(button(page, 'Result'));
+  await expect(page.locator('[data-harm]')).toContainText('Two primaries');
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await activate(button(page, 'Code'));
+  await expect(page.getByRole('textbox', { name: 'Your code' })).toContainText('Every server');
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
 });
 
 test('it pairs with a built-in store, and the pair’s link opens afresh', async ({ page }) => {

@@ -1,6 +1,8 @@
 /* A run by hand, a user's machine and stored work, in Firefox and WebKit. */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
+import { courseAddress, readCourseAddress } from '../src/course/address.ts';
+import { assignmentIdOf, createAssignment } from '../src/course/course.ts';
 import { stampedId } from '../src/protocols/stamp.ts';
 import { STARTER } from '../src/session/own/starter.ts';
 import { expectActionsInAddress, type Tab } from './history-flows.ts';
@@ -12,6 +14,7 @@ test.describe.configure({ timeout: 900_000 });
 /** WebDriver's codes for those keys. */
 const ENTER = '\uE007';
 const DELETE = '\uE017';
+const TAB = '\uE004';
 
 const TEXT = 'document.body.innerText';
 
@@ -146,4 +149,36 @@ for (const [name, driver] of Object.entries(drivers))
       await test.step('its file', () => saveAndOpen(tab));
       await test.step('a machine', () => runOwnMachine(tab, `${baseURL}`));
       await test.step('progress', () => importProgress(tab, `${baseURL}`));
+    }));
+
+const assignmentOn = async (tab: Tab) => {
+  const link = `[...document.querySelectorAll('input')].find(({ value }) => value.startsWith('http'))?.value`;
+  await eventually(tab, link).toContain('#/');
+  return readCourseAddress(String(await tab.evaluate(link)));
+};
+
+for (const [name, driver] of Object.entries(drivers))
+  test(`${name} keeps an assignment’s ID under a new title only if the author says so`, ({
+    baseURL,
+  }, info) =>
+    withBrowser(driver, info.outputPath('profile'), async (tab) => {
+      for (const [title, keys, isSame] of [
+        ['Week 1', TAB, true],
+        ['Week 2', TAB + TAB, false],
+      ] as const) {
+        const original = createAssignment(title, ['#/challenge/lost-write']);
+        const field = `[...document.querySelectorAll('input')].find(({ value }) => value === '${title}')`;
+        await tab.goto('about:blank');
+        await tab.goto(baseURL + courseAddress(original, 'edit'));
+        await focus(tab, field);
+        await tab.evaluate('document.activeElement.select()');
+        await tab.type(`${title}b`);
+        await eventually(tab, TEXT).toContain(`Is this still the assignment “${title}”?`);
+        await tab.type(keys + ENTER);
+        const renamed = await assignmentOn(tab);
+        expect(renamed.title).toBe(`${title}b`);
+        expect(assignmentIdOf(renamed) === assignmentIdOf(original)).toBe(isSame);
+        await reload(tab);
+        expect(await assignmentOn(tab)).toEqual(renamed);
+      }
     }));
