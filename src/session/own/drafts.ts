@@ -24,6 +24,10 @@ export const listCodeDrafts = (): readonly CodeDraft[] =>
 export const saveCodeDraft = (source: string, savedAtMillis = Date.now()): boolean =>
   source.trim() === '' || source === STARTER || saveValue(keyOf(source), { source, savedAtMillis });
 
+/** Returns whether a draft has exactly this code. */
+export const hasCodeDraft = (source: string): boolean =>
+  loadValue(keyOf(source), draftSchema) !== null;
+
 /** Deletes the draft that has this code. */
 export const deleteCodeDraft = (source: string): void => void saveValue(keyOf(source), null);
 
@@ -44,5 +48,5 @@ export const saveCodeEdit = (before: string, after: string): void => {
   // A stored draft is not given up for one that is only in memory.
   const mayReplace = isSaved || keyOf(before) in useDeviceStorage.getState().unsaved;
   const isRewrite = countRemoved(before, after) >= Math.max(REWRITE_CHARACTERS, before.length / 2);
-  if (mayReplace && !isRewrite && before !== after) deleteCodeDraft(before);
+  if (mayReplace && !isRewrite) deleteCodeDraft(before);
 };

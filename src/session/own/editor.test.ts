@@ -103,6 +103,27 @@ describe('the code pane', () => {
     expect(drafts()).toEqual([`${STARTER}13`, `${STARTER}12`]);
   });
 
+  it('keeps another draft whose text an edit passes through', () => {
+    const tab = openTab();
+    tab.open(`${STARTER}1`);
+    tab.open(`${STARTER}12`);
+    tab.pasteOver(`${STARTER}1`);
+    for (const letter of '34') tab.type(letter);
+    expect(drafts()).toEqual([`${STARTER}134`, `${STARTER}1`]);
+  });
+
+  it('never shows other text while it runs code that the user goes on typing', () => {
+    const editor = createEditor();
+    editor.follow(STARTER);
+    editor.edit(`${STARTER}1`);
+    const asked = editor.store.getState();
+    editor.edit(`${STARTER}12`);
+    const shown = new Set();
+    editor.store.subscribe(({ text }) => shown.add(text));
+    editor.run(asked, () => editor.follow(asked.text) ?? null);
+    expect([...shown]).toEqual([`${STARTER}12`]);
+  });
+
   it('stores a link’s code only once it is edited, and then beside the user’s own', () => {
     const tab = openTab();
     tab.type('mine');

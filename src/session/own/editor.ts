@@ -1,6 +1,6 @@
 /* The text in the code pane, and how it follows the code on the stage. Every edit is also in a draft. */
 import { createStore } from 'zustand';
-import { saveCodeDraft, saveCodeEdit } from './drafts.ts';
+import { hasCodeDraft, saveCodeDraft, saveCodeEdit } from './drafts.ts';
 import type { CodeProblem } from './own-protocol.ts';
 
 /** The content of the code pane. */
@@ -22,6 +22,10 @@ export const createEditor = () => {
   const edits = new Map<string, string>();
   /** The code that this pane has run, as opposed to a link's. */
   const written = new Set<string>();
+  /** The text of another draft, if the last edit happened to produce it. The next edit must leave that draft. */
+  let otherDraft: string | null = null;
+  /** Whether a Run is putting its code on the stage. The text then stays, and so does its undo history. */
+  let isRunning = false;
 
   const setText = (text: string): void => {
     edits.set(store.getState().ran, text);
@@ -41,7 +45,7 @@ export const createEditor = () => {
     /** Shows the code that has come to the stage, with its edits. */
     follow(ran: string): void {
       if (ran === store.getState().ran) return;
-      const text = edits.get(ran) ?? ran;
+      const text = isRunning ? store.getState().text : (edits.get(ran) ?? ran);
       // Later edits have replaced the draft of the code that Undo brings back.
       if (written.has(ran)) saveCodeDraft(text);
       store.setState({ ran, text, refusal: null });
@@ -49,14 +53,23 @@ export const createEditor = () => {
 
     /** Takes the user's edit. */
     edit(text: string): void {
-      saveCodeEdit(store.getState().text, text);
+      const before = store.getState().text;
+      if (text === before) return;
+      const isOtherDraft = before === otherDraft;
+      otherDraft = hasCodeDraft(text) ? text : null;
+      if (isOtherDraft) saveCodeDraft(text);
+      else saveCodeEdit(before, text);
       setText(text);
     },
 
     /** Completes a Run of the text in `asked`, unless other code has come to the stage meanwhile. Returns whether it runs. */
     run(asked: EditorState, showCode: ShowCode): boolean {
       const { ran, text } = store.getState();
-      if (ran !== asked.ran || !show(asked.text, showCode)) return false;
+      if (ran !== asked.ran) return false;
+      isRunning = true;
+      const isShown = show(asked.text, showCode);
+      isRunning = false;
+      if (!isShown) return false;
       edits.delete(ran);
       setText(text);
       return true;
@@ -65,6 +78,7 @@ export const createEditor = () => {
     /** Replaces the text with another file, and runs it if it has no mistake. Returns whether it runs. */
     open(source: string, showCode: ShowCode): boolean {
       const isShown = show(source, showCode);
+      otherDraft = null;
       saveCodeDraft(source);
       setText(source);
       return isShown;
