@@ -9,6 +9,7 @@ import { StepContext } from '../kit/node/step-context.ts';
 import type { NodeTypes } from '../kit/node/types.ts';
 import type { ProtocolOptions } from '../kit/protocol/definition.ts';
 import { asHandlers } from '../kit/statechart/as-handlers.ts';
+import { listInputEvents } from '../kit/statechart/input-events.ts';
 import { withStateChanges } from '../kit/statechart/state-changes.ts';
 import { formatValue } from '../sim/data/format-value.ts';
 import { isObject } from '../sim/data/type-guards.ts';
@@ -140,7 +141,8 @@ export const instrument = (
       ...unknownMembers,
       ...findUnknownNames(protocol, readCode()),
     ];
-    return withStateChanges(Object.assign(protocol, mistakes.length > 0 && { mistakes }));
+    const inputs = chart && { inputEvents: listInputEvents(chart, readCode()) };
+    return withStateChanges(Object.assign(protocol, inputs, mistakes.length > 0 && { mistakes }));
   };
   const isInState: typeof kit.isInState = (state, name) => {
     checkStateName(name, stateNames);

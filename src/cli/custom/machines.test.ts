@@ -316,3 +316,14 @@ describe('nested states', () => {
     expect((await play(protocol, '')).run.broken).toEqual([]);
   });
 });
+
+it('names the events that idle servers wait for, with a story line that sends one', async () => {
+  const protocol = await load(sourceOf("up: { on: { 'log in': 'busy' } }, busy: {}"));
+  const [warning] = await authorWarnings(protocol);
+  expect(warning).toMatch(
+    /^Nothing happens: n1, n2 and n3 wait for “log in”, which no server sends/,
+  );
+  const { run } = await play(protocol, warning.split('the line: ')[1]);
+  expect(run.world.node('n1').state.value).toBe('busy');
+  expect(await authorWarnings(protocol, run.scenario)).toEqual([]);
+});

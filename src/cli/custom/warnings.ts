@@ -4,11 +4,13 @@ import {
   misspeltNoteWarnings,
   notesEmittedIn,
 } from '../../kit/diagnosis/listing.ts';
+import { type Input, standstillWarnings } from '../../kit/diagnosis/standstill.ts';
 import { trialSteps } from '../../kit/diagnosis/trial.ts';
 import { unhandledEventWarnings } from '../../kit/diagnosis/unhandled-events.ts';
 import { differenceWarnings } from '../../kit/statechart/differences.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { printWord } from '../../story/tokens.ts';
 
 const phaseWarnings = async (
   { phases }: Protocol,
@@ -27,6 +29,9 @@ const phaseWarnings = async (
   ];
 };
 
+const adviseStoryLine = ({ event, node }: Input): string =>
+  `To send one, write a story with the line: 1 s ${node} local ${printWord(event)}`;
+
 /** Returns probable mistakes in a user's protocol, from a trial of one scenario or else of its stories. It never throws. */
 export const authorWarnings = async (
   protocol: Protocol,
@@ -38,6 +43,7 @@ export const authorWarnings = async (
     const steps = scenarios.flatMap((each) => trialSteps(protocol, each));
     const emitted = notesEmittedIn(steps);
     warnings.push(...unhandledEventWarnings(steps, protocol.machine));
+    warnings.push(...standstillWarnings(steps, protocol, adviseStoryLine));
     warnings.push(...differenceWarnings(steps));
     warnings.push(...(await phaseWarnings(protocol, emitted)));
     warnings.push(...listingWarnings(protocol, (await loadListing(protocol)) ?? [], emitted));

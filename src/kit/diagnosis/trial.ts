@@ -4,6 +4,7 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { standstillWarnings } from './standstill.ts';
 import { unhandledEventWarnings } from './unhandled-events.ts';
 
 /** Keeps the trial of a long scenario short enough to precede every command. */
@@ -33,7 +34,7 @@ export const trialSteps = (
   return steps;
 };
 
-/** Returns what the page says when a user's protocol opens: its mistakes, and the events that no state handles. */
+/** Returns what the page says when a user's protocol opens: its mistakes, the events that no state handles, and those that never come. */
 export const listCodeNotices = (protocol: Protocol): readonly string[] => {
   const playground = protocol.scenarios.find(({ id }) => id === 'playground')?.scenario;
   const steps = playground ? trialSteps(protocol, playground, PAGE_TRIAL_EVENTS) : [];
@@ -43,5 +44,10 @@ export const listCodeNotices = (protocol: Protocol): readonly string[] => {
         `Error${at ? ` on line ${at.line} of the code` : ''}: ${message}`,
     ),
     ...unhandledEventWarnings(steps, protocol.machine),
+    ...standstillWarnings(
+      steps,
+      protocol,
+      ({ event }) => `Click a server and choose “Send ${event}”.`,
+    ),
   ];
 };

@@ -28,7 +28,7 @@ export const nameStep = (record: EventRecord): string => {
       return `${message.type} from ${from} to ${to} is lost`;
     }
     case 'timer':
-      return `${node} handles its timer "${record.timer}"`;
+      return `${node} handles ${record.isInput ? 'the event' : 'its timer'} "${record.timer}"`;
     case 'diskDone':
       return `${node} completes a disk write`;
     case 'operation':

@@ -136,7 +136,9 @@ const describeDeliveries = ({ outcomes, protocol, records }: MoveFacts): readonl
 
 const describeTimers = (facts: MoveFacts): readonly string[] => {
   const fired = facts.records.flatMap((each) =>
-    each.kind === 'timer' && each.node ? { node: each.node, timer: each.timer } : [],
+    each.kind === 'timer' && !each.isInput && each.node
+      ? { node: each.node, timer: each.timer }
+      : [],
   );
   const nodes = [...new Set(fired.map(({ node }) => node))];
   const [first] = fired;

@@ -19,6 +19,7 @@ export const describeTrigger = (protocol: Protocol, record: EventRecord): string
   if (record.kind === 'deliver')
     return `receives “${protocol.describeMessage(record.message.message).label}” from ${record.message.from}`;
   if (record.kind === 'timer') {
+    if (record.isInput) return `handles the event “${record.timer}”`;
     const timer = wordsOf(record.timer);
     return /timeout$/i.test(record.timer) ? `reaches its ${timer}` : `handles its ${timer} timer`;
   }

@@ -212,10 +212,16 @@ const withOvertaking = (one: Occurrence, all: readonly Occurrence[]): Occurrence
 };
 
 /** Leaves out the notes of other traffic. After the user's own event in a process, that includes whatever timers set off. */
-export const narratedNotes = ({ fromEvent, log, notes }: Forecast): readonly RecordedNote[] => {
+export const narratedNotes = ({
+  fromEvent,
+  log,
+  notes,
+  records,
+}: Forecast): readonly RecordedNote[] => {
   const last = log.outcomes.findLast(({ action, event }) => action && event < fromEvent);
   const background = new Set<number>();
-  if (last?.action?.intervention.kind === 'processEvent')
+  const isMachineInput = records.some((each) => each.kind === 'timer' && each.isInput);
+  if (last?.action?.intervention.kind === 'processEvent' && !isMachineInput)
     for (const { record } of notes)
       if (
         (record.kind === 'timer' && record.timer !== 'processEvent') ||

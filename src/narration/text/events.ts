@@ -61,6 +61,7 @@ const plainText = (protocol: Narrator, record: EventRecord): string => {
       return `a message from ${from} to ${to} (${longLabel}) is lost: ${lossText(record.reason)}`;
     }
     case 'timer':
+      if (record.isInput) return `handles the event “${record.timer}”`;
       return `handles its ${wordsOf(record.timer)} timer${record.byHand ? ' early' : ''}`;
     case 'diskDone':
       return record.stored

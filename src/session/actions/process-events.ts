@@ -1,3 +1,4 @@
+import { acceptedEventsOf } from '../../kit/statechart/input-events.ts';
 import { membersOf } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -50,4 +51,13 @@ export const nextSends = (run: Run, chosen: NodeId | null): readonly ProcessEven
     ...event,
     receivers: [receiver],
   }));
+};
+
+/** Lists the events that a server's machine accepts in its present state, and that only the user can send. */
+export const acceptedInputs = ({ protocol, world }: Run, node: NodeId): readonly ProcessEvent[] => {
+  const { inputEvents, machine } = protocol;
+  if (!inputEvents?.length) return [];
+  return acceptedEventsOf(machine, world.node(node).state)
+    .filter((name) => inputEvents.includes(name))
+    .map((name) => ({ kind: 'processEvent', node, name }));
 };

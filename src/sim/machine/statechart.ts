@@ -11,6 +11,20 @@ export const statesIn = (state: AnyStateNode): readonly AnyStateNode[] => [
 export const ancestry = (state: AnyStateNode | undefined): readonly AnyStateNode[] =>
   state === undefined ? [] : [state, ...ancestry(state.parent)];
 
+/** The events that the engine itself sends, with fields that a user could not supply. */
+const ENGINE_EVENTS: readonly string[] = [
+  'request',
+  'peersChanged',
+  'behaviourSet',
+  'processEvent',
+];
+
+/** Lists the events that some states name under `on`, without wildcards and the engine's own events. */
+export const namedEventsOf = (states: readonly AnyStateNode[]): readonly string[] =>
+  [...new Set(states.flatMap(({ transitions }) => [...transitions.keys()]))].filter(
+    (type) => !type.startsWith('xstate.') && !type.includes('*') && !ENGINE_EVENTS.includes(type),
+  );
+
 /** The key of a `CompiledChart` in a node's definition. */
 export const COMPILED = Symbol.for('quorate.compiled');
 

@@ -122,6 +122,7 @@ const outlineProtocol = (protocol: Protocol): string => {
       invariants: Reflect.get(protocol, 'invariants'),
       updates,
       mistakes: protocol.mistakes?.slice(0, MACHINE_LIMITS.mistakes),
+      inputEvents: protocol.inputEvents,
       node: {
         initial,
         durable,

@@ -246,6 +246,7 @@ export const definitionSchema = v.strictObject(
       ),
       updates: v.never(),
       mistakes,
+      inputEvents: list(name, MACHINE_LIMITS.transitions),
       parameters: list(parameter, MAX_DECLARATIONS),
       checkParameters: callable(
         'checkParameters',

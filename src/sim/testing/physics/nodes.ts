@@ -55,7 +55,7 @@ export class NodeLaws {
     if (kind === 'intervention') this.#act(machine, record);
     else if (kind === 'start') machine.status = 'up';
     else if (machine.status !== 'up') this.#report('a stopped node acts', id);
-    if (kind === 'timer' && record.timer !== 'processEvent') {
+    if (kind === 'timer' && record.timer !== 'processEvent' && !record.isInput) {
       const span = machine.timers.get(record.timer);
       machine.timers.delete(record.timer);
       this.#checkTime(
