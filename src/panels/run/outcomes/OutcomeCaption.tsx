@@ -1,4 +1,5 @@
 import {
+  awaitsCaptions,
   awaitsGuide,
   captionOf,
   currentOutcome,
@@ -31,6 +32,7 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   // Through the store, because React drops the effects of a render in which no state has changed.
   const isComputing = useSession(() => run !== null && (awaitsGuide(run) || isForecasting(run)));
   usePending(isComputing);
+  const isLoading = useSession(() => run !== null && awaitsCaptions(run));
   const heldCaption = useSession(({ held }) => held?.shown?.caption);
   const caption =
     heldCaption ??
@@ -44,6 +46,7 @@ export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }
   return (
     <span data-outcome={outcome?.kind} aria-busy={isSeeking || isMoving || isComputing}>
       {showsWait ? <WaitCaption text={text} /> : <LinkedText text={text} />}
+      {isLoading && <span data-loading> Loading captions…</span>}
     </span>
   );
 };

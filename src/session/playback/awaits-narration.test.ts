@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { awaitsCaptions, isForecasting, loadCaptions } from '../../narration/index.ts';
+import { openingMicrosOf } from '../../narration/setup.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { loadProtocol } from '../../protocols/index.ts';
+import { createSession } from '../store.ts';
+
+/** Plays Raft's free play, whose captions are still downloading, and crashes its leader. */
+const crashBeforeCaptions = async () => {
+  const raft = await loadProtocol('raft');
+  const download = Promise.withResolvers<void>();
+  const protocol = { ...raft, phases: () => download.promise.then(raft.phases) };
+  const { scenario } = freePlayOf(protocol);
+  const session = createSession();
+  session.animate();
+  session.open(protocol, scenario, openingMicrosOf(protocol, scenario), { play: true });
+  const run = session.playback.theRun;
+  /** Returns the virtual time that passes in some frames. */
+  const play = (frames: number): number => {
+    const before = run().nowMicros;
+    for (let frame = 0; frame < frames; frame++) session.frame(16);
+    return run().nowMicros - before;
+  };
+  play(5);
+  session.intervene({ kind: 'kill', node: 'n3' });
+  return { download, play, protocol, run, session };
+};
+
+it('holds the clock after an action until its captions have loaded', async () => {
+  const { download, play, protocol, run } = await crashBeforeCaptions();
+  expect(awaitsCaptions(run())).toBe(true);
+  expect(play(50)).toBe(0);
+  download.resolve();
+  await loadCaptions(protocol);
+  expect(play(50)).toBeGreaterThan(0);
+  expect(isForecasting(run())).toBe(false);
+});
+
+it('says that the captions could not be loaded, and lets Play and Next go on without them', async () => {
+  const { download, play, run, session } = await crashBeforeCaptions();
+  download.reject(new Error('Offline'));
+  await expect.poll(() => session.store.getState().note?.text).toMatch(/could not be loaded/);
+  expect(play(50)).toBeGreaterThan(0);
+  session.pause();
+  const pausedMicros = run().nowMicros;
+  session.nextMoment();
+  play(50);
+  expect(run().nowMicros).toBeGreaterThan(pausedMicros);
+});
