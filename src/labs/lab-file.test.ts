@@ -110,7 +110,7 @@ describe('the lab file in the manual', () => {
 
   it.each([
     ['crash n1', 'crush n1', /The lab has a mistake.*Unknown action "crush"/s],
-    ["'register'", 'register', /mistake in line 2 of its judge.*not defined/],
+    ["'register'", 'register', /mistake in its judge: Line \d\d: .*not defined/],
   ])('does not blame the student for its own mistake: %s', async (right, wrong, sentence) => {
     const grade = await gradeHere({ markdown: markdown.replace(right, wrong) }, solution, 1);
     expect([grade.outcome, grade.problem.sentence]).toEqual([

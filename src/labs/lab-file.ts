@@ -56,7 +56,7 @@ const sectionsOf = (
  * @param origin a link's reader cannot correct it, so its blocks are taken as far as they can be read
  * @throws LabError
  */
-export const readLab = (markdown: string, origin: 'file' | 'link' = 'file'): Lab => {
+export const readLab = (markdown: string, origin: 'file' | 'link' | 'built-in' = 'file'): Lab => {
   if (markdown.length > MAX_LAB_CHARACTERS)
     refuse(`A lab file can have at most ${formatInteger(MAX_LAB_CHARACTERS)} characters.`);
   const { body, title } =
@@ -70,20 +70,20 @@ export const readLab = (markdown: string, origin: 'file' | 'link' = 'file'): Lab
       )}.`,
     );
   const mistake =
-    findDeepNesting(body) ?? (origin === 'file' ? findBlockMistake(body, BLOCKS) : null);
+    findDeepNesting(body) ?? (origin === 'link' ? null : findBlockMistake(body, BLOCKS));
   if (mistake !== null) refuse(`Line ${mistake.line}: ${mistake.message}`);
   const tokens = lexer(body);
   const blocks = blocksOf(tokens).map(withLanguage);
-  const only = (kind: string): string => {
+  const only = (kind: string): Block => {
     const [first, second] = blocks.filter(({ name }) => name === kind);
     const line = second?.line ?? body.trimEnd().split('\n').length;
     return first !== undefined && second === undefined
-      ? `${first.text}\n`
+      ? first
       : refuse(
           `Line ${line}: A lab file needs exactly one block that starts with \`\`\`${kind}, and this one has ${first ? 'a second' : 'none'}.`,
         );
   };
-  const [starter, judge] = [only('starter'), only('judge')];
+  const [starter, judge] = [`${only('starter').text}\n`, only('judge')];
   const python = optionalBlock(blocks, 'starter python');
   const serverBlock = optionalBlock(blocks, 'server');
   const server = serverBlock && readServer(serverBlock);
@@ -94,6 +94,17 @@ export const readLab = (markdown: string, origin: 'file' | 'link' = 'file'): Lab
       refuse(`Line ${line}: ${story} is the ID of one of this lab’s searches. Rename the check.`);
   const writes = server?.calls.length ? 'functions' : 'server';
   const slug = title.toLowerCase().match(/[a-z0-9]+/g) ?? [];
+  const prose = tokens.flatMap((token) => (isBlock(token) ? [] : token.raw)).join('');
+  const parts = {
+    isBuiltIn: origin === 'built-in',
+    title,
+    prose,
+    starter,
+    judge,
+    server,
+    checks,
+    search,
+  };
   return {
     id: ['own', ...slug].join('-'),
     title,
@@ -104,11 +115,6 @@ export const readLab = (markdown: string, origin: 'file' | 'link' = 'file'): Lab
     checks,
     search,
     ...statedSizes(checks, search),
-    build: async (program, id) =>
-      (await import('./file/build.ts')).buildLab(
-        { title, judge, server, checks, search },
-        program,
-        id,
-      ),
+    build: async (program, id) => (await import('./file/build.ts')).buildLab(parts, program, id),
   };
 };

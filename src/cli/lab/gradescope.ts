@@ -19,10 +19,10 @@ const outputOf = (
 const format = (results: object): string =>
   `${JSON.stringify({ ...results, output_format: 'text', test_output_format: 'text', test_name_format: 'text' }, null, 2)}\n`;
 
-/** Returns the results of a submission that earns nothing, because it could not be read or graded. */
+/** Returns the results of a submission that earns nothing, because it has no solution to grade. */
 export const gradescopeRefusal = (output: string): string => format({ score: 0, output });
 
-/** Returns results without a score, for a submission that may be right but could not be decoded. */
+/** Returns results without a score, for a submission that may be right but could not be decoded or graded. */
 export const gradescopeUnmarked = (output: string): string => format({ output });
 
 /**
@@ -33,7 +33,7 @@ export const gradescopeResults = (lab: Lab, grade: Grade): string => {
   const score = scoreOf(lab, grade);
   const problem = grade.problem === null ? [] : [located(grade.problem)];
   if (score === null)
-    return gradescopeRefusal(
+    return gradescopeUnmarked(
       ['The code was not graded. Tell your lecturer.', ...problem].join('\n'),
     );
   const shown = publicPart(grade);

@@ -110,15 +110,20 @@ describe('lab check --gradescope', () => {
   });
 
   it.each([
-    ['lab.md missing.ts', /not graded. There is no file/],
-    ['lab.md durable.ts --runs 0', /needs a whole grade/],
+    ['lab.md missing.ts', 0, /not graded. There is no file/],
+    ['lab.md durable.ts --runs 0', 0, /needs a whole grade/],
     [
       'lab.md durable.ts --private wrong.md',
+      undefined,
       /^The code was not graded. The private checks have a mistake. Tell your lecturer.$/,
     ],
-  ])('says why nothing was graded: %s', async (line, output) => {
+  ])('says why nothing was graded: %s', async (line, score, output) => {
     const { results, status } = await lab(`${line} --gradescope out/results.json`);
-    expect([status, results.score, results.output]).toEqual([2, 0, expect.stringMatching(output)]);
+    expect([status, results.score, results.output]).toEqual([
+      2,
+      score,
+      expect.stringMatching(output),
+    ]);
   });
 });
 

@@ -1,6 +1,5 @@
 /* An invariant that reads what does not exist would give a false verdict. Here such a read throws, from the author's own line. */
 
-import { formatValue } from '../../sim/data/format-value.ts';
 import { SNAPSHOT_FIELDS } from '../../sim/machine/statechart.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import { closestName } from '../../story/names.ts';
@@ -8,6 +7,7 @@ import type { NodeTypes, ServerState } from '../node/types.ts';
 import type { Invariant, NodeSnapshot } from '../protocol/invariant.ts';
 import { isInState } from '../statechart/state-values.ts';
 import { isAssigned } from './assigned-fields.ts';
+import { checkInvariantResult } from './invariant-result.ts';
 import { checkComparisons, neverTrueError, type StateNames } from './state-names.ts';
 
 type State = ServerState<NodeTypes>;
@@ -49,13 +49,6 @@ const unknownFieldError = (name: string, state: State): InvariantError => {
     : `It has ${fields.join(', ')}. Give any other field an initial value.`;
   return new InvariantError(
     `A server’s state has no field "${name}". ${SNAPSHOT_ADVICE.get(name) ?? advice}`,
-  );
-};
-
-const checkResult = (name: string, result: unknown): void => {
-  if (result !== undefined && typeof result !== 'function' && !Array.isArray(result)) return;
-  throw new InvariantError(
-    `The invariant "${name}" returned ${Array.isArray(result) ? 'a list' : formatValue(result)}. It must return true or false.`,
   );
 };
 
@@ -108,7 +101,7 @@ export const strictInvariant = (
     holds(nodes) {
       let readsRole = false;
       const result = holds(watch(nodes, () => (readsRole = true)));
-      checkResult(name, result);
+      checkInvariantResult(name, result);
       const hidden = readsRole ? findHiddenTest(nodes) : undefined;
       if (hidden === undefined) return result;
       return holds(

@@ -38,7 +38,7 @@ export interface Invariant<State> extends Partial<Pick<Monitor, 'title' | 'claim
   readonly at?: (nodes: readonly NodeSnapshot<State>[]) => readonly EvidencePlace[];
 }
 
-/** An invariant of a lab. An exception violates it instead of stopping the run: usually the student's state is malformed. */
+/** An invariant of a built-in lab. An exception violates it instead of stopping the run: usually the student's state is malformed. */
 export interface LabInvariant<State> extends Invariant<State> {
   readonly blamesState?: true;
 }

@@ -48,17 +48,39 @@ export const optionalBlock = (blocks: readonly Block[], name: string): Block | u
     : refuseLine(second.line, `This is a second \`\`\`${name} block. A file can have only one.`);
 };
 
-/** Runs one part of building a lab, and blames that part for an error. */
+/** A block of code, and the line of its opening fence. */
+export type CodeBlock = Pick<Block, 'line' | 'text'>;
+
+const lineNaming = ({ text }: CodeBlock, name: string): number =>
+  text
+    .split('\n')
+    .findIndex((line) => line.split(/[^\p{L}\p{N}_$ -]/u).some((each) => each.trim() === name)) + 1;
+
+/**
+ * Returns the lecturer's error for an exception in a block, at its line of the file.
+ * @param name shows the line, if the exception has none
+ */
+export const mistakeIn = (
+  part: string,
+  block: CodeBlock,
+  error: InvariantError,
+  advice = '',
+  name?: string,
+): LabError => {
+  const thrownAt = error instanceof CodeError ? error.location?.line : undefined;
+  const line = block.line + (thrownAt ?? (name === undefined ? 0 : lineNaming(block, name)));
+  return new LabError(`The lab has a mistake in ${part}: Line ${line}: ${error.message}${advice}`);
+};
+
+/** Runs one part of building a lab, and blames that part's block for an error. */
 export const inPart = async <Result>(
   part: string,
+  block: CodeBlock,
   build: () => Result,
 ): Promise<Awaited<Result>> => {
   try {
     return await build();
   } catch (error) {
-    if (!(error instanceof InvariantError)) throw error;
-    const line = error instanceof CodeError ? error.location?.line : undefined;
-    const place = line === undefined ? '' : `line ${line} of `;
-    throw new LabError(`The lab has a mistake in ${place}${part}: ${error.message}`);
+    throw error instanceof InvariantError ? mistakeIn(part, block, error) : error;
   }
 };

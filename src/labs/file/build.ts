@@ -4,7 +4,7 @@ import { type GuestTypes, guestNode } from '../guest/node.ts';
 import type { LabSearch } from '../lab.ts';
 import { requiringFields } from '../ladder/guest-state.ts';
 import { loadProgram, type Program } from '../sandbox/program.ts';
-import { inPart } from './blocks.ts';
+import { type CodeBlock, inPart } from './blocks.ts';
 import type { FileCheck } from './checks.ts';
 import { readJudge } from './judge.ts';
 import { withChecks } from './stories.ts';
@@ -13,7 +13,12 @@ import { type SuppliedServer, suppliedNode, withStudent } from './supplied.ts';
 /** The parts of a lab file from which its protocol is built. */
 export interface LabParts {
   readonly title: string;
-  readonly judge: string;
+  /** Set for a lab of the catalogue, whose judge is known to be right. */
+  readonly isBuiltIn: boolean;
+  /** The task, the reference and the hints. */
+  readonly prose: string;
+  readonly starter: string;
+  readonly judge: CodeBlock;
   readonly server: SuppliedServer | undefined;
   readonly checks: readonly FileCheck[];
   readonly search: LabSearch;
@@ -25,12 +30,13 @@ export interface LabParts {
  * @throws LabError for the lecturer's mistake, or CodeError for the student's
  */
 export const buildLab = async (
-  { checks, judge, search, server, title }: LabParts,
+  parts: LabParts,
   program: Program,
   id: string,
 ): Promise<Protocol> => {
-  const { empty, fields, options } = await inPart('its judge', async () => {
-    const read = readJudge(await loadProgram(judge, { file: 'the judge' }), id, title);
+  const { checks, judge, search, server } = parts;
+  const { empty, fields, options } = await inPart('its judge', judge, async () => {
+    const read = await readJudge(await loadProgram(judge.text, { file: 'the judge' }), id, parts);
     const empty = defineProtocol<GuestTypes>({
       ...read.options,
       initialState: () => ({}),
@@ -51,8 +57,12 @@ export const buildLab = async (
   const ownNode = () => requiringFields(guestNode(program), fields);
   const supplied =
     server &&
-    (await inPart('its server', async () =>
-      suppliedNode(server, await loadProgram(server.source, { file: 'the lab’s server' }), program),
+    (await inPart('its server', server.block, async () =>
+      suppliedNode(
+        server,
+        await loadProgram(server.block.text, { file: 'the lab’s server' }),
+        program,
+      ),
     ));
   return defineProtocol<GuestTypes>({
     ...options,

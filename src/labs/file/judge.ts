@@ -2,15 +2,16 @@ import * as v from 'valibot';
 import { titleFromId } from '../../kit/protocol/defaults.ts';
 import type { ProtocolOptions } from '../../kit/protocol/definition.ts';
 import { holdsUnder, nonByzantineFaults } from '../../kit/protocol/faults.ts';
-import { decode } from '../../sim/data/tagged-json.ts';
 import { outlineOf } from '../guest/functions.ts';
 import type { GuestTypes } from '../guest/node.ts';
-import { guestOptions } from '../guest/options.ts';
+import { type CallInvariant, guestOptions } from '../guest/options.ts';
 import { DEFINITION, FUNCTION, options, TEXT, TEXTS } from '../guest/outline.ts';
-import { contentsOf } from '../python/tags.ts';
 import { CodeError } from '../sandbox/errors.ts';
 import type { Program } from '../sandbox/program.ts';
-import { type CallJudge, progressMonitor, safetyMonitor } from './monitors.ts';
+import type { LabParts } from './build.ts';
+import { callBuiltInJudge, callLecturerJudge } from './judge-calls.ts';
+import { readJudgeNames } from './judge-names.ts';
+import { type CallProperty, progressMonitor, safetyMonitor } from './monitors.ts';
 import { MAX_SERVERS } from './values.ts';
 
 const whole = (minimum: number, maximum: number, text: string) =>
@@ -88,37 +89,53 @@ const parseJudge = (program: Program): v.InferOutput<typeof JUDGE> => {
 };
 
 /**
- * Reads a judge for the protocol with this ID and title. Its functions keep running in its own sandbox.
- * @throws CodeError
+ * Reads a judge for the protocol with this ID. Its functions keep running in its own sandbox.
+ * @throws CodeError or LabError
  */
-export const readJudge = (program: Program, id: string, title: string): Judge => {
+export const readJudge = async (program: Program, id: string, parts: LabParts): Promise<Judge> => {
+  const { isBuiltIn, title } = parts;
   const judge = parseJudge(program);
+  const call = isBuiltIn
+    ? callBuiltInJudge(program)
+    : callLecturerJudge(program, await readJudgeNames(parts, judge));
   const { cluster, deadlineMicros, fields = {}, specification } = judge;
   // Without a default, the operations would depend on the student's handlers.
   const { operations = [], ...settings } = judge.clients ?? {};
-  const propertyOf = (about: v.InferOutput<typeof PROGRESS | typeof MONITOR>) => ({
+  const propertyOf = (about: Pick<v.InferOutput<typeof MONITOR>, 'name' | 'title' | 'claim'>) => ({
     id: `${id}/${about.name.trim().toLowerCase().replace(/\s+/g, '-')}`,
     title: about.title ?? titleFromId(about.name),
     claim: about.claim ?? `The lab requires “${about.name}”.`,
     citation: { paper: title, section: 'Task' },
   });
   const caller =
-    (list: string, index: number): CallJudge =>
-    (name, ...args) => {
-      const path = ['default', list, `${index}`, name];
-      return decode(
-        program.run({ kind: 'call', path, args: args.map(contentsOf) }).results[0] ?? '',
-      );
-    };
+    (list: string, index: number, about: Parameters<typeof propertyOf>[0]): CallProperty =>
+    (member, args, checkResult) =>
+      call({
+        property: { name: about.name, title: propertyOf(about).title },
+        path: ['default', list, `${index}`, member],
+        args,
+        checkResult,
+      });
   const monitors = [
     ...(judge.monitors ?? []).map((each, index) =>
-      safetyMonitor(propertyOf(each), each, caller('monitors', index)),
+      safetyMonitor(propertyOf(each), each, caller('monitors', index, each)),
     ),
     ...(judge.progress ?? []).map((each, index) =>
-      progressMonitor(propertyOf(each), each, caller('progress', index)),
+      progressMonitor(propertyOf(each), each, caller('progress', index, each)),
     ),
   ];
-  const common = guestOptions(program, { ...judge, clients: { operations } }, contentsOf);
+  const invariantCallers = judge.invariants?.map((each, index) =>
+    caller('invariants', index, each),
+  );
+  const callInvariant: CallInvariant = (index, member, nodes, checkResult) =>
+    invariantCallers?.[index]?.(
+      member,
+      ({ object, state }) => [
+        nodes.map((node) => object('A node', { ...node, state: state(node.id, node.state) })),
+      ],
+      checkResult,
+    );
+  const common = guestOptions(program, { ...judge, clients: { operations } }, callInvariant);
   const choices = cluster?.sizes ?? [3, 5];
   return {
     fields,

@@ -17,11 +17,16 @@ import { isReply, isRequest } from '../../sim/machine/wire.ts';
 
 import type { Monitor } from '../../sim/protocol/monitor.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
+import { InvariantError } from '../../sim/scenario/errors.ts';
 import { type GuestState, readGuest } from '../ladder/guest-state.ts';
-import { CodeError } from '../sandbox/errors.ts';
+import type { JudgeCall, Views } from './judge-calls.ts';
 
-/** Calls a function of one of the judge's properties, in the judge's sandbox. */
-export type CallJudge = (name: string, ...args: readonly unknown[]) => unknown;
+/** Calls a function of one of the judge's properties. */
+export type CallProperty = (
+  member: string,
+  args: JudgeCall['args'],
+  checkResult?: JudgeCall['checkResult'],
+) => unknown;
 
 type Handler = 'onChange' | 'onSend' | 'onRequest' | 'onReply';
 
@@ -35,16 +40,12 @@ type MonitorOutline = { readonly [Name in Handler]?: string | undefined } & {
 /** A call that is due to a monitor's handler. */
 type Fact = readonly [Handler, event: object];
 
-/** Like an invariant's, an exception is reported as a violation: usually the student's state is malformed. */
-const callSafely = ({ title }: Property, call: () => unknown): unknown => {
-  try {
-    return call();
-  } catch (error) {
-    if (!(error instanceof CodeError)) throw error;
-    const place = error.location === null ? '' : ` on line ${error.location.line} of the judge`;
-    return `Checking “${title}” threw an exception${place}: ${error.message}`;
-  }
-};
+/** The event of `onChange`. */
+interface Change {
+  readonly id: NodeId;
+  readonly before: object | null;
+  readonly state: object;
+}
 
 /** The result of `violation` in the sandbox. */
 const REPORTED = v.object({
@@ -67,7 +68,7 @@ const factsOf = (outline: MonitorOutline) => {
   const fact = (handler: Handler, event: object): readonly Fact[] =>
     handler in outline ? [[handler, event]] : [];
   const watched = (state: GuestState) =>
-    Object.fromEntries(fields.map((name) => [name, state[name]]));
+    Object.fromEntries(fields.flatMap((name) => (name in state ? [[name, state[name]]] : [])));
   return stableFacts<GuestState, Fact>({
     read: readGuest,
     concludes: (id, before, after) =>
@@ -89,6 +90,18 @@ const factsOf = (outline: MonitorOutline) => {
   });
 };
 
+const presentEvent = (
+  views: Views,
+  [handler, event]: Fact,
+  watched?: readonly string[],
+): object => {
+  const noun = `The event of ${handler}`;
+  if (handler !== 'onChange') return views.object(noun, event);
+  const { before, id, state } = event as Change;
+  const view = (each: object): object => views.state(id, each, watched);
+  return views.object(noun, { id, before: before && view(before), state: view(state) });
+};
+
 /**
  * Builds a safety property from a judge's monitor, which folds the events of a run into its memory. A
  * change counts once its disk write has finished, as a crash could undo it before.
@@ -96,13 +109,24 @@ const factsOf = (outline: MonitorOutline) => {
 export const safetyMonitor = (
   property: Property,
   outline: MonitorOutline,
-  call: CallJudge,
+  call: CallProperty,
 ): Monitor =>
   monitorsOf('always', factsOf(outline))(property, () => {
     // The outline still has its maps and sets as tagged objects.
     let memory = decode(encode(outline.memory ?? {}));
-    return ([handler, event]) => {
-      const result = callSafely(property, () => call(handler, event, memory));
+    return (fact) => {
+      const [handler] = fact;
+      const result = call(
+        handler,
+        (views) => [presentEvent(views, fact, outline.fields), memory],
+        (returned) => {
+          // A handler that is written like an invariant would never report a violation.
+          if (returned === false && typeof outline.memory !== 'boolean')
+            throw new InvariantError(
+              `${handler} returned false. Return a sentence for a violation, the new memory, or nothing.`,
+            );
+        },
+      );
       if (typeof result === 'string') return result;
       const found = violationIn(result);
       if (found === null) memory = result ?? memory;
@@ -148,13 +172,20 @@ const connectedGroup = (
     );
 };
 
+const checkProgressResult = (result: unknown): void => {
+  if (typeof result === 'object' && result !== null && violationIn(result) === null)
+    throw new InvariantError(
+      `check returned ${Array.isArray(result) ? 'a list' : 'an object'}. Return a sentence if the deadline is missed, and otherwise nothing.`,
+    );
+};
+
 const plain = ({ self: _, ...state }: GuestState): object => state;
 
 /** Builds a liveness property, which is checked whenever enough servers have been connected for its deadline. */
 export const progressMonitor = (
   property: Property,
   { among, within }: ProgressOutline,
-  call: CallJudge,
+  call: CallProperty,
 ): Monitor => {
   const monitorOfRun = (): Monitor => {
     const histories = new Map<NodeId, Moment[]>();
@@ -186,14 +217,20 @@ export const progressMonitor = (
           ? (view.describeFaults() ?? 'a server has not started')
           : null,
       check(view) {
-        const servers = (connectedGroup(view, among) ?? []).map((server) => {
+        const present = ({ object, state: viewOf }: Views, server: GuestState): object => {
           const { id } = server.self;
           const history = histories.get(id) ?? [];
           const { requests = 0, state = server } =
             history.findLast(({ atMicros }) => atMicros <= nowMicros - view.boundMicros) ?? {};
-          return { id, state: plain(server), earlier: { state: plain(state), requests } };
-        });
-        const result = callSafely(property, () => call('check', servers));
+          const earlier = object('earlier', { state: viewOf(id, plain(state)), requests });
+          return object('A server', { id, state: viewOf(id, plain(server)), earlier });
+        };
+        const servers = connectedGroup(view, among) ?? [];
+        const result = call(
+          'check',
+          (views) => [servers.map((server) => present(views, server))],
+          checkProgressResult,
+        );
         if (typeof result === 'string') return violation([], result);
         const missed = `“${property.title}” is not met by its deadline.`;
         return result === false ? violation([], missed) : violationIn(result);

@@ -7,11 +7,11 @@ import { type GuestTypes, guestNode } from '../guest/node.ts';
 import { noteCall } from '../guest/notes.ts';
 import { CodeError } from '../sandbox/errors.ts';
 import type { Program, Response } from '../sandbox/program.ts';
-import { type Block, refuseLine } from './blocks.ts';
+import { type Block, type CodeBlock, mistakeIn, refuseLine } from './blocks.ts';
 
 /** A lecturer's server: it runs either on some servers, or on all of them around the student's functions. */
 export interface SuppliedServer {
-  readonly source: string;
+  readonly block: CodeBlock;
   readonly on: readonly string[];
   readonly calls: readonly string[];
 }
@@ -27,20 +27,26 @@ type Handlers = Readonly<Record<string, Handler | readonly [Handler, Targets<str
  */
 export const readServer = ({ line, options, text }: Block): SuppliedServer => {
   const [mode, ...names] = options.split(' ');
-  const source = `${text}\n`;
-  if (/^on( n[1-9]\d*)+$/.test(options)) return { source, on: names, calls: [] };
-  if (mode === 'calls' && names.length > 0) return { source, on: [], calls: names };
+  const block = { line, text };
+  if (/^on( n[1-9]\d*)+$/.test(options)) return { block, on: names, calls: [] };
+  if (mode === 'calls' && names.length > 0) return { block, on: [], calls: names };
   return refuseLine(
     line,
     `Cannot read ${excerpt(`server ${options}`.trim())}. Name the servers that run this code, as in "server on n1", or the student's functions that it calls, as in "server calls merge".`,
   );
 };
 
+/** A supplied server throws to reject what the student's code gave it, but nothing that it is given can undefine a variable. */
+const blame = (error: CodeError, block: CodeBlock): Error =>
+  error.message.startsWith('ReferenceError')
+    ? mistakeIn('its server', block, error)
+    : new CodeError(error.message);
+
 /**
  * Returns a lecturer's program whose `node.call` runs the student's functions. The two sandboxes exchange
  * only JSON, and a line in an error is always one of the student's.
  */
-const calling = (server: Program, student: Program, names: readonly string[]): Program => ({
+const calling = (server: Program, student: Program, { block, calls }: SuppliedServer): Program => ({
   file: server.file,
   traces: false,
   assertUsable: server.assertUsable,
@@ -50,8 +56,10 @@ const calling = (server: Program, student: Program, names: readonly string[]): P
     let failure: unknown = null;
     const call = (name: string, args: string): string | null => {
       try {
-        if (!names.includes(name))
-          throw new CodeError(`The lab’s server calls ${name}, which its block does not list.`);
+        if (!calls.includes(name)) {
+          const error = new CodeError(`It calls ${name}, which its block does not list.`);
+          throw mistakeIn('its server', block, error, '', name);
+        }
         const response = student.run({ kind: 'call', path: [name], args: decode(args) as [] });
         noteCall(noteTaker, student, response, name);
         return response.results[0] ?? '';
@@ -65,7 +73,7 @@ const calling = (server: Program, student: Program, names: readonly string[]): P
       const response = server.run(request, fields, random, call);
       if (failure === null) return { ...response, effects: [...notes, ...response.effects] };
     } catch (error) {
-      failure ??= error instanceof CodeError ? new CodeError(error.message) : error;
+      failure ??= error instanceof CodeError ? blame(error, block) : error;
     }
     throw failure;
   },
@@ -119,17 +127,17 @@ const sideBySide = (supplied: Behaviour, own: Behaviour, ids: readonly string[])
  * @throws CodeError if the lecturer's definition is malformed
  */
 export const suppliedNode = (
-  { calls, on }: SuppliedServer,
+  supplied: SuppliedServer,
   server: Program,
   student: Program,
 ): Behaviour => {
   // Unwrapped first, so that a mistake keeps the lecturer's line.
   const { enter = {}, states } = guestNode(server);
-  if (on.length > 0 && (Object.keys(states).length > 1 || Object.keys(enter).length > 0))
+  if (supplied.on.length > 0 && (Object.keys(states).length > 1 || Object.keys(enter).length > 0))
     throw new CodeError(
       'A server that runs beside the student’s can have only one state, and no enter. Keep its phase in a field.',
     );
-  return guestNode(calling(server, student, calls));
+  return guestNode(calling(server, student, supplied));
 };
 
 /**

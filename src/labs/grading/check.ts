@@ -8,7 +8,7 @@ import { Run, type RunOptions } from '../../sim/run/run.ts';
 import { FloodError, ProtocolError, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { diagnose } from '../diagnosis/warnings.ts';
-import type { LabCheck, Requirement } from '../lab.ts';
+import { type LabCheck, LabError, type Requirement } from '../lab.ts';
 import { CodeError, SandboxError } from '../sandbox/errors.ts';
 import type { Program } from '../sandbox/program.ts';
 import { redrawing, usuallySucceeds } from '../search/luck.ts';
@@ -20,8 +20,8 @@ type Finding = Omit<Failure, 'scenario'>;
 const findingOf = (error: unknown, run: Run | null): Finding => {
   if (!(error instanceof ScenarioError)) throw error;
   const { cause, problem, what } = error;
-  // A lab file's own sandboxes can give up too.
-  if (cause instanceof SandboxError) throw cause;
+  // A lab file's own sandboxes can give up too, and its code can have a mistake.
+  if (cause instanceof SandboxError || cause instanceof LabError) throw cause;
   return {
     sentence: what,
     nodes: error instanceof ProtocolError ? [error.node] : [],

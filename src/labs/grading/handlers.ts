@@ -8,12 +8,14 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { InvariantError, ProtocolError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { LabError } from '../lab.ts';
 import { CodeError, CompileError } from '../sandbox/errors.ts';
 import { isBadLuck } from '../search/luck.ts';
 import { searchOutages } from '../search/outages.ts';
 import { type LoadedSubmission, loadSubmission, type Submission } from '../submission.ts';
 import { runCheck, runNamedCheck } from './check.ts';
 import { type CheckResult, type Failure, ORDERS, type Problem } from './result.ts';
+import { tryLab } from './try-lab.ts';
 
 type WithSubmission<Name extends keyof HuntApi> = (
   task: {
@@ -29,7 +31,7 @@ export type Preparation =
   | { readonly kind: 'ready'; readonly request: HuntRequest; readonly runs: number }
   | { readonly kind: 'invalid' | 'failed'; readonly problem: Problem };
 
-/** The worker handlers that grade a lab. They reject if the sandbox gives up. */
+/** The worker handlers that grade a lab. They reject if the sandbox gives up, or the lab has a mistake. */
 export type LabApi = {
   readonly prepareLab: (submission: Submission) => Promise<Preparation>;
   /** Runs a named check, or a scenario that failed before. */
@@ -94,6 +96,7 @@ const huntOf = ({ protocol }: LoadedSubmission, isSafetyOnly = false): HuntApi =
 /** The worker side of grading. */
 export const labHandlers: LabApi = {
   prepareLab: async (submission) => {
+    await tryLab(submission.lab);
     try {
       return await inSandbox<Preparation>(submission, (loaded) => ({
         kind: 'ready',
@@ -103,6 +106,7 @@ export const labHandlers: LabApi = {
     } catch (error) {
       if (!(error instanceof CodeError || error instanceof ProtocolError)) throw error;
       const cause = error instanceof CodeError ? error : error.cause;
+      if (cause instanceof LabError) throw cause;
       const line = cause instanceof CodeError ? (cause.location?.line ?? null) : null;
       const sentence = error instanceof CodeError ? error.message : error.what;
       const kind = error instanceof CompileError ? 'invalid' : 'failed';

@@ -12,7 +12,7 @@ const ADVICE = 'Add a check with all-succeed or an expected value, or a progress
 
 /**
  * Returns a warning if the starter earns more than a tenth of the points, and if a lab file's starter or a server
- * that does nothing passes. Tests cover the built-in labs’ points by skill.
+ * that does nothing passes, or the lab has a mistake. Tests cover the built-in labs’ points by skill.
  */
 export const findWeaknesses = async (
   gradeCode: GradeCode,
@@ -24,6 +24,8 @@ export const findWeaknesses = async (
   if (!isFile && (!isPartial || lab.credit === 'skills')) return [];
   const grade = (code: string) => gradeCode(lab, { lab: source, source: code });
   const starter = await grade(lab.starter);
+  if (starter.outcome === 'not graded' && starter.problem !== null)
+    return [starter.problem.sentence];
   const percent = Math.round(100 * creditOf(lab, starter));
   const warnings: string[] = [];
   if (starter.outcome === 'passed')

@@ -14,6 +14,10 @@ export const readGuest = (state: NodeState | null): GuestState | null => {
   return context?.self === undefined ? null : context;
 };
 
+/** Whether a value has the type of an example. Lists and other objects count as two types. */
+export const hasTypeOf = (example: unknown, value: unknown): boolean =>
+  typeof value === typeof example && Array.isArray(value) === Array.isArray(example);
+
 /** Makes a student's server refuse to start unless it has these fields, each of its example's type. */
 export const requiringFields = (
   guest: NodeBehaviour<GuestTypes>,
@@ -23,8 +27,7 @@ export const requiringFields = (
   initialState(input) {
     const state = guest.initialState(input);
     for (const [name, example] of Object.entries(examples)) {
-      const value = state?.[name];
-      if (typeof value !== typeof example || Array.isArray(value) !== Array.isArray(example))
+      if (!hasTypeOf(example, state?.[name]))
         throw new CodeError(
           `The checks read the field ${name}, so initialState must return it, as in ${name}: ${JSON.stringify(example)}.`,
         );

@@ -1,7 +1,13 @@
 /** What to run: the outline of the exports, a function, or a handler with its `node`. */
 export type Request =
   | { readonly kind: 'outline' }
-  | { readonly kind: 'call'; readonly path: readonly string[]; readonly args: readonly unknown[] }
+  | {
+      readonly kind: 'call';
+      readonly path: readonly string[];
+      readonly args: readonly unknown[];
+      /** Makes the call strict: it throws if it reads one of these from an object that lacks it, or any field that `withShape` excludes. */
+      readonly unsetNames?: readonly string[];
+    }
   | {
       readonly kind: 'step';
       readonly path: readonly string[];

@@ -3,6 +3,7 @@ import { CONSTANTS } from './constants.ts';
 import { GUEST_API } from './guest-api.ts';
 import { LAZY_STATE } from './lazy-state.ts';
 import { LIMITS } from './limits.ts';
+import { STRICT_READS } from './strict-reads.ts';
 
 /**
  * The script that runs in QuickJS before any other code. It evaluates to a function of the host's
@@ -85,6 +86,7 @@ const log = (...values) => {
 
 ${GUEST_API}
 ${LAZY_STATE}
+${STRICT_READS}
 
 const forbid = (name, instead) => function () {
   throw new Error(name + ' is not available, because the run could not be replayed. Use ' + instead + '.');
@@ -160,6 +162,7 @@ const perform = (exports, input) => {
   if (header.kind === 'outline') return stringify(exports, outline);
   const run = find(exports, header.path);
   const args = decode(input[2]);
+  if (header.unsetNames) refuseMissingFields(args, header.unsetNames);
   if (header.kind === 'call') return encode(run(...args));
   return withState(header, input, 4, (state) => run(createNode(header.node, +input[3], state), ...args));
 };

@@ -9,6 +9,7 @@ import { monitorSetupOf } from '../../sim/run/monitoring.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { World, type WorldOptions } from '../../sim/world/world.ts';
+import { LabError } from '../lab.ts';
 
 const REDRAWS = 8;
 const MAX_FAILURES = 2;
@@ -83,7 +84,7 @@ export const isBadLuck = (
       // A monitor notices a missed deadline at the next event.
       world.step(Infinity);
     } catch (error) {
-      if (error instanceof ScenarioError) return false;
+      if (error instanceof ScenarioError && !(error.cause instanceof LabError)) return false;
       throw error;
     }
     return watch.seen() === null;

@@ -14,7 +14,6 @@ import {
   type Violation,
 } from '../protocol/monitor.ts';
 import type { Protocol } from '../protocol/protocol.ts';
-import { isUserProtocol } from '../protocol/state-changes.ts';
 import { unreachableReason } from '../protocol/unreachable.ts';
 import { ProtocolError } from '../scenario/errors.ts';
 import type { ScriptEntry } from '../scenario/intervention.ts';
@@ -189,7 +188,7 @@ export class Monitoring {
     try {
       this.#tell(this.#all, record, undefined);
     } catch (error) {
-      if (!isUserProtocol(this.#protocol)) throw error;
+      if (this.#protocol.builtInId) throw error;
       this.failure = propertyError(this.#current, record, error);
     }
     if (this.#found.length > known + 1) this.#sortFrom(known);

@@ -8,7 +8,7 @@ const markdown = [task, judge, checks].join('\n');
 
 /** Single-decree Paxos, written as an ordinary lab file. */
 export const lab: Lab = {
-  ...readLab(markdown),
+  ...readLab(markdown, 'built-in'),
   id: 'paxos',
   markdown,
   keyChecks: ['competing', 'even-split'],

@@ -8,4 +8,4 @@ import { task } from './task.ts';
 const markdown = [task, server, judge, checks].join('\n');
 
 /** Log compaction for a supplied Raft store, written as an ordinary lab file. */
-export const lab: Lab = { ...readLab(markdown), id: 'raft-snapshots', markdown };
+export const lab: Lab = { ...readLab(markdown, 'built-in'), id: 'raft-snapshots', markdown };

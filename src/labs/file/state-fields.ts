@@ -1,0 +1,37 @@
+import { isAssigned } from '../../kit/diagnosis/assigned-fields.ts';
+import { guestNode } from '../guest/node.ts';
+import { CodeError } from '../sandbox/errors.ts';
+import { loadProgram } from '../sandbox/program.ts';
+import { wordsIn } from './judge-syntax.ts';
+
+/** The fields of the state of a server that a lab file contains. */
+export interface StateFields {
+  readonly required: readonly string[];
+  /** The fields that only some servers start with, or that a handler adds. */
+  readonly optional: readonly string[];
+}
+
+const SERVERS = ['n1', 'n2', 'n3'];
+
+const isOptional = (name: string, code: string): boolean =>
+  isAssigned(name, code) ||
+  (/^\w+$/.test(name) && new RegExp(String.raw`\b${name}(\?:|:\s*undefined\b)`).test(code));
+
+/** Returns the fields of a starter or a supplied server. A starter need not run, and any of its words may then be one. */
+export const readStateFields = async (code: string): Promise<StateFields> => {
+  const words = [...new Set(wordsIn(code))];
+  try {
+    const { initialState } = guestNode(await loadProgram(code));
+    const states = SERVERS.map((id, index): object => {
+      const input = { id, index, peers: SERVERS.toSpliced(index, 1), incarnation: 0 };
+      return Object(initialState({ ...input, parameters: {}, rules: {}, durable: null }));
+    });
+    const initial = [...new Set(states.flatMap(Object.keys))];
+    const required = initial.filter((name) => states.every((state) => name in state));
+    const all = [...initial, ...words.filter((name) => isOptional(name, code))];
+    return { required, optional: all.filter((name) => !required.includes(name)) };
+  } catch (error) {
+    if (!(error instanceof CodeError)) throw error;
+    return { required: words, optional: [] };
+  }
+};
