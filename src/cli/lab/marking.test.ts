@@ -62,7 +62,8 @@ const lab = (line, files) => run(labCommand, `check ${line} --workers 1`, files)
 const checkFormat = (results) => {
   const { tests = [], ...summary } = results;
   expect(summary).toEqual({
-    score: expect.any(Number),
+    // Results without tests have no score if the student is not at fault.
+    ...(('score' in summary || tests.length > 0) && { score: expect.any(Number) }),
     output: expect.any(String),
     output_format: 'text',
     test_output_format: 'text',
