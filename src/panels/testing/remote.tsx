@@ -109,7 +109,7 @@ const loadVotes = async (): Promise<void> => {
   const { run } = session.store.getState();
   if (!run?.protocol.loadElection || voteCodeOf({ run })) return;
   await loadVoteCode(run.protocol);
-  session.store.setState(({ revision }) => ({ revision: revision + 1 }));
+  session.redraw();
 };
 
 /** Low-priority renders have no signal, so the screen must stay the same for this many rounds of the event loop. */

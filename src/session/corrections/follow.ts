@@ -62,7 +62,7 @@ export const followOwnWords = (session: Session): (() => void) => {
     run.prolong(untilMicros);
     keepSteps(retold, run.scenario);
     playback.player.send({ type: 'prolong', endMicros: run.scenario.untilMicros });
-    store.setState(({ revision }) => ({ tree: session.treeNow(), revision: revision + 1 }));
+    session.redraw({ tree: session.treeNow() });
   };
 
   /** Shows the story with other later actions, as part of the edit's own undo step. */

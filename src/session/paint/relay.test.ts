@@ -9,7 +9,7 @@ const setUp = (isPaused = false) => {
   const heard: string[] = [];
   /** What had been heard at the end of each render. */
   const flushes: string[][] = [];
-  const relay = createRelay(() => isPaused);
+  const relay = createRelay(() => (isPaused ? 'paused' : 'playing'));
   relay.setRenderer({
     flush: (change) => {
       change();

@@ -22,10 +22,16 @@ export const createReporting = (
   const tell = (text: string, isShown = true): void =>
     set({ announcement: text, note: { text, isShown } });
 
+  /**
+   * Makes every view read the run again, together with a change of the state if one is given. A run is mutable, so
+   * the store cannot tell by itself that the run, or something computed from it, has changed.
+   */
+  const redraw = (change: Partial<SessionState> = {}): void =>
+    set({ ...change, revision: get().revision + 1 });
+
   const showEvents = (change: Partial<SessionState>): void => {
-    const { run, revision } = get();
-    shownEvents = run?.eventCount ?? 0;
-    set({ revision: revision + 1, upcoming: steering.upcoming, ...change });
+    shownEvents = get().run?.eventCount ?? 0;
+    redraw({ upcoming: steering.upcoming, ...change });
   };
 
   /** Notifies subscribers of a change other than normal playback. */
@@ -62,7 +68,7 @@ export const createReporting = (
     throw error;
   };
 
-  return { announce, tell, showEvents, publishChange, showPlayed, refuse, showError };
+  return { announce, tell, redraw, showEvents, publishChange, showPlayed, refuse, showError };
 };
 
 export type Reporting = ReturnType<typeof createReporting>;

@@ -75,7 +75,7 @@ export const createSeeking = (
   /** Ends a seek or search at the moment reached. A seek pauses there, and keeps its goal. */
   const stopSeek = (): void => {
     const goal = pending?.kind === 'towards' ? pending.goal : null;
-    const { run, revision } = get();
+    const { run } = get();
     cancelSeek();
     if (goal === null || run === null || run.nowMicros >= goal.atMicros) {
       publishChange();
@@ -83,8 +83,8 @@ export const createSeeking = (
     }
     player.send({ type: 'pause' });
     const text = `The simulation was stopped at ${formatTime(run.nowMicros)}.`;
-    const { script } = run.scenario;
-    publishChange({ stoppedSeek: { run, script, goal, revision: revision + 1, text } });
+    const stop = { atMicros: run.nowMicros, eventCount: run.eventCount };
+    publishChange({ stoppedSeek: { run, script: run.scenario.script, goal, stop, text } });
     tell(text, false);
   };
 

@@ -14,6 +14,15 @@ export const resumableSeek = ({
     ? stoppedSeek
     : null;
 
+/** Returns the stopped seek, if the run still stands where it was stopped. */
+export const seekStoppedHere = ({ run, stoppedSeek }: SessionState): StoppedSeek | null =>
+  stoppedSeek?.run === run &&
+  stoppedSeek.script === run.scenario.script &&
+  stoppedSeek.stop.atMicros === run.nowMicros &&
+  stoppedSeek.stop.eventCount === run.eventCount
+    ? stoppedSeek
+    : null;
+
 /** Forgets the stopped seek. */
 export const dismissStoppedSeek = ({ store }: Session): void =>
   store.setState({ stoppedSeek: null });

@@ -1,5 +1,6 @@
 import { lazy } from '../../kit/protocol/lazy.ts';
 import { withView } from '../../scenario/links/view.ts';
+import { seekStoppedHere } from '../playback/stopped-seek.ts';
 import { type Place, session } from '../store.ts';
 import type { AddressBar } from './address-bar.ts';
 import { refreshFinalAddress } from './final-address.ts';
@@ -25,12 +26,12 @@ const placeForAddress = (): Place | null => {
   const place = session.currentPlace();
   if (place === null) return null;
   const state = session.store.getState();
-  const { pendingSeek, revision, sharedRun, stoppedSeek } = state;
+  const { pendingSeek, sharedRun } = state;
   if (sharedRun?.note?.status === 'replaying' && isAsShared(state))
     return { ...sharedRun, view: { ...place.view, note: sharedRun.note.packed } };
   if (pendingSeek?.kind === 'towards')
     return { ...place, atMicros: pendingSeek.atMicros, eventCount: null };
-  return stoppedSeek?.revision === revision ? { ...place, ...stoppedSeek.goal } : place;
+  return { ...place, ...seekStoppedHere(state)?.goal };
 };
 
 /** Returns the address of a page that keeps its state in its route, or else null. A lab's is that of its draft. */

@@ -18,7 +18,7 @@ const isTimedByHand = (run: Run, { completedByEvent, invokedByEvent }: Operation
 /** Returns a request's wait as text, which counts while it is open. It is withheld where it could answer a question. */
 export const useWaitTime = (request: OperationRecord): string | null => {
   const session = useOwnSession();
-  const feed = useFeed(session);
+  const feed = useFeed();
   const isOpen = request.outcome === 'open';
   const subscribe = useCallback(
     (update: () => void) => {

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'react';
 import type { ReplyTag } from '../../narration/results.ts';
-import { useFeed, useOwnSession, useSession } from '../../session/store.ts';
+import { useFeed, useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import type { NodeId, OperationId } from '../../sim/data/identifiers.ts';
 import { stageViewOf } from '../use-stage.ts';
@@ -11,7 +11,7 @@ const PLAYING_INTERVAL_MILLIS = 250;
 
 /** Returns the judgement on an answered request. It is withheld where it could answer a question. */
 export const useTag = (client: NodeId, request: OperationId | null): ReplyTag | undefined => {
-  const store = useFeed(useOwnSession());
+  const store = useFeed();
   const [tag, setTag] = useState<ReplyTag>();
   useLayoutEffect(() => {
     if (request === null) return;

@@ -23,7 +23,7 @@ const WaitCaption = lazyComponent<{ readonly text: string }>(
 
 /** The caption outside a story: Play's sentence, or else the latest outcome, or `fallback` until there is one. */
 export const OutcomeCaption = ({ fallback = '' }: { readonly fallback?: string }) => {
-  const run = useShownRun({ isUrgent: true });
+  const run = useShownRun();
   const isSeeking = useSession((state) => state.pendingSeek !== null);
   const playCaption = useSession((state) => state.playCaption);
   const own = useOwnSession();

@@ -39,7 +39,7 @@ export const SummaryButton = ({ className = '' }: { readonly className?: string 
 /** Speaks what a headline leaves out, and shows it on request: the ending in full, and the history. */
 export const Summary = ({ hasButton }: { readonly hasButton: boolean }) => {
   const session = useOwnSession();
-  const run = useShownRun({ isUrgent: true });
+  const run = useShownRun();
   const isSeeking = useSession(({ pendingSeek }) => pendingSeek !== null);
   const [marker, setMarker] = useState<HTMLElement | null>(null);
   const anchor = usePageLayout((state) => (state.isSummaryOpen ? marker : null));

@@ -134,6 +134,6 @@ const Tools = ({ run }: { readonly run: Run }) => {
 
 /** The protocol's operations and the common faults, each in a fixed place. The page's own run has its other commands in a menu. */
 export const ToolRow = () => {
-  const run = useShownRun({ isUrgent: true });
+  const run = useShownRun();
   return run && <Tools run={run} />;
 };

@@ -1,0 +1,56 @@
+import type { EventRecord } from '../../sim/run/record.ts';
+import { CONSTANT_SPEED_FROM } from '../playback/pace.ts';
+import type { SessionState } from '../state.ts';
+
+/** The time between two updates in Play and in a drag, the longest before a key event is shown, and the longest of all. */
+const INTERVAL_MILLIS = { playing: 90, scrubbing: 200, keyEvent: 200, max: 600 } as const;
+/** Panels have a row per node, so in a large cluster they update less often to keep the stage smooth. */
+const MILLIS_PER_NODE = 3;
+/** On a slow device, the interval is this many times as long as an update takes to appear. */
+const INTERVALS_PER_RENDER = 4;
+/** With more events in one frame, or more servers, key events are too frequent to show each in time. */
+const MAX_FOLLOWED = { events: 32, servers: 9 } as const;
+
+/** How long after their last update the panels show a change. One that `canWait` renders at low priority during Play. */
+export interface Update {
+  readonly intervalMillis: number;
+  readonly canWait: boolean;
+}
+
+const isResult = ({ effects }: EventRecord): boolean =>
+  effects.some((each) => each.kind === 'complete' || (each.kind === 'note' && each.outcome));
+
+/** Returns when panels show a step of Play or of a drag from the event `fromEvent`. Null for any other change, which they show at once. */
+export const chooseUpdate = (
+  { pendingSeek, playCaption, run, speed, tree }: SessionState,
+  before: SessionState,
+  fromEvent: number,
+  mode: SessionState['mode'],
+  renderMillis: number,
+): Update | null => {
+  if (mode === 'paused' || run === null || run !== before.run || tree !== before.tree) return null;
+  if (pendingSeek !== null)
+    return mode === 'scrubbing' ? { intervalMillis: INTERVAL_MILLIS.max, canWait: false } : null;
+  const { nodes } = run.scenario;
+  const wanted = [
+    INTERVAL_MILLIS[mode],
+    MILLIS_PER_NODE * nodes,
+    INTERVALS_PER_RENDER * renderMillis,
+  ];
+  const intervalMillis = Math.min(Math.max(...wanted), INTERVAL_MILLIS.max);
+  const count = run.eventCount - fromEvent;
+  if (
+    mode === 'scrubbing' ||
+    count < 0 ||
+    count > MAX_FOLLOWED.events ||
+    nodes > MAX_FOLLOWED.servers
+  )
+    return { intervalMillis, canWait: true };
+  const passed = [...run.records.between(fromEvent, run.eventCount)];
+  // An ending is a result that no single event reports.
+  if (speed < CONSTANT_SPEED_FROM && (playCaption !== before.playCaption || passed.some(isResult)))
+    return { intervalMillis: 0, canWait: false };
+  return passed.some(({ index }) => run.events.matters(index))
+    ? { intervalMillis: Math.min(intervalMillis, INTERVAL_MILLIS.keyEvent), canWait: false }
+    : { intervalMillis, canWait: true };
+};

@@ -1,0 +1,104 @@
+// @vitest-environment happy-dom
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { createStore } from 'zustand';
+import { fakeTimersAndClock } from '../../runtime/testing/test-clock.ts';
+import { Run } from '../../sim/run/run.ts';
+import { relay as protocol } from '../../sim/testing/relay.ts';
+import { initialState } from '../state.ts';
+import { createRelay } from './relay.ts';
+
+const FRAME_MILLIS = 16;
+const SCENARIO = { protocol: 'relay', seed: 1, nodes: 2, clients: [], script: [], untilMicros: 9 };
+
+const setUp = (mode) => {
+  fakeTimersAndClock();
+  vi.advanceTimersByTime(1_000);
+  const [store, second] = [1, 2].map(() => createStore(initialState));
+  const run = Run.start(protocol, SCENARIO);
+  store.setState({ mode, run });
+  second.setState({ run });
+  const relay = createRelay(() => store.getState().mode);
+  for (const each of [store, second]) relay.throttle.watch(each);
+  const updates: string[] = [];
+  const stop = relay.page
+    .feedOf(relay.throttle)
+    .subscribe(({ canWait }) => updates.push(canWait ? 'later' : 'now'));
+  onTestFinished(() => {
+    stop();
+    relay.setRenderer(null);
+    vi.useRealTimers();
+  });
+  const step = (moved = store) => moved.setState(({ revision }) => ({ revision: revision + 1 }));
+  const moveFor = (millis: number) => {
+    for (let elapsed = 0; elapsed < millis; elapsed += FRAME_MILLIS) {
+      step();
+      step(second);
+      vi.advanceTimersByTime(FRAME_MILLIS);
+    }
+  };
+  return { moveFor, relay, step, stop, store, updates };
+};
+
+it('passes on every change of a paused run at once', () => {
+  const { step, updates } = setUp('paused');
+  step();
+  step();
+  expect(updates).toEqual(['now', 'now']);
+});
+
+it('updates the panels of both clusters together during Play, and at once at a pause', () => {
+  const { moveFor, store, updates } = setUp('playing');
+  moveFor(400);
+  expect(updates.splice(0)).toEqual(Array(5).fill('later'));
+  store.setState({ mode: 'paused' });
+  vi.runAllTimers();
+  expect(updates).toEqual(['now']);
+});
+
+it('updates less often on a device that renders slowly', () => {
+  const { moveFor, relay, updates } = setUp('playing');
+  relay.throttle.recordRender(75);
+  moveFor(400);
+  expect(updates).toHaveLength(2);
+});
+
+it('catches up with a drag once the pointer rests', () => {
+  const { moveFor, updates } = setUp('scrubbing');
+  moveFor(96);
+  expect(updates).toEqual(['now']);
+  vi.advanceTimersByTime(4 * FRAME_MILLIS);
+  expect(updates).toEqual(['now', 'now']);
+});
+
+it('shows an action during Play in its turn, however recent the last update is', async () => {
+  const { moveFor, relay, step, updates } = setUp('playing');
+  relay.setRenderer({ flush: (change) => change(), track: () => {} });
+  moveFor(2 * FRAME_MILLIS);
+  updates.length = 0;
+  relay.beginAction();
+  step();
+  await Promise.resolve();
+  expect(updates).toEqual([]);
+  vi.advanceTimersByTime(50);
+  expect(updates).toEqual(['now']);
+});
+
+it('keeps an update that falls due from a frozen page until it thaws', () => {
+  const { moveFor, relay, updates } = setUp('playing');
+  relay.setRenderer({ flush: (change) => change(), track: () => {} });
+  moveFor(2 * FRAME_MILLIS);
+  updates.length = 0;
+  const thaw = relay.freeze();
+  vi.runAllTimers();
+  expect(updates).toEqual([]);
+  thaw();
+  expect(updates).toEqual(['now']);
+});
+
+it('leaves no timer once the last panel has gone', () => {
+  const { step, stop } = setUp('scrubbing');
+  step();
+  stop();
+  step();
+  expect(vi.getTimerCount()).toBe(0);
+});
