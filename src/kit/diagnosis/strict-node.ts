@@ -11,6 +11,11 @@ const isServer: Test = (value) => typeof value === 'string' && /^[nc]\d+$/.test(
 const isMessage: Test = (value) => typeof Object(value).type === 'string';
 const isRequest: Test = (value) => isServer(Object(value).client);
 const isOutcome: Test = (value) => ['ok', 'fail', 'redirect'].includes(Object(value).kind);
+const isMicros: Test = (value) => Number.isFinite(value) && Number(value) >= 0;
+const isDelay: Test = (value) =>
+  Array.isArray(value)
+    ? value.length === 2 && value.every(isMicros)
+    : isMicros(Object(value).meanMicros ?? value);
 
 const MESSAGE = "a message with a type, such as { type: 'PING' }";
 const REQUEST = 'the request that it answers, such as event.request';
@@ -37,7 +42,10 @@ const PARAMETERS = {
     [isRequest, REQUEST],
     [Array.isArray, "a list of servers, such as ['n1']"],
   ],
-  setTimer: [[(value) => typeof value === 'string', "the timer’s name, such as 'tick'"]],
+  setTimer: [
+    [(value) => typeof value === 'string', "the timer’s name, such as 'tick'"],
+    [isDelay, 'a delay in microseconds that is not negative, such as ms(100), or a range of two'],
+  ],
 } satisfies Partial<Record<keyof StepContext, readonly (readonly [Test, string])[]>>;
 
 const quote = (value: unknown): string =>

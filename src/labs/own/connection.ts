@@ -7,13 +7,14 @@ import { LIMITS } from '../sandbox/limits.ts';
 import { codeErrorOf } from '../sandbox/program.ts';
 import { simplify } from './arguments.ts';
 import { decode, Encoded, encode } from './codec.ts';
+import { describeLargeReply, explainLimit } from './limit-errors.ts';
 import { MACHINE_LIMITS } from './limits.ts';
 import { type Exchange, FILE } from './sandbox.ts';
 import { definitionSchema } from './schema/definition.ts';
 import { describeIssue, RemoteFunction } from './schema/parts.ts';
 import { errorSchema, outlineSchema, questionSchema } from './schema/replies.ts';
 import { TextCache } from './text-cache.ts';
-import type { Address } from './wire.ts';
+import { type Address, isOutOfMemory } from './wire.ts';
 
 const CACHED_CHARACTERS = 4_000_000;
 
@@ -26,6 +27,8 @@ export class Connection {
   /** The functions of a definition are pure, so a call need not be repeated. */
   readonly #replies = new TextCache<string>(CACHED_CHARACTERS);
 
+  #isLoaded = false;
+
   constructor(exchange: Exchange, source: string) {
     this.#exchange = exchange;
     this.source = source;
@@ -33,7 +36,18 @@ export class Connection {
 
   /** Sends a request, and returns the reply unread. */
   send(request: readonly unknown[]): string {
+    return this.#request(encode(request, { replace: simplify }));
+  }
+
+  /** Sends a request that concerns the monitors' observers, which only the sandbox itself has. */
+  sendToMonitors(request: readonly unknown[]): string {
     return this.#exchange(encode(request, { replace: simplify }));
+  }
+
+  /** Sends a request that needs nothing from earlier ones. What those have left in the memory must not make it fail. */
+  #request(text: string): string {
+    const reply = this.#exchange(text);
+    return isOutOfMemory(reply) && this.#isLoaded ? this.#exchange(text, true) : reply;
   }
 
   /**
@@ -46,8 +60,7 @@ export class Connection {
     subject: string,
     call?: string,
   ): Output {
-    if (reply.length > LIMITS.effectCharacters)
-      throw new CodeError(`${subject} is too large for the page.`);
+    if (reply.length > LIMITS.effectCharacters) throw new CodeError(describeLargeReply(subject));
     if (reply.startsWith('!'))
       throw this.#toError(this.read(reply.replace(/^!+/, ''), errorSchema, 'The code’s error'));
     const revive = (outline: unknown): RemoteFunction => {
@@ -65,6 +78,7 @@ export class Connection {
         `${subject} cannot be used. ${String(Object(error).message).slice(0, 300)}`,
       );
     }
+    this.#isLoaded ||= result.success && schema === (definitionSchema as unknown);
     if (result.success) return result.output;
     const [issue] = result.issues;
     const keys = issue.path
@@ -88,7 +102,8 @@ export class Connection {
     output = [],
     stack = '',
   }: v.InferOutput<typeof errorSchema>): CodeError {
-    const thrown = codeErrorOf({ message, stack, ...(line && { line }) }, FILE);
+    const text = explainLimit(message, !this.#isLoaded);
+    const thrown = codeErrorOf({ message: text, stack, ...(line && { line }) }, FILE);
     const located = this.locate({ message: thrown.message, location: thrown.location, keys });
     return Object.assign(new CodeError(located.message, located.location, output), {
       consoleLines: output,
@@ -111,7 +126,7 @@ export class Connection {
       const outline = (each: (typeof callbacks)[number]): object =>
         'where' in each ? { where: each.where } : { index: callbacks.push(each) - 1 };
       const call = encode([address, args, answers], { outline, replace });
-      const reply = this.#replies.get(call) ?? this.#exchange(`(${call}`);
+      const reply = this.#replies.get(call) ?? this.#request(`(${call}`);
       if (this.#replies.get(call) === undefined) this.#replies.set(call, reply, reply.length);
       if (!reply.startsWith('?')) return this.read(reply, schema, `The result of ${name}`, call);
       const [index, given] = this.read(reply.slice(1), questionSchema, `A question of ${name}`);

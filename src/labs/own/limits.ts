@@ -8,8 +8,8 @@ export const MACHINE_LIMITS = {
   stepTicks: 100_000,
   /** The interpreter's instructions in one step, which include XState's and those inside built-in functions. */
   stepFuel: 100_000_000,
-  /** Its instructions on the page's own thread before the browser must have had a turn. */
-  turnFuel: 400_000_000,
+  /** Roughly how many calls of a small function fit on the interpreter's stack, above those of the kit and XState. */
+  nestedCalls: 400,
   /** The questions that one call of a presentation function may ask about the cluster. */
   questions: 200,
   /** The mistakes in a definition that are reported. */

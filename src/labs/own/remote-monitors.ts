@@ -1,31 +1,106 @@
 /* The page's side of a protocol's own monitors. An observer remembers its run, so it lives in the sandbox until that run is gone. */
 import type * as v from 'valibot';
 import { type Examination, Tally } from '../../sim/protocol/evidence.ts';
-import { inactiveWatch, type WatchRun } from '../../sim/protocol/monitor.ts';
+import {
+  inactiveWatch,
+  type MonitorSetup,
+  type MonitorWatch,
+  type WatchRun,
+} from '../../sim/protocol/monitor.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
+import { CodeError } from '../sandbox/errors.ts';
 import { encode } from './codec.ts';
 import type { Connection } from './connection.ts';
 import { observerSchemas } from './schema/replies.ts';
 import type { Address } from './wire.ts';
 
 type Method = keyof typeof observerSchemas;
-type Ask = <Name extends Method>(
-  method: Name,
-  argument?: unknown,
-) => v.InferOutput<(typeof observerSchemas)[Name]>;
+type Answer<Name extends Method> = v.InferOutput<(typeof observerSchemas)[Name]>;
+
+/** The observer of one run, in the sandbox. Its first error ends it, and with it that run. */
+class RemoteObserver {
+  failure: CodeError | null = null;
+  readonly #connection: Connection;
+  readonly #handle: number;
+  readonly #subject: string;
+  /** The handles of the observers that the sandbox may forget. It does so before it creates another. */
+  readonly #dropped: number[];
+
+  constructor(connection: Connection, handle: number, monitorId: string, dropped: number[]) {
+    this.#dropped = dropped;
+    this.#connection = connection;
+    this.#handle = handle;
+    this.#subject = `The result of the monitor ${monitorId}`;
+  }
+
+  /** Creates the observer and returns its members, or null if it is inactive. */
+  start(address: Address, setup: MonitorSetup): Answer<'members'> | undefined {
+    const dropped = [...this.#dropped];
+    const members = this.#attempt('members', ['watch', address, this.#handle, setup, dropped]);
+    // A request that reaches a limit is undone.
+    if (this.failure === null) this.#dropped.length = 0;
+    return members;
+  }
+
+  /** Calls a member. Returns undefined if the observer has failed. */
+  ask<Name extends Method>(method: Name, argument?: unknown): Answer<Name> | undefined {
+    return this.#attempt(method, ['observe', this.#handle, method, argument]);
+  }
+
+  /** Calls a member for an event. The run reports the error. */
+  require<Name extends Method>(method: Name, argument?: unknown): Answer<Name> {
+    const answer = this.ask(method, argument);
+    if (this.failure !== null) throw this.failure;
+    return answer as Answer<Name>;
+  }
+
+  #attempt<Name extends Method>(method: Name, request: readonly unknown[]) {
+    if (this.failure !== null) return undefined;
+    const schema = observerSchemas[method] as v.GenericSchema<unknown, Answer<Name>>;
+    try {
+      return this.#connection.read(this.#connection.sendToMonitors(request), schema, this.#subject);
+    } catch (error) {
+      if (!(error instanceof CodeError)) throw error;
+      this.failure = error;
+      // It may be this observer that has filled the memory.
+      this.#dropped.push(this.#handle);
+      return undefined;
+    }
+  }
+}
 
 class RemoteTally extends Tally {
-  readonly #ask: Ask;
+  readonly #observer: RemoteObserver;
 
-  constructor(ask: Ask) {
-    super({ noun: 'case' }, (nowMicros) => ask('findOverdue', nowMicros));
-    this.#ask = ask;
+  constructor(observer: RemoteObserver) {
+    super({ noun: 'case' }, (nowMicros) => observer.ask('findOverdue', nowMicros) ?? null);
+    this.#observer = observer;
   }
 
   override after(eventCount: number): Examination {
-    return this.#ask('after', eventCount);
+    return this.#observer.ask('after', eventCount) ?? super.after(eventCount);
   }
 }
+
+const watchOf = (observer: RemoteObserver, members: readonly string[]): MonitorWatch => {
+  // One text for both states keeps the fields that they share identical.
+  const observe = ({ after, before, ...record }: EventRecord) =>
+    observer.require('observe', { ...record, states: encode([before, after]) });
+  const uncheckedReason = (eventCount: number): string | null => {
+    const reason = members.includes('uncheckedReason')
+      ? observer.ask('uncheckedReason', eventCount)
+      : null;
+    return observer.failure === null ? (reason ?? null) : 'the code of its monitor has failed';
+  };
+  const optional = (['memory', 'hears'] as const)
+    .filter((name) => members.includes(name))
+    .map((name) => [name, (argument: unknown) => observer.require(name, argument)]);
+  return Object.assign(observe, {
+    uncheckedReason,
+    ...Object.fromEntries(optional),
+    ...(members.includes('tally') && { tally: new RemoteTally(observer) }),
+  });
+};
 
 /** Returns a function that turns the address of a monitor's `watch` into the page's own. */
 export const createRemoteWatch = (
@@ -36,26 +111,10 @@ export const createRemoteWatch = (
   let count = 0;
   return (address, id) => (setup) => {
     const handle = count++;
-    const subject = `The result of the monitor ${id}`;
-    const reply = connection.send(['watch', address, handle, setup, dropped.splice(0)]);
-    const members = connection.read(reply, observerSchemas.members, subject);
+    const observer = new RemoteObserver(connection, handle, id, dropped);
+    const members = observer.start(address, setup);
     if (members === null) return inactiveWatch;
-    const ask: Ask = (method, argument) =>
-      connection.read(
-        connection.send(['observe', handle, method, argument]),
-        observerSchemas[method] as v.GenericSchema<unknown, never>,
-        subject,
-      );
-    registry.register(ask, handle);
-    const optional = (['memory', 'hears', 'uncheckedReason'] as const)
-      .filter((name) => members.includes(name))
-      .map((name) => [name, (argument: unknown) => ask(name, argument)]);
-    // One text for both states keeps the fields that they share identical.
-    const observe = ({ after, before, ...record }: EventRecord) =>
-      ask('observe', { ...record, states: encode([before, after]) });
-    return Object.assign(observe, {
-      ...Object.fromEntries(optional),
-      ...(members.includes('tally') && { tally: new RemoteTally(ask) }),
-    });
+    registry.register(observer, handle);
+    return watchOf(observer, members ?? []);
   };
 };

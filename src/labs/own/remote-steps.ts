@@ -10,6 +10,7 @@ import { CodeError } from '../sandbox/errors.ts';
 import { LIMITS } from '../sandbox/limits.ts';
 import { Encoded, encode } from './codec.ts';
 import type { Connection } from './connection.ts';
+import { STATE_TOO_LARGE } from './limit-errors.ts';
 import { stateSchema, stateTextSchema, stepSchema } from './schema/replies.ts';
 import { TextCache } from './text-cache.ts';
 
@@ -102,10 +103,7 @@ export class RemoteSteps {
   }
 
   #readState(text: string): AnyState {
-    if (text.length > LIMITS.stateCharacters)
-      throw new CodeError(
-        'The state of this server is too large for the page. Keep less in it, or use the command: quorate serve --protocol FILE.',
-      );
+    if (text.length > LIMITS.stateCharacters) throw new CodeError(STATE_TOO_LARGE);
     const state = this.#connection.read(text, stateSchema, 'The server’s state') as AnyState;
     this.#requireRole(state.role);
     const value = encode(state['stateValue'] ?? null);

@@ -1,93 +1,68 @@
-/* A QuickJS instance that has no function of the page at all: one text goes in, and one comes out. */
-import { base64 } from '@scure/base';
-import { lazy } from '../../kit/protocol/lazy.ts';
+/*
+ * A request that reaches a limit leaves the sandbox as it was before. The monitors of runs in progress live there, so
+ * it recovers as a database does: from a checkpoint, and a log of the requests since then.
+ */
 import { compile } from '../sandbox/compile.ts';
-import { CodeError, SandboxError } from '../sandbox/errors.ts';
-import { newContext } from '../sandbox/program.ts';
-import { loadAssets } from './assets.ts';
 import { MACHINE_LIMITS } from './limits.ts';
+import { ALL_FUEL, type QuickJs, type Result, startQuickJs } from './quickjs.ts';
+import { OUT_OF_FUEL, OUT_OF_MEMORY, STACK_OVERFLOW } from './wire.ts';
 
 /** The name that errors give to the code. */
 export const FILE = 'your code';
 
-/** Sends a request to the script in `guest`, and returns its reply. */
-export type Exchange = (request: string) => string;
-
-const ALL_FUEL = 2 ** 31 - 1;
-
-const loadInterpreter = lazy(async () => {
-  const { interpreter, script } = await loadAssets();
-  return { script, module: await WebAssembly.compile(base64.decode(interpreter).slice()) };
-});
-
 /**
- * Returns a function that counts the instructions since the browser last had a turn, and throws when there are too many.
- * Play and seeks yield between steps, so this stops only work that cannot.
+ * Sends a request to the script in `guest`, and returns its reply. The first request loads the code. One that `isAlone`
+ * runs in the sandbox as that request left it, with all of its memory free, and changes nothing.
  */
-const createTurnLimit = (): ((fuel: number) => void) => {
-  let spent: number | null = null;
-  return (fuel) => {
-    if (spent === null)
-      setTimeout(() => {
-        spent = null;
-      });
-    spent = (spent ?? 0) + fuel;
-    if (spent > MACHINE_LIMITS.turnFuel)
-      throw new SandboxError(
-        'The code is too slow for the page. Look for a long loop, or use the command: quorate serve --protocol FILE.',
-      );
+export type Exchange = (request: string, isAlone?: boolean) => string;
+
+/** A checkpoint is due when the log would take as long to repeat as one step may take, or is this large. */
+const MAX_LOGGED_CHARACTERS = 4_000_000;
+
+const ERRORS = { fuel: OUT_OF_FUEL, memory: OUT_OF_MEMORY, stack: STACK_OVERFLOW };
+
+/** Returns a request's reply. The sandbox's own report of a limit is preferred, because it has the line. */
+const replyOf = ({ limit, reply = '' }: Result): string =>
+  limit === null || reply.includes(ERRORS[limit])
+    ? reply
+    : `!${JSON.stringify({ message: ERRORS[limit] })}`;
+
+const withRecovery = ({ run, save }: QuickJs): Exchange => {
+  const createLog = () => ({ restore: save(), requests: [] as string[], fuel: 0, characters: 0 });
+  let log: ReturnType<typeof createLog> | undefined;
+  let restoreLoaded: (() => void) | undefined;
+  let mustRecover = false;
+  return (request, isAlone = false) => {
+    if (isAlone) {
+      mustRecover = true;
+      restoreLoaded?.();
+      return replyOf(run(request, MACHINE_LIMITS.stepFuel));
+    }
+    if (mustRecover && log) {
+      log.restore();
+      for (const each of log.requests) run(each, ALL_FUEL);
+      log = createLog();
+    }
+    const result = run(request, MACHINE_LIMITS.stepFuel);
+    mustRecover = result.limit !== null;
+    if (result.limit !== null) return replyOf(result);
+    if (log === undefined) {
+      log = createLog();
+      restoreLoaded = log.restore;
+      return result.reply;
+    }
+    log.requests.push(request);
+    log.fuel += result.fuel;
+    log.characters += request.length;
+    if (log.fuel > MACHINE_LIMITS.stepFuel || log.characters > MAX_LOGGED_CHARACTERS)
+      log = createLog();
+    return result.reply;
   };
 };
 
 /**
- * Compiles a protocol file and puts it into a new sandbox, without running it. Garbage collection frees the sandbox.
+ * Compiles a protocol file and puts it into a new sandbox, without running it.
  * @throws CompileError
  */
-export const startSandbox = async (source: string): Promise<Exchange> => {
-  const compiled = compile(source, FILE, false, false, true);
-  const { module, script } = await loadInterpreter();
-  let fuel = { value: ALL_FUEL };
-  const context = await newContext({
-    instantiateWasm(imports, onSuccess) {
-      void WebAssembly.instantiate(module, imports).then((instance) => {
-        fuel = instance.exports['fuel'] as WebAssembly.Global<'i32'>;
-        onSuccess(instance);
-      });
-      return {};
-    },
-  });
-  const serve = context.evalCode(`${script};guest.serve`, 'kit.js').unwrap();
-  const evaluated = context.evalCode(`globalThis.$$module=${compiled}`, 'module.js');
-  if (evaluated.error)
-    throw new CodeError(`Syntax error: ${context.dump(evaluated.error).message}.`);
-  const spend = 'document' in globalThis ? createTurnLimit() : null;
-  let fault: { readonly request: string; readonly error: CodeError } | undefined;
-  return (request) => {
-    if (fault?.request === request) throw fault.error;
-    if (fault)
-      throw new CodeError(
-        `Another step has stopped the sandbox, so change the code or reload the page. That step’s error was: ${fault.error.message}`,
-      );
-    spend?.(0);
-    fuel.value = MACHINE_LIMITS.stepFuel;
-    let reply: string;
-    try {
-      reply = context
-        .newString(request)
-        .consume((text) => context.callFunction(serve, context.undefined, text))
-        .unwrap()
-        .consume((text) => context.getString(text));
-    } catch {
-      // An exception that passes through WebAssembly leaves its memory inconsistent.
-      const error = new CodeError(
-        fuel.value < 0
-          ? 'This step does not end, or is too long for the page. Look for a cycle of transitions, or for work on a very large array.'
-          : 'The code ran out of memory. Look for a very large array or endless recursion.',
-      );
-      fault = { request, error };
-      throw error;
-    }
-    spend?.(MACHINE_LIMITS.stepFuel - fuel.value);
-    return reply;
-  };
-};
+export const startSandbox = async (source: string): Promise<Exchange> =>
+  withRecovery(await startQuickJs(compile(source, FILE, false, false, true)));

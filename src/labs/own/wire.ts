@@ -10,3 +10,12 @@ export interface Address {
 export type Callback =
   | { readonly index: number }
   | { readonly where: readonly { readonly id: NodeId; readonly state: unknown }[] };
+
+/** The messages of the errors for a request that reaches a limit. The last two are those of QuickJS. */
+export const OUT_OF_FUEL = 'out of fuel';
+export const OUT_OF_MEMORY = 'out of memory';
+export const STACK_OVERFLOW = 'stack overflow';
+
+/** Returns whether a reply is the error for a full memory. */
+export const isOutOfMemory = (reply: string): boolean =>
+  reply.startsWith(`!{"message":"${OUT_OF_MEMORY}"`);

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { loadSource } from '../../labs/own/register.ts';
 import { machineFile } from '../../labs/own/testing/machine-file.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
@@ -83,7 +83,7 @@ describe('the sandbox', () => {
       /result of describeNode lacks.*nodeDescription/,
       10,
     ],
-    ['an endless loop', { action: 'for (;;);' }, /does not end/, 7],
+    ['an endless loop', { action: 'for (;;);' }, /does not end within.*100,000 loop/, 7],
     [
       'an endless loop that catches its error',
       { action: 'try { for (;;); } catch {}' },
@@ -93,14 +93,28 @@ describe('the sandbox', () => {
     [
       'endless recursion',
       { top: 'const again = () => 1 + again();', action: 'again();' },
-      /recursion/,
+      /recursion is too deep.*about 400 nested calls/,
     ],
+    [
+      'a deep recursion that ends',
+      { top: 'const down = (n) => (n === 0 ? 0 : 1 + down(n - 1));', action: 'down(1_000);' },
+      /recursion is too deep.*about 400 nested calls.*command/,
+      3,
+    ],
+    ['a timer of NaN', { action: "node.setTimer('a', 0 / 0);" }, /setTimer is NaN.*delay/, 7],
+    ['a negative timer', { action: "node.setTimer('a', -5);" }, /setTimer is -5.*negative/, 7],
+    ['a text that is shown backwards', { action: "node.state.count = '\\u202e';" }, /U\+202E/],
+    ['a huge array', { action: 'new Array(3e7).fill(0);' }, /out of memory.*64 MiB/],
     [
       'endless work in a built-in function',
       { action: "/(a+)+b/.test('a'.repeat(60));" },
-      /does not end/,
+      /does not end within.*100 million instructions/,
     ],
-    ['a huge string', { action: "node.state.count = 'x'.repeat(200_000);" }, /too large/],
+    [
+      'a huge string',
+      { action: "node.state.count = 'x'.repeat(200_000);" },
+      /too large.*128,000 characters/,
+    ],
     [
       'a flood',
       { action: "for (let i = 0; i < 600; i++) node.send(node.peers[0], { type: 'a' });" },
@@ -129,6 +143,14 @@ describe('the sandbox', () => {
         'node.state.count = base ** 3 + Math.ceil(Math.log2(5)) + Math.round(Math.sin(1) * 100) / 100;',
     });
     expect(run.world.node('n1').state.context.count).toBeCloseTo(11.84);
+  });
+
+  it('runs a recursion as deep as its error says', async () => {
+    const run = await play({
+      top: 'const down = (n) => (n === 0 ? 0 : 1 + down(n - 1));',
+      action: 'node.state.count = down(400);',
+    });
+    expect(run.world.node('n1').state.context.count).toBe(400);
   });
 
   it('has none of the page’s or Node’s names', async () => {
@@ -182,13 +204,14 @@ describe('the sandbox', () => {
     expect(run.eventCount).toBe(before + 1);
   });
 
-  it('stops slow steps that the page takes without a break, and goes on after one', async () => {
-    vi.stubGlobal('document', {});
-    const run = await start({
-      action: "node.state.count = node.now; 'a'.repeat(2_000_000).indexOf('b');",
-    });
-    expect(() => run.advanceTo(seconds(60))).toThrow('too slow for the page');
-    await new Promise((resolve) => setTimeout(resolve));
-    expect(run.stepForward()).not.toBeNull();
+  it('runs states and events with the names of an object’s own members', async () => {
+    const source = machineFile({ action: "node.broadcast({ type: 'prototype' });" }).replace(
+      'states: { idle: {',
+      "states: { constructor: {}, idle: { on: { prototype: 'constructor' },",
+    );
+    const protocol = await loadSource(source);
+    const run = Run.start(protocol, freePlayOf(protocol).scenario);
+    run.advanceTo(seconds(0.25));
+    expect(run.world.node('n1').state.value).toBe('constructor');
   });
 });

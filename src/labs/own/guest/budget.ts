@@ -1,14 +1,9 @@
+import { TOO_MANY_TICKS } from '../limit-errors.ts';
 import { MACHINE_LIMITS } from '../limits.ts';
 
 const budget = { ticks: 0, line: 0 };
 
-const endless = (): Error =>
-  Object.assign(
-    new Error(
-      'This step does not end, or is too long for the page. Look for an endless loop or recursion.',
-    ),
-    { line: budget.line },
-  );
+const endless = (): Error => Object.assign(new Error(TOO_MANY_TICKS), { line: budget.line });
 
 /** Counts the author's loops and calls, so that an endless loop stops at the same line on every computer. */
 export const tick = (line: number): void => {

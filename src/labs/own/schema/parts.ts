@@ -40,6 +40,11 @@ export const callable = <Output>(name: string, result: v.GenericSchema<unknown, 
     ),
   );
 
+/** In a command's report, a line break could add a line, and a carriage return overwrite one. */
+const LINE_BREAKS = /[\n\v\f\r\u2028\u2029]+/g;
+
+const oneLine = v.transform((each: string) => each.replace(LINE_BREAKS, ' '));
+
 const limited = (characters: number) =>
   v.pipe(v.string('text'), v.maxLength(characters, `text of at most ${characters} characters`));
 
@@ -49,12 +54,12 @@ const shortened = (characters: number) =>
     v.transform((each) => (each.length > characters ? `${each.slice(0, characters - 1)}…` : each)),
   );
 
-/** An ID, a title or another name. */
+/** An ID or another name. A run may depend on it, so it stays as it is. */
 export const name = limited(MACHINE_LIMITS.nameCharacters);
 /** A description in a definition. */
-export const text = limited(MACHINE_LIMITS.textCharacters);
+export const text = v.pipe(limited(MACHINE_LIMITS.textCharacters), oneLine);
 /** Words that are computed during a run, which is not stopped for their length. */
-export const label = shortened(MACHINE_LIMITS.nameCharacters);
+export const label = v.pipe(shortened(MACHINE_LIMITS.nameCharacters), oneLine);
 export const sentence = shortened(MACHINE_LIMITS.textCharacters);
 
 export const number = v.pipe(v.number('a number'), v.finite('a finite number'));
@@ -65,7 +70,10 @@ export const truth = v.pipe(v.unknown(), v.transform(Boolean));
 export const primitive = v.nullish(
   v.union([sentence, number, flag], 'text, a number, true or false'),
 );
-export const parameterValue = v.union([text, number, flag], 'text, a number, true or false');
+export const parameterValue = v.union(
+  [limited(MACHINE_LIMITS.textCharacters), number, flag],
+  'text, a number, true or false',
+);
 
 /** A whole number up to a maximum. The page may loop that often. */
 export const count = (maximum = 1_000_000) => {
@@ -84,8 +92,15 @@ export const oneOf = <const Options extends readonly string[]>(...options: Optio
 export const list = <Item extends v.GenericSchema>(item: Item, maximum = MAX_ITEMS) =>
   v.pipe(v.array(item, 'a list'), v.maxLength(maximum, `a list of at most ${maximum} items`));
 
+/** An object with any keys. Valibot's own `record` drops `constructor` and `prototype`, which may name a state or an event. */
 export const record = <Value extends v.GenericSchema>(value: Value, maximum = MAX_ITEMS) =>
-  v.pipe(v.record(name, value, 'an object'), v.maxEntries(maximum, `at most ${maximum} entries`));
+  v.pipe(
+    v.custom<object>((given) => typeof given === 'object' && given !== null, 'an object'),
+    v.transform((given) => new Map(Object.entries(given).filter(([key]) => key !== '__proto__'))),
+    v.maxSize(maximum, `an object with at most ${maximum} entries`),
+    v.map(name, value),
+    v.transform((entries): Record<string, v.InferOutput<Value>> => Object.fromEntries(entries)),
+  );
 
 type Optional<Entries extends v.ObjectEntries> = {
   [Key in keyof Entries]: v.OptionalSchema<Entries[Key], undefined>;

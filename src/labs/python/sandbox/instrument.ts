@@ -178,14 +178,21 @@ const instrumentCode = (
   return code.bytes;
 };
 
-/** Returns a section that is a vector, with one more item. */
-const appended = (section: Uint8Array, item: readonly number[]): Uint8Array => {
+/** Returns a section that is a vector, with more items. */
+const appended = (section: Uint8Array, ...items: readonly (readonly number[])[]): Uint8Array => {
   const [reader, out] = [new Reader(section), new Writer()];
-  out.write(unsigned(reader.integer() + 1));
+  out.write(unsigned(reader.integer() + items.length));
   out.write(section, reader.offset);
-  out.write(item);
+  out.write(items.flat());
   return out.bytes;
 };
+
+const exportGlobal = (name: string, index: readonly number[]): number[] => [
+  name.length,
+  ...new TextEncoder().encode(name),
+  3,
+  ...index,
+];
 
 const rewriteModule = (module: Uint8Array, marks: boolean): Uint8Array<ArrayBuffer> => {
   const file = new Reader(module.subarray(8));
@@ -211,13 +218,16 @@ const rewriteModule = (module: Uint8Array, marks: boolean): Uint8Array<ArrayBuff
   });
   const fuel = unsigned(importedGlobals.filter(Boolean).length + open(SECTION.global).integer());
 
+  // Emscripten keeps the pointer of the C stack in a module's first global.
+  const stackPointer = exportGlobal('stackPointer', [0]);
+
   const pages = unsigned(MEMORY_BYTES / 2 ** 16);
   const rewrite = (id: number, content: Uint8Array): ArrayLike<number> => {
     if (id === SECTION.memory) return [1, 1, ...pages, ...pages];
     if (id === SECTION.global)
       return appended(content, [I32, 1, CONST, ...signed(2 ** 31 - 1), END]);
     if (id === SECTION.export)
-      return appended(content, [4, ...new TextEncoder().encode('fuel'), 3, ...fuel]);
+      return appended(content, exportGlobal('fuel', fuel), ...(marks ? [] : [stackPointer]));
     return id === SECTION.code ? instrumentCode(content, parameters, fuel, marks) : content;
   };
   const out = new Writer();
@@ -233,5 +243,5 @@ const rewriteModule = (module: Uint8Array, marks: boolean): Uint8Array<ArrayBuff
 export const instrument = (module: Uint8Array): Uint8Array<ArrayBuffer> =>
   rewriteModule(module, true);
 
-/** Returns a module that only counts its work. It must import its memory. */
+/** Returns a module that only counts its work, and exports its `stackPointer`. It must import its memory. */
 export const meter = (module: Uint8Array): Uint8Array<ArrayBuffer> => rewriteModule(module, false);

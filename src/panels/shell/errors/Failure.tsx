@@ -1,21 +1,30 @@
+import { useEffect } from 'react';
 import { standalone } from '../../../standalone/page.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Failure.module.css';
 
-/** Shown instead of a blank page after an uncaught rendering error. */
-export const PageFailure = ({ message }: { readonly message: string }) => (
-  <main className={styles['page']}>
-    <h1 className={styles['title']}>Quorate encountered an error</h1>
-    <p>This is a bug in Quorate: {message}</p>
-    <p>
-      The address still holds your run. Reload to continue it, or{' '}
-      <a href={standalone ? location.pathname : './'}>start again</a>.
-    </p>
-    <Button look="accent" onClick={() => location.reload()}>
-      Reload
-    </Button>
-  </main>
-);
+const reload = (): void => location.reload();
+
+/** Shown instead of a blank page after an uncaught rendering error. Another address starts the page afresh. */
+export const PageFailure = ({ message }: { readonly message: string }) => {
+  useEffect(() => {
+    window.addEventListener('hashchange', reload);
+    return () => window.removeEventListener('hashchange', reload);
+  }, []);
+  return (
+    <main className={styles['page']}>
+      <h1 className={styles['title']}>Quorate encountered an error</h1>
+      <p>This is a bug in Quorate: {message}</p>
+      <p>
+        The address still holds your run. Reload to continue it, or{' '}
+        <a href={standalone ? location.pathname : './'}>start again</a>.
+      </p>
+      <Button look="accent" onClick={reload}>
+        Reload
+      </Button>
+    </main>
+  );
+};
 
 interface PartFailureProps {
   /** What failed, as the start of a sentence: `The inspector`. */
