@@ -20,6 +20,8 @@ export type CheckResult =
       /** For divergence: two replicas that differ, with the key if it is known. */
       readonly at?: readonly EvidencePlace[];
     }
+  /** For Durability: `pending` is a clause on what later events must decide. */
+  | { readonly kind: 'undecided'; readonly pending: string }
   | Extract<CriterionVerdict, { readonly kind: 'undecided' | 'doesNotApply' }>;
 
 type Completion = Pick<OperationRecord, 'id' | 'completedAtMicros' | 'completedByEvent'>;

@@ -1,6 +1,7 @@
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Records } from '../../sim/run/records.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { DurabilityWatch } from './durability-watch.ts';
 
 const CHECKPOINT_INTERVAL_EVENTS = 2_000;
@@ -28,8 +29,8 @@ export class DurabilityIndex {
   /** Follows the moment shown while that is before the last event indexed. */
   #cursor: Position | null = null;
 
-  constructor(protocol: Protocol) {
-    this.#start = { watch: new DurabilityWatch(protocol), eventCount: 0 };
+  constructor(protocol: Protocol, scenario: Scenario) {
+    this.#start = { watch: new DurabilityWatch(protocol, scenario), eventCount: 0 };
     this.#head = clonePosition(this.#start);
   }
 

@@ -14,7 +14,7 @@ import { type HistoryOperation, splitMultiKeyReads } from '../history.ts';
 import { storeOf } from '../replicas/replica-history.ts';
 import { detectsLostWrites, guarantorOf } from '../run/guarantees.ts';
 import { clientHistoryOf } from '../run/run-history.ts';
-import { type CriterionVerdict, describeLeftOut } from '../verdict.ts';
+import { describeLeftOut } from '../verdict.ts';
 import type { Copy, CopyReader } from './copies.ts';
 import { describeDiscardedWrite } from './discarded-write.ts';
 import { DurabilityWatch } from './durability-watch.ts';
@@ -119,8 +119,8 @@ const isSettled = ({
 
 const SETTLING_MICROS: Micros = 5_000_000;
 
-const replay = ({ eventCount, protocol, records }: ReadableRun): DurabilityWatch => {
-  const watch = new DurabilityWatch(protocol);
+const replay = ({ eventCount, protocol, records, scenario }: ReadableRun): DurabilityWatch => {
+  const watch = new DurabilityWatch(protocol, scenario);
   for (const record of records?.between(0, eventCount) ?? []) watch.observe(record);
   return watch;
 };
@@ -166,7 +166,7 @@ const queuedIn = (
 type Watched = ReturnType<DurabilityWatch['result']>;
 
 /** Finds the writes that the final reads miss and that no surviving server's store reflects. */
-const missedByReads = (run: ReadableRun, { reader, survivors, unmerged }: Watched) => {
+const missedByReads = (run: ReadableRun, { read, reader, survivors, unmerged }: Watched) => {
   const { broken, eventCount, operations, protocol } = run;
   // After a fork, a copy on the other branch will never reach the replicas that serve reads.
   const isForked = broken.some(
@@ -186,7 +186,12 @@ const missedByReads = (run: ReadableRun, { reader, survivors, unmerged }: Watche
     stores.some(({ store }) => !protocol.listsVariables || Object.hasOwn(store, key));
   const judged = isForked ? history : history.filter(hasStore);
   const queues = isSettled(run) ? [] : survivors.flatMap((copy) => queuedIn(reader, copy, unread));
-  const copies = isForked ? [] : [...stores, ...queues];
+  const readable = [...new Set(unread.map(({ operation }) => operation.key))].flatMap((key) =>
+    read(key).flatMap(({ value }) =>
+      value === null ? [] : { replica: '', store: { [key]: value } },
+    ),
+  );
+  const copies = isForked ? [] : [...stores, ...queues, ...readable];
   const verdict = toCheckResult(judgeLostWrites(judged, copies), operations);
   return {
     ids: findLostWrites(judged, copies).map(({ write }) => write.id),
@@ -194,12 +199,10 @@ const missedByReads = (run: ReadableRun, { reader, survivors, unmerged }: Watche
   };
 };
 
-const verdictWithoutLoss = (
-  { protocol, scenario }: ReadableRun,
-  watched: Watched,
-): CriterionVerdict => {
-  const { acknowledged, hasRewrites, unchecked } = watched;
-  if (acknowledged === 0) return nothingToCheck('no write was acknowledged');
+const verdictWithoutLoss = ({ protocol, scenario }: ReadableRun, watched: Watched): CheckResult => {
+  const { acknowledged, doubt, hasRewrites, unchecked } = watched;
+  if (acknowledged === 0) return toCheckResult(nothingToCheck('no write was acknowledged'));
+  if (doubt !== null) return { kind: 'undecided', pending: doubt };
   // A monitor that detects lost writes follows every write, whatever its kind.
   if (unchecked.length > 0 && !protocol.monitors.some(detectsLostWrites))
     return { kind: 'doesNotApply', reason: describeLeftOut(unchecked), unjudged: 'partial' };
@@ -211,13 +214,7 @@ const verdictWithoutLoss = (
       'kept, overwritten or discarded in favour of another write')
     : 'none lost';
   const text = `${count(acknowledged, 'acknowledged write')}, ${finding}`;
-  return {
-    kind: 'holds',
-    order: [],
-    effects: [],
-    silent: [],
-    evidence: { count: acknowledged, text },
-  };
+  return { kind: 'holds', evidence: { count: acknowledged, text } };
 };
 
 /** The acknowledged writes that are lost at one moment. */
@@ -244,14 +241,17 @@ export const lostWritesOf = (
   const watched = watch.result({
     diskOf: (server) => run.world.node(server).durable,
     isSettled: isSettled(run),
+    nowMicros: run.nowMicros,
+    messages: () => run.world.messages(),
   });
   const { losses } = watched;
   const survivors = watched.survivors.map(({ id }) => id);
   const missed = missedByReads(run, watched);
   const reported = reportedLossOf(run);
-  const found: Violated[] = losses.map(({ cause: _cause, ...loss }) => ({
+  const found: Violated[] = losses.map(({ cause: _cause, isOverdue, ...loss }) => ({
     kind: 'violated',
     ...loss,
+    ...(isOverdue && { atEvent: null }),
   }));
   if (reported !== undefined) {
     const { atEvent, atMicros, violation } = reported;
@@ -265,7 +265,7 @@ export const lostWritesOf = (
     return {
       count: 0,
       ids: [],
-      verdict: toCheckResult(verdictWithoutLoss(run, watched)),
+      verdict: verdictWithoutLoss(run, watched),
       causes,
       survivors,
     };

@@ -28,20 +28,22 @@ const requestOf = (entry: object): string | null => {
   return isWrite && request?.client && 'sequence' in request ? operationIdOf(request) : null;
 };
 
-/**
- * Returns a key's values in a running server's variables, or on a crashed one's disk. This is the fallback for a
- * protocol that does not declare the writes that it holds.
- */
-export const searchServer = (
-  { disk, state, status }: Copy,
-  { isInStore, isOnlyKey, key, writes }: ServerSearch,
-  excluded?: ReadonlySet<unknown>,
-): ReadonlySet<string> => {
+/** Returns a running server's variables, or a crashed one's disk. The fields are null unless that is a record. */
+const contentOf = ({ disk, state, status }: Copy) => {
   const whole = status === 'up' ? state.context : disk;
   const fields =
     isObject(whole) && !(Symbol.iterator in whole)
       ? Object.entries(whole).filter(([name]) => !ENGINE_FIELDS.includes(name))
       : null;
+  return { whole, fields };
+};
+
+const searchContent = (
+  { fields, whole }: ReturnType<typeof contentOf>,
+  { status }: Pick<Copy, 'status'>,
+  { isInStore, isOnlyKey, key, writes }: ServerSearch,
+  excluded?: ReadonlySet<unknown>,
+): ReadonlySet<string> => {
   // If the key lives in a store, the variables' names are dropped before the search. Otherwise a client's write
   // epoch=2 would seem to survive in the server's own variable `epoch`, whenever that is 2.
   const hasOwnNames = isInStore && status === 'up';
@@ -66,6 +68,40 @@ export const searchServer = (
     ? valuesStoredWith(data, null, options)
     : values;
 };
+
+/**
+ * Returns a key's values in a running server's variables, or on a crashed one's disk. This is the fallback for a
+ * protocol that does not declare the writes that it holds.
+ */
+export const searchServer = (
+  copy: Copy,
+  search: ServerSearch,
+  excluded?: ReadonlySet<unknown>,
+): ReadonlySet<string> => searchContent(contentOf(copy), copy, search, excluded);
+
+/** Like `searchServer`, by the name of each variable. */
+export const searchEachVariable = (
+  copy: Copy,
+  search: ServerSearch,
+): ReadonlyMap<string, ReadonlySet<string>> =>
+  new Map(
+    contentOf(copy).fields?.map((field) => [
+      field[0],
+      searchContent({ whole: null, fields: [field] }, copy, search),
+    ]),
+  );
+
+/** Returns a key's values in a message. */
+export const searchMessage = (message: object, search: ServerSearch): ReadonlySet<string> =>
+  searchContent({ whole: message, fields: null }, { status: 'up' }, search);
+
+/** Like `searchServer`, in only what a user's protocol declares as a running server's data. */
+export const searchDeclared = (
+  reader: CopyReader,
+  running: Copy,
+  search: ServerSearch,
+): ReadonlySet<string> =>
+  searchContent({ whole: null, fields: reader.declaredVariablesOf(running) }, running, search);
 
 /**
  * Searches for a write that a server's declared data lacks. After x=1, x=2, x=1, the first write's log entry and

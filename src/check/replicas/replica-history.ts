@@ -1,9 +1,7 @@
-import { isRead } from '../../sim/clients/operation.ts';
 import { bisect } from '../../sim/data/bisect.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { isMap } from '../../sim/data/shared-map.ts';
 import type { Micros } from '../../sim/data/time.ts';
-import { isRequest } from '../../sim/machine/wire.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
@@ -15,6 +13,7 @@ import {
   type PartitionsMark,
 } from '../metrics/partitions.ts';
 import { type ReplicaSample, STATE_HASH_KEY } from './convergence.ts';
+import { deliversDelayedWrite } from './deadline.ts';
 import { replicaContents } from './replica-contents.ts';
 
 /** The number of distinct states among live servers, starting at an event. */
@@ -54,13 +53,6 @@ interface Mark {
   readonly faults: number;
   readonly delayedWrites: number;
 }
-
-/** Whether an event delivers a client's write that was delayed on its way. */
-const deliversDelayedWrite = (record: EventRecord): boolean => {
-  if (record.kind !== 'deliver' || record.message.delayed === undefined) return false;
-  const { message } = record.message;
-  return isRequest(message) && !isRead(message.operation.kind);
-};
 
 /** The number of events between checkpoints, which bounds the replay after an edit. */
 export const EVENTS_BETWEEN_MARKS = 1_024;

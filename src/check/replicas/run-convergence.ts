@@ -3,11 +3,6 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { degradationIn, isLinkReset, linkChangesInForce } from '../../sim/scenario/degradation.ts';
-import type { LinkSettings } from '../../sim/scenario/intervention.ts';
-import { longestExtraDelayMicros } from '../../sim/scenario/round-trip.ts';
-import { defaultLinkSettings } from '../../sim/scenario/scenario.ts';
-import { parametersOf } from '../../sim/world/nodes.ts';
 import { count, describeMicros } from '../describe.ts';
 import type { ReplicaState } from '../durability/lost-writes.ts';
 import { toStore } from '../durability/run-lost-writes.ts';
@@ -20,56 +15,10 @@ import {
   judgeConvergence,
   STATE_HASH_KEY,
 } from './convergence.ts';
+import { allowanceAfter } from './deadline.ts';
 import { describeFieldDifference } from './field-difference.ts';
 import { replicaContents } from './replica-contents.ts';
 import type { ReplicaHistory } from './replica-history.ts';
-
-/** The default time allowed for convergence after the last fault and the last write. */
-const USUALLY_WITHIN_MICROS: Micros = 1_000_000;
-
-/** On slow links, convergence may take this many message delays. */
-const MESSAGES_IN_A_ROW = 20;
-
-/** Returns the values of a link setting that are in force. The first is that of the whole network. */
-const currentLinkSettings = <Name extends keyof LinkSettings>(
-  { nowMicros, scenario }: JudgedRun,
-  name: Name,
-): readonly NonNullable<LinkSettings[Name]>[] => {
-  const initial: LinkSettings = { ...defaultLinkSettings, ...scenario.network };
-  const values = new Map<string, LinkSettings[Name] | undefined>([['>', initial[name]]]);
-  const done = scenario.script.flatMap(({ atMicros, intervention }) =>
-    atMicros > nowMicros ? [] : intervention,
-  );
-  for (const { from = '', settings, to = '' } of linkChangesInForce(done)) {
-    if (settings[name] === undefined) continue;
-    if (from + to === '') values.clear();
-    values.set(`${from}>${to}`, settings[name]);
-  }
-  return [...values.values()].flatMap((value) => (value === undefined ? [] : [value]));
-};
-
-/** Returns the time allowed for convergence with this run's protocol and links. */
-const withinMicrosOf = (run: JudgedRun): Micros => {
-  const { protocol, scenario } = run;
-  const network = currentLinkSettings(run, 'latencyMicros').slice(0, 1);
-  const between = scenario.regions?.latencyMicros.flat() ?? [];
-  const slowest = Math.max(...[...network, ...between].map(([, most]) => most));
-  const extraMicros = run.world.degradation?.extraDelayMicros ?? 0;
-  return Math.max(
-    protocol.convergesWithin?.(scenario.nodes, parametersOf(protocol, scenario)) ??
-      USUALLY_WITHIN_MICROS,
-    MESSAGES_IN_A_ROW * (slowest + extraMicros),
-  );
-};
-
-/** Returns when the last change to a lossy or slow network took full effect, or 0. Messages that were sent before it are still slow. */
-const restoredAtMicros = ({ nowMicros, scenario }: JudgedRun): Micros => {
-  const done = scenario.script.filter(({ atMicros }) => atMicros <= nowMicros);
-  const times = done.flatMap(({ atMicros, intervention }) =>
-    isLinkReset(intervention) || degradationIn(intervention) ? atMicros : [],
-  );
-  return Math.max(0, ...times) + longestExtraDelayMicros(done);
-};
 
 type JudgedRun = Pick<
   Run,
@@ -91,16 +40,15 @@ const comparedIn = ({ protocol, world }: JudgedRun): ReadonlySet<NodeId> => {
 };
 
 /** Returns a condition other than a cut that stops messages and so excuses divergence, as a clause, or null. */
-const excuseIn = (run: JudgedRun): string | null => {
+const excuseIn = (run: JudgedRun, loss: number): string | null => {
   const need = 'the deadline assumes that messages arrive';
   if (run.world.isHolding) return `with messages held back: ${need}`;
-  const loss = Math.max(run.world.degradation?.loss ?? 0, ...currentLinkSettings(run, 'loss'));
   const percent = Number((100 * loss).toPrecision(3));
   return percent > 0 ? `with ${percent}% message loss: ${need}` : null;
 };
 
-const withExcuse = (run: JudgedRun, verdict: CriterionVerdict): CriterionVerdict => {
-  const excuse = verdict.kind === 'violated' ? excuseIn(run) : null;
+const withExcuse = (run: JudgedRun, loss: number, verdict: CriterionVerdict): CriterionVerdict => {
+  const excuse = verdict.kind === 'violated' ? excuseIn(run, loss) : null;
   return verdict.kind === 'violated' && excuse !== null ? { ...verdict, excuse } : verdict;
 };
 
@@ -203,13 +151,19 @@ export const convergenceOf = (
     'delayedWriteAtMicros' | 'healedAtMicros' | 'samplesFrom' | 'variety'
   >,
 ): CriterionVerdict => {
-  const { eventCount, nowMicros } = run;
-  const withinMicros = withinMicrosOf(run);
+  const { eventCount, nowMicros, protocol, scenario, world } = run;
+  const done = scenario.script.filter(({ atMicros }) => atMicros <= nowMicros);
+  const { loss, restoredAtMicros, withinMicros } = allowanceAfter(
+    protocol,
+    scenario,
+    done,
+    world.degradation,
+  );
   const repairedAtMicros = replicas.healedAtMicros(eventCount);
   const { replicas: replicaCount, states } = replicas.variety(eventCount);
   if (replicaCount < 2 && run.protocol.replicasOfKey === undefined) return NOT_REPLICATED;
   if (repairedAtMicros === null) return { kind: 'doesNotApply', reason: describeFault(run) };
-  const healedAtMicros = Math.max(repairedAtMicros, restoredAtMicros(run));
+  const healedAtMicros = Math.max(repairedAtMicros, restoredAtMicros);
   let lastWriteAtMicros: Micros | null = null;
   for (const record of run.operations) {
     if (record.invokedByEvent >= eventCount) continue;
@@ -227,7 +181,7 @@ export const convergenceOf = (
   const compared = comparedIn(run);
   const timing = { healedAtMicros, lastWriteAtMicros, withinMicros };
   if (run.protocol.replicasOfKey !== undefined)
-    return withExcuse(run, judgeByKey(run, compared, timing));
+    return withExcuse(run, loss, judgeByKey(run, compared, timing));
   const sampled = replicas
     .samplesFrom(Math.min(dueAtMicros, nowMicros), eventCount)
     .map((sample) => ({
@@ -264,5 +218,5 @@ export const convergenceOf = (
       })),
     })),
   );
-  return withExcuse(run, explained);
+  return withExcuse(run, loss, explained);
 };

@@ -192,7 +192,10 @@ const checkOutcome = (result: CheckResult): PropertyOutcome => {
         ...HOLDS,
         status: 'undecided',
         holds: null,
-        sentence: `Undecided after ${result.steps} search steps.`,
+        sentence:
+          'pending' in result
+            ? `Pending: ${result.pending}.`
+            : `Undecided after ${result.steps} search steps.`,
       };
     case 'doesNotApply':
       return {

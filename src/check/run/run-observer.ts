@@ -37,7 +37,9 @@ export class RunObserver {
     this.#monitoring = new Monitoring({ ...protocol, monitors }, scenario);
     this.#operations = new OperationsLog(protocol);
     this.#tracksReplicas = this.#isRequested('convergence');
-    this.#durability = this.#isRequested('no-lost-writes') ? new DurabilityWatch(protocol) : null;
+    this.#durability = this.#isRequested('no-lost-writes')
+      ? new DurabilityWatch(protocol, scenario)
+      : null;
     this.replicas = new ReplicaHistory(protocol, serverIds(scenario));
   }
 

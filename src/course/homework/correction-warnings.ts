@@ -5,7 +5,8 @@ import type { LoadedCourse } from '../load-course.ts';
 export const warnAboutCorrections = ({ items }: LoadedCourse): readonly string[] =>
   items.flatMap(({ story, title }) =>
     (story?.asks ?? []).flatMap(({ answer, question }) => {
-      const release = answer.kind === 'holds' && findCorrection(answer.monitor);
+      const release =
+        story && answer.kind === 'holds' && findCorrection(story.protocol, answer.monitor);
       return release
         ? `Warning about “${title}”: the question “${question}” is marked by today’s verdict, which version ${release} corrected for some runs. If students answered it in an earlier version, check that its answer is still the one that you meant.`
         : [];

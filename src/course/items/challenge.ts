@@ -22,7 +22,7 @@ const restsOnFormerVerdict = (
 ): boolean => {
   const isFinal = score === 1 || (score === 0 && moves.at(-1) === 'finish');
   const isCorrected = scenario.challenge?.conditions.some(
-    (each) => 'verdict' in each && findCorrection(each.verdict, release),
+    (each) => 'verdict' in each && findCorrection(protocol, each.verdict, release),
   );
   if (!isFinal || !isCorrected) return false;
   const former = asJudgedBy(protocol, release);

@@ -10,7 +10,8 @@ const SHORT_RUN_EVENTS = 10_000;
 /** The number of events read at a time, so that catching up after a seek does not block the page. */
 const EVENTS_AT_ONCE = { short: 4_000, long: 500 } as const;
 
-const createIndex = ({ protocol }: IndexContext): DurabilityIndex => new DurabilityIndex(protocol);
+const createIndex = ({ protocol, scenario }: IndexContext): DurabilityIndex =>
+  new DurabilityIndex(protocol, scenario);
 
 /** Creates a function that returns the run's durability watch, or null while that is catching up. */
 export const durabilityReader = (run: Run): (() => DurabilityWatch | null) => {
