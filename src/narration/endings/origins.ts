@@ -7,8 +7,8 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import { copiesIn, holdingsOf } from '../cluster/copies.ts';
 
-/** Returns the write from which a server has a copy, if the events show it. */
-export type FindOrigin = (server: NodeId, copy: Copy) => OperationRecord | undefined;
+/** Returns the write from which a server has a copy, now or after one of its events, if the events show it. */
+export type FindOrigin = (node: NodeId, copy: Copy, event?: number) => OperationRecord | undefined;
 
 /** What one server has learned of equal writes. */
 interface Knowledge {
@@ -111,5 +111,6 @@ export const traceOrigins = (
     byServer.set(node, next);
     byEvent.set(index, next);
   }
-  return (server, copy) => byServer.get(server)?.stored.get(keyOf(copy));
+  return (id, copy, event = -1) =>
+    (byEvent.get(event) ?? byServer.get(id))?.stored.get(keyOf(copy));
 };

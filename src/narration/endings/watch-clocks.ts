@@ -1,7 +1,7 @@
 import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
 import type { JudgedCluster } from '../forecast/durability.ts';
 
-/** Returns the same cluster, but calls `onRead` whenever the time or a server's clock is read. */
+/** Returns the same cluster, but calls `onRead` whenever the time or a server's clock is read, or Durability awaits its deadline. */
 export const watchClocks = (cluster: JudgedCluster, onRead: () => void): JudgedCluster => {
   const watch = <Node extends Pick<NodeView, 'localMicros'>>(node: Node): Node => ({
     ...node,
@@ -18,6 +18,7 @@ export const watchClocks = (cluster: JudgedCluster, onRead: () => void): JudgedC
       return typeof member === 'function' ? member.bind(target) : member;
     },
   });
+  if (cluster.lostWrites?.()?.verdict.kind === 'undecided') onRead();
   const servers = cluster.servers.map(watch);
   return { ...cluster, world, servers, running: servers.filter(({ status }) => status === 'up') };
 };

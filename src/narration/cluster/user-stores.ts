@@ -1,0 +1,71 @@
+/** Reads the store of a user or a student, whose protocol does not say what has become of a write. */
+
+import { keyOf, type OperationRecord } from '../../sim/clients/operation.ts';
+import { countTablesWith } from '../../sim/data/find-store.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Copy } from '../../sim/protocol/copies.ts';
+import type { ClusterView } from '../../sim/protocol/phases.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { NodeState } from '../../sim/run/record.ts';
+import { holdingsOf } from './copies.ts';
+import { isAssignment, isUpdate } from './updates.ts';
+
+/** Whether no store is declared and a server has several tables with one of these keys, so that its copies may be of the wrong one. */
+export const isStoreAmbiguous = (
+  { holdings, listsVariables, replicaData, replicaFields }: Protocol,
+  { servers }: ClusterView,
+  writes: readonly Copy[],
+): boolean =>
+  Boolean(listsVariables) &&
+  !(holdings ?? replicaData ?? replicaFields) &&
+  servers
+    .map(({ state }) => Object(state))
+    .some(
+      (variables) =>
+        !('values' in variables) &&
+        writes.some(({ key = '' }) => countTablesWith(variables, key) > 1),
+    );
+
+/**
+ * Returns the servers at which one step has replaced a write by another of its key, which may be a deletion. A restart
+ * replaces nothing: it only forgets. Those that have the write again are left out. A built-in protocol has no such servers, because it reports its own overwrites.
+ *
+ * @param identify names the request of a server's copy, now or after an event
+ */
+export const findReplacers = (
+  protocol: Protocol,
+  request: OperationRecord,
+  { events, history, requests, servers, world }: ClusterView,
+  identify: (server: NodeId, copy: Copy, event?: number) => Copy,
+): ReadonlySet<NodeId> => {
+  const replacers = new Set<NodeId>();
+  if (protocol.builtInId || !isAssignment(request)) return replacers;
+  const key = keyOf(request.operation);
+  const rivals = (history?.() ?? requests).filter(
+    (each) => each.id !== request.id && isUpdate(each) && keyOf(each.operation) === key,
+  );
+  const isOwn = (...where: Parameters<typeof identify>): boolean =>
+    identify(...where).request === request.id;
+  const mayBeDeleted = rivals.some(({ operation }) => operation.kind === 'delete');
+  const valuesIn = (state: NodeState): readonly Copy[] =>
+    holdingsOf(protocol, state).copies.filter(
+      (copy) => copy.key === key && copy.place.kind === 'key' && copy.state === 'applied',
+    );
+  // For each server that lacks the write now, whether it had it after its last event so far.
+  const hadWrite = new Map(
+    servers
+      .filter(({ id }) => !valuesIn(world.node(id).state).some((copy) => isOwn(id, copy)))
+      .map(({ id }) => [id, false]),
+  );
+  if (rivals.length === 0 || hadWrite.size === 0) return replacers;
+  for (const { after, index, kind, node } of events?.() ?? []) {
+    if (index < request.invokedByEvent || !node || !after || !hadWrite.has(node)) continue;
+    const values = valuesIn(after);
+    const hasWrite = values.some((copy) => isOwn(node, copy, index));
+    if (hadWrite.get(node) && !hasWrite && kind !== 'start' && (values.length > 0 || mayBeDeleted))
+      replacers.add(node);
+    if (replacers.size === hadWrite.size) break;
+    hadWrite.set(node, hasWrite);
+  }
+  return replacers;
+};
