@@ -42,20 +42,26 @@ export const checksumOf = (course: Course): string => {
   return hash === course.copyOf?.ownHash ? course.copyOf.checksum : hash;
 };
 
-/** Returns a course without the answers in its links and the comments on its slides. Hand-ins for the copy and for the original match both. */
-export const copyForStudents = (course: Course): Course => {
-  const copyBlock = (block: Block): Block => {
-    if (block.kind === 'slide') return withoutComments(block);
-    return block.kind === 'item'
-      ? { ...block, link: omitSolution(linkIn(course, block.link)) }
-      : block;
-  };
+/** Returns a copy of a course whose blocks have lost something. Hand-ins for the copy and for the original match both. */
+export const copyWith = (
+  course: Course,
+  copyBlock: (block: Block) => Block | readonly Block[],
+): Course => {
   const units = course.units.map((unit) => ({
     ...unit,
-    blocks: unit.blocks.map(copyBlock),
+    blocks: unit.blocks.flatMap(copyBlock),
   }));
   const ownHash = hashText({ ...course, units });
   return ownHash === hashText(course)
     ? course
     : { ...course, units, copyOf: { checksum: checksumOf(course), ownHash } };
 };
+
+/** Returns a course without the answers in its links and the comments on its slides. Present opens it too, so it keeps a lecture's designs. */
+export const copyForStudents = (course: Course): Course =>
+  copyWith(course, (block) => {
+    if (block.kind === 'slide') return withoutComments(block);
+    return block.kind === 'item'
+      ? { ...block, link: omitSolution(linkIn(course, block.link)) }
+      : block;
+  });

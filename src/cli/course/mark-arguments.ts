@@ -9,12 +9,13 @@ import {
 } from '../command.ts';
 import { addPrivateOptions, type PrivateOptions } from '../lab/private.ts';
 import { parseWorkers } from '../lab/selection.ts';
-import { checkOutputs, isEarlierOutput } from '../output/check-outputs.ts';
-import { identityOf, isInside } from '../output/paths.ts';
+import { checkOutputs } from '../output/check-outputs.ts';
+import { isEarlierOutput, type Output } from '../output/earlier-output.ts';
+import { identityOf, isInside, STANDARD_OUTPUT } from '../output/paths.ts';
 import { parseSite, siteOfAssignment } from './feedback.ts';
 import { listFiles } from './files.ts';
 import { parseShard } from './shards.ts';
-import { uploadPaths } from './upload.ts';
+import { uploadOutputs } from './upload.ts';
 
 type Options = ProtocolOption &
   PrivateOptions &
@@ -26,9 +27,9 @@ type Options = ProtocolOption &
 const listSubmissions = (input: string, paths: readonly string[], values: Options) => {
   const { csv, private: privateFiles = [], results, sheet, upload } = values;
   const inputs = [input, ...privateFiles, ...(values.protocol ?? []), ...(sheet ? [sheet] : [])];
-  const outputs = [
-    ...(upload === undefined ? [] : uploadPaths(upload)),
-    ...(csv === undefined || csv === '-' ? [] : [csv]),
+  const outputs: readonly Output[] = [
+    ...(upload === undefined ? [] : uploadOutputs(upload)),
+    ...(csv === undefined ? [] : [{ path: csv, format: 'table' } as const]),
   ];
   if (results !== undefined && paths.some((path) => isInside(path, results)))
     throw new UsageError(
@@ -36,7 +37,9 @@ const listSubmissions = (input: string, paths: readonly string[], values: Option
     );
   // The folder may also hold the assignment, private checks and the output of an earlier run.
   const own = new Set(
-    [...inputs.filter(existsSync), ...outputs.filter(isEarlierOutput)].map(identityOf),
+    [...inputs.filter(existsSync), ...outputs.filter(isEarlierOutput).map(({ path }) => path)].map(
+      identityOf,
+    ),
   );
   const files = paths
     .flatMap(listFiles)
@@ -88,6 +91,9 @@ export const parseMarkArguments = (args: readonly string[]) => {
   for (const flag of ['shard', 'merge', ...(values.upload ? [] : ['site'])])
     if (flag in values && !values.results)
       throw new UsageError(`--${flag} needs --results FOLDER.`);
+  for (const flag of ['results', 'upload'] as const)
+    if (values[flag] === STANDARD_OUTPUT)
+      throw new UsageError(`--${flag} needs a folder, not "-".`);
   if ('sheet' in values && !values.upload) throw new UsageError('--sheet needs --upload FOLDER.');
   if ('column' in values && !values.sheet) throw new UsageError('--column needs --sheet FILE.');
   if (values.replaceGrades && !values.sheet)

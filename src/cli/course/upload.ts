@@ -1,8 +1,9 @@
 import { join } from 'node:path';
+import { partition } from 'es-toolkit/array';
 import { readInputFile } from '../../course/homework/archives.ts';
 import type { ClassMarks } from '../../course/homework/marking.ts';
 import { createFeedbackZip, recipientsOf } from '../../course/homework/platform/feedback-zip.ts';
-import { fillSheet } from '../../course/homework/platform/fill-sheet.ts';
+import { fillSheet, isKept, type SheetNote } from '../../course/homework/platform/fill-sheet.ts';
 import { chooseColumn, parseGradeSheet } from '../../course/homework/platform/grade-sheet.ts';
 import type { LoadedCourse } from '../../course/load-course.ts';
 import { formatCount } from '../../kit/presentation/words.ts';
@@ -12,8 +13,11 @@ import { writeOutput } from '../output/write-output.ts';
 import { inputFile } from './files.ts';
 
 /** Returns the files that `--upload` writes. */
-export const uploadPaths = (folder: string) =>
-  [join(folder, 'grades.csv'), join(folder, 'feedback.zip')] as const;
+export const uploadOutputs = (folder: string) =>
+  [
+    { path: join(folder, 'grades.csv'), format: 'grade sheet' },
+    { path: join(folder, 'feedback.zip'), format: 'feedback zip' },
+  ] as const;
 
 /** Reads `--sheet` and `--column`, so that a mistake is refused before anything is graded. */
 export const openSheet = async (path: string, title: string, column: string | undefined) => {
@@ -34,14 +38,25 @@ interface UploadOptions {
   readonly site: string;
 }
 
-/** Writes the files for Moodle or Canvas. Returns a report, and whether every mark has found its student. */
+interface UploadReport {
+  /** Names the students who have handed in since their grade, and would now get another. */
+  readonly opening: readonly string[];
+  readonly lines: readonly string[];
+  /** Whether every mark has found its student. */
+  readonly isComplete: boolean;
+}
+
+const HOW_TO_REPLACE =
+  'To replace one grade, empty its cell in the sheet and mark again. To replace all that were kept, add --replace-grades.';
+
+/** Writes the files for Moodle or Canvas, and reports on them. */
 export const writeUpload = (
   course: LoadedCourse,
   marks: ClassMarks,
   opened: Awaited<ReturnType<typeof openSheet>> | null,
   { folder, replaceGrades, site }: UploadOptions,
-): { readonly lines: readonly string[]; readonly isComplete: boolean } => {
-  const [sheetPath, zipPath] = uploadPaths(folder);
+): UploadReport => {
+  const [{ path: sheetPath }, { path: zipPath }] = uploadOutputs(folder);
   const filled = opened ? fillSheet(opened.sheet, opened.column, marks, replaceGrades) : undefined;
   const identified = recipientsOf(marks);
   const left = marks.students.filter((student) => !identified.includes(student));
@@ -53,18 +68,17 @@ export const writeUpload = (
         `${file}: No feedback, because ${submitter ? 'its student is present twice' : 'its name has no ID from Moodle or Canvas'}.`,
     ),
   ];
-  if (filled === undefined) return { lines, isComplete: left.length === 0 };
+  if (filled === undefined) return { opening: [], lines, isComplete: left.length === 0 };
   const { csv, notes, summary } = filled;
   writeOutput(sheetPath, csv);
+  const [resubmitted, others] = partition(notes, ({ kind }) => kind === 'Handed in again');
+  const format = (listed: readonly SheetNote[]): readonly string[] => [
+    ...listed.map(({ kind, text }) => `${kind}: ${text}`),
+    ...(isKept({ notes: listed }) ? [HOW_TO_REPLACE] : []),
+  ];
   return {
-    lines: [
-      ...lines,
-      `Wrote ${sheetPath}. ${summary}`,
-      ...notes.map(({ kind, text }) => `${kind}: ${text}`),
-      ...(notes.some(({ kind }) => kind === 'Kept')
-        ? ['To replace the grades that were kept, add --replace-grades.']
-        : []),
-    ],
+    opening: format(resubmitted),
+    lines: [...lines, `Wrote ${sheetPath}. ${summary}`, ...format(others)],
     isComplete: !notes.some(({ kind }) => kind === 'Unmatched' || kind === 'Present twice'),
   };
 };

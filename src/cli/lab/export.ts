@@ -27,7 +27,7 @@ export const exportAutograder = async (open: OpenLab, values: MarkingOptions): P
     throw new UsageError(
       'lab export needs the name of a zip file, as in --gradescope autograder.zip.',
     );
-  checkOutputs([path], privateFiles);
+  checkOutputs([{ path, format: 'autograder' }], privateFiles);
   const { source } = open;
   const scheme = { credit };
   const lab = withScheme(open.lab, scheme);

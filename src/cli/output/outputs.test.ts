@@ -31,6 +31,11 @@ const WORK = {
   lab: '# Lab: Mine\n\n```starter\nexport {};\n```\n',
   solution: 'def start(node):\n    pass\n',
   'hand-in': HAND_IN,
+  'exam results': 'Name,Student ID,Exam\r\nStudent A,1,71\r\n',
+  'grade sheet': SHEET,
+  'web page': '<!doctype html>\n<html lang="en">\n<title>Mine</title>\n',
+  'question bank': '$CATEGORY: Mine\n\n::Quorum:: Two of three? {T}\n',
+  'other package': zipSync({ 'imsmanifest.xml': strToU8('<manifest identifier="mine"/>') }),
   'zip of hand-ins': zipSync({ [STUDENT]: strToU8(HAND_IN) }),
 };
 
@@ -101,6 +106,18 @@ describe.each(WRITERS)('%s from %j', (name, words) => {
       const [inputs, folder] = [temporaryFolder(INPUTS), temporaryFolder({})];
       for (const _ of [1, 2]) expect((await run(words, inputs, folder, name)).status).toBe(0);
     });
+});
+
+it.each([
+  [[...MARK, '--csv'], /^Name,Student ID/],
+  [['course', 'export', '@week.txt', '--text'], /^# Assignment/],
+  [['course', 'export', '@week.txt', '--gift'], /^\$CATEGORY/],
+  [['course', 'export', '@week.txt', '--worksheet'], /^<!doctype html>.*<\/html>\n$/s],
+  [['course', 'export', '@week.txt', '--scorm'], /A zip file needs a name/],
+  [['course', 'export', '@week.txt', '--text', '-', '--gift'], /Only one output/],
+])('takes "-" for standard output: %j', async (words, text) => {
+  expect((await run([...words, '-'], temporaryFolder(INPUTS))).text).toMatch(text);
+  expect(fs.existsSync('-')).toBe(false);
 });
 
 it('has a case for every option that writes', async () => {

@@ -1,6 +1,9 @@
 import { existsSync, lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, sep } from 'node:path';
 
+/** The name that stands for standard output. */
+export const STANDARD_OUTPUT = '-';
+
 /** Linux follows no more symbolic links than this. */
 const MAX_LINKS = 40;
 
@@ -18,7 +21,7 @@ export const canonicalPath = (path: string, links = 0): string => {
 
 /** Whether a path names a pipe, a device or standard output, which is written in place. */
 export const isStream = (path: string): boolean => {
-  if (/^\/dev\/(std|fd\/)/.test(path)) return true;
+  if (path === STANDARD_OUTPUT || /^\/dev\/(std|fd\/)/.test(path)) return true;
   return existsSync(path) && !statSync(path).isFile() && !statSync(path).isDirectory();
 };
 

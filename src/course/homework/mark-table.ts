@@ -23,7 +23,9 @@ export const questionColumns = (
   { students }: ClassMarks,
 ): readonly QuestionColumn[] =>
   markedItems(course)
-    .flatMap(({ title, questions }) => questions.map((question) => `${title} · ${question}`))
+    .flatMap(({ title, questions }) =>
+      questions.map((question) => (question === title ? title : `${title} · ${question}`)),
+    )
     .map((text, index) => ({
       label: `Q${index + 1}`,
       text,
@@ -67,14 +69,10 @@ const lostPoints = (marks: readonly Mark[]): string =>
     30_000,
   );
 
-/** Keeps a spreadsheet from turning an ID such as 00123 or 1e5 into another number. */
-const asText = (id: string): string => (/^(0\d+|\d+e[+-]?\d+|\d{16,})$/i.test(id) ? `'${id}` : id);
-
 /** Returns the rows of the CSV file: a header, each student, then each file that was not marked. */
 export const markRows = (
   course: LoadedCourse,
   result: ClassMarks,
-  reader: 'program' | 'spreadsheet' = 'program',
 ): readonly (readonly string[])[] => {
   const questions = questionColumns(course, result).map(({ label, text }) => `${label} ${text}`);
   const hasPlatform = result.students.some(({ submitter }) => submitter);
@@ -95,7 +93,7 @@ export const markRows = (
     ...result.students.map(
       ({ name, studentId, points, marks, savedAt, file, notes, submitter }) => [
         name,
-        reader === 'spreadsheet' ? asText(studentId) : studentId,
+        studentId,
         formatPoints(points),
         String(questions.length),
         ...marks.map(formatMark),

@@ -25,6 +25,7 @@ export interface SheetNote {
     | 'Partly marked'
     | 'Locked'
     | 'Kept'
+    | 'Handed in again'
     | 'Draft or late'
     | 'Replaced';
   readonly text: string;
@@ -43,12 +44,14 @@ export interface FilledSheet {
 export interface FilledRow {
   readonly name: string;
   readonly grade: string | undefined;
+  /** The grade that marking gives, even if the row keeps another. */
+  readonly mark: string | undefined;
   readonly notes: readonly SheetNote[];
 }
 
 /** Whether a row keeps an earlier grade that differs from its mark. */
-export const isKept = (row: FilledRow | undefined): boolean =>
-  row?.notes.some(({ kind }) => kind === 'Kept') ?? false;
+export const isKept = (row: Pick<FilledRow, 'notes'> | undefined): boolean =>
+  row?.notes.some(({ kind }) => kind === 'Kept' || kind === 'Handed in again') ?? false;
 
 /** Throws a `CourseError` if Moodle has named a folder after a group, whose number could equal a participant's. */
 export const checkNoGroups = (
@@ -99,31 +102,32 @@ const matchRow = (
 
 /**
  * Decides between a row's earlier grade and its mark. A grade that differs may have been given by hand, so it stays,
- * unless the lecturer asks or the student has handed in since.
+ * unless the lecturer asks. A student can hand in again at will, even the same file, so that only changes the note.
  */
 const compareGrades = (
   { isResubmitted }: SheetStudent,
   former: string,
   grade: string,
-  replaceGrades: boolean,
+  isReplaced: boolean,
 ): SheetNote | null => {
   if (former === '' || former === '-' || parseGrade(former) === Number(grade)) return null;
-  if (isResubmitted)
-    return { kind: 'Replaced', text: `had ${former}, has handed in since, and now has ${grade}` };
-  return replaceGrades
+  return isReplaced
     ? { kind: 'Replaced', text: `had ${former}, and now has ${grade}` }
     : {
-        kind: 'Kept',
+        kind: isResubmitted ? 'Handed in again' : 'Kept',
         text: `still has ${former}, although marking gives ${grade}, and gets no new feedback`,
       };
 };
 
-/** Enters each mark, scaled to the column's maximum, in the row with the ID from the download. Names never make a match. */
+/**
+ * Enters each mark, scaled to the column's maximum, in the row with the ID from the download. Names never make a match.
+ * @param replaced whether to replace all grades that differ from their marks, or the platform IDs of those to replace
+ */
 export const fillSheet = (
   sheet: GradeSheet,
   column: GradeColumn,
   marks: ClassMarks,
-  replaceGrades = false,
+  replaced: boolean | readonly string[] = false,
 ): FilledSheet => {
   const { platform, rows, students } = sheet;
   checkNoGroups(sheet, marks.students);
@@ -136,7 +140,9 @@ export const fillSheet = (
       submitter?.id === id && submitter.platform === platform;
   for (const student of students) {
     const { id, isLocked, name, row, status } = student;
+    const platformId = platformIdOf({ id, platform });
     const own: SheetNote[] = [];
+    let mark: string | undefined;
     const note = (kind: SheetNote['kind'], text: string) => own.push({ kind, text });
     const rejected = marks.rejected.filter(isOf(id));
     const match = matchRow(student, marks.students.filter(isOf(id)), [
@@ -152,16 +158,17 @@ export const fillSheet = (
     else if (isLocked || /^(EX|N\/A)$/i.test(former))
       note('Locked', isLocked ? 'has a grade that cannot be changed' : `keeps ${quoted(former)}`);
     else {
-      const grade = formatPoints((column.maximum * match.points) / (match.marks.length || 1));
-      const difference = compareGrades(student, former, grade, replaceGrades);
+      mark = formatPoints((column.maximum * match.points) / (match.marks.length || 1));
+      const isReplaced = typeof replaced === 'boolean' ? replaced : replaced.includes(platformId);
+      const difference = compareGrades(student, former, mark, isReplaced);
       if (difference !== null) own.push(difference);
-      if (difference?.kind !== 'Kept') grades.set(row, grade);
+      if (!isKept({ notes: own })) grades.set(row, mark);
       const lost = rejected.filter(({ isUnrelated }) => !isUnrelated);
       if (lost.length > 0) note('Partly marked', `has a grade without ${listFiles(lost)}`);
       if (status) note('Draft or late', `has the status “${status}”`);
     }
-    const grade = grades.get(row) ?? (own[0]?.kind === 'Kept' ? former : undefined);
-    filled.set(platformIdOf({ id, platform }), { name, grade, notes: own });
+    const grade = grades.get(row) ?? (isKept({ notes: own }) ? former : undefined);
+    filled.set(platformId, { name, grade, mark, notes: own });
     notes.push(...own.map(({ kind, text }) => ({ kind, text: `${name} (${id}) ${text}.` })));
   }
   for (const each of marks.students) {

@@ -1,8 +1,13 @@
 import Papa from 'papaparse';
 import { quoted } from '../../../scenario/wording.ts';
 import { CourseError } from '../../course.ts';
-import { FOR_GROUPS, GROUP_HEADING, readLocks, readUnusualStatus } from './moodle-columns.ts';
-import { isSubmittedSinceGrade } from './moodle-dates.ts';
+import {
+  FOR_GROUPS,
+  GROUP_HEADING,
+  isResubmitted,
+  readLocks,
+  readUnusualStatus,
+} from './moodle-columns.ts';
 import type { Platform } from './submitter.ts';
 
 type Row = readonly string[];
@@ -17,7 +22,7 @@ export interface SheetStudent {
   readonly isLocked: boolean;
   /** Moodle's status, if the work is a draft or late. */
   readonly status?: string;
-  /** Whether Moodle's dates show that the work is newer than its grade. */
+  /** Whether Moodle's status shows that the work is newer than its grade. */
   readonly isResubmitted?: boolean;
 }
 
@@ -107,23 +112,32 @@ const readMoodle = (rows: readonly Row[]): GradeSheet | null => {
   const lockColumn = named('grade can be changed');
   // A marking workflow adds a column after the maximum.
   const locks = readLocks(body, lockColumn < 0 ? [maxColumn + 1, maxColumn + 2] : [lockColumn]);
-  const dateColumns = [
-    named('last modified (submission)'),
-    named('last modified (grade)'),
-  ] as const;
   const students = participants.map(({ cells, ...student }, at) => ({
     ...student,
     name: cells[nameColumn] ?? '',
     isLocked: locks[at] ?? false,
     status: readUnusualStatus(cells, statusColumn),
-    isResubmitted: isSubmittedSinceGrade(cells, dateColumns),
+    isResubmitted: isResubmitted(cells, statusColumn),
   }));
   return { platform: 'Moodle', rows, delimiter: ',', students, columns: [column] };
 };
 
+/** A grade sheet has at least an ID, a name or status, a grade and a maximum. */
+const MIN_COLUMNS = 4;
+const MAX_TITLE_LINES = 20;
+
+/** Drops the titles that someone has typed above the headings. No platform could import them. */
+const dropTitles = (text: string): string => {
+  const lines = text.split('\n');
+  const isHeading = (line: string): boolean =>
+    (Papa.parse<string[]>(line).data[0] ?? []).filter((cell) => /\p{L}/u.test(cell)).length >=
+    MIN_COLUMNS;
+  return lines.slice(Math.max(0, lines.slice(0, MAX_TITLE_LINES).findIndex(isHeading))).join('\n');
+};
+
 /** Reads a grade sheet, also after a spreadsheet has saved it. Throws a `CourseError` for any other text. */
 export const parseGradeSheet = (raw: string): GradeSheet => {
-  const text = raw.replace(/\r\n?/g, '\n').replace(/^\ufeff?(sep=.\n)?/, '');
+  const text = dropTitles(raw.replace(/\r\n?/g, '\n').replace(/^\ufeff/, ''));
   // Only the heading shows the delimiter, because dates, grades and comments can have more commas.
   const { delimiter } = Papa.parse(text.trim().replace(/\n.*/s, '')).meta;
   const {

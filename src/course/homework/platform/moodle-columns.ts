@@ -43,3 +43,12 @@ export const readUnusualStatus = (row: Row, column: number): string => {
   const remarks = status.split(' - ').filter((part) => !/\p{Nd}{4}/u.test(part));
   return /[(（].+[)）]| - .*\p{N}|\blate$/u.test(remarks.join(' - ')) ? status : '';
 };
+
+/**
+ * Returns whether a row's status says that the student has handed in since the grade, as "Submitted - Graded - resubmitted"
+ * does. In any language, the only other remarks are a delay and an extension, which have numbers.
+ */
+export const isResubmitted = (row: Row, column: number): boolean =>
+  cellOf(row, column)
+    .split(' - ')
+    .filter((part) => !/\p{N}|\blate$/u.test(part)).length > 2;

@@ -127,6 +127,11 @@ describe('Moodle', () => {
     );
   });
 
+  it.each(['Week 1\n', 'Grades;;;;;\n\nExported: Friday, 8 January 2027, 12:56 PM\n', 'sep=;\n'])(
+    'drops the title %j',
+    (title) => expect(fill(title + Papa.unparse(rows, { delimiter: ';' }), marks)).toEqual(clean),
+  );
+
   it('finds semicolons among more commas', () => {
     const text = rows.map((row) => row.with(8, ', and'.repeat(row === rows[0] ? 0 : 30)).join(';'));
     expect(fill(text.join('\n'), marks).rows[1][4]).toBe('15');
@@ -191,28 +196,26 @@ describe('a grade that differs from its mark', () => {
     expect(fillB(former, ['-', '-'], ENGLISH, true).rows[1][2]).toBe('50');
   });
 
-  it('is replaced exactly if the student has handed in since', () => {
-    const minutes = fc.integer({ min: 29_000_000, max: 31_000_000 });
-    const gaps = fc.oneof(fc.integer({ min: -900, max: 900 }), fc.integer({ min: -1e6, max: 1e6 }));
-    const locales = fc.constantFrom('en-AU', 'en-US', 'en-GB', 'de', 'fr', 'es');
-    const format = (minute, locale) =>
-      [{ dateStyle: 'full' }, { timeStyle: 'short' }]
-        .map((style) =>
-          new Date(minute * 60_000).toLocaleString(locale, { ...style, timeZone: 'UTC' }),
-        )
-        .join(', ');
-    fc.assert(
-      fc.property(minutes, gaps, locales, (graded, gap, locale) => {
-        const dates = [format(graded + gap, locale), format(graded, locale)];
-        const { rows } = fillB('70', dates, locale.startsWith('en') ? ENGLISH : 'Abgabe,Bewertung');
-        expect(rows[1][2]).toBe(gap > 0 ? '50' : '70');
-      }),
-      { seed: 1, numRuns: 200 },
-    );
+  it.each([
+    ['Submitted for grading - Graded - resubmitted', 'Handed in again'],
+    [
+      'Submitted for grading - 2 hours late - Graded - follow up submission received',
+      'Handed in again',
+    ],
+    ['Zur Bewertung abgegeben - Bewertet - Folgeabgabe empfangen', 'Handed in again'],
+    ['Submitted for grading - 2 hours late - Graded', 'Kept'],
+    ['Submitted for grading - Graded - Extension granted until: 8 January 2027', 'Kept'],
+  ])('stays with the status "%s"', (status, kind) => {
+    const { notes, rows } = fillB('70', [status], 'Status');
+    expect([rows[1][2], notes[0]]).toEqual([
+      '70',
+      { kind, text: expect.stringMatching(/still has 70, although marking gives 50/) },
+    ]);
   });
 
-  it('stays if the dates are ambiguous', () => {
-    expect(fillB('70', ['02/01/2027 10:00', '01/02/2027 10:00']).rows[1][2]).toBe('70');
+  it('is replaced for the chosen student only', () => {
+    expect(fillB('70', ['-', '-'], ENGLISH, ['Moodle 2']).rows[1][2]).toBe('50');
+    expect(fillB('70', ['-', '-'], ENGLISH, ['Moodle 1']).rows[1][2]).toBe('70');
   });
 });
 

@@ -9,6 +9,11 @@ import {
 import { formatSize, UPLOAD_ADVICE } from '../../../../course/export/size.ts';
 import { formatWorksheet } from '../../../../course/export/worksheet.ts';
 import { formatCourse } from '../../../../course/format-course.ts';
+import {
+  describeHeldDesign,
+  listDesigns,
+  withoutDesigns,
+} from '../../../../course/held-designs.ts';
 import { describeUnprinted } from '../../../../course/lecture/omitted.ts';
 import { type LoadedCourse, loadCourse } from '../../../../course/load-course.ts';
 import { readCustomSite } from '../../../../custom/site.ts';
@@ -87,12 +92,18 @@ export const downloadExport = async (
   draft: Course,
   { copiesSite, create, hasOnlyQuestions, suffix, type }: ExportFormat,
   passMark: string,
+  keptDesigns: readonly string[],
 ): Promise<string> => {
   const course = await loadCourse(parseCourse(formatCourse(draft)));
   const name = fileNameOf(course.title) + suffix;
-  const file = new Blob([await create(course, passMark)], { type });
+  const shared = copiesSite ? await loadCourse(withoutDesigns(course, keptDesigns)) : course;
+  const file = new Blob([await create(shared, passMark)], { type });
   saveFile(name, file);
   return copiesSite
-    ? `Saved ${name} (${formatSize(file.size)}). ${UPLOAD_ADVICE}`
+    ? [
+        `Saved ${name} (${formatSize(file.size)}).`,
+        ...listDesigns(course).map((design) => describeHeldDesign(design, keptDesigns)),
+        UPLOAD_ADVICE,
+      ].join(' ')
     : [`Saved ${name}.`, hasOnlyQuestions && describeUnprinted(course)].filter(Boolean).join(' ');
 };

@@ -83,7 +83,7 @@ export const MarkTable = ({
             onClick={() =>
               saveFile(
                 `${fileNameOf(`${course.title} marks`)}.csv`,
-                csvFile(markRows(course, marks, 'spreadsheet')),
+                csvFile(markRows(course, marks)),
               )
             }
           >

@@ -14,6 +14,7 @@ import { fileNameOf, saveFile } from '../../../../ui/save-file.ts';
 import frame from '../Frame.module.css';
 import { Card, Problem } from '../Frame.tsx';
 import { useClassFiles } from '../open-files.ts';
+import { ReplaceGrades } from './ReplaceGrades.tsx';
 import type { SheetState } from './use-grade-sheet.ts';
 
 interface ReturnProps {
@@ -36,18 +37,8 @@ const saveSheet = ({ title }: LoadedCourse, csv: string): void =>
   );
 
 /** The files to upload to Moodle or Canvas: the filled grade sheet and the feedback. */
-export const ReturnMarks = ({
-  course,
-  marks,
-  column,
-  error,
-  file,
-  filled,
-  onColumn,
-  onReplaceGrades,
-  replaceGrades,
-  sheet,
-}: ReturnProps & SheetState) => {
+export const ReturnMarks = ({ course, marks, ...state }: ReturnProps & SheetState) => {
+  const { column, error, file, filled, onColumn, sheet } = state;
   const platform = marks.students.find(({ submitter }) => submitter)?.submitter?.platform;
   const { length } = recipientsOf(marks, filled);
   if (platform === undefined && file === null) return null;
@@ -55,6 +46,7 @@ export const ReturnMarks = ({
   const source = platform === 'Canvas' ? 'the exported gradebook' : 'the grading worksheet';
   return (
     <Card title={`Upload to ${sheet?.platform ?? platform ?? 'Moodle or Canvas'}`}>
+      <ReplaceGrades {...state} />
       <div className={frame['row']}>
         {columns.length > 1 && (
           <Select
@@ -83,16 +75,6 @@ export const ReturnMarks = ({
           {file ? 'Replace grade sheet' : 'Choose grade sheet'}
         </FileButton>
       </div>
-      {(replaceGrades || filled?.notes.some(({ kind }) => kind === 'Kept')) && (
-        <label>
-          <input
-            type="checkbox"
-            checked={replaceGrades}
-            onChange={({ target }) => onReplaceGrades(target.checked)}
-          />{' '}
-          Replace the sheet’s grades that differ from these marks
-        </label>
-      )}
       <Status>
         {file ? filled?.summary : `Add ${source} to have its grades filled in.`} Feedback is ready
         for {formatCount(length, 'student')}.

@@ -10,24 +10,38 @@ import {
 import { messageOf, useAsync } from '../../../common/use-async.ts';
 import { useClassFiles } from '../open-files.ts';
 
+/** True to replace every grade that differs from its mark, or the platform IDs of those to replace. */
+type Replaced = true | readonly string[];
+
+const NONE: Replaced = [];
+
 /** The lecturer's grade sheet, as far as it could be read and filled in. */
 export interface SheetState {
   readonly file: File | null;
   readonly sheet: GradeSheet | null | undefined;
   readonly column: string;
   readonly onColumn: (title: string) => void;
-  readonly replaceGrades: boolean;
-  readonly onReplaceGrades: (replaceGrades: boolean) => void;
+  readonly replaced: Replaced;
+  readonly onReplace: (replaced: Replaced) => void;
+  /** The students who have handed in since their grade, and would now get another. */
+  readonly resubmitted?: readonly { readonly id: string; readonly text: string }[];
   readonly filled?: FilledSheet;
   readonly error: string | undefined;
 }
+
+const listResubmitted = ({ students }: FilledSheet): NonNullable<SheetState['resubmitted']> =>
+  [...students].flatMap(([id, { grade, mark, name, notes }]) =>
+    notes.some(({ kind }) => kind === 'Handed in again')
+      ? { id, text: `${name}: replace ${grade} with ${mark}` }
+      : [],
+  );
 
 const fill = (
   sheet: GradeSheet,
   title: string,
   chosen: string,
   marks: ClassMarks,
-  replaceGrades: boolean,
+  replaced: Replaced,
 ): Partial<SheetState> => {
   try {
     const column = chooseColumn(
@@ -35,7 +49,11 @@ const fill = (
       title,
       sheet.columns.find((each) => each.title === chosen)?.title,
     );
-    return { column: column.title, filled: fillSheet(sheet, column, marks, replaceGrades) };
+    return {
+      column: column.title,
+      filled: fillSheet(sheet, column, marks, replaced),
+      resubmitted: listResubmitted(fillSheet(sheet, column, marks)),
+    };
   } catch (error) {
     return { error: messageOf(error) };
   }
@@ -46,15 +64,15 @@ export const useGradeSheet = (title: string, marks: ClassMarks): SheetState => {
   const file = useClassFiles((state) => state.sheet);
   const [column, onColumn] = useState('');
   // The request is for one sheet, so that it cannot replace the grades of a later one.
-  const [replaced, setReplaced] = useState<File | null>(null);
-  const replaceGrades = file !== null && replaced === file;
-  const onReplaceGrades = (isOn: boolean): void => setReplaced(isOn ? file : null);
+  const [request, setRequest] = useState<{ file: File | null; replaced: Replaced }>();
+  const replaced = request?.file === file ? request.replaced : NONE;
+  const onReplace = (next: Replaced): void => setRequest({ file, replaced: next });
   const { value: sheet, error } = useAsync(
     useCallback(async () => file && parseGradeSheet(await readInputFile(file)), [file]),
   );
   const result = useMemo(
-    () => sheet && fill(sheet, title, column, marks, replaceGrades),
-    [column, marks, replaceGrades, sheet, title],
+    () => sheet && fill(sheet, title, column, marks, replaced),
+    [column, marks, replaced, sheet, title],
   );
-  return { file, sheet, column, onColumn, replaceGrades, onReplaceGrades, error, ...result };
+  return { file, sheet, column, onColumn, replaced, onReplace, error, ...result };
 };
