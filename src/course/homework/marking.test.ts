@@ -89,7 +89,7 @@ test.each([
     await assign(text),
   );
   expect(marks).toMatchObject([{ score, status }]);
-  expect(notes[0]).toContain('different version');
+  expect(notes[0]).toContain('earlier version');
 });
 
 test('an answers file in the released wording is marked again', async () => {

@@ -4,7 +4,7 @@ import type { LoadedCourse } from '../load-course.ts';
 import type { Work } from '../work.ts';
 import { type InputFile, isArchive, readInputFile } from './archives.ts';
 import { filesByStudent, libraryFolderOf, type Upload } from './download.ts';
-import { workInFile } from './file-work.ts';
+import { workToMark } from './file-work.ts';
 import type { Submitter } from './platform/submitter.ts';
 import {
   isSourceFile,
@@ -83,7 +83,7 @@ const readUpload = async (
         ...owner,
       };
     const file = parseStudentFile(text);
-    return { name, file, work: await workInFile(course, file), ...owner };
+    return { name, file, work: await workToMark(course, file), ...owner };
   } catch (error) {
     return {
       file: name,
