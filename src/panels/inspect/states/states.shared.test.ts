@@ -80,7 +80,7 @@ export const tests: SharedTests = (protocol) => {
     while (run.eventCount < 400 && !run.advanceSome(run.scenario.untilMicros, 1)) {
       const record = run.records.at(run.eventCount - 1);
       if (!['deliver', 'timer'].includes(record.kind) || !isServerId(record.node)) continue;
-      const traced = trace(run, record);
+      const traced = trace(record);
       expect(
         traced,
         `event ${record.index}: ${record.timer ?? record.message.message.type}`,
