@@ -310,9 +310,13 @@ export const defineStories = (
   text: string,
   protocol: Pick<Protocol, 'id' | 'monitors' | 'parameters'> &
     Partial<Pick<Protocol, 'operations' | 'rules'>> & { readonly storyWords: StoryWords },
+  defaultNodes?: number,
 ): Required<Pick<Protocol, 'scenarios' | 'ruleScenarios' | 'storyWords'>> => {
   const problems: StoryProblem[] = [];
-  const vocabulary = memoize(() => vocabularyOf(protocol));
+  const vocabulary = memoize(() => ({
+    ...vocabularyOf(protocol),
+    ...(defaultNodes && { defaultNodes }),
+  }));
   const stories = paragraphsOf(text, problems).map((paragraph) => ({
     id: idIn(paragraph[0]?.text ?? ''),
     read: memoize(() => {

@@ -181,12 +181,9 @@ describe('a mistake in a definition', () => {
       'servers: 2',
       'size: 2',
       'node: 2',
-      'cluster: { size: 2 }',
+      'cluster: { servers: 2 }',
       'cluster: { sizes: [2] }',
-    ].map((options) => [
-      options,
-      /To set the number of servers, write cluster: \{ sizes: \{ choices/,
-    ]),
+    ].map((options) => [options, /To set the number of servers, write cluster: \{ size: 5 \}/]),
     [
       'node: machine',
       /"node" must be the result of defineNode. Give an XState machine as "machine"/,

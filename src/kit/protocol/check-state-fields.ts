@@ -2,7 +2,7 @@ import { isObject } from '../../sim/data/type-guards.ts';
 import { invariant } from '../../sim/scenario/errors.ts';
 import type { StateFields } from './state-fields.ts';
 
-const ROLES = ['term', 'log', 'commitIndex'];
+const ROLES = ['term', 'log', 'commitIndex', 'accepted', 'decided'];
 
 /** Throws if `presentation.fields` has an unknown key, or names a field that a server's state lacks. */
 export const checkStateFields = (fields: StateFields, state?: object): void => {

@@ -7,11 +7,14 @@ import { SNAPSHOT_FIELDS } from '../../sim/machine/statechart.ts';
 import type { NodeDescription } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeState } from '../../sim/run/record.ts';
+import { isOrdinaryRole } from '../figures/roles.ts';
 import type { AnyState } from '../node/types.ts';
 import { childrenOf, inCanonicalOrder } from '../node/values.ts';
 import { nodeDescription } from '../presentation/explain.ts';
-import { activePaths } from '../statechart/state-values.ts';
+import type { QuorumWait } from '../statechart/quorum-waits.ts';
+import { activePaths, LEADING_STATES } from '../statechart/state-values.ts';
 import { MAX_ITEMS_SHOWN, mainFields, shorten, titleFromId } from './defaults.ts';
+import { listQuorumMeters } from './machine-quorums.ts';
 import { describeStateFields, type StateFields } from './state-fields.ts';
 
 const formatEach = (fields: object): Record<string, string> =>
@@ -39,7 +42,7 @@ const findLeadingState = (value: unknown): string | undefined =>
         .flatMap((entry, _, all) => (all.length > 1 ? [entry[1]] : entry))
         .map(findLeadingState)
         .find(Boolean)
-    : ['leader', 'primary'].find((name) => name === value);
+    : LEADING_STATES.find((name) => name === value);
 
 /** Counts the combinations of active states in a state, and numbers the given one among them. */
 const numberStates = (
@@ -75,11 +78,12 @@ const describeStates = (
 };
 
 /** What a protocol has declared about its servers' variables and states. */
-interface Declarations extends Pick<Protocol, 'replicaContent' | 'replicaFields'> {
+interface Declarations extends Pick<Protocol, 'replicaContent' | 'replicaFields' | 'roles'> {
   readonly durable?: readonly string[];
   readonly named?: StateFields | undefined;
   /** The root of its machine, if it has one. */
   readonly root?: AnyStateNode | undefined;
+  readonly waits?: readonly QuorumWait[];
 }
 
 /** Describes a server by listing its variables: those in `replicas` first, and then the durable ones. */
@@ -88,9 +92,13 @@ export const describeAnyNode = ({
   named = {},
   replicaContent,
   replicaFields,
+  roles,
   root,
+  waits = [],
 }: Declarations = {}): Protocol['describeNode'] => {
   const declared = [...(replicaFields ?? []), ...durable];
+  // The stage shows these in other ways.
+  const drawnFields = [named.term, ...waits.map(({ list }) => list)];
   const replicaOf = (state: NodeState): NodeDescription['replica'] =>
     replicaContent
       ? replicaContent(state)
@@ -112,14 +120,20 @@ export const describeAnyNode = ({
       isInformative(fields[name]) ||
       (replicaFields?.includes(name) === true && isObject(fields[name]));
     const isShown = (name: string): boolean =>
-      main !== fields || (name !== named.term && hasContent(name));
+      main !== fields || (!drawnFields.includes(name) && hasContent(name));
     const items = Object.keys(isLogShown ? {} : columns)
       .filter(isShown)
       .map((name) => `${name}=${columns[name]}`);
     const leading = findLeadingState(variables['stateValue'] ?? role);
+    // A quorum's shape needs the room that "Follower" or "Idle" at every server would take.
+    const isUnlabelled =
+      (roles !== undefined || waits.length > 0) &&
+      leading === undefined &&
+      activePaths(variables['stateValue'] as StateValue).length === 1 &&
+      isOrdinaryRole(roles ? { roles } : {}, titleFromId(role));
     return nodeDescription({
       ...drawn,
-      ...(root && describeStates(root, context, leading)),
+      ...(root && !isUnlabelled && describeStates(root, context, leading)),
       // Captions call a leading server by this word, as in "n3, the leader, crashes".
       role: titleFromId(leading ?? role),
       belief: `is in state "${role}"`,
@@ -128,6 +142,7 @@ export const describeAnyNode = ({
       items,
       replica: replicaOf(state),
       columns,
+      quorums: listQuorumMeters(waits, context),
       fields: formatEach(variables),
     });
   };

@@ -14,6 +14,10 @@ export interface StateFields<Name extends string = string> {
   readonly log?: Name;
   /** The number of committed entries. */
   readonly commitIndex?: Name;
+  /** A value that the server holds, an object with that `value`, or null. It is drawn as an outlined chip. */
+  readonly accepted?: Name;
+  /** The value that it knows to be decided, in the same form. It is drawn as a filled chip. */
+  readonly decided?: Name;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -21,19 +25,20 @@ type Fields = Readonly<Record<string, unknown>>;
 const numberOr = (value: unknown, fallback: number): number =>
   typeof value === 'number' ? value : fallback;
 
-const termOf = (value: unknown, { term = 'term' }: StateFields): number | null => {
+/** Returns the term of a log entry or message, or null if it has none. */
+export const termOf = (value: unknown, { term = 'term' }: StateFields): number | null => {
   const { term: usual, [term]: named }: Fields = Object(value);
   const found = usual ?? named;
   return typeof found === 'number' ? found : null;
 };
 
 /** Labels a log entry by its client operation if it has one, and otherwise by its content. */
-const entryLabel = (entry: unknown): string => {
+export const labelOfEntry = (entry: unknown): string => {
   if (!isObject(entry)) return String(entry);
   const { term: _, ...rest } = entry as Fields;
   const { kind, key, value, command, operation = command } = rest;
   if (typeof kind === 'string') return commandText(rest as Operation) ?? kind;
-  if (operation != null) return entryLabel(operation);
+  if (operation != null) return labelOfEntry(operation);
   if (value != null) return [key ?? [], formatValue(value, 3)].flat().join('=');
   const content = Object.values(rest).filter((each) => each != null);
   return content.length === 0 ? 'no-op' : content.map((each) => formatValue(each, 3)).join(' ');
@@ -55,7 +60,7 @@ export const describeStateFields = (
     epoch,
     log: lastCells(log, (entry, index) => ({
       epoch: termOf(entry, fields) ?? 0,
-      label: entryLabel(entry),
+      label: labelOfEntry(entry),
       committed: index <= committedLength,
     })),
     logLength: log.length,

@@ -1,6 +1,7 @@
 import type { WireMessage } from '../../sim/machine/effect.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { AnyState, NodeContext, NodeTypes } from '../node/types.ts';
+import type { ReachedQuorum } from './quorum-waits.ts';
 import type { MachineNode } from './types.ts';
 
 type Step = NodeContext<NodeTypes>;
@@ -29,6 +30,8 @@ const withoutDelivery = (content: WireMessage): WireMessage => {
 export class StepNode implements MachineNode<NodeTypes> {
   /** The context of the plain action that is running. XState does not reveal it at other times. */
   context: AnyState | null = null;
+  /** The last quorum of each list that has let a transition be taken in this step. */
+  readonly reachedQuorums = new Map<string, ReachedQuorum>();
   readonly #step: Step;
 
   constructor(step: Step) {
@@ -43,6 +46,9 @@ export class StepNode implements MachineNode<NodeTypes> {
   }
   get id() {
     return this.#step.id;
+  }
+  get index() {
+    return Number(this.id.slice(1)) - 1;
   }
   get peers() {
     return this.#step.peers;

@@ -1,5 +1,8 @@
 import type { StateValue } from 'xstate';
 
+/** The names of the states in which a server is drawn as the leader. */
+export const LEADING_STATES: readonly string[] = ['leader', 'primary'];
+
 /** Lists the paths of the innermost active states: `{ backup: 'trusting' }` has the one path `backup`, `trusting`. */
 export const activePaths = (value: StateValue = {}): readonly (readonly string[])[] =>
   typeof value === 'string'

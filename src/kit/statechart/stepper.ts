@@ -12,6 +12,7 @@ import type { AnyState, NodeContext, NodeTypes } from '../node/types.ts';
 import { actionExecutor, type Context, schedule, takeDelayedEvent } from './actions.ts';
 import { transitionOf } from './guard-errors.ts';
 import { StepNode, storeContext } from './machine-node.ts';
+import { noteQuorum, recordQuorums } from './quorum-waits.ts';
 import { refuseUnsupported } from './refusals.ts';
 import { rolesOf, statesIn, timersOf } from './structure.ts';
 
@@ -89,6 +90,7 @@ export const createStepper = ({ config, implementations }: AnyStateMachine) => {
   const timers = timersOf(machine.root);
   const hasHistory = statesIn(machine.root).some(({ type }) => type === 'history');
   const scope = createScope(timers);
+  recordQuorums(machine);
   const transition = transitionOf(machine);
 
   const configurations = new Map<string, Configuration>();
@@ -178,6 +180,7 @@ export const createStepper = ({ config, implementations }: AnyStateMachine) => {
       const before = stored === null ? null : configurationOf(stored);
       const role = store(step, before ? resume(context, before) : begin(context), before);
       (step.state as AnyState).role = role;
+      for (const each of context.node.reachedQuorums.values()) noteQuorum(step, each, 'start');
     },
     handle(step: Step, event: AnyEventObject): void {
       const before = configurationOf((step.readonlyState as AnyState)['stateValue'] as StateValue);
@@ -188,6 +191,7 @@ export const createStepper = ({ config, implementations }: AnyStateMachine) => {
         transition(restore(context, before), eventFor(event, context, before), scope),
         before,
       );
+      for (const each of context.node.reachedQuorums.values()) noteQuorum(step, each, event.type);
       if (role !== step.role) step.become(role);
     },
   };

@@ -24,8 +24,10 @@ const returned = new TextCache<readonly AnyFunction[]>(CACHED_CHARACTERS);
 
 /** Numbers a function of the definition, and keeps what a chart shows of a guard or action. */
 export const outlineDefined = (given: AnyFunction): object => {
-  const { type, event, delay, stateValue } = given as unknown as Record<string, unknown>;
-  const shown = Object.entries({ type, event, delay, stateValue }).filter(([, each]) => each);
+  const { type, event, delay, stateValue, quorum } = given as unknown as Record<string, unknown>;
+  const shown = Object.entries({ type, event, delay, stateValue, quorum }).filter(
+    ([, each]) => each,
+  );
   return { index: defined.push(given) - 1, ...combinationOf(given), ...Object.fromEntries(shown) };
 };
 

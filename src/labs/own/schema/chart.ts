@@ -1,13 +1,16 @@
 /* The page's copy of an XState machine. A server's is only drawn; a chart of `phases` also follows notes. */
 import * as v from 'valibot';
 import { type AnyStateMachine, and, createMachine, not, or, raise, stateIn } from 'xstate';
+import { quorum } from '../../../kit/statechart/quorum.ts';
 import { isRecord } from '../../../sim/data/type-guards.ts';
 import { MACHINE_LIMITS } from '../limits.ts';
 import {
+  count,
   flag,
   list,
   name,
   number,
+  oneOf,
   optional,
   RemoteFunction,
   record,
@@ -27,12 +30,18 @@ export const stateValue: v.GenericSchema<unknown, unknown> = v.lazy((value) =>
 const oneOrMore = (item: v.GenericSchema) =>
   v.lazy((value) => (Array.isArray(value) ? list(item, MAX_CANDIDATES) : item));
 
-/** Rebuilds XState's own guards and `raise`, which the page reads. No other action ever runs here. */
+const quorumRule = shape({ list: name, size: v.union([oneOf('majority', 'all'), count()]) });
+
+/** Rebuilds XState's own guards, `quorum` and `raise`, which the page reads. No other action ever runs here. */
 const revive = (remote: RemoteFunction): unknown => {
-  const { delay, event, operands, operator, stateValue: value, type } = remote.shown;
+  const { delay, event, operands, operator, quorum: rule, stateValue: value, type } = remote.shown;
   if (operator !== undefined) {
     const guards = v.parse(list(reference, MAX_CANDIDATES), operands) as never[];
     return operator === 'not' ? not(guards[0] as never) : (operator === 'and' ? and : or)(guards);
+  }
+  if (rule !== undefined) {
+    const { list: field, size } = v.parse(quorumRule, rule);
+    return quorum(field, size);
   }
   if (value !== undefined) return stateIn(v.parse(stateValue, value) as never);
   if (type === 'xstate.raise' && delay === undefined && isRecord(event) && 'type' in event)

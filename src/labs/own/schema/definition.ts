@@ -189,6 +189,7 @@ const clients = options({
 });
 
 const cluster = options({
+  size: servers,
   sizes: shape({
     choices: list(servers, MACHINE_LIMITS.servers),
     minimum: servers,

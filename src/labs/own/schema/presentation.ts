@@ -1,5 +1,6 @@
 /* How a protocol is drawn and explained: `presentation`, `replicas` and `phases`. */
 import * as v from 'valibot';
+import { DESCRIPTION_MEMBERS } from '../../../kit/protocol/description-members.ts';
 import { MACHINE_LIMITS } from '../limits.ts';
 import { chart, stateValue } from './chart.ts';
 import {
@@ -19,6 +20,7 @@ import {
   optional,
   options,
   primitive,
+  RemoteFunction,
   record,
   sentence,
   shape,
@@ -82,6 +84,19 @@ const nodeDescription = shape({
     columns: record(sentence),
   }),
 });
+
+/** The form of `describeNode` that has a function for each member to set. */
+const descriptionMembers = options(
+  Object.fromEntries(
+    DESCRIPTION_MEMBERS.map((member) => [
+      member,
+      callable(
+        `describeNode.${member}`,
+        v.optional(member === 'fields' ? record(primitive) : nodeDescription.entries[member]),
+      ),
+    ]),
+  ),
+);
 
 const messageDescription = shape({
   family: oneOf('data', 'heartbeat', 'vote', 'acknowledgement', 'commit', 'refusal', 'client'),
@@ -182,14 +197,18 @@ const structure = shape({
 });
 
 export const presentation = options({
-  fields: options({ term: name, log: name, commitIndex: name }),
+  fields: options({ term: name, log: name, commitIndex: name, accepted: name, decided: name }),
   roles: options({ names: record(name), ordinary: list(name) }),
   contactRole: name,
   colours: oneOf('value', 'epoch'),
   epochName: name,
   ringTimer: v.nullable(name),
   logs: oneOf('copies', 'own'),
-  describeNode: callable('describeNode', nodeDescription),
+  describeNode: v.lazy((value) =>
+    value instanceof RemoteFunction
+      ? callable('describeNode', nodeDescription)
+      : descriptionMembers,
+  ),
   describeMessage: callable('describeMessage', messageDescription),
   describePart: callable('describePart', availability),
   holdings: callable('holdings', holdings),

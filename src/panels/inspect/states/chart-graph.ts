@@ -1,4 +1,5 @@
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition, StateValue } from 'xstate';
+import { nameQuorum } from '../../../kit/statechart/quorum.ts';
 import { formatGuard, nameOf, raisedBy } from '../../../kit/statechart/references.ts';
 import { statesIn as nodesIn } from '../../../kit/statechart/structure.ts';
 import { wordsOf } from '../../../session/text/format.ts';
@@ -71,7 +72,7 @@ const guardText = (guard: unknown): string => {
     return `in ${activeStates(guard.stateValue as StateValue)
       .map(stateText)
       .join(' and ')}`;
-  return 'condition';
+  return nameQuorum(guard) ?? 'condition';
 };
 
 const transitionText = (transition: AnyTransitionDefinition): string => {

@@ -1,0 +1,78 @@
+/* A quorum is a guard. The stage reads its count from that guard, so the picture cannot disagree with the code. */
+import type { MachineContext } from 'xstate';
+import { formatValue } from '../../sim/data/format-value.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import type { Count } from '../../sim/protocol/quorums.ts';
+import { InvariantError, invariant } from '../../sim/scenario/errors.ts';
+import { majorityOf } from '../replica/quorum.ts';
+
+/** The arguments of `quorum`. */
+export interface QuorumRule {
+  /** The field of the context that lists the servers: `votes`. */
+  readonly list: string;
+  readonly size: number | 'majority' | 'all';
+}
+
+/** Words the name of a list: `yesVotes` is "yes votes". */
+export const nounOf = (list: string): string =>
+  list.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+
+/** Returns the arguments of a guard that `quorum` made, or undefined for any other guard. */
+export const quorumRuleOf = (guard: unknown): QuorumRule | undefined => Object(guard).quorum;
+
+/** Words a guard that `quorum` made: "majority of votes", "all votes" or "2 votes". Returns null for any other guard. */
+export const nameQuorum = (guard: unknown): string | null => {
+  const rule = quorumRuleOf(guard);
+  return rule
+    ? `${rule.size === 'majority' ? 'majority of' : rule.size} ${nounOf(rule.list)}`
+    : null;
+};
+
+const isServer = (item: unknown): item is string => typeof item === 'string' && isServerId(item);
+
+/** Counts the different servers in a rule's list. Returns null if the field is not a list of servers. */
+export const countQuorum = (
+  { list, size }: QuorumRule,
+  variables: Readonly<Record<string, unknown>>,
+  total: number,
+): Count | null => {
+  const servers = variables[list];
+  if (!Array.isArray(servers) && !(servers instanceof Set)) return null;
+  const have: readonly unknown[] = [...new Set(servers)];
+  const needed = size === 'all' ? total : size === 'majority' ? majorityOf(total) : size;
+  return have.every(isServer) ? { have, needed, total } : null;
+};
+
+/** Counts a quorum during a step. Returns null unless it is complete. */
+export const findCompleteQuorum = (rule: QuorumRule, context: MachineContext): Count | null => {
+  const count = countQuorum(rule, context, context['node'].peers.length + 1);
+  if (count === null)
+    throw new InvariantError(
+      `quorum('${rule.list}') needs a list of servers in the context, such as ['n1', 'n3'], but "${rule.list}" is ${formatValue(context[rule.list], 3)}.`,
+    );
+  return count.have.length >= count.needed ? count : null;
+};
+
+type ListsIn<Context> = {
+  [Name in keyof Context & string]: Context[Name] extends readonly string[] | ReadonlySet<string>
+    ? Name
+    : never;
+}[keyof Context & string];
+
+/**
+ * Returns a guard that holds once a list in the context names enough different servers. The stage draws it.
+ * @example always: { guard: quorum('votes'), target: 'leader' }
+ */
+export const quorum = <Context extends MachineContext>(
+  list: unknown extends Context[string] ? string : NoInfer<ListsIn<Context>>,
+  size: QuorumRule['size'] = 'majority',
+): ((args: { readonly context: Context }) => boolean) => {
+  invariant(
+    size === 'majority' || size === 'all' || (Number.isInteger(size) && size > 0),
+    `The size in quorum('${list}', …) must be a whole number from 1, 'majority' or 'all'.`,
+  );
+  const rule = { list, size };
+  const guard = ({ context }: { readonly context: Context }): boolean =>
+    findCompleteQuorum(rule, context) !== null;
+  return Object.assign(guard, { quorum: rule });
+};
