@@ -21,6 +21,7 @@ import { faultsGivenUp, toleratedDriftPercent, toleratedFaults } from './guarant
 import { varyClusterSize, varyParameters, varyTiming } from './nemesis/configuration.ts';
 import type { RunContext } from './nemesis/context.ts';
 import { Nemesis } from './nemesis/nemesis.ts';
+import { repeatRequests } from './nemesis/repeated-requests.ts';
 import type { RotationKind } from './nemesis/rotation.ts';
 import { Scheduler } from './nemesis/scheduler.ts';
 import { drawStrategy } from './nemesis/strategy.ts';
@@ -157,9 +158,11 @@ const play = (
   const workload = new Workload(run, scenario);
   const strategy = drawStrategy(run, faultMicros);
   const nemesis = new Nemesis(run, workload, strategy);
+  const repeat = repeatRequests(run);
   world.recordTo((record) => {
     watch.observe(record);
     nemesis.observe(record);
+    repeat(record);
   });
   const isFound = (): boolean => watch.seen() !== null;
 
@@ -174,6 +177,7 @@ const play = (
     () => isFound() || scheduler.interventions >= bounds.interventions,
   );
   nemesis.stop();
+  world.recordTo(watch.observe);
   // Some liveness bugs show only while a fault persists.
   const persists = watch.needsTime && draws.chance(0.25);
   scheduler.runUntil(persists ? healMicros : Math.min(healMicros, scriptedMicros), isFound);
