@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 
 /**
- * Opens an address with only the files that index.html requests for it, and waits for its cluster.
+ * Opens an address with only the files of its first step, and waits for its cluster.
  * Returns the function that lets the other files load.
  */
 export const openWithFirstFiles = async (page: Page, hash: string): Promise<() => void> => {

@@ -1,8 +1,9 @@
-/* A link shows its cluster before its panels. Nothing may move when they arrive, and no input may be lost. */
-import { expect, type Page } from '@playwright/test';
+/* A link shows its cluster before its screen: the captions, marks and side view. Nothing may move when they arrive, and no input may be lost. */
+import { expect } from '@playwright/test';
 import { openWithFirstFiles } from './first-files.ts';
 import { test } from './host.ts';
 import { waitUntilSettled } from './settled.ts';
+import { slowDown } from './slow-down.ts';
 
 const FREE_PLAY = '#/raft/free-play?t=1';
 const PARTITION =
@@ -12,18 +13,6 @@ const LAPTOP = { width: 1366, height: 657 };
 const PHONE = { width: 390, height: 664 };
 const PHONE_ON_ITS_SIDE = { width: 844, height: 340 };
 const ZOOMED = { width: 400, height: 320 };
-
-/** Slows the network to 1.6 Mbit/s, with 150 ms added to every request. */
-const throttle = async (page: Page): Promise<void> => {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Network.enable');
-  await devtools.send('Network.emulateNetworkConditions', {
-    offline: false,
-    latency: 150,
-    downloadThroughput: 1_600_000 / 8,
-    uploadThroughput: 750_000 / 8,
-  });
-};
 
 /** Runs in the page, and lists each different placing of the servers and clients that a frame shows. */
 const recordPictures = (): void => {
@@ -55,7 +44,7 @@ for (const [name, address, viewport] of [
 ] as const)
   test(`the cluster of ${name} stays where it first appears`, async ({ page }) => {
     await page.setViewportSize(viewport);
-    await throttle(page);
+    await slowDown(page);
     await page.addInitScript(recordPictures);
     await page.goto(`./${address}`, { waitUntil: 'commit' });
     await page.locator('[data-node="n2"]').waitFor({ timeout: 90_000 });
@@ -63,11 +52,10 @@ for (const [name, address, viewport] of [
     expect(await page.evaluate('[...pictures]')).toHaveLength(1);
   });
 
-test('a click and a key before the panels have arrived are kept', async ({ page }) => {
-  await throttle(page);
+test('a click and a key before the screen has arrived are kept', async ({ page }) => {
+  await slowDown(page);
   const release = await openWithFirstFiles(page, FREE_PLAY);
-  const crash = page.getByRole('button', { name: /^Crash/ });
-  await expect(crash).toHaveCount(0);
+  await expect(page.getByText('Loading…')).toBeVisible();
   const server = page.locator('[data-node="n2"]');
   await server.locator('.NodeGlyph-name').click();
   await page.keyboard.down('k');
@@ -79,14 +67,14 @@ test('a click and a key before the panels have arrived are kept', async ({ page 
   await expect(page.getByRole('heading', { name: 'n2', exact: true })).toBeVisible();
 });
 
-test('a press that begins before the panels arrive and ends after them selects its server', async ({
+test('a press that begins before the screen arrives and ends after it selects its server', async ({
   page,
 }) => {
   const release = await openWithFirstFiles(page, FREE_PLAY);
   await page.locator('[data-node="n2"] .NodeGlyph-name').hover();
   await page.mouse.down();
   release();
-  await expect(page.getByRole('button', { name: /^Crash/ })).toBeVisible();
+  await expect(page.getByText('Loading…')).toBeHidden();
   await page.mouse.up();
   await expect(page.getByRole('heading', { name: 'n2', exact: true })).toBeVisible();
 });

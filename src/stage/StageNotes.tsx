@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { formatList } from '../kit/presentation/words.ts';
 import { parseServerNumbers, withTheirClients } from '../session/network/create-partition.ts';
 import { type Session, type SessionState, useOwnSession, useSession } from '../session/store.ts';
+import { useIsScreenLoading } from '../ui/screen.tsx';
 import styles from './Stage.module.css';
 import { stageViewOf } from './use-stage.ts';
 
@@ -34,12 +35,24 @@ const usePassingNote = (): string | null => {
   return note === null || note === read || !note.isShown ? null : note.text;
 };
 
-/** Briefly shows the result of the last action, or instructions while a partition is being drawn. */
+/** Says that the picture is still incomplete. The untouched home page has nothing to mark, so it lacks nothing. */
+const LoadingNote = () => {
+  const isLoading = useIsScreenLoading();
+  const isUntouchedHome = useSession(({ greeting, touched }) => greeting === 'site' && !touched);
+  if (!isLoading || isUntouchedHome) return null;
+  return (
+    <p className={styles['note']} data-loading>
+      Loading…
+    </p>
+  );
+};
+
+/** Briefly shows the result of the last action, instructions while a partition is being drawn, or "Loading…". */
 export const StageNotes = () => {
   const passing = usePassingNote();
   const own = useOwnSession();
   const prompt = useSession((state) => promptOf(state, own));
-  if (passing === null && prompt === null) return null;
+  if (passing === null && prompt === null) return <LoadingNote />;
   return (
     // The live region announces temporary notes.
     <p

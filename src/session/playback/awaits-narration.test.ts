@@ -3,7 +3,10 @@ import { awaitsCaptions, isForecasting, loadCaptions } from '../../narration/ind
 import { openingMicrosOf } from '../../narration/setup.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { tickClock } from '../../runtime/testing/test-clock.ts';
+import { startTour } from '../free-play/start-tour.ts';
 import { createSession } from '../store.ts';
+import { openFreePlay } from '../testing/open-free-play.ts';
 
 /** Plays Raft's free play, whose captions are still downloading, and crashes its leader. */
 const crashBeforeCaptions = async () => {
@@ -47,3 +50,21 @@ it('says that the captions could not be loaded, and lets Play and Next go on wit
   play(50);
   expect(run().nowMicros).toBeGreaterThan(pausedMicros);
 });
+
+it.each([16, 100, 1_000])(
+  'lets the first request fly but not arrive during its forecast, in frames of %i ms',
+  async (millis) => {
+    const { run, session } = await openFreePlay(await loadProtocol('raft'));
+    session.animate();
+    session.play();
+    // Every reading of the clock now uses up a frame's budget, so the forecast takes many frames.
+    tickClock(50);
+    startTour(session);
+    const { nowMicros, world } = run();
+    const request = world.messages().find(({ from }) => from === 'c1');
+    let lastMicros = nowMicros;
+    for (; isForecasting(run()); session.frame(millis)) lastMicros = run().nowMicros;
+    expect(lastMicros).toBeGreaterThan(nowMicros);
+    expect(lastMicros).toBeLessThan(request.arrivesAtMicros);
+  },
+);

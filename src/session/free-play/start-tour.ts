@@ -1,0 +1,15 @@
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { runOptions } from '../../scenario/run-options.ts';
+import { Run } from '../../sim/run/run.ts';
+import { writeNow } from '../actions/instant-requests.ts';
+import type { Session } from '../store.ts';
+
+/** Returns to the opening moment, so that the tour is the same for everyone, and sends its first write. */
+export const startTour = (own: Session): void => {
+  const { protocol, scenario } = own.playback.theRun();
+  const { opensAtMicros = 0 } = freePlayOf(protocol);
+  const run = Run.start(protocol, scenario, runOptions);
+  run.advanceTo(opensAtMicros);
+  own.open(protocol, scenario, opensAtMicros, { run, greeting: 'none' });
+  writeNow({ client: null, server: null }, own);
+};
