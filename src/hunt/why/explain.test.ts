@@ -334,3 +334,14 @@ it('changes two modes together if neither avoids a stale read alone', async () =
   );
   expect(found?.alternatives[0]?.other).toMatch(/^[RW] = 3 and .*strict/);
 });
+
+it('does not call a fault enough without the requests and repairs that every replay keeps', async () => {
+  const found = await why(
+    'abd',
+    'with nodes 2\n0.5 s crash n1\n0.7 s restart n1\n1 s crash n2\n2 s c1 put x=1 to n1',
+    BLOCKED,
+  );
+  expect(describeSet(found!, found!.sets[0]!)).toBe(
+    'This action is enough to make it happen, given the run’s restarts and requests:',
+  );
+});

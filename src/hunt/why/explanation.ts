@@ -33,9 +33,11 @@ export interface Cause {
   readonly runs: readonly [Scenario, Scenario];
 }
 
-/** Faults and switched-off rules that produce the result by themselves. Empty if it needs none. */
+/** Faults and switched-off rules that produce the result without the other faults. Empty if it needs none. */
 export interface SufficientSet {
   readonly causes: readonly Cause[];
+  /** The kinds of action that its replays keep as well, such as "requests" and "restarts". */
+  readonly kept: readonly string[];
   /** When the result occurs with only these. */
   readonly atMicros: Micros;
 }
