@@ -46,7 +46,10 @@ it('names an action that the new code does not offer', async () => {
   expect(gaps).toHaveLength(1);
 });
 
-it('starts a protocol with another ID afresh', async () => {
-  const { run, atMicros } = await replay(await play(STARTER), STARTER.replace('my-', 'other-'));
-  expect([kindsOf(run), atMicros]).toEqual([[], 0]);
+it('keeps the actions and the setup when the protocol is renamed', async () => {
+  const { run, gaps } = await replay(
+    await play(STARTER, { nodes: 4 }),
+    STARTER.replace('my-', 'other-'),
+  );
+  expect([kindsOf(run), run.scenario.nodes, gaps]).toEqual([['kill', 'operation'], 4, []]);
 });

@@ -64,12 +64,10 @@ function* replayActions(protocol: Protocol, shown: Run, setup: Scenario): Task<C
 }
 
 /**
- * Replays the user's actions on new code. A story opens again from its new text, and a protocol with another ID
- * starts afresh.
+ * Replays the user's actions on new code, which may have another ID. A story opens again from its new text.
  * @throws ScenarioError if the new code fails before the last action
  */
 export function* replayOn(protocol: Protocol, shown: Run): Task<CodeReplay> {
-  if (protocol.code?.declaredId !== shown.protocol.code?.declaredId) return startAfresh(protocol);
   const storyId = !isFreePlay(shown.scenario) && libraryIdOf(shown.protocol, shown.scenario);
   if (storyId)
     return startAfresh(protocol, protocol.scenarios.find(({ id }) => id === storyId)?.scenario);
