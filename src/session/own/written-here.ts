@@ -1,15 +1,28 @@
 import { createGlobalStore } from '../../runtime/stores.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { readStored, writeStored } from '../storage/local.ts';
 
-/** The IDs of the protocols that the user has run from the code pane of this tab. */
-const useWrittenHere = createGlobalStore<Readonly<Record<string, true>>>(() => ({}));
+const STORAGE_KEY = 'quorate.written-here';
+
+/** Each Run adds an ID of about 30 characters. */
+const MAX_STORED_IDS = 2_000;
+
+const readIds = (): readonly string[] => readStored(STORAGE_KEY)?.split(' ') ?? [];
+
+/** The IDs of the protocols that the user has run from the code pane in this browser, oldest first. */
+const useWrittenHere = createGlobalStore(() => ({ ids: readIds() }));
 
 /** Records that the user has run a protocol from the code pane, and returns it. */
 export const markWrittenHere = (protocol: Protocol): Protocol => {
-  useWrittenHere.setState({ [protocol.id]: true });
+  // Another tab may have stored more, and this one may have been unable to store its own.
+  const known = new Set([...useWrittenHere.getState().ids, ...readIds()]);
+  known.delete(protocol.id);
+  const ids = [...known, protocol.id].slice(-MAX_STORED_IDS);
+  writeStored(STORAGE_KEY, ids.join(' '));
+  useWrittenHere.setState({ ids });
   return protocol;
 };
 
 /** Returns whether a protocol's code came in a link, so that its title and verdicts are its sender's claims. */
 export const useIsFromLink = (protocol: Protocol | undefined): boolean =>
-  useWrittenHere((written) => protocol?.code !== undefined && !(protocol.id in written));
+  useWrittenHere(({ ids }) => protocol?.code !== undefined && !ids.includes(protocol.id));
