@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { formatCount } from '../../../kit/presentation/words.ts';
+import { type DraftDifference, findDifference } from '../../../session/own/draft-difference.ts';
 import {
   type CodeDraft,
   deleteCodeDraft,
@@ -29,12 +30,18 @@ interface OpenDialogProps {
   readonly onClose: () => void;
 }
 
+interface DraftRowProps extends Omit<OpenDialogProps, 'onClose'> {
+  readonly draft: CodeDraft;
+  readonly difference: DraftDifference | null;
+}
+
 /** A deleted draft keeps its row until the dialog closes, so that it can be restored. */
 const DraftRow = ({
   draft: { savedAtMillis, source },
+  difference,
   current,
   onOpen,
-}: Omit<OpenDialogProps, 'onClose'> & { readonly draft: CodeDraft }) => {
+}: DraftRowProps) => {
   const [isDeleted, setDeleted] = useState(false);
   const name = codeFileNameOf(source);
   const toggle = (): void => {
@@ -57,6 +64,12 @@ const DraftRow = ({
           {formatCount(source.trimEnd().split('\n').length, 'line')}
           {source === current && ' · In the editor'}
         </span>
+        {difference && (
+          <span className={styles['difference']}>
+            {' '}
+            {difference.label}: <code translate="no">{difference.code}</code>
+          </span>
+        )}
       </button>
       <Button
         look="bare"
@@ -73,6 +86,7 @@ const DraftRow = ({
 /** Offers the drafts in this browser, the examples and the file chooser. */
 export const OpenDialog = ({ current, onOpen, onClose }: OpenDialogProps) => {
   const [drafts] = useState(listCodeDrafts);
+  const sources = drafts.map(({ source }) => source);
   const openFiles = (files: readonly File[]): void => {
     onClose();
     void requestImport(files);
@@ -91,7 +105,11 @@ export const OpenDialog = ({ current, onOpen, onClose }: OpenDialogProps) => {
         ) : (
           <ul>
             {drafts.map((draft) => (
-              <DraftRow key={draft.source} {...{ current, draft, onOpen }} />
+              <DraftRow
+                key={draft.source}
+                difference={findDifference(draft.source, sources)}
+                {...{ current, draft, onOpen }}
+              />
             ))}
           </ul>
         )}
