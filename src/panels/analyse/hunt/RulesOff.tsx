@@ -18,6 +18,8 @@ export const RulesOff = ({ protocol, scenario, servers }: RulesOffProps) => {
     return (
       <p className={styles['soft']}>{`Changed ${protocol.title}, ${servers} servers at most.`}</p>
     );
+  if (protocol.rules.length === 0)
+    return <p className={styles['soft']}>{`${protocol.title}, ${servers} servers at most.`}</p>;
   const off = protocol.rules.filter(({ id }) => scenario.rulesOff?.includes(id));
   if (off.length > 0) {
     const titles = off.map(({ title }) => title).join(', ');
