@@ -10,6 +10,7 @@ import { showInColumn } from '../page/side-view.ts';
 import { runWithin } from '../playback/run-within.ts';
 import type { OpenOptions } from '../routing/navigation.ts';
 import { session } from '../store.ts';
+import { recordEditedCode } from './code-status.ts';
 import { listCodeDrafts } from './drafts.ts';
 import { createEditor, type ShowCode } from './editor.ts';
 import { problemOf } from './own-protocol.ts';
@@ -31,6 +32,7 @@ export const pageEditor = lazy(() => {
   };
   const remember = (): void => {
     const { ran, text } = editor.store.getState();
+    recordEditedCode(text === ran ? null : ran);
     rememberPane({ ran, text, isOpen: usePageLayout.getState().occupant === 'code' });
   };
   follow();

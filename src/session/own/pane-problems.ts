@@ -1,7 +1,13 @@
+import { partition, uniqBy } from 'es-toolkit/array';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { SessionState } from '../state.ts';
 import type { EditorState } from './editor.ts';
 import { type CodeProblem, problemOf } from './own-protocol.ts';
+
+/** A mistake under the code. Only a type error says whether it is about a name. */
+export interface ListedProblem extends CodeProblem {
+  readonly isAboutName?: boolean;
+}
 
 const withFullStop = (sentence: string): string => sentence.replace(/[^.?]$/, '$&.');
 
@@ -29,4 +35,15 @@ export const paneProblemsOf = (
     ...(stop && stop.sentence !== refusal?.sentence ? [foundIn(ran, stop)] : []),
     ...mistakes,
   ];
+};
+
+/** Adds the type errors: those about a name, and then one other for each line that has no mistake yet. */
+export const withTypeErrors = (
+  problems: readonly CodeProblem[],
+  typeErrors: readonly ListedProblem[],
+): readonly ListedProblem[] => {
+  const [names, others] = partition(typeErrors, ({ isAboutName }) => isAboutName === true);
+  const listed = [...problems, ...uniqBy(names, ({ line, sentence }) => `${line} ${sentence}`)];
+  const rest = others.filter(({ line }) => !listed.some((each) => each.line === line));
+  return [...listed, ...uniqBy(rest, ({ line }) => line)];
 };

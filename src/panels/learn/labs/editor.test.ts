@@ -5,10 +5,9 @@ import { createCodeEditor, replaceCode, switchFile } from './editor.ts';
 
 const openEditor = (source: string) => {
   const edits: string[] = [];
-  const view = createCodeEditor(document.body, source, 'typescript', {
+  const view = createCodeEditor(document.body, source, [], {
     onChange: (text) => edits.push(text),
     onSubmit() {},
-    onTypesUnavailable() {},
   });
   onTestFinished(() => view.destroy());
   const type = (insert: string) =>

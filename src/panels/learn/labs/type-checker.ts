@@ -2,16 +2,16 @@ import { kitTypes } from 'virtual:kit-types';
 import { createSystem, createVirtualTypeScriptEnvironment } from '@typescript/vfs';
 import ts from 'typescript-5';
 import { DECLARATIONS, GLOBAL_DECLARATIONS } from '../../../labs/declarations.ts';
+import { ADDED_PREFIX, type Annotated, annotate, leaveAsWritten } from './typing/annotate.ts';
+import { findErrors, type TypeProblem } from './typing/find-errors.ts';
+import { PROTOCOL_GLOBALS } from './typing/protocol-globals.ts';
 
 const FILE = '/code.ts';
 const AMBIENT_FILE = '/ambient.d.ts';
 
 /** The standard library without the browser's, which the sandbox does not have. */
 const libraries = import.meta.glob<string>(
-  [
-    '/node_modules/typescript-5/lib/lib.{es5,es201*,es202[0-3]*,decorators*}.d.ts',
-    '!**/*.full.d.ts',
-  ],
+  ['/node_modules/typescript-5/lib/lib.{es5,es20*,esnext*,decorators*}.d.ts', '!**/*.full.d.ts'],
   { query: '?raw', import: 'default', eager: true, exhaustive: true },
 );
 
@@ -21,7 +21,7 @@ export type Imports = 'lab' | 'kit';
 const KIT_PATHS = { quorate: ['/quorate/kit/index.d.ts'], xstate: ['/xstate/index.d.ts'] };
 
 /** A position in a version of the code. */
-interface Cursor {
+export interface Cursor {
   readonly source: string;
   readonly position: number;
 }
@@ -35,7 +35,7 @@ export interface Remark {
 
 /** The handlers of the type checker's worker. */
 export type TypeApi = {
-  readonly findErrors: (source: string) => Promise<readonly Remark[]>;
+  readonly findErrors: (source: string) => Promise<readonly TypeProblem[]>;
   readonly complete: (cursor: Cursor) => Promise<readonly { label: string; isLocal: boolean }[]>;
   /** Returns the type and documentation of the name at a position. */
   readonly describe: (cursor: Cursor) => Promise<Remark | null>;
@@ -49,7 +49,7 @@ export const createTypeChecker = (imports: Imports): TypeApi => {
       ([path, text]) => [path.slice(path.lastIndexOf('/')), text] as const,
     ),
     ...(isLab ? [] : kitTypes),
-    [AMBIENT_FILE, (isLab ? DECLARATIONS : '') + GLOBAL_DECLARATIONS],
+    [AMBIENT_FILE, isLab ? DECLARATIONS + GLOBAL_DECLARATIONS : PROTOCOL_GLOBALS],
     [FILE, '\n'],
   ]);
   const environment = createVirtualTypeScriptEnvironment(
@@ -61,8 +61,10 @@ export const createTypeChecker = (imports: Imports): TypeApi => {
       strict: true,
       // A helper without types runs, so it is no error.
       noImplicitAny: false,
+      // Without its `return`, `{ count: 1 }` is a block with a label.
+      allowUnusedLabels: isLab,
       target: ts.ScriptTarget.ES2023,
-      lib: ['lib.es2023.d.ts'],
+      lib: [isLab ? 'lib.es2023.d.ts' : 'lib.esnext.d.ts'],
       moduleDetection: ts.ModuleDetectionKind.Force,
       module: ts.ModuleKind.ESNext,
       moduleResolution: ts.ModuleResolutionKind.Bundler,
@@ -70,34 +72,30 @@ export const createTypeChecker = (imports: Imports): TypeApi => {
       types: [],
     },
   );
-  const serviceFor = (source: string): ts.LanguageService => {
+  const service: ts.LanguageService = environment.languageService;
+  const load = (source: string): Annotated => {
+    const annotated = isLab ? leaveAsWritten(source) : annotate(source);
     // An empty file counts as missing.
-    const text = `${source}\n`;
+    const text = `${annotated.text}\n`;
     if (files.get(FILE) !== text) environment.updateFile(FILE, text);
-    return environment.languageService;
+    return annotated;
   };
   return {
-    findErrors: async (source) => {
-      const service = serviceFor(source);
-      const syntactic = service.getSyntacticDiagnostics(FILE);
-      const found = syntactic.length > 0 ? syntactic : service.getSemanticDiagnostics(FILE);
-      return found.map(({ start = 0, length = 0, messageText }) => ({
-        from: Math.min(start, source.length),
-        to: Math.min(start + length, source.length),
-        message: ts.flattenDiagnosticMessageText(messageText, '\n'),
-      }));
-    },
+    findErrors: async (source) => findErrors(service, FILE, source, load(source)),
     complete: async ({ source, position }) =>
-      (serviceFor(source).getCompletionsAtPosition(FILE, position, {})?.entries ?? [])
+      (service.getCompletionsAtPosition(FILE, load(source).toText(position), {})?.entries ?? [])
         .filter(({ kind }) => kind !== ts.ScriptElementKind.warning)
+        .filter(({ name }) => !name.startsWith(ADDED_PREFIX))
         // Globals and keywords sort from 15 on.
         .map(({ name, sortText }) => ({ label: name, isLocal: sortText < '15' })),
     describe: async ({ source, position }) => {
-      const info = serviceFor(source).getQuickInfoAtPosition(FILE, position);
+      const { toSource, toText } = load(source);
+      const info = service.getQuickInfoAtPosition(FILE, toText(position));
       if (info === undefined) return null;
       const { start, length } = info.textSpan;
       const parts = [info.displayParts, info.documentation].map(ts.displayPartsToString);
-      return { from: start, to: start + length, message: parts.join('\n\n').trim() };
+      const message = parts.join('\n\n').trim();
+      return { from: toSource(start), to: toSource(start + length), message };
     },
   };
 };

@@ -1,47 +1,33 @@
 import { autocompletion, type CompletionSource } from '@codemirror/autocomplete';
-import { linter, lintKeymap } from '@codemirror/lint';
-import type { Extension } from '@codemirror/state';
-import { hoverTooltip, keymap, ViewPlugin } from '@codemirror/view';
-import { LIMITS } from '../../../labs/sandbox/limits.ts';
-import { connectWorker } from '../../../workers/connection.ts';
-import type { Imports, TypeApi } from './type-checker.ts';
+import { javascript } from '@codemirror/lang-javascript';
+import { forceLinting, linter, lintKeymap } from '@codemirror/lint';
+import { type Extension, StateEffect } from '@codemirror/state';
+import { type EditorView, hoverTooltip, keymap, ViewPlugin } from '@codemirror/view';
+import type { TypeConnection } from './type-connection.ts';
+import type { TypeProblem } from './typing/find-errors.ts';
 
-/** The note for an editor whose type checker is unavailable. */
-export const NO_TYPES =
-  'The type checker could not load, so there is no completion. Your code still runs.';
+const recheck = StateEffect.define<null>();
 
-const startTypeWorker = (imports: Imports) => {
-  const worker = new Worker(new URL('./type-worker.ts', import.meta.url), {
-    type: 'module',
-    name: imports,
-  });
-  const connection = connectWorker<TypeApi>(worker, () => worker.terminate());
-  worker.addEventListener('error', () => connection.fail(new Error('The type checker failed.')));
-  return connection;
+/** Underlines the type errors now, without waiting for an edit. The type checker must have started. */
+export const checkTypes = (view: EditorView): void => {
+  view.dispatch({ effects: recheck.of(null) });
+  forceLinting(view);
 };
 
 /**
- * Adds type errors, completion and types on hover to an editor. The type checker loads when the editor is
- * first used. If it cannot load, the editor works without it and calls `onUnavailable`.
+ * Adds TypeScript to an editor, with type errors, completion and types on hover. It starts the type checker when the
+ * editor is first used, and stops it when the editor is destroyed.
  */
-export const typeSupport = (imports: Imports, onUnavailable: () => void): Extension => {
-  let worker: ReturnType<typeof startTypeWorker> | null = null;
-  const call: ReturnType<typeof startTypeWorker>['call'] = (name, ...args) => {
-    worker ??= startTypeWorker(imports);
-    return worker.call(name, ...args);
-  };
-  const unavailable = (): null => {
-    onUnavailable();
-    return null;
-  };
+export const typeSupport = (
+  checker: TypeConnection,
+  onErrors: (errors: readonly TypeProblem[]) => void = () => {},
+): Extension => {
   const complete: CompletionSource = async (context) => {
     const { explicit, pos: position, state } = context;
     const word = context.matchBefore(/[\w$]*/);
     if (word === null || !(explicit || context.matchBefore(/(?:[a-z_$][\w$]*|\.)$/i))) return null;
-    const entries = await call('complete', { source: state.doc.toString(), position }).catch(
-      unavailable,
-    );
-    const options = (entries ?? []).map(({ label, isLocal }) => ({
+    const entries = await checker.complete({ source: state.doc.toString(), position });
+    const options = entries.map(({ label, isLocal }) => ({
       label,
       boost: isLocal ? 1 : -1,
     }));
@@ -51,22 +37,27 @@ export const typeSupport = (imports: Imports, onUnavailable: () => void): Extens
     return explicit || isOpen(word.text) ? { from: word.from, options, validFor: isOpen } : null;
   };
   return [
-    ViewPlugin.define(() => ({ destroy: () => worker?.stop() })),
+    javascript({ typescript: true }),
+    ViewPlugin.define(() => ({ destroy: checker.stop })),
     autocompletion({ override: [complete], icons: false }),
     keymap.of(lintKeymap),
     linter(
-      async ({ hasFocus, state: { doc } }) => {
-        if ((worker === null && !hasFocus) || doc.length > LIMITS.sourceCharacters) return [];
-        const errors = await call('findErrors', doc.toString()).catch(unavailable);
-        return (errors ?? []).map((error) => ({ ...error, severity: 'error' }));
+      async (view) => {
+        if (!checker.isStarted() && !view.hasFocus) return [];
+        const { doc } = view.state;
+        const errors = await checker.findErrors(doc.toString());
+        if (view.state.doc === doc) onErrors(errors);
+        return errors.map(({ from, message, to }) => ({ from, to, message, severity: 'error' }));
       },
-      { needsRefresh: ({ focusChanged }) => focusChanged && worker === null },
+      {
+        needsRefresh: ({ focusChanged, transactions }) =>
+          (focusChanged && !checker.isStarted()) ||
+          transactions.some(({ effects }) => effects.some((each) => each.is(recheck))),
+      },
     ),
     hoverTooltip(async ({ state }, position) => {
-      if (worker === null) return null;
-      const remark = await call('describe', { source: state.doc.toString(), position }).catch(
-        unavailable,
-      );
+      if (!checker.isStarted()) return null;
+      const remark = await checker.describe({ source: state.doc.toString(), position });
       if (remark === null) return null;
       const dom = Object.assign(document.createElement('div'), {
         className: 'type-tip',

@@ -1,0 +1,32 @@
+import type { ListedProblem } from '../../../session/own/pane-problems.ts';
+import { Button } from '../../../ui/Button.tsx';
+import styles from './CodePane.module.css';
+
+interface ProblemListProps {
+  readonly problems: readonly ListedProblem[];
+  /** Whether the first problem has refused a Run, and so is announced. */
+  readonly isRefused: boolean;
+  readonly onLine: (line: number) => void;
+}
+
+/** The mistakes under the code, each with a link to its line. */
+export const ProblemList = ({ isRefused, onLine, problems }: ProblemListProps) =>
+  problems.length > 0 && (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, which the keyboard must be able to do
+    <div className={styles['problems']} role="group" aria-label="Mistakes" tabIndex={0}>
+      {problems.map(({ isAboutName, line, sentence }, index) => (
+        <p
+          key={`${line} ${sentence}`}
+          role={isRefused && index === 0 ? 'alert' : undefined}
+          data-mild={isAboutName === false || undefined}
+        >
+          {line !== null && (
+            <Button look="link" onClick={() => onLine(line)}>
+              Line {line}
+            </Button>
+          )}{' '}
+          {sentence}
+        </p>
+      ))}
+    </div>
+  );

@@ -1,0 +1,44 @@
+import { LIMITS } from '../../../labs/sandbox/limits.ts';
+import { connectWorker } from '../../../workers/connection.ts';
+import type { Cursor, Imports, TypeApi } from './type-checker.ts';
+
+/** The note for an editor whose type checker is unavailable. */
+export const NO_TYPES =
+  'The type checker could not load, so there is no completion, and a misspelt name is not reported. Your code still runs.';
+
+const startWorker = (imports: Imports) => {
+  const worker = new Worker(new URL('./type-worker.ts', import.meta.url), {
+    type: 'module',
+    name: imports,
+  });
+  const connection = connectWorker<TypeApi>(worker, () => worker.terminate());
+  worker.addEventListener('error', () => connection.fail(new Error('The type checker failed.')));
+  return connection;
+};
+
+/** Connects to the type checker, which loads at the first question. If it cannot, it answers nothing and calls `onUnavailable`. */
+export const connectTypeChecker = (imports: Imports, onUnavailable: () => void) => {
+  let worker: ReturnType<typeof startWorker> | null = null;
+  const started = (): ReturnType<typeof startWorker> => {
+    worker ??= startWorker(imports);
+    return worker;
+  };
+  const unavailable = (): null => {
+    onUnavailable();
+    return null;
+  };
+  return {
+    isStarted: (): boolean => worker !== null,
+    stop: (): void => worker?.stop(),
+    async findErrors(source: string) {
+      if (source.length > LIMITS.sourceCharacters) return [];
+      return (await started().call('findErrors', source).catch(unavailable)) ?? [];
+    },
+    complete: async (cursor: Cursor) =>
+      (await started().call('complete', cursor).catch(unavailable)) ?? [],
+    describe: (cursor: Cursor) => started().call('describe', cursor).catch(unavailable),
+  };
+};
+
+/** The page's side of a type checker. */
+export type TypeConnection = ReturnType<typeof connectTypeChecker>;

@@ -1,0 +1,202 @@
+/* Adds types to the copy of a protocol file that the type checker reads. The user never sees that copy. */
+import { sumBy } from 'es-toolkit/math';
+import ts from 'typescript-5';
+import { inferMessages } from './infer-messages.ts';
+import { inferState } from './infer-state.ts';
+import { descendantsOf, isCallOf, keysOf, type Nodes, resultsOf, valueAt } from './syntax.ts';
+
+/** Text that goes before the character at a position of the source. */
+interface Insertion {
+  readonly position: number;
+  readonly text: string;
+}
+
+/** The inferred `{ state, message }` of a file, and the insertions that apply it. */
+interface Inference {
+  readonly types: string;
+  readonly insertions: readonly Insertion[];
+}
+
+/** The text that the type checker reads, and how its positions relate to those of the source. */
+export interface Annotated {
+  readonly text: string;
+  /** Whether the file declares no types for its servers, so that they were inferred. */
+  readonly isInferred: boolean;
+  readonly toText: (position: number) => number;
+  readonly toSource: (position: number) => number;
+}
+
+/** Every added name begins with this, so that completion can leave it out. */
+export const ADDED_PREFIX = '$quorate';
+
+const TYPES = `${ADDED_PREFIX}Types`;
+const MACHINE_TYPES = `import('quorate').MachineTypes<${TYPES}>`;
+const MACHINE = `import('xstate').StateMachine<${MACHINE_TYPES}['context']${', any'.repeat(13)}>`;
+
+/** TypeScript checks the names in an argument more strictly than elsewhere, so these functions take one and return it. */
+const DECLARATIONS = `
+  type $quorateDigit = 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
+  type $quorateServer = \`n\${$quorateDigit}\${$quorateDigit | 0 | ''}\`;
+  declare function $quorateExact<T = any>(value: NoInfer<T>): T;
+  declare function $quorateId<T>(node: T, id: NoInfer<T extends { peers: unknown } ? $quorateServer : string>): string;
+  declare function $quorateField<T>(object: T, field: NoInfer<T extends { now: number } | { kind: string } ? keyof T : string>): true;
+`.replaceAll('\n', '');
+
+/**
+ * The overload of `defineProtocol` for a machine, by itself. After any error in a call, TypeScript would take the first
+ * overload, to which the key `machine` is unknown.
+ */
+const DEFINE_MACHINE = `<M extends import('xstate').AnyStateMachine>(definition:
+  Partial<import('/quorate/kit/protocol/definition').ProtocolOptions<import('/quorate/kit/statechart/types').TypesOf<NoInfer<M>>>> &
+  import('/quorate/kit/statechart/types').MachineBehaviour<M>) => import('quorate').Protocol`.replaceAll(
+  '\n',
+  '',
+);
+
+const surround = (node: ts.Node, before: string, after: string): readonly Insertion[] => [
+  { position: node.getStart(), text: before },
+  { position: node.end, text: after },
+];
+
+/** An unknown key is no error in what a callback returns, such as that of `assign`. */
+const checkAssignedKeys = (call: ts.CallExpression): readonly Insertion[] =>
+  call.arguments
+    .filter(ts.isFunctionLike)
+    .flatMap(resultsOf)
+    .filter(ts.isObjectLiteralExpression)
+    .filter(({ parent }) => !ts.isAsExpression(parent))
+    .flatMap((literal) => surround(literal, '$quorateExact(', ')'));
+
+/** Gives `types` to `setup`, or to a `createMachine` that has no `setup`. */
+const typeMachine = ({ arguments: [config], expression }: ts.CallExpression) => {
+  if (config === undefined || !ts.isIdentifier(expression)) return [];
+  const types = `types: {} as ${MACHINE_TYPES},`;
+  return ts.isObjectLiteralExpression(config)
+    ? [{ position: config.getStart() + 1, text: types }]
+    : surround(config, `{ ${types} ...`, ' }');
+};
+
+const typeProtocol = (call: ts.CallExpression | undefined, type: string): readonly Insertion[] =>
+  call === undefined || call.typeArguments
+    ? []
+    : [{ position: call.expression.end, text: `<${type}>` }];
+
+/** Any string can be compared with `node.id`, or looked up with `in`. */
+const checkString = ({ left, operatorToken, right }: ts.BinaryExpression): readonly Insertion[] => {
+  const isLookup = operatorToken.kind === ts.SyntaxKind.InKeyword;
+  if (isLookup && ts.isStringLiteral(left) && /^(event|operation)$/.test(right.getText()))
+    return surround(
+      left,
+      `($quorateField(${right.getText()}, `,
+      `), ${JSON.stringify(left.text)})`,
+    );
+  const [, node] = /^((?:\w+\.)*node)\.id$/.exec(left.getText()) ?? [];
+  const isComparison = /^[=!]==?$/.test(operatorToken.getText());
+  return node && isComparison && ts.isStringLiteral(right) && right.text !== ''
+    ? surround(right, `$quorateId(${node}, `, ')')
+    : [];
+};
+
+const inferHandlers = (nodes: Nodes, protocol: ts.CallExpression): Inference => {
+  const [definition] = protocol.arguments;
+  const roles = valueAt(definition, 'states');
+  const tables = [
+    valueAt(definition, 'inEveryState'),
+    ...(roles && ts.isObjectLiteralExpression(roles) ? keysOf(roles) : []).map((role) =>
+      valueAt(roles, role),
+    ),
+  ];
+  const { fields, type } = inferState(nodes, valueAt(definition, 'initialState'));
+  const { message, timer } = inferMessages(nodes, tables, fields);
+  return {
+    types: `{ state: ${type}; message: ${message}; timer: ${timer} }`,
+    insertions: typeProtocol(protocol, TYPES),
+  };
+};
+
+const inferMachine = (
+  nodes: Nodes,
+  protocol: ts.CallExpression | undefined,
+  machines: readonly ts.CallExpression[],
+): Inference => {
+  const literals = nodes.filter(ts.isObjectLiteralExpression);
+  // The configuration may be in a variable.
+  const config = literals.find(
+    (each) =>
+      valueAt(each, 'context') &&
+      (valueAt(each, 'states') || isCallOf(each.parent, 'createMachine')),
+  );
+  const { fields, type } = inferState(nodes, valueAt(config, 'context'));
+  const { message, timer } = inferMessages(
+    nodes,
+    literals.map((each) => valueAt(each, 'on')),
+    fields,
+  );
+  return {
+    types: `{ state: ${type}; message: ${message}; timer: ${timer} }`,
+    insertions: [...machines.flatMap(typeMachine), ...typeProtocol(protocol, MACHINE)],
+  };
+};
+
+/** Returns the types that a file has left out, or null if it declares them or defines no server. */
+const inferTypes = (nodes: Nodes, protocol: ts.CallExpression | undefined): Inference | null => {
+  if (protocol && valueAt(protocol.arguments[0], 'initialState'))
+    return protocol.typeArguments ? null : inferHandlers(nodes, protocol);
+  const machines = nodes.filter((node) => isCallOf(node, 'setup', 'createMachine'));
+  const isTyped = machines.some((call) => valueAt(call.arguments[0], 'types'));
+  return isTyped || machines.length === 0 ? null : inferMachine(nodes, protocol, machines);
+};
+
+/** Without a type argument, TypeScript checks the invariants before it has inferred the machine's type. */
+const nameMachine = (protocol: ts.CallExpression | undefined): readonly Insertion[] => {
+  const machine = valueAt(protocol?.arguments[0], 'machine');
+  return machine && ts.isIdentifier(machine)
+    ? typeProtocol(protocol, `typeof ${machine.text}`)
+    : [];
+};
+
+const insert = (
+  source: string,
+  insertions: readonly Insertion[],
+  isInferred: boolean,
+): Annotated => {
+  const sorted = insertions.toSorted((one, other) => one.position - other.position);
+  const pieces = sorted.map(
+    ({ position, text }, index) => source.slice(sorted[index - 1]?.position ?? 0, position) + text,
+  );
+  return {
+    text: pieces.join('') + source.slice(sorted.at(-1)?.position ?? 0),
+    isInferred,
+    toText: (wanted) =>
+      wanted + sumBy(sorted, ({ position, text }) => (position < wanted ? text.length : 0)),
+    toSource: (wanted) =>
+      sorted.reduce(
+        (rest, { position, text }) =>
+          position < rest ? Math.max(position, rest - text.length) : rest,
+        Math.min(wanted, sumBy(sorted, ({ text }) => text.length) + source.length),
+      ),
+  };
+};
+
+/** Returns a file as it is. */
+export const leaveAsWritten = (source: string): Annotated => insert(source, [], false);
+
+/** Returns a protocol file with the types that let the type checker find a misspelt name in it. */
+export const annotate = (source: string): Annotated => {
+  const file = ts.createSourceFile('code.ts', source, ts.ScriptTarget.Latest, true);
+  const nodes = descendantsOf(file);
+  const protocol = nodes.find((node) => isCallOf(node, 'defineProtocol'));
+  const inference = inferTypes(nodes, protocol);
+  // Comments at the top, such as `@ts-nocheck`, must stay there.
+  const position = file.statements[0]?.getStart() ?? 0;
+  const insertions = [
+    { position, text: `${DECLARATIONS}type ${TYPES} = ${inference?.types ?? 'never'};` },
+    ...(protocol && valueAt(protocol.arguments[0], 'machine')
+      ? surround(protocol.expression, '(', ` as ${DEFINE_MACHINE})`)
+      : []),
+    ...(inference?.insertions ?? nameMachine(protocol)),
+    ...nodes.filter((node) => isCallOf(node, 'assign')).flatMap(checkAssignedKeys),
+    ...nodes.filter(ts.isBinaryExpression).flatMap(checkString),
+  ];
+  return insert(source, insertions, inference !== null);
+};

@@ -1,0 +1,119 @@
+import { describe, expect, it } from 'vitest';
+import { STARTER } from '../../../../session/own/starter.ts';
+import { createTypeChecker } from '../type-checker.ts';
+import { UNTYPED_FILES } from './untyped-files.testing.ts';
+
+const checker = createTypeChecker('kit');
+
+const UNTYPED = `import { assign, createMachine } from 'xstate';
+import { defineProtocol, done, invariant } from 'quorate';
+const machine = createMachine({
+  context: ({ input }) => ({ node: input.node, value: null, version: 0, acks: [] }),
+  on: {
+    request: {
+      guard: ({ context, event }) => event.operation.kind === 'put' && context.node.id === 'n1',
+      actions: [
+        assign(({ context, event }) => ({ value: event.operation.value, version: context.version + 1 })),
+        ({ context: { node, value } }) => node.broadcast({ type: 'store', value: value }),
+        ({ context, event }) => context.node.reply(event.request, done),
+      ],
+    },
+    store: { guard: ({ context, event }) => 'value' in event && context.value !== event.value },
+  },
+});
+export default defineProtocol({
+  machine,
+  durable: ['value'],
+  invariants: [invariant('few', (nodes) => nodes.every(({ state }) => state.acks.length < 9))],
+});`;
+
+/** Lists each error's underlined text and sentence, and marks one about a name with `!`. */
+const errorsIn = async (source: string) =>
+  (await checker.findErrors(source)).map(({ from, isAboutName, line, sentence, to }) => {
+    expect(source.split('\n')[line - 1]).toContain(source.slice(from, to).split('\n')[0]);
+    return `${isAboutName ? '!' : ''}${source.slice(from, to)}: ${sentence}`;
+  });
+
+describe('in a file with types', () => {
+  it.each([
+    ['op.value', 'op.vaule', '!vaule: op has no field "vaule". Did you mean "value"?'],
+    ["=== 'get'", "=== 'read'", `!'read': The name "read" is unknown here.`],
+    ['{ values: event.values }', '{ values: event.values, vaules: 1 }', '!vaules: The key'],
+    ["if (op.kind !== 'put') return {};", '', "value: Property 'value' does not exist"],
+    ['return primaries.length', 'primaries.length', '(nodes) => {'],
+  ])('reports %s changed to %s', async (right, wrong, expected) => {
+    const errors = await errorsIn(STARTER.replace(right, wrong));
+    expect(errors.find((each) => each.startsWith(expected))).toBeDefined();
+    expect(errors.filter((each) => each.startsWith('!'))).toHaveLength(Number(expected[0] === '!'));
+  });
+
+  it('takes a comparison that narrowing has made needless for no misspelt name', async () => {
+    const source = STARTER.replace('return { values: { ...', "if (op.kind === 'get') return {};$&");
+    expect(await errorsIn(source)).toEqual([expect.stringMatching(/^op\.kind === 'get': /)]);
+  });
+});
+
+describe('in a file without types', () => {
+  it.each([['a machine', UNTYPED], ...UNTYPED_FILES])('underlines nothing: %s', async (_, source) =>
+    expect(await errorsIn(source)).toEqual([]),
+  );
+
+  it.each([
+    [
+      'context.version',
+      'context.verison',
+      '!verison: context has no field "verison". Did you mean "version"?',
+    ],
+    [
+      '!== event.value',
+      '!== event.valeu',
+      '!valeu: event has no field "valeu". Did you mean "value"?',
+    ],
+    ['operation.kind', 'operation.type', '!type: event.operation has no field "type".'],
+    [
+      '{ value: event',
+      '{ vaule: event',
+      '!vaule: The key "vaule" is unknown here. Did you mean "value"?',
+    ],
+    ['value: value', 'vlue: value', '!vlue: The key "vlue" is unknown here. Did you mean "value"?'],
+    ['store: {', 'stroe: {', '!stroe: The key "stroe" is unknown here. Did you mean "store"?'],
+    ["'n1'", "'N1'", `!'N1': The name "N1" is unknown here. Did you mean "n1"?`],
+    [
+      "'value' in",
+      "'vaule' in",
+      `!'vaule': The name "vaule" is unknown here. Did you mean "value"?`,
+    ],
+    [
+      "['value']",
+      "['values']",
+      `!'values': The name "values" is unknown here. Did you mean "value"?`,
+    ],
+    ['acks.length', 'acks.size', '!size: state.acks has no field "size".'],
+    ['done, inv', 'inv', "done: Cannot find name 'done'."],
+    [
+      "=> 'value' in event && context.value !== event.value",
+      '=> { context.value; }',
+      '({ context, event }) => { context.value; }: A "return" is missing here.',
+    ],
+  ])('reports only %s changed to %s', async (right, wrong, expected) => {
+    const errors = await errorsIn(UNTYPED.replace(right, wrong));
+    expect(errors.map((each) => each.slice(0, expected.length))).toEqual([expected]);
+  });
+
+  it('completes and describes the inferred names at their place in the source', async () => {
+    const position = UNTYPED.indexOf('version + 1');
+    const labels = (await checker.complete({ source: UNTYPED, position })).map(
+      ({ label }) => label,
+    );
+    expect(labels).toEqual(['acks', 'node', 'value', 'version']);
+    const remark = await checker.describe({ source: UNTYPED, position: position + 1 });
+    expect(UNTYPED.slice(remark?.from, remark?.to)).toBe('version');
+  });
+});
+
+it('knows the globals of a step', async () =>
+  expect(
+    await errorsIn(
+      'const { now } = performance; console.assert(Math.random(), Date.now(), now, structuredClone(crypto.randomUUID()), crypto.getRandomValues(new Uint8Array(1)));',
+    ),
+  ).toEqual([]));

@@ -1,0 +1,95 @@
+/* Infers the fields of a server's context. Where the source may not show every field, the type accepts any. */
+import { difference, uniq } from 'es-toolkit/array';
+import ts from 'typescript-5';
+import { respell } from './spelling.ts';
+import {
+  assignedIn,
+  hasHiddenKeys,
+  isCallOf,
+  keysOf,
+  listReadFields,
+  type Nodes,
+  nameOf,
+  resultsOf,
+  unwrap,
+  valueAt,
+} from './syntax.ts';
+
+/** The usual names of a server's variables. The kit's examples call them `my` in `update`. */
+const isState = (node: ts.Node): boolean => ['context', 'state', 'my'].includes(nameOf(node) ?? '');
+
+/** Returns whether an update may have keys that its source does not show. A copy of the context adds none. */
+const hidesUpdate = ({ properties }: ts.ObjectLiteralExpression): boolean =>
+  properties.some((each) =>
+    ts.isSpreadAssignment(each) ? !isState(each.expression) : nameOf(each.name) === undefined,
+  );
+
+/** Lists the keys of the objects in variables and in the results of functions, any of which may be an update. */
+const listHelperKeys = (nodes: Nodes): readonly string[] =>
+  nodes
+    .flatMap((node) => {
+      if (ts.isVariableDeclaration(node)) return node.initializer ? unwrap(node.initializer) : [];
+      return ts.isFunctionLike(node) ? resultsOf(node) : [];
+    })
+    .filter(ts.isObjectLiteralExpression)
+    .filter((literal) => valueAt(literal, 'type') === undefined)
+    .flatMap(keysOf);
+
+/** Returns the type of a collection, which has names of its own such as `length`, or `any` for another object. */
+const collectionOf = (value: ts.Node | undefined): string | undefined => {
+  if (value === undefined) return undefined;
+  if (ts.isArrayLiteralExpression(value)) return 'any[]';
+  if (ts.isObjectLiteralExpression(value)) return 'any';
+  if (!ts.isNewExpression(value)) return undefined;
+  const name = nameOf(value.expression);
+  if (name === 'Set') return 'Set<any>';
+  return name === 'Map' ? 'Map<any, any>' : 'any';
+};
+
+/** Returns the type of the context and its fields: those that it begins with, and those that a step may add. */
+export const inferState = (
+  nodes: Nodes,
+  initial: ts.Node | undefined,
+): { readonly fields: readonly string[]; readonly type: string } => {
+  const results = initial ? resultsOf(initial) : [];
+  const starts = results.filter(ts.isObjectLiteralExpression);
+  const updates = nodes
+    .flatMap((node) => (isCallOf(node, 'assign') ? node.arguments.flatMap(resultsOf) : []))
+    .filter(ts.isObjectLiteralExpression);
+  const assigned = assignedIn(nodes);
+  const read = listReadFields(nodes);
+  const first = starts.flatMap(keysOf);
+  const later = difference(
+    [
+      ...updates.flatMap(keysOf),
+      ...assigned.filter(ts.isPropertyAccessExpression).map(({ name }) => name.text),
+      ...listHelperKeys(nodes).filter((key) => read.includes(key)),
+    ],
+    first,
+  );
+  // A field that is never read may misspell one on the other side.
+  const fields = uniq([
+    ...first.map((name) =>
+      read.includes(name)
+        ? name
+        : respell(
+            name,
+            later.filter((each) => read.includes(each)),
+          ),
+    ),
+    ...later.map((name) => (read.includes(name) ? name : respell(name, first))),
+  ]).filter((name) => name !== 'node');
+  const members = fields.map((name) => {
+    const [type = 'any', ...others] = [starts[0], ...updates].map((each) =>
+      collectionOf(valueAt(each, name)),
+    );
+    const isKept = others.every((each) => each === undefined || each === type);
+    return `${JSON.stringify(name)}: ${isKept ? type : 'any'};`;
+  });
+  const isOpen =
+    starts.length < results.length ||
+    starts.some(hasHiddenKeys) ||
+    updates.some(hidesUpdate) ||
+    assigned.some((each) => ts.isElementAccessExpression(each) && isState(each.expression));
+  return { fields, type: `{ ${members.join(' ')} ${isOpen ? '[field: string]: any' : ''} }` };
+};

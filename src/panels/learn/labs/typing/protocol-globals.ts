@@ -1,0 +1,21 @@
+/** The globals that a protocol file has beside those of the language. Timers are left out, because a step cannot use them. */
+export const PROTOCOL_GLOBALS = `
+/** Prints beside the step. */
+declare const console: Record<
+  | 'assert' | 'clear' | 'count' | 'countReset' | 'debug' | 'dir' | 'error' | 'group' | 'groupCollapsed' | 'groupEnd'
+  | 'info' | 'log' | 'table' | 'time' | 'timeEnd' | 'timeLog' | 'trace' | 'warn',
+  (...values: unknown[]) => void
+>;
+/** Returns a deep copy. */
+declare function structuredClone<Value>(value: Value): Value;
+declare const performance: {
+  /** Returns the server's clock in milliseconds. */
+  now(): number;
+};
+declare const crypto: {
+  /** Returns a UUID that is drawn from the run's seed. */
+  randomUUID(): string;
+  /** Fills an array with bytes that are drawn from the run's seed. */
+  getRandomValues<Bytes extends ArrayBufferView>(array: Bytes): Bytes;
+};
+`;
