@@ -13,7 +13,7 @@ import { childrenOf, inCanonicalOrder } from '../node/values.ts';
 import { nodeDescription } from '../presentation/explain.ts';
 import type { QuorumWait } from '../statechart/quorum-waits.ts';
 import { activePaths, LEADING_STATES } from '../statechart/state-values.ts';
-import { MAX_ITEMS_SHOWN, mainFields, shorten, titleFromId } from './defaults.ts';
+import { joinWhole, MAX_ITEMS_SHOWN, mainFields, titleFromId } from './defaults.ts';
 import { listQuorumMeters } from './machine-quorums.ts';
 import { describeStateFields, type StateFields } from './state-fields.ts';
 
@@ -138,7 +138,7 @@ export const describeAnyNode = ({
       role: titleFromId(leading ?? role),
       belief: `is in state "${role}"`,
       leads: leading !== undefined,
-      value: shorten(items.join(' ')),
+      value: joinWhole(items),
       items,
       replica: replicaOf(state),
       columns,

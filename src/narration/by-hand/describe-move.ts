@@ -12,6 +12,7 @@ import { describeChanges, listSends } from '../messages/reaction.ts';
 import type { OutcomeKind } from '../model/outcome.ts';
 import { HEADLINE_CHARACTERS, type Stop } from '../model/stop.ts';
 import { lossText, narration } from '../text/events.ts';
+import { nameMessage } from '../text/message-name.ts';
 import { timerName } from '../waits/timer-names.ts';
 import { lossesIn } from './messages-shown.ts';
 
@@ -46,7 +47,7 @@ const RESULTS: readonly OutcomeKind[] = [
 ];
 
 const quote = (protocol: Protocol, { message }: MessageInFlight): string =>
-  `“${protocol.describeMessage(message).label}”`;
+  `“${nameMessage(protocol, message)}”`;
 
 /** Says what a server does in its events: what its notes say, or else what changes, or else what it sends. */
 const listDeeds = (protocol: Protocol, own: readonly EventRecord[]): readonly string[] => {

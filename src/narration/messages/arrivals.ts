@@ -5,6 +5,7 @@ import { copiesIn } from '../cluster/copies.ts';
 import { PLAIN_STOP, type Stop } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import { lossText } from '../text/events.ts';
+import { nameMessage } from '../text/message-name.ts';
 import { describeReaction } from './reaction.ts';
 
 /** Lists the messages whose arrival an action raises as a question. A duplicate's original is one of them. */
@@ -26,7 +27,7 @@ export const arrivalStop = (
   const { copy, from, to } = message;
   const noun =
     copy > 0 ? 'duplicate of' : action.entry.intervention.kind === 'delay' ? 'delayed' : 'message';
-  const name = `The ${noun} “${protocol.describeMessage(message.message).label}” from ${from}`;
+  const name = `The ${noun} “${nameMessage(protocol, message.message)}” from ${from}`;
   const sentence =
     record.kind === 'lost'
       ? `${name} never reaches ${to}: ${lossText(record.reason)}.`

@@ -15,6 +15,7 @@ import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import { holdingsOf } from '../cluster/copies.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { narration } from '../text/events.ts';
+import { nameMessage } from '../text/message-name.ts';
 import { listChangedVariables } from './changed-variables.ts';
 
 /** The event in which a node receives a message. */
@@ -144,7 +145,7 @@ const sendsOf = ({
 export const listSends = (protocol: Protocol, record: EventRecord): readonly string[] => {
   const sends = sendsOf(record).map(({ message, to }) => ({
     to,
-    label: protocol.describeMessage(message).label,
+    label: nameMessage(protocol, message),
   }));
   return [...new Set(sends.map(({ label }) => label))].map((label) => {
     const receivers = new Set(sends.filter((each) => each.label === label).map(({ to }) => to));
@@ -156,7 +157,7 @@ const describeSends = (protocol: Protocol, record: Delivery): string => {
   const [first, second] = sendsOf(record);
   if (!first) return 'It sends nothing.';
   if (!second && first.to === record.message.from)
-    return `It replies with “${protocol.describeMessage(first.message).label}”.`;
+    return `It replies with “${nameMessage(protocol, first.message)}”.`;
   const groups = listSends(protocol, record);
   return `It sends ${groups.slice(0, MAX_SENDS).join(', and ')}${groups.length > MAX_SENDS ? ', among other messages' : ''}.`;
 };

@@ -1,6 +1,7 @@
 import { wordsOf } from '../../kit/presentation/words.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
+import { nameMessage } from '../text/message-name.ts';
 
 /** The words that introduce the step taken and the original's. */
 export interface Sides {
@@ -17,7 +18,7 @@ export const CHANGE_SIDES: Sides = {
 /** Says what prompts a server's step, without the server's name: `receives “vote” from n2`. */
 export const describeTrigger = (protocol: Protocol, record: EventRecord): string => {
   if (record.kind === 'deliver')
-    return `receives “${protocol.describeMessage(record.message.message).label}” from ${record.message.from}`;
+    return `receives “${nameMessage(protocol, record.message.message)}” from ${record.message.from}`;
   if (record.kind === 'timer') {
     if (record.isInput) return `handles the event “${record.timer}”`;
     const timer = wordsOf(record.timer);

@@ -11,6 +11,7 @@ import { writtenBy } from '../cluster/written-values.ts';
 import type { Forecast } from '../forecast/forecast.ts';
 import type { RecordedNote } from '../forecast/notes.ts';
 import type { Stop } from '../model/stop.ts';
+import { nameMessage } from '../text/message-name.ts';
 import { taskIn } from '../text/operations.ts';
 import { timerName } from '../waits/timer-names.ts';
 import type { Occurrence } from './occurrences.ts';
@@ -44,12 +45,12 @@ const unique = <Item>(items: readonly Item[]): readonly Item[] => [...new Set(it
 const isOvertaken = (effect: Outgoing, step: EventRecord, forecast: Forecast): boolean => {
   const { fromEvent, log, records, world } = forecast;
   if (effect.kind === 'reply') return false;
-  const { label } = log.protocol.describeMessage(effect.message);
+  const label = nameMessage(log.protocol, effect.message);
   return records
     .slice(step.index + 1 - fromEvent, world.eventCount - fromEvent)
     .filter(({ kind, node }) => node === step.node && kind !== 'diskDone')
     .flatMap(({ sent }) => sent)
-    .some((each) => log.protocol.describeMessage(each.message).label === label);
+    .some((each) => nameMessage(log.protocol, each.message) === label);
 };
 
 /** Returns the steps whose own writes are unfinished where the forecast stands, or whose messages wait for an earlier one. */
@@ -82,7 +83,7 @@ const describeHeld = (steps: readonly PendingStep[], { log }: Forecast): string 
     held.flatMap((effect) => {
       if (effect.kind !== 'send') return [];
       const isReply = record.kind === 'deliver' && record.message.from === effect.to;
-      return { isReply, label: log.protocol.describeMessage(effect.message).label };
+      return { isReply, label: nameMessage(log.protocol, effect.message) };
     }),
   );
   const clients = steps.flatMap(({ held }) =>
@@ -117,7 +118,7 @@ const nameReceived = (record: EventRecord, { history, log }: Forecast): string =
   const request = message.type === 'request' && history.find(({ id }) => id === record.operation);
   return request
     ? `${request.client}’s request to ${taskIn(log.protocol, request.operation)}`
-    : log.protocol.describeMessage(message).label;
+    : nameMessage(log.protocol, message);
 };
 
 /** Returns the sentence that stands in place of the steps' own. It begins with the event that they share. */
