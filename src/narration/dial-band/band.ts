@@ -48,6 +48,8 @@ export interface Trial {
   /** Names a broken guarantee, which `isExpected` after a broken assumption. */
   readonly violation: string | undefined;
   readonly isExpected: boolean;
+  /** Set if a user's code failed, so that nothing else is known. */
+  readonly error?: { readonly label: string; readonly text: string };
 }
 
 /** By strength, and then by seed. The first strength is 0. */

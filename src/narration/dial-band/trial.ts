@@ -6,7 +6,9 @@ import { isSameValue } from '../../sim/data/same-value.ts';
 import { type Micros, seconds } from '../../sim/data/time.ts';
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { endsRunEarly, ProtocolError, ScenarioError } from '../../sim/scenario/errors.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { currentLeader } from '../cluster/leader.ts';
 import { arrangeOperations } from '../cluster/named-operations.ts';
@@ -24,6 +26,21 @@ import { type BandRequest, SEEDS, type Trial, type Trials } from './band.ts';
 /** The network is bad for this long before the request, which is then followed for this long. */
 const BEFORE_MICROS = seconds(1);
 const AFTER_MICROS = seconds(4);
+
+const UNFINISHED: Trial = {
+  label: null,
+  isDone: false,
+  isRefused: false,
+  waitMicros: null,
+  spreadMicros: null,
+  elections: 0,
+  suspicions: 0,
+  condition: undefined,
+  harm: undefined,
+  anomaly: undefined,
+  violation: undefined,
+  isExpected: false,
+};
 
 /** Crashes the servers that are down on the page. If one led, its successor takes over before the network turns bad. */
 const crashServers = (run: Run, down: readonly NodeId[]): void => {
@@ -131,6 +148,21 @@ export const runTrial = (
   };
 };
 
+/** Like `runTrial`, but an error in a user's code is the trial's result. */
+const tryTrial = (...input: Parameters<typeof runTrial>): Trial => {
+  try {
+    return runTrial(...input);
+  } catch (error) {
+    if (!(error instanceof ScenarioError && endsRunEarly(error) && isUserProtocol(input[0])))
+      throw error;
+    const line = error instanceof ProtocolError ? error.location?.line : undefined;
+    return {
+      ...UNFINISHED,
+      error: { label: line ? `Error on line ${line}` : 'Error', text: error.what },
+    };
+  }
+};
+
 /** Tries every strength with one seed after another, and reports after each seed. */
 export const fillDial = async (
   protocol: Protocol,
@@ -143,7 +175,7 @@ export const fillDial = async (
   for (let offset = 0; offset < SEEDS; offset++) {
     trials = strengths.map((strength, index) => [
       ...(trials[index] ?? []),
-      runTrial(protocol, phases, request, strength, (request.setup.seed + offset) >>> 0),
+      tryTrial(protocol, phases, request, strength, (request.setup.seed + offset) >>> 0),
     ]);
     report(trials);
   }

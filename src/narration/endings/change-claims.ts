@@ -10,16 +10,13 @@ interface ChangedEnding {
   readonly scenario: Scenario;
   readonly hasDecidingStep: boolean;
   readonly hasUnansweredRequest: boolean;
-  /** The error that ends the run, if any. */
-  readonly halt: string | undefined;
 }
 
-/** Says that a change has halted the run, that it stops the cluster answering, or that it has not mattered yet. */
+/** Says that a change stops the cluster answering, or that it has not mattered yet. */
 export const describeEffectOfChange = (
   protocol: Protocol,
-  { halt, hasDecidingStep, hasUnansweredRequest, scenario }: ChangedEnding,
+  { hasDecidingStep, hasUnansweredRequest, scenario }: ChangedEnding,
 ): readonly Claim[] => {
-  if (halt !== undefined) return [{ source: 'plain', kind: 'halted', harm: 'blocked', text: halt }];
   if (!hasDecidingStep) {
     const text = 'So far, your change has decided as the paper does.';
     return [{ source: 'plain', kind: 'undiverged', text }];

@@ -15,6 +15,7 @@ import { phasesFor } from '../endings/factual-phases.ts';
 import { conditionOf, fatesOf, plainCondition } from '../endings/fates.ts';
 import { createRunJudge } from '../forecast/durability.ts';
 import { horizonOf, viewOf } from '../forecast/forecast.ts';
+import { haltClaimOf } from '../forecast/halt.ts';
 import { advanceInSteps, complete, type Task } from '../forecast/task.ts';
 import { createShadow } from '../messages/shadow.ts';
 import type { Claim, FateClaim } from '../model/claim.ts';
@@ -213,12 +214,13 @@ function* computeAccount(shown: Run, phases: Phases<never>): Task<Episode> {
   yield;
   const verdicts = found
     ? []
-    : describeEffectOfChange(protocol, {
-        scenario,
-        halt,
-        hasDecidingStep: log.hasDecidingStep,
-        hasUnansweredRequest: operations.some(({ outcome }) => outcome !== 'ok'),
-      });
+    : halt
+      ? [haltClaimOf(halt)]
+      : describeEffectOfChange(protocol, {
+          scenario,
+          hasDecidingStep: log.hasDecidingStep,
+          hasUnansweredRequest: operations.some(({ outcome }) => outcome !== 'ok'),
+        });
   run.seekToMoment({ atMicros: endMicros, eventCount: run.events.countUntil(endMicros) });
   const recalled = found && {
     ...found,

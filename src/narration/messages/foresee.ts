@@ -1,7 +1,7 @@
 import type { MessageId } from '../../sim/data/identifiers.ts';
 import { type EventRecord, messageIdOf, messagesEndedBy } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { unlessRefused } from '../../sim/scenario/errors.ts';
+import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { lossText } from '../text/events.ts';
 import { describeReaction } from './reaction.ts';
 
@@ -24,16 +24,20 @@ export const foreseeMessage = (run: Run, id: MessageId): Foresight => {
   const found: EventRecord[] = [];
   const limit = run.eventCount + MAX_EVENTS;
   world.recordTo((record) => endsMessage(record, id) && found.push(record));
-  // The run itself reports the error if the user gets that far.
-  unlessRefused(() => {
+  let failure: string | undefined;
+  try {
     while (found.length === 0 && world.eventCount < limit && world.step(run.scenario.untilMicros));
-  });
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    failure = error.what;
+  }
   const [record] = found;
   const to = run.world.message(id)?.to;
   const describeFate = (): string => {
     if (record?.kind === 'deliver') return describeReaction(run.protocol, record);
     if (record?.kind === 'lost') return `It never reaches ${to}: ${lossText(record.reason)}.`;
     if (record !== undefined) return `It never reaches ${to}: a later action destroys it.`;
+    if (failure !== undefined) return `The run ends with an error. ${failure}`;
     if (world.isHolding) return 'It is held until you deliver it.';
     if (to !== undefined && world.node(to).status === 'paused')
       return `It waits until ${to} resumes.`;
