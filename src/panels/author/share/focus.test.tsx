@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
-import { screen, waitFor } from '@testing-library/react';
+import { act, screen, waitFor } from '@testing-library/react';
+import { useEffect, useState } from 'react';
 import { expect, it } from 'vitest';
 import { mount } from '../../testing/mount.tsx';
+import { ShareDialog } from './ShareDialog.tsx';
 import { SharePageButton } from './SharePageButton.tsx';
 
 const pageNow = () => ({ title: 'Raft', hash: '#/chapter/raft' });
@@ -20,4 +22,31 @@ it.each([
   await user.keyboard(keys);
   await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
   await waitFor(() => expect(document.activeElement).toBe(opener));
+});
+
+const LINK = { hash: '#/raft', label: 'Link to this moment', opens: 'here', title: 'Raft' };
+
+/** A Share whose link arrives with an event on the document. */
+const LateShare = () => {
+  const [link, setLink] = useState();
+  useEffect(() => {
+    document.addEventListener('link-arrives', () => setLink(LINK), { once: true });
+  }, []);
+  const choices = <input aria-label="Note" />;
+  return <ShareDialog title="Share" anchor={document.body} link={link} choices={choices} />;
+};
+
+it.each([
+  ['takes the focus that has waited for it', false, LINK.label],
+  ['leaves the focus in the note', true, 'Note'],
+])('has a late link that %s', async (_, isInNote, focused) => {
+  const { user } = mount(<LateShare />);
+  await waitFor(() =>
+    expect(screen.getByRole('dialog').contains(document.activeElement)).toBe(true),
+  );
+  if (isInNote) await user.click(screen.getByLabelText('Note'));
+  act(() => void document.dispatchEvent(new Event('link-arrives')));
+  await screen.findByLabelText(LINK.label);
+  await new Promise(requestAnimationFrame);
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText(focused)));
 });
