@@ -31,17 +31,18 @@ test('a stale read is tagged outside its card, and spoken', async ({ page }) => 
   expect(await seriousAxeViolations(page)).toEqual([]);
 });
 
-test('a card that is too small for Write and Read has a button that offers both', async ({
+test('a card that is too small for Write and Read writes with its pencil, and has both in its menu', async ({
   page,
 }) => {
   await openPaused(page, '#/raft/first-visit?t=1.5');
-  const opener = nodeOf(page, 'c1').locator('[data-tool~="menu"]');
+  const opener = nodeOf(page, 'c1').locator('[data-tool~="corner"]');
   await expect(opener).toBeHidden();
   await page.setViewportSize({ width: 390, height: 664 });
   await opener.click();
-  const menu = page.getByRole('toolbar', { name: 'Actions for c1' });
-  await expect(menu.getByRole('button', { name: /^Read/ })).toBeVisible();
-  await menu.getByRole('button', { name: /^Write/ }).click();
   await expect(page.getByRole('button', { name: /^client c1, put x=10,/ })).toBeVisible();
   await expect(nodeOf(page, 'c1').locator('[data-reply]')).toBeVisible();
+  await nodeOf(page, 'c1').press('Shift+F10');
+  const menu = page.getByRole('toolbar', { name: 'Actions for c1' });
+  await expect(menu.getByRole('button', { name: /^Read/ })).toBeVisible();
+  await expect(menu.getByRole('button', { name: /^Write/ })).toBeVisible();
 });

@@ -23,7 +23,7 @@ test('a clicked run’s slides end on its diagram, and are saved as PNG files', 
   const slides = page.locator('#printed > section');
   await expect(slides.last().getByRole('img', { name: 'Message diagram' })).toBeVisible();
   await expect(
-    slides.locator('[data-tool$=" write"]:visible, [data-tool$=" menu"]:visible'),
+    slides.locator('[data-tool$=" write"]:visible, [data-tool$=" corner"]:visible'),
   ).toHaveCount(0);
   const { 'captions.txt': captions, ...images } = unzipSync(readFileSync(await download.path()));
   expect(strFromU8(captions)).toContain('slide-01.png\nc1 asks n4 to read x.');
