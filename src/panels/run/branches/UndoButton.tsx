@@ -1,17 +1,44 @@
+import { useRef } from 'react';
 import { session, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './UndoButton.module.css';
 
-/** Takes back the last action or edit. It keeps its place when there is none. */
-export const UndoButton = () => (
-  <Button
-    look="bare"
-    className={styles['undo'] ?? ''}
-    tip="Take back your last action"
-    shortcut="Ctrl+Z"
-    aria-disabled={!useSession((state) => state.canUndo)}
-    onClick={session.undo}
-  >
-    Undo
-  </Button>
-);
+/**
+ * Takes back the last action or edit. It keeps its place when there is none. Redo appears on its left,
+ * because both stand at the right of their line, and a second click on Undo must not land on Redo.
+ */
+export const UndoButton = () => {
+  const undoButton = useRef<HTMLButtonElement>(null);
+  const canUndo = useSession((state) => state.canUndo);
+  const canRedo = useSession((state) => state.canRedo);
+  const redo = (): void => {
+    session.redo();
+    if (!session.store.getState().canRedo) undoButton.current?.focus();
+  };
+  const common = { look: 'bare', className: styles['undo'] ?? '' } as const;
+  return (
+    <>
+      {canRedo && (
+        <Button
+          {...common}
+          tip="Repeat the action that you took back"
+          shortcut="Ctrl+Shift+Z"
+          aria-disabled={false}
+          onClick={redo}
+        >
+          Redo
+        </Button>
+      )}
+      <Button
+        {...common}
+        ref={undoButton}
+        tip="Take back your last action"
+        shortcut="Ctrl+Z"
+        aria-disabled={!canUndo}
+        onClick={session.undo}
+      >
+        Undo
+      </Button>
+    </>
+  );
+};
