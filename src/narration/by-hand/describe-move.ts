@@ -7,6 +7,7 @@ import {
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, InterventionRecord, MessageInFlight } from '../../sim/run/record.ts';
+import { descriptionOf } from '../cluster/descriptions.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
 import { describeChanges, listSends } from '../messages/reaction.ts';
 import type { OutcomeKind } from '../model/outcome.ts';
@@ -26,6 +27,8 @@ export interface MoveFacts {
   readonly outcomes: readonly Stop[];
   /** The sentence about the gravest thing that it has done to a request, if any. */
   readonly harm: string | undefined;
+  /** Play's sentence about the votes that it has seen refused, if they keep an election undecided. */
+  readonly refusals: string | undefined;
   /** Whether time already stood still before it. */
   readonly wasByHand: boolean;
   readonly waitingCount: number;
@@ -49,17 +52,34 @@ const RESULTS: readonly OutcomeKind[] = [
 const quote = (protocol: Protocol, { message }: MessageInFlight): string =>
   `“${nameMessage(protocol, message)}”`;
 
-/** Says what a server does in its events: what its notes say, or else what changes, or else what it sends. */
-const listDeeds = (protocol: Protocol, own: readonly EventRecord[]): readonly string[] => {
+/** Says what a server does in its events: what its notes say, or else what changes and what it sends. */
+const listPredicates = (protocol: Protocol, own: readonly EventRecord[]): readonly string[] => {
   const notes = own.flatMap(({ effects }) =>
     effects.flatMap((effect) => (effect.kind === 'note' && effect.text) || []),
   );
-  if (notes.length > 0) return [...new Set(notes)].slice(0, MAX_NOTES);
+  if (notes.length > 0) return [...new Set(notes)];
   const [before, after] = [own[0]?.before, own.at(-1)?.after];
   const changes = before && after ? describeChanges(protocol, before, after) : [];
-  if (changes.length > 0) return [formatList(changes)];
   const [sent] = own.flatMap((record) => listSends(protocol, record));
-  return sent ? [`sends ${sent}`] : [];
+  return [formatList(changes), sent && `sends ${sent}`].flatMap((each) => each || []);
+};
+
+/** Gives the count of a quorum to which a server's events have added a reply, unless that has completed it. */
+const listCounts = (protocol: Protocol, own: readonly EventRecord[]): readonly string[] => {
+  const [before = [], after = []] = [own[0]?.before, own.at(-1)?.after].map((state) =>
+    state ? descriptionOf(protocol, state).quorums : [],
+  );
+  const grown = after.find(
+    ({ have, label, needed, note, quorum }) =>
+      have.length < needed &&
+      note === undefined &&
+      before.some(
+        (old) => old.label === label && old.quorum === quorum && old.have.length < have.length,
+      ),
+  );
+  if (grown === undefined) return [];
+  const { have, needed, noun } = grown;
+  return [`now has ${have.length} of the ${needed} ${noun ? `${noun} ` : ''}needed`];
 };
 
 /** Tells what the nodes have done, in the order in which they began. `subject` has just been named. */
@@ -70,7 +90,7 @@ const describeNodes = ({ protocol, records }: MoveFacts, subject?: NodeId): read
   return nodes.flatMap((node) => {
     const own = records.filter((each) => each.node === node && each.kind !== 'operation');
     const predicates = isServerId(node)
-      ? listDeeds(protocol, own)
+      ? [...listPredicates(protocol, own).slice(0, MAX_NOTES), ...listCounts(protocol, own)]
       : own.flatMap((record) => narration(protocol, record)?.text ?? []).slice(-1);
     return predicates.map((predicate, index) =>
       toSentence(
@@ -122,13 +142,14 @@ const describeCrash = (
   return `${formatServers(crashed, 'crashes', 'crash')}. ${what} dropped too. In a real network, ${second ? 'they' : 'it'} could still arrive: a crash does not recall what was sent.`;
 };
 
-const describeDeliveries = ({ outcomes, protocol, records }: MoveFacts): readonly string[] => {
+const describeDeliveries = (facts: MoveFacts): readonly string[] => {
+  const { outcomes, protocol, records, refusals } = facts;
   const count = records.filter(({ kind }) => kind === 'deliver').length;
   const results = RESULTS.flatMap(
     (kind) => outcomes.findLast((each) => each.kind === kind && !each.isRoutine)?.text ?? [],
   );
   const last = records.findLast((record) => narration(protocol, record) && record.node);
-  const step = last && toSentence(`${last.node} ${narration(protocol, last)?.text}`);
+  const step = refusals ?? (last && toSentence(`${last.node} ${narration(protocol, last)?.text}`));
   return [
     `${formatCount(count, 'message arrives', 'messages arrive')}.`,
     ...(results.length > 0 || !step ? results : [step]),
@@ -168,7 +189,7 @@ const listSentences = (facts: MoveFacts, actionText: string): readonly string[] 
       if (touched === undefined || records.length === 0) break;
       // A client's own sentence names the reply.
       if (!isServerId(touched.to) && describeNodes(facts).length > 0) return describeNodes(facts);
-      const predicates = describeNodes(facts, touched.to);
+      const predicates = facts.refusals ? [facts.refusals] : describeNodes(facts, touched.to);
       return [
         `${touched.to} receives ${quote(protocol, touched)} from ${touched.from}.`,
         ...(records.every((each) => each.before === each.after) && predicates.length === 0

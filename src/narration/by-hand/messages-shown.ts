@@ -8,7 +8,11 @@ import { listWaiting } from './waiting.ts';
 /** A message that the stage shows by hand. A `delivered` one has arrived in the last move. */
 export interface MessageShown {
   readonly message: MessageInFlight;
+  /** The protocol's label, such as `vote denied`. */
+  readonly label: string;
   readonly state: 'waiting' | 'stale' | 'lost' | 'delivered';
+  /** Whether it waits, and its receiver would send a message to a server. */
+  readonly isAnswered: boolean;
 }
 
 /** These begin a new part of a figure, in which the earlier losses would be clutter. */
@@ -47,13 +51,23 @@ export const listMessagesShown = (run: Run): readonly MessageShown[] => {
   const shownLosses = losses.filter(
     (each) => each.lossReason === 'dropped' || important.includes(each),
   );
+  const show = (
+    message: MessageInFlight,
+    state: MessageShown['state'],
+    isAnswered = false,
+  ): MessageShown => ({
+    message,
+    label: protocol.describeMessage(message.message).label,
+    state,
+    isAnswered,
+  });
   return [
-    ...listWaiting(run).map(
-      ({ isStale, message }): MessageShown => ({ message, state: isStale ? 'stale' : 'waiting' }),
+    ...listWaiting(run).map(({ isAnswered, isStale, message }) =>
+      show(message, isStale ? 'stale' : 'waiting', isAnswered),
     ),
-    ...shownLosses.slice(-MAX_LOSSES).map((message): MessageShown => ({ message, state: 'lost' })),
-    ...[...records.between(moveEvent, eventCount)].flatMap((each): MessageShown | [] =>
-      each.kind === 'deliver' ? { message: each.message, state: 'delivered' } : [],
+    ...shownLosses.slice(-MAX_LOSSES).map((message) => show(message, 'lost')),
+    ...[...records.between(moveEvent, eventCount)].flatMap((each) =>
+      each.kind === 'deliver' ? show(each.message, 'delivered') : [],
     ),
   ];
 };

@@ -26,10 +26,6 @@ export const deliveryOf = (message: MessageInFlight): Intervention => ({
   message: messageIdOf(message),
 });
 
-/** Names a message with its ends: `COMMIT from n1 to n2`. */
-export const nameMessage = ({ protocol }: Run, { from, message, to }: MessageInFlight): string =>
-  `${protocol.describeMessage(message).label} from ${from} to ${to}`;
-
 interface StoppedTimer extends Move {
   readonly node: NodeId;
   /** `n1’s election timeout`. */

@@ -1,3 +1,4 @@
+import { isServerId } from '../../sim/data/identifiers.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import { type EventRecord, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
@@ -9,6 +10,8 @@ export interface Waiting {
   readonly message: MessageInFlight;
   /** Whether a later epoch has overtaken it, or its receiver would ignore it. */
   readonly isStale: boolean;
+  /** Whether its receiver would send a message to a server. If not, the message only informs it. */
+  readonly isAnswered: boolean;
 }
 
 /** Only this many are tried out, oldest first, because each costs a step on a copy of the cluster. */
@@ -44,8 +47,8 @@ const isOutdated = (
   ].some((other) => epoch !== null && other !== null && epoch < other);
 };
 
-/** Returns a test of whether a message would change nothing, which delivers it in a copy of the cluster. */
-const createTrial = (run: Run): ((message: MessageInFlight) => boolean) => {
+/** Returns a function that delivers a message in a copy of the cluster, and returns the receiver's step. */
+const createTrial = (run: Run): ((message: MessageInFlight) => EventRecord | undefined) => {
   const world = run.forkNow();
   const checkpoint = world.checkpoint();
   return (message) => {
@@ -57,12 +60,12 @@ const createTrial = (run: Run): ((message: MessageInFlight) => boolean) => {
       world.intervene(world.entryFor({ kind: 'deliverNow', message: messageIdOf(message) }), []);
       world.advanceTo(world.nowMicros);
     });
-    return records.some(
-      ({ after, before, effects, kind }) =>
-        kind === 'deliver' && after === before && effects.every((each) => each.kind === 'note'),
-    );
+    return records.find(({ kind }) => kind === 'deliver');
   };
 };
+
+const changesNothing = ({ after, before, effects }: EventRecord): boolean =>
+  after === before && effects.every(({ kind }) => kind === 'note');
 
 const cache = new WeakMap<EventRecord, readonly Waiting[]>();
 
@@ -72,16 +75,19 @@ export const listWaiting = (run: Run): readonly Waiting[] => {
   const known = last && cache.get(last);
   if (known) return known;
   const messages = messagesByAge(run.world);
-  const isIgnored = messages.length > 0 ? createTrial(run) : () => false;
+  const tryDelivery = messages.length > 0 ? createTrial(run) : () => undefined;
   // A refusal changes nothing either, but is often the point of a figure.
   const isRefusal = ({ message }: MessageInFlight): boolean =>
     run.protocol.describeMessage(message).family === 'refusal';
-  const waiting = messages.map((message, index) => ({
-    message,
-    isStale:
-      isOutdated(run, message, messages) ||
-      (index < MAX_TRIED && !isRefusal(message) && isIgnored(message)),
-  }));
+  const waiting = messages.map((message, index): Waiting => {
+    const step = index < MAX_TRIED ? tryDelivery(message) : undefined;
+    const isIgnored = step !== undefined && changesNothing(step) && !isRefusal(message);
+    return {
+      message,
+      isStale: isIgnored || isOutdated(run, message, messages),
+      isAnswered: (step?.effects ?? []).some((each) => each.kind === 'send' && isServerId(each.to)),
+    };
+  });
   if (last) cache.set(last, waiting);
   return waiting;
 };

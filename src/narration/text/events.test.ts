@@ -140,9 +140,7 @@ describe('every event', () => {
       'a message from n1 to n2 (ping) is lost: the link is cut',
     );
     const timer = record('timer', 0, { node: 'n1', timer: 'electionTimeout', byHand: true });
-    expect(describeEvent(plainProtocol, timer).text).toBe(
-      'handles its election timeout timer early',
-    );
+    expect(describeEvent(plainProtocol, timer).text).toBe('handles its election timeout early');
   });
 
   it('says when a message was ignored', () => {

@@ -6,7 +6,7 @@ import type { ClientEffect } from '../../sim/machine/effect.ts';
 import type { Narration } from '../../sim/protocol/descriptions.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, LossReason } from '../../sim/run/record.ts';
-import { describeIntervention } from './interventions.ts';
+import { describeIntervention, timerText } from './interventions.ts';
 import { describeResult, taskText } from './operations.ts';
 
 export type Narrator = Pick<Protocol, 'narrate' | 'isLossFinal' | 'describeMessage'>;
@@ -62,7 +62,7 @@ const plainText = (protocol: Narrator, record: EventRecord): string => {
     }
     case 'timer':
       if (record.isInput) return `handles the event “${record.timer}”`;
-      return `handles its ${wordsOf(record.timer)} timer${record.byHand ? ' early' : ''}`;
+      return `handles its ${timerText(record.timer)}${record.byHand ? ' early' : ''}`;
     case 'diskDone':
       return record.stored
         ? `completes a disk write${record.sent.length > 0 ? ' and sends the messages that waited for it' : ''}`

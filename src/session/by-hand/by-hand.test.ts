@@ -250,7 +250,7 @@ describe('a figure by hand', () => {
   it('tells a pending write from a stored one, in the caption and in the table', async () => {
     const { ask, caption, run } = await openByHand('abd');
     ask('c1', put('1'), 'n1');
-    expect(caption()).toMatch(/holds x=1 \(pending\)\.$/);
+    expect(caption()).toMatch(/holds x=1 \(pending\)\. It sends “QUERY x”/);
     const [{ diagrams }] = (await run().protocol.loadFigure()).figures(figureInput(run()));
     expect(diagrams[1].rows[0].cells[0]).toMatchObject({
       text: 'empty',
@@ -270,4 +270,66 @@ describe('a figure by hand', () => {
     session.intervene({ kind: 'processEvent', node: 'n1', name: 'b', receivers: ['n2'] });
     expect(caption()).toMatch(/^n1 sends b to n2 \([^.]*\)\.$/);
   });
+});
+
+/** With n3 down, n1 and n4 each ask for votes, and each gets one. */
+const splitVote = async () => {
+  const play = await openByHand('raft');
+  play.session.intervene({ kind: 'kill', node: 'n3' });
+  play.fire('n1');
+  play.fire('n4');
+  play.deliver('n1>n2', 'n4>n5');
+  return play;
+};
+
+describe('an election by hand', () => {
+  const rowsOf = (run) => historyEntriesOf(run).filter(({ type }) => type === 'failed-election');
+
+  it('counts a granted vote', async () => {
+    const { caption, deliver } = await splitVote();
+    deliver('n2>n1');
+    expect(caption()).toMatch(/^n1 receives “vote granted” from n2\..* 2 of the 3 needed/);
+  });
+
+  it('tells a split vote in the words of Play, and gives it a row once no vote is left', async () => {
+    const { caption, deliver, fire, run, session } = await splitVote();
+    deliver('n4>n2');
+    expect(caption()).toContain('The vote in term 2 is split so far: n2 refuses one candidate');
+    deliver('n1>n5', 'n1>n4', 'n4>n1');
+    expect(rowsOf(run())).toEqual([]);
+    session.intervene({ kind: 'deliverAll' });
+    expect(caption()).toMatch(/^6 messages arrive\. The vote in term 2 is split so far/);
+    const row = { title: 'Election failed', detail: 'term 2: the vote was split' };
+    expect(rowsOf(run())).toMatchObject([row]);
+    fire('n1');
+    session.intervene({ kind: 'deliverAll' });
+    expect(caption()).not.toContain('split');
+    expect(rowsOf(run())).toMatchObject([row]);
+  });
+
+  it('has neither if a rival wins', async () => {
+    const { caption, fire, run, session } = await openByHand('raft');
+    session.intervene({ kind: 'kill', node: 'n3' });
+    fire('n1');
+    fire('n4');
+    session.intervene({ kind: 'deliverAll' });
+    expect(caption()).toMatch(/n1 .*term 2/);
+    expect(caption()).not.toContain('split');
+    expect(rowsOf(run())).toEqual([]);
+  });
+});
+
+it('tells only as much of a move as has happened', async () => {
+  const { ask, caption, run } = await openByHand('primary-backup');
+  ask('c1', put('1'), 'n1');
+  const whole = caption();
+  expect(whole).toMatch(/^c1 asks .*\. n1 /);
+  run().seekTo(run().scenario.script.at(-1).atMicros);
+  expect(caption()).toMatch(/^c1 asks [^.]*\.$/);
+});
+
+it('says what a server sends when it only changes its role', async () => {
+  const { ask, caption } = await openByHand('dynamo');
+  ask('c1', GET, 'n3');
+  expect(caption()).toMatch(/“GET x” to n\d/);
 });

@@ -163,7 +163,7 @@ export const note = defineChangeableNotes({
     outcome: 'recovered',
     label: ({ key }: Repair) => `read repair of ${key}`,
     text: ({ key, servers }: Repair) =>
-      `performs read repair: ${formatList(servers)} returned a stale copy of ${key}`,
+      `performs read repair of ${key} on ${formatList(servers)}, whose ${servers.length > 1 ? 'copies were' : 'copy was'} stale`,
     values: formatStale,
   },
   'forward-timed-out': {

@@ -1,0 +1,49 @@
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
+import { type Forecast, viewOf } from '../forecast/forecast.ts';
+import { isMootRefusal } from '../phases/election-steps.ts';
+import { createClassifier, type Occurrence } from '../phases/occurrences.ts';
+import { describeOccurrence } from './describe-occurrence.ts';
+
+/** Returns the cluster as a phase's sentence sees it. Held messages cut nobody off, because the user can deliver them. */
+const viewByHand = (forecast: Forecast): ClusterView<never> => {
+  const { world } = forecast;
+  const cluster = viewOf(forecast, []);
+  const reachableFrom = (from: NodeId): readonly NodeId[] =>
+    cluster.running
+      .map(({ id }) => id)
+      .filter((id) => !world.isCut(from, id) && !world.isCut(id, from));
+  return { ...cluster, reachableFrom };
+};
+
+/**
+ * Returns Play's sentence about the refusals that keep the latest election undecided, such as a split vote.
+ * It is undefined if there are none from `fromEvent` on, or if a server has since won or started another election.
+ */
+export const describeRefusals = (
+  phases: Phases<never>,
+  forecast: Forecast,
+  fromEvent: number,
+): string | undefined => {
+  const classify = createClassifier(phases);
+  const { log, notes, world } = forecast;
+  const steps = notes.map((note) => ({ note, ...classify(note) }));
+  const since = steps.findLastIndex(
+    ({ note, phase }) => phase?.election === 'start' || note.effect.outcome === 'elected',
+  );
+  const refusals = steps
+    .slice(since + 1)
+    .filter(
+      ({ note, phase }) =>
+        note.record.index >= fromEvent &&
+        phase?.election === 'refusal' &&
+        !isMootRefusal(note, phase, log, world.nodeIds.filter(isServerId).length),
+    );
+  const { id, note: last, phase, subject = null } = refusals.at(-1) ?? {};
+  if (!id || !last || !phase) return undefined;
+  const [first = last, ...others] = refusals.flatMap((each) =>
+    each.id === id && each.subject === subject ? each.note : [],
+  );
+  const occurrence: Occurrence = { id, phase, subject, notes: [first, ...others], last };
+  return describeOccurrence(occurrence, phases, viewByHand(forecast), forecast)?.text;
+};
