@@ -70,11 +70,47 @@ test('a mouse delivers, drops and duplicates messages, and fires a timer', async
   await expect(page.locator('[data-by-hand="lost"]')).toHaveCount(1);
   await waitingOf(page, /^Deliver .* to n2/).click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Duplicate' }).click();
-  await expect(waitingOf(page, /^Deliver .* to n2/)).toHaveCount(2);
+  await waitingOf(page, /^2 messages from n1: PREPARE .* to n2/).click();
+  await page.getByRole('menuitem', { name: /^Deliver PREPARE .* to n2, no\. 2/ }).click();
+  await expect(waitingOf(page, /^Deliver PREPARE .* to n2/)).toHaveCount(1);
   await waitingOf(page, /^Fire n1’s vote timeout/).click();
   await expect(captionOf(page)).toContainText('It aborts');
   await button(page, 'Deliver all').click();
   await expect(waitingOf(page)).toHaveCount(0);
+});
+
+test('a broadcast that only informs is one mark, whose list delivers or drops each message', async ({
+  page,
+}) => {
+  await openLink(page, '#/paxos/free-play?t=1');
+  await stopTime(page);
+  await toolOf(page, /^Propose/).click();
+  for (const link of ['n1 to n2', 'n1 to n3', 'n2 to n1', 'n3 to n1', 'n1 to n2'])
+    await waitingOf(page, new RegExp(`^Deliver .* from ${link}`)).click();
+  const crowd = (count: number): Locator =>
+    waitingOf(page, new RegExp(`^${count} messages from n2: ACCEPTED`));
+  await crowd(4).press('Enter');
+  await page.getByRole('menuitem', { name: /^Deliver ACCEPTED .* to n1/ }).press('Enter');
+  await expect(captionOf(page)).toContainText('n1 receives “ACCEPTED');
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+  await crowd(3).click();
+  await page.getByRole('menuitem', { name: 'Drop all 3' }).click();
+  await expect(waitingOf(page, /from n2.*ACCEPTED|ACCEPTED.* from n2/)).toHaveCount(0);
+});
+
+test('a double click fires a timer once, and Redo repeats what Undo took back', async ({
+  page,
+}) => {
+  await openLink(page, '#/raft/free-play?t=1');
+  await stopTime(page);
+  await waitingOf(page, /^Fire n1’s election timeout/).dblclick();
+  await expect(captionOf(page)).toContainText('term 2');
+  await expect(button(page, 'Redo')).toHaveCount(0);
+  await button(page, 'Undo').click();
+  await expect(waitingOf(page)).toHaveCount(0);
+  await button(page, 'Redo').press('Enter');
+  await expect(waitingOf(page, /^Deliver RequestVote term 2/)).toHaveCount(4);
+  await expect(button(page, 'Undo')).toBeFocused();
 });
 
 test('a keyboard does the same, and each move is spoken', async ({ page }) => {

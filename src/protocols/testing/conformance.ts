@@ -25,6 +25,7 @@ export type SeededSearch =
   | 'firstTimes'
   | 'hastyWalks'
   | 'byHand'
+  | 'byHandPicture'
   | 'longSessions'
   | 'splits'
   | 'identity'

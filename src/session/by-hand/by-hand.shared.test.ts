@@ -1,54 +1,21 @@
 import { expect, it } from 'vitest';
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { causeOf } from '../../check/run/violation-cause.ts';
-import { deliveryOf, listTimers, listWaiting, stopTime } from '../../narration/by-hand.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
 import { Draws } from '../../sim/data/draws.ts';
-import { isServerId } from '../../sim/data/identifiers.ts';
 import { seconds } from '../../sim/data/time.ts';
-import { messageIdOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { restartLastCrashed } from '../actions/commands.ts';
 import { sendMainRequest } from '../testing/main-request.ts';
-import { openFreePlay } from '../testing/open-free-play.ts';
-import { holdClients, holdsClients, takeNextMove } from './commands.ts';
+import { openByHand, takeRandomMove } from '../testing/moves-by-hand.ts';
+import { takeNextMove } from './commands.ts';
 
 const MOVE_COUNT = 30;
 const MAX_PRESSES = 150;
 const BAD_WORDING = /undefined|NaN|\[object|\.\.| {2}|^$/;
-
-const openByHand = async (protocol, settings = {}) => {
-  const play = await openFreePlay(protocol, undefined, settings);
-  play.session.interveneAll(stopTime(play.run()));
-  return play;
-};
-
-/** Lists what a user can do on the stage, with how often each is chosen. */
-const listChoices = (play, draws) => {
-  const { run, session } = play;
-  const waiting = listWaiting(run()).map(({ message }) => message);
-  const timers = listTimers(run());
-  const act = (action) => () => session.intervene(action());
-  const onMessage = (kind) => act(() => ({ kind, message: messageIdOf(draws.oneOf(waiting)) }));
-  const ifWaiting = (weight) => (waiting.length > 0 ? weight : 0);
-  const node = draws.oneOf(run().world.nodeIds.filter(isServerId));
-  return [
-    { weight: 10, take: () => takeNextMove(session) },
-    { weight: 4, take: () => sendMainRequest(play) },
-    { weight: ifWaiting(12), take: act(() => deliveryOf(draws.oneOf(waiting))) },
-    { weight: ifWaiting(2), take: act(() => ({ kind: 'deliverAll' })) },
-    { weight: ifWaiting(1), take: onMessage('drop') },
-    { weight: ifWaiting(1), take: onMessage('duplicate') },
-    { weight: timers.length > 0 ? 2 : 0, take: act(() => draws.oneOf(timers).action) },
-    { weight: 1, take: act(() => ({ kind: 'kill', node })) },
-    { weight: 2, take: () => restartLastCrashed(session) },
-    { weight: 1, take: () => holdClients(session, !holdsClients(run())) },
-  ];
-};
 
 /** Returns the timers that have fired since a time although nobody asked, and no step set them to zero. */
 const listUnaskedTimers = (run, sinceMicros) => {
@@ -97,7 +64,7 @@ export const tests: SharedTests = (protocol) => {
         const { run, session } = play;
         for (let count = 0; count < MOVE_COUNT; count++) {
           const { nowMicros } = run();
-          draws.weighted(listChoices(play, draws)).take();
+          takeRandomMove(play, draws);
           expect(run().world.isByHand).toBe(true);
           expect(run().world.nextEventMicros()).toBeNull();
           expect(listUnaskedTimers(run(), nowMicros)).toEqual([]);

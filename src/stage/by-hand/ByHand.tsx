@@ -10,8 +10,9 @@ import { Arrow, Pill } from '../labels/Marks.tsx';
 import type { Box } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import styles from './ByHand.module.css';
+import type { DrawnMark, DrawnStopwatch } from './compose-picture.ts';
 import { MessageButton } from './MessageButton.tsx';
-import { type DrawnMessage, type DrawnStopwatch, usePicture } from './use-picture.ts';
+import { usePicture } from './use-picture.ts';
 
 /** With more servers than this, a stopwatch shows only while its server is pointed at or selected. */
 const MAX_STOPWATCHES = 12;
@@ -29,12 +30,20 @@ interface ByHandProps {
 
 type OpenMenu = (anchor: HTMLElement, groups: MenuGroups) => void;
 
-const Route = ({ drawn, isLit }: { readonly drawn: DrawnMessage; readonly isLit: boolean }) => {
-  const { colour, lane, place, state } = drawn;
+const Route = ({ drawn, isLit }: { readonly drawn: DrawnMark; readonly isLit: boolean }) => {
+  const { colour, lanes, place, principal } = drawn;
   const { anchor, centre } = place;
   return (
-    <g className={styles['route']} color={colour} data-state={state} data-lit={isLit}>
-      <Arrow lane={lane} />
+    <g
+      className={styles['route']}
+      color={colour}
+      data-state={principal.state}
+      data-broadcast={lanes.length > 1}
+      data-lit={isLit}
+    >
+      {lanes.map(({ lane, to }) => (
+        <Arrow key={to} lane={lane} />
+      ))}
       {anchor && (
         <>
           <line x1={anchor.x} y1={anchor.y} x2={centre.x} y2={centre.y} />
@@ -46,8 +55,8 @@ const Route = ({ drawn, isLit }: { readonly drawn: DrawnMessage; readonly isLit:
 };
 
 /** A message's name under its button, for a saved picture, which has only the SVG. */
-const Name = ({ colour, place: { centre, text }, state }: DrawnMessage) => {
-  const name = state === 'lost' ? `× ${text}`.trimEnd() : text;
+const Name = ({ colour, count, place: { centre, text }, principal: { state } }: DrawnMark) => {
+  const name = [state === 'lost' && '×', count > 1 && `${count}:`, text].filter(Boolean).join(' ');
   return (
     <g className={styles['name']} color={colour} data-state={state}>
       {name && <Pill centre={centre} text={name} />}
@@ -80,7 +89,12 @@ const Stopwatch = ({ box, isQuiet, node, onMenu, timers }: StopwatchProps) => {
       aria-haspopup={only ? undefined : 'menu'}
       data-tip={label}
       data-stopwatch={isQuiet && !isChosen ? 'quiet' : 'shown'}
-      onClick={({ currentTarget }) => (only ? only.onSelect() : onMenu(currentTarget, [items]))}
+      onClick={({ currentTarget, detail }) => {
+        // The second click of a double click would fire the timer again, or close the menu.
+        if (detail > 1) return;
+        if (only) only.onSelect();
+        else onMenu(currentTarget, [items]);
+      }}
     >
       <Timer />
     </button>
@@ -89,13 +103,13 @@ const Stopwatch = ({ box, isQuiet, node, onMenu, timers }: StopwatchProps) => {
 
 /** The messages that wait on their links, and the nodes' timers, as buttons over the stage. */
 export const ByHand = ({ layout, scale, texts, markStore, arrowLayer }: ByHandProps) => {
-  const { messages, stopwatches } = usePicture(layout, texts, useStore(markStore));
+  const { marks, stopwatches } = usePicture(layout, texts, useStore(markStore));
   const [pointed, setPointed] = useState<MessageId | null>(null);
   const [menu, setMenu] = useState<{ anchor: HTMLElement; groups: MenuGroups } | null>(null);
   const openMenu: OpenMenu = (anchor, groups) =>
     setMenu(menu?.anchor === anchor ? null : { anchor, groups });
-  const routes = messages.filter(({ state }) => state !== 'delivered');
-  const lit = routes.find(({ id, state }) => id === pointed && state !== 'lost');
+  const routes = marks.filter(({ principal }) => principal.state !== 'delivered');
+  const lit = routes.find(({ id, principal }) => id === pointed && principal.state !== 'lost');
   return (
     <>
       {createPortal(
@@ -116,7 +130,7 @@ export const ByHand = ({ layout, scale, texts, markStore, arrowLayer }: ByHandPr
         role="group"
         aria-label="Waiting messages and timers"
       >
-        {messages.map((each) => (
+        {marks.map((each) => (
           <MessageButton
             key={each.id}
             drawn={each}

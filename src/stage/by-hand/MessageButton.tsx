@@ -5,50 +5,74 @@ import { useOwnSession } from '../../session/store.ts';
 import type { MenuGroups } from '../../ui/Menu.tsx';
 import type { Point } from '../layout/geometry.ts';
 import styles from './ByHand.module.css';
-import type { DrawnMessage } from './use-picture.ts';
+import type { DrawnMark } from './compose-picture.ts';
+import {
+  actionOn,
+  crowdMenu,
+  duplicateMenu,
+  messageMenu,
+  nameCrowd,
+  nameMessage,
+} from './message-menus.ts';
 
 interface MessageButtonProps {
-  readonly drawn: DrawnMessage;
+  readonly drawn: DrawnMark;
   readonly onPoint: (isPointedAt: boolean) => void;
   readonly onMenu: (anchor: HTMLElement, groups: MenuGroups) => void;
 }
 
-/** A message on its link: a button while it waits, then a cross or a flight to its receiver. */
-export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) => {
-  const own = useOwnSession();
-  const { colour, id, isNext, lane, message, name, place, state } = drawn;
-  const { box, centre, text } = place;
-  const offsetTo = ({ x, y }: Point): string => `${x - centre.x}px ${y - centre.y}px`;
+const styleOf = ({ colour, lanes: [first], place: { box, centre } }: DrawnMark): CSSProperties => {
+  const offsetTo = ({ x, y }: Point = centre): string => `${x - centre.x}px ${y - centre.y}px`;
   // The cast admits custom properties.
-  const style = {
+  return {
     left: box.left,
     top: box.top,
     width: box.right - box.left,
     height: box.bottom - box.top,
     '--colour': colour,
-    '--sender': offsetTo(lane.start),
-    '--receiver': offsetTo(lane.end),
+    '--sender': offsetTo(first?.lane.start),
+    '--receiver': offsetTo(first?.lane.end),
   } as CSSProperties;
+};
+
+/** A cross, or else an arrow towards a single receiver and the count of a crowd. */
+const Icons = ({ count, lanes: [first, second], principal }: DrawnMark) =>
+  principal.state === 'lost' ? (
+    <X />
+  ) : (
+    <>
+      {!second && <ArrowRight style={{ rotate: `${first?.lane.degrees}deg` }} />}
+      {count > 1 && <b className={styles['count']}>{count}</b>}
+    </>
+  );
+
+/** A message on its link: a button while it waits, then a cross or a flight to its receiver. A crowd's button opens a list. */
+export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) => {
+  const session = useOwnSession();
+  const { isNext, members, place, principal } = drawn;
+  const { state } = principal;
   const face = (
     <>
-      {state === 'lost' ? <X /> : <ArrowRight style={{ rotate: `${lane.degrees}deg` }} />}
-      {text && <span>{text}</span>}
+      <Icons {...drawn} />
+      {place.text && <span>{place.text}</span>}
     </>
   );
   if (state === 'lost' || state === 'delivered')
     return (
-      <div className={styles['message']} style={style} data-by-hand={state} aria-hidden>
+      <div className={styles['message']} style={styleOf(drawn)} data-by-hand={state} aria-hidden>
         <span className={styles['face']}>{face}</span>
       </div>
     );
-  const deliver = (): void => void own.intervene(deliveryOf(message));
-  const drop = (): void => void own.intervene({ kind: 'drop', message: id });
-  const duplicate = (): void => void own.intervene({ kind: 'duplicate', message: id });
-  const label = `Deliver ${name}${state === 'stale' ? ' (stale)' : ''}`;
+  const isCrowd = members.length > 1;
+  const drop = (): void => void session.intervene(actionOn('drop', principal));
+  const openList = (anchor: HTMLElement): void => onMenu(anchor, crowdMenu(session, members));
+  const label = isCrowd
+    ? nameCrowd(members)
+    : `Deliver ${nameMessage(principal)}${state === 'stale' ? ' (stale)' : ''}`;
   return (
     <div
       className={styles['message']}
-      style={style}
+      style={styleOf(drawn)}
       data-by-hand={state}
       data-next={isNext}
       onPointerEnter={() => onPoint(true)}
@@ -58,42 +82,49 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
         type="button"
         className={styles['face']}
         // Voice control finds a button by its visible words.
-        aria-label={label.includes(text) ? label : `${label}, shown as ${text}`}
-        aria-keyshortcuts="Delete"
-        data-tip={text === drawn.label && state !== 'stale' ? undefined : label}
-        // The second click of a double click would land on the reply.
-        onClick={({ detail }) => detail < 2 && deliver()}
+        aria-label={label.includes(place.text) ? label : `${label}, shown as ${place.text}`}
+        aria-keyshortcuts={isCrowd ? undefined : 'Delete'}
+        aria-haspopup={isCrowd ? 'menu' : undefined}
+        data-tip={
+          place.text === principal.label && !isCrowd && state !== 'stale' ? undefined : label
+        }
+        onClick={({ currentTarget, detail }) => {
+          // The second click of a double click would land on the reply, or close the list.
+          if (detail > 1) return;
+          if (isCrowd) openList(currentTarget);
+          else session.intervene(deliveryOf(principal.message));
+        }}
         onFocus={() => onPoint(true)}
         onBlur={() => onPoint(false)}
         onKeyDown={(event) => {
           if (event.key !== 'Delete' && event.key !== 'Backspace') return;
           event.preventDefault();
           event.stopPropagation();
-          drop();
+          if (isCrowd) openList(event.currentTarget);
+          else drop();
         }}
         onContextMenu={(event) => {
           event.preventDefault();
-          onMenu(event.currentTarget, [
-            [
-              { label: 'Deliver', onSelect: deliver },
-              { label: 'Drop', shortcut: 'Delete', onSelect: drop },
-              { label: 'Duplicate', onSelect: duplicate },
-            ],
-          ]);
+          onMenu(
+            event.currentTarget,
+            isCrowd ? duplicateMenu(session, members) : messageMenu(session, principal),
+          );
         }}
       >
         {face}
       </button>
-      <button
-        type="button"
-        className={styles['drop']}
-        tabIndex={-1}
-        aria-label={`Drop ${name}`}
-        data-tip="Drop this message"
-        onClick={drop}
-      >
-        <X />
-      </button>
+      {!isCrowd && (
+        <button
+          type="button"
+          className={styles['drop']}
+          tabIndex={-1}
+          aria-label={`Drop ${nameMessage(principal)}`}
+          data-tip="Drop this message"
+          onClick={drop}
+        >
+          <X />
+        </button>
+      )}
     </div>
   );
 };

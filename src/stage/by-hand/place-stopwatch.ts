@@ -4,8 +4,18 @@ import type { StageLayout } from '../layout/layout.ts';
 import { coveredArea } from './place-messages.ts';
 
 const RADIUS = 12;
-const ANGLES_DEGREES = [45, 135, -45, -135, 0, 180, 90, -90];
-/** Weighs nearness to another server, where links and messages are, against a covered area. */
+const ANGLES_DEGREES = [45, 135, -45, -135, 0, 180, 90, -90].flatMap((degrees) => [
+  degrees,
+  degrees + 15,
+  degrees - 15,
+]);
+/** How far beyond its disc's edge a stopwatch may go, where chips and a role surround the disc. */
+const GAPS = [0, 8, 16];
+/** Covering a server's chips or role is worse than any nearness or gap. */
+const COVERING = 1_000;
+/** Weighs a gap, so that a stopwatch leaves its disc only to cover nothing. */
+const DETACHING = 100;
+/** Weighs nearness to another server, where links and messages are, against a gap. */
 const CROWDING = 20_000;
 
 /** Places a node's stopwatch on the edge of its disc or card, where it covers least and faces away from the links. */
@@ -18,13 +28,16 @@ export const placeStopwatch = (layout: StageLayout, id: NodeId, obstacles: reado
     ? [card.bottom + 6, card.top - 6].flatMap((edge) =>
         [card.left + RADIUS, card.right - RADIUS].map((side) => ({ x: side, y: edge })),
       )
-    : ANGLES_DEGREES.map((degrees) => {
-        const angle = (degrees * Math.PI) / 180;
-        return { x: x + reach * Math.cos(angle), y: y + reach * Math.sin(angle) };
-      });
+    : GAPS.flatMap((gap) =>
+        ANGLES_DEGREES.map((degrees) => {
+          const angle = (degrees * Math.PI) / 180;
+          return { x: x + (reach + gap) * Math.cos(angle), y: y + (reach + gap) * Math.sin(angle) };
+        }),
+      );
   const others = [...points].filter(([other]) => other !== id && !clients.has(other));
   const costOf = (centre: Point): number =>
-    coveredArea(boxAround(centre, RADIUS, RADIUS), obstacles, size) +
+    COVERING * coveredArea(boxAround(centre, RADIUS, RADIUS), obstacles, size) +
+    (card ? 0 : DETACHING * distance({ x, y }, centre)) +
     others.reduce((sum, [, point]) => sum + CROWDING / distance(point, centre), 0);
   const best = centres.reduce((one, other) => (costOf(other) < costOf(one) - 1 ? other : one));
   return boxAround(best, RADIUS, RADIUS);

@@ -1,0 +1,47 @@
+import { deliveryOf, listTimers, listWaiting, stopTime } from '../../narration/by-hand.ts';
+import type { Draws } from '../../sim/data/draws.ts';
+import { isServerId } from '../../sim/data/identifiers.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { messageIdOf } from '../../sim/run/record.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { restartLastCrashed } from '../actions/commands.ts';
+import { holdClients, holdsClients, takeNextMove } from '../by-hand/commands.ts';
+import { sendMainRequest } from './main-request.ts';
+import { type FreePlay, openFreePlay } from './open-free-play.ts';
+
+/** Opens a protocol's free play, and stops time. */
+export const openByHand = async (
+  protocol: Protocol,
+  settings: Partial<Scenario> = {},
+): Promise<FreePlay> => {
+  const play = await openFreePlay(protocol, undefined, settings);
+  play.session.interveneAll(stopTime(play.run()));
+  return play;
+};
+
+/** Does one of the things that a user can do on the stage while time stands still. */
+export const takeRandomMove = (play: FreePlay, draws: Draws): void => {
+  const { run, session } = play;
+  const waiting = listWaiting(run()).map(({ message }) => message);
+  const timers = listTimers(run());
+  const act = (action: () => Intervention) => () => session.intervene(action());
+  const onMessage = (kind: 'drop' | 'duplicate') =>
+    act(() => ({ kind, message: messageIdOf(draws.oneOf(waiting)) }));
+  const ifWaiting = (weight: number): number => (waiting.length > 0 ? weight : 0);
+  const node = draws.oneOf(run().world.nodeIds.filter(isServerId));
+  draws
+    .weighted<{ readonly weight: number; readonly take: () => unknown }>([
+      { weight: 10, take: () => takeNextMove(session) },
+      { weight: 4, take: () => sendMainRequest(play) },
+      { weight: ifWaiting(12), take: act(() => deliveryOf(draws.oneOf(waiting))) },
+      { weight: ifWaiting(2), take: act(() => ({ kind: 'deliverAll' })) },
+      { weight: ifWaiting(1), take: onMessage('drop') },
+      { weight: ifWaiting(1), take: onMessage('duplicate') },
+      { weight: timers.length > 0 ? 2 : 0, take: act(() => draws.oneOf(timers).action) },
+      { weight: 1, take: act(() => ({ kind: 'kill', node })) },
+      { weight: 2, take: () => restartLastCrashed(session) },
+      { weight: 1, take: () => holdClients(session, !holdsClients(run())) },
+    ])
+    .take();
+};

@@ -1,0 +1,96 @@
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import { textWidth } from '../labels/text-fit.ts';
+import { type Box, boxAround, type Lane, type Point } from '../layout/geometry.ts';
+import { pointOn } from '../links/lanes.ts';
+
+/** The height of a message's button, and the width of one without a text. */
+const HEIGHT = 26;
+/** The room for its icon and its margins. */
+const PADDING = 30;
+const COUNT_WIDTH = 18;
+
+/** A message waits nearer its receiver if there is room, so that a fan is spread out. */
+const SHARES = [0.6, 0.5, 0.7, 0.4, 0.8, 0.3, 0.88, 0.2, 0.12];
+/** The mark of a whole broadcast stays near its sender, where its arrows meet. */
+const BROADCAST_SHARES = [0.2, 0.12, 0.3];
+/** How far a button slides off its link's middle, which still passes through it. */
+const SLIDES = [0, 0.5, -0.5, 1, -1];
+/** The gaps and angles from its link at which a button may stand aside. */
+const GAPS = [6, 14, 26, 40, 56, 76, 100];
+const MAX_NEAR_GAP = 40;
+const TURNS_DEGREES = [-90, 90, -60, 60, -120, 120, -35, 35, -145, 145];
+const ASIDE_SHARES = [0.5, 0.3, 0.7, 0.12, 0.88];
+
+/** The link to one receiver of a mark's messages. */
+export interface MarkLane {
+  readonly to: NodeId;
+  readonly lane: Lane;
+}
+
+/** A position of a mark's button, with the text that fits there. */
+export interface MarkPlace {
+  readonly centre: Point;
+  readonly box: Box;
+  /** The form of the label that it shows, or nothing. */
+  readonly form: string;
+  /** That form, with the receiver if the button stands far from its link. */
+  readonly text: string;
+  /** The number of messages for which it has room. */
+  readonly count: number;
+  /** Its point on the link, if it stands aside. */
+  readonly anchor?: Point;
+}
+
+/** The parts of a mark that decide where it can go. */
+interface Placeable {
+  /** A mark has several lanes if it is a whole broadcast. */
+  readonly lanes: readonly MarkLane[];
+  readonly count: number;
+}
+
+/** Returns half the width of a button. A crowd's count stands beside the arrow, or in its place for a broadcast. */
+const halfWidthOf = ({ count, lanes }: Placeable, text: string): number =>
+  ((text ? textWidth(text) + PADDING : HEIGHT) +
+    (count > 1 && lanes.length === 1 ? COUNT_WIDTH : 0)) /
+  2;
+
+/** Lists the places at which a mark's link passes through it, best first. */
+export const placesOnLink = (mark: Placeable, form: string): readonly MarkPlace[] => {
+  const { count, lanes } = mark;
+  const half = halfWidthOf(mark, form);
+  return SLIDES.flatMap((slide) =>
+    (lanes.length > 1 ? BROADCAST_SHARES : SHARES).flatMap((share) =>
+      lanes.map(({ lane }) => {
+        const { x, y } = pointOn(lane, share);
+        const isSteep = Math.abs(lane.end.y - lane.start.y) > Math.abs(lane.end.x - lane.start.x);
+        const centre = isSteep
+          ? { x: x + slide * (half - HEIGHT / 3), y }
+          : { x, y: y + (slide * HEIGHT) / 2 };
+        return { centre, count, form, text: form, box: boxAround(centre, half, HEIGHT / 2) };
+      }),
+    ),
+  );
+};
+
+/** Lists the places beside a mark's link, nearest first. Far from its link, a label also names a single receiver. */
+export const placesAside = (mark: Placeable, form: string): readonly MarkPlace[] => {
+  const { count, lanes } = mark;
+  return GAPS.flatMap((gap) =>
+    lanes.flatMap(({ lane, to }) => {
+      const isFar = gap > MAX_NEAR_GAP && lanes.length === 1 && form !== '';
+      const text = isFar ? `${form} to ${to}` : form;
+      const half = halfWidthOf(mark, text);
+      return (lanes.length > 1 ? [0.08] : ASIDE_SHARES).flatMap((share) =>
+        TURNS_DEGREES.map((turn) => {
+          const anchor = pointOn(lane, share);
+          const angle = ((lane.degrees + turn) * Math.PI) / 180;
+          const centre = {
+            x: anchor.x + Math.cos(angle) * (gap + half),
+            y: anchor.y + Math.sin(angle) * (gap + HEIGHT / 2),
+          };
+          return { anchor, centre, count, form, text, box: boxAround(centre, half, HEIGHT / 2) };
+        }),
+      );
+    }),
+  );
+};

@@ -1,0 +1,31 @@
+import { groupBy } from 'es-toolkit/array';
+import type { MessageShown } from '../../narration/by-hand.ts';
+
+/** A broadcast with fewer receivers than this is no crowd. */
+const MIN_CROWD = 3;
+
+/** Identifies the broadcast of a message. The messages that one step sends with one label have the same key. */
+export const broadcastOf = ({ label, message: { cause, from } }: MessageShown): string =>
+  `${from} ${cause} ${label}`;
+
+const isWaiting = ({ state }: MessageShown): boolean => state === 'waiting' || state === 'stale';
+
+/**
+ * Divides messages among the marks that show them, oldest first. A broadcast that no receiver answers is one mark,
+ * and so are the other messages that wait on one link. A lost or delivered message has a mark of its own.
+ */
+export const groupMessages = (
+  messages: readonly MessageShown[],
+): readonly (readonly MessageShown[])[] => {
+  const broadcasts = groupBy(messages.filter(isWaiting), broadcastOf);
+  const onlyInforms = (broadcast: readonly MessageShown[] = []): boolean =>
+    new Set(broadcast.map(({ message }) => message.to)).size >= MIN_CROWD &&
+    broadcast.every(({ isAnswered }) => !isAnswered);
+  const markOf = (each: MessageShown, index: number): string => {
+    if (!isWaiting(each)) return `message ${index}`;
+    return onlyInforms(broadcasts[broadcastOf(each)])
+      ? `broadcast ${broadcastOf(each)}`
+      : `link ${each.message.from} ${each.message.to}`;
+  };
+  return Object.values(groupBy(messages, markOf));
+};

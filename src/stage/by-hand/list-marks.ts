@@ -1,0 +1,74 @@
+import { uniqBy } from 'es-toolkit/array';
+import { messageColour } from '../../kit/figures/colours.ts';
+import { listMessagesShown, type MessageShown, nextMoveOf } from '../../narration/by-hand.ts';
+import { messageIdOf } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { cssColour } from '../../ui/epoch.ts';
+import type { StageLayout } from '../layout/layout.ts';
+import { laneBetween } from '../links/lanes.ts';
+import type { StageView } from '../stage-view.ts';
+import { broadcastOf, groupMessages } from './group-messages.ts';
+import type { MarkRequest } from './place-messages.ts';
+import { listShortLabels } from './short-labels.ts';
+
+/** Further marks appear as the messages of these are delivered. */
+const MAX_MARKS = 40;
+
+/** One message on the stage, or a crowd of waiting ones that opens into a list. */
+export interface MessageMark extends MarkRequest {
+  /** Oldest first. */
+  readonly members: readonly MessageShown[];
+  /** The member whose label, colour and state the mark shows. */
+  readonly principal: MessageShown;
+  readonly colour: string;
+}
+
+/** Lists the marks of the messages that a run by hand shows. */
+export const listMarks = (
+  run: Run,
+  { palette }: StageView,
+  layout: StageLayout,
+): readonly MessageMark[] => {
+  const move = nextMoveOf(run)?.action;
+  const isNext = ({ message }: MessageShown): boolean =>
+    move?.kind === 'deliverNow' && move.message === messageIdOf(message);
+  const isMinor = ({ message, state }: MessageShown): boolean => {
+    const { family, isRoutine = family === 'heartbeat' } = run.protocol.describeMessage(
+      message.message,
+    );
+    return isRoutine || state !== 'waiting';
+  };
+  const messages = listMessagesShown(run).filter(
+    ({ message: { from, to } }) => layout.points.has(from) && layout.points.has(to),
+  );
+  const descriptionOf = ({ message }: MessageShown) =>
+    run.protocol.describeMessage(message.message);
+  const labels = uniqBy(
+    messages.filter(({ state }) => state !== 'delivered').map(descriptionOf),
+    ({ label }) => label,
+  );
+  const groups = groupMessages(messages).filter(
+    (members, index) => index < MAX_MARKS || members.some(isNext),
+  );
+  return groups.flatMap((members): MessageMark | [] => {
+    // On a link, the newest message says most about what is going on.
+    const principal = members.findLast((each) => !isMinor(each)) ?? members.at(-1);
+    if (principal === undefined || members[0] === undefined) return [];
+    const { from, lossReason } = principal.message;
+    const receivers = [...new Set(members.map((each) => each.message.to))];
+    const forms =
+      lossReason === 'receiver-down' ? [] : listShortLabels(descriptionOf(principal), labels);
+    return {
+      id: messageIdOf(members[0].message),
+      members,
+      principal,
+      forms,
+      count: members.length,
+      broadcast: broadcastOf(principal),
+      lanes: receivers.map((to) => ({ to, lane: laneBetween(layout, from, to) })),
+      isMinor: isMinor(principal),
+      isNext: members.some(isNext),
+      colour: cssColour(messageColour(descriptionOf(principal)), palette),
+    };
+  });
+};

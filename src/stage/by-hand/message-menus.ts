@@ -1,0 +1,70 @@
+import { deliveryOf, type MessageShown } from '../../narration/by-hand.ts';
+import type { Session } from '../../session/store.ts';
+import { messageIdOf } from '../../sim/run/record.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import type { MenuGroups, MenuItem } from '../../ui/Menu.tsx';
+
+/** Returns the action that drops a waiting message, or sends a copy of it. */
+export const actionOn = (kind: 'drop' | 'duplicate', { message }: MessageShown): Intervention => ({
+  kind,
+  message: messageIdOf(message),
+});
+
+/** Names a message with its ends: `COMMIT from n1 to n2`. */
+export const nameMessage = ({ label, message: { from, to } }: MessageShown): string =>
+  `${label} from ${from} to ${to}`;
+
+/** Names the button of a crowd: `4 messages from n2: ACCEPTED (1, A) to n1, n3, n4, n5`. */
+export const nameCrowd = (members: readonly MessageShown[]): string => {
+  const list = (pick: (each: MessageShown) => string): string =>
+    [...new Set(members.map(pick))].join(', ');
+  return `${members.length} messages from ${list(({ message }) => message.from)}: ${list(({ label }) => label)} to ${list(({ message }) => message.to)}`;
+};
+
+/** Returns the menu of one waiting message. */
+export const messageMenu = (session: Session, shown: MessageShown): MenuGroups => [
+  [
+    { label: 'Deliver', onSelect: () => session.intervene(deliveryOf(shown.message)) },
+    {
+      label: 'Drop',
+      shortcut: 'Delete',
+      onSelect: () => session.intervene(actionOn('drop', shown)),
+    },
+    { label: 'Duplicate', onSelect: () => session.intervene(actionOn('duplicate', shown)) },
+  ],
+];
+
+/** Lists an action for each message of a crowd. Messages that read the same are numbered, oldest first. */
+const listItems = (
+  session: Session,
+  members: readonly MessageShown[],
+  verb: string,
+  actionOf: (shown: MessageShown) => Intervention,
+): readonly MenuItem[] => {
+  const names = members.map(({ label, message }) => `${label} to ${message.to}`);
+  return members.map((shown, index) => {
+    const number = names.slice(0, index + 1).filter((name) => name === names[index]).length;
+    return {
+      label: `${verb} ${names[index]}${number > 1 ? `, no. ${number}` : ''}`,
+      detail: shown.state === 'stale' ? 'stale' : undefined,
+      onSelect: () => session.intervene(actionOf(shown)),
+    };
+  });
+};
+
+/** Returns the list into which a crowd opens. */
+export const crowdMenu = (session: Session, members: readonly MessageShown[]): MenuGroups => [
+  listItems(session, members, 'Deliver', ({ message }) => deliveryOf(message)),
+  [
+    ...listItems(session, members, 'Drop', (shown) => actionOn('drop', shown)),
+    {
+      label: members.length > 2 ? `Drop all ${members.length}` : 'Drop both',
+      onSelect: () => session.interveneAll(members.map((shown) => actionOn('drop', shown))),
+    },
+  ],
+];
+
+/** Returns the menu that a right click on a crowd opens. */
+export const duplicateMenu = (session: Session, members: readonly MessageShown[]): MenuGroups => [
+  listItems(session, members, 'Duplicate', (shown) => actionOn('duplicate', shown)),
+];
