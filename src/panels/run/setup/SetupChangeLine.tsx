@@ -5,8 +5,8 @@ import { comparedUntil } from '../../analyse/comparison/compare-rule.ts';
 import { Prose } from '../../common/Prose.tsx';
 import styles from './SetupChangeLine.module.css';
 
-/** The line below the caption that says what a change of setup did, and how the run ended before. */
-export const SetupChangeLine = () => {
+/** The line below the caption that says what a change of setup did, and how the run ended before. It can also stand in the caption's place. */
+export const SetupChangeLine = ({ isCaption = false }: { readonly isCaption?: boolean }) => {
   const own = useOwnSession();
   const protocol = useSession(({ run }) => run?.protocol);
   const change = useSession((state) => state.setupChange);
@@ -33,7 +33,7 @@ export const SetupChangeLine = () => {
         : comparedUntil(after, atMicros),
     });
   return (
-    <p className={styles['line']}>
+    <p className={styles['line']} data-caption={isCaption}>
       <Prose text={isAtEnding ? text.atEnding : text.meanwhile} />{' '}
       <span className={styles['actions']} data-unspoken>
         {text.isComparable && (
