@@ -59,6 +59,8 @@ const addDelayedEvent = (context: Context, { event, id }: Raise, timers: AfterTi
   return timer;
 };
 
+const toMicros = (millis: number): number => Math.max(0, Math.round(millis * 1000));
+
 /** Sets the timer of an `after` or of a delayed `raise`. */
 export const schedule = (context: Context, raise: Raise, timers: AfterTimers): void => {
   const { delay, event } = raise;
@@ -68,9 +70,11 @@ export const schedule = (context: Context, raise: Raise, timers: AfterTimers): v
     throw new InvariantError(
       `The delay of "${afterTimer ?? event.type}" is ${formatValue(delay)}. It must be a number of milliseconds.`,
     );
+  const { longestDelayMillis } = context.node;
+  context.node.longestDelayMillis = null;
   context.node.setTimer(
     afterTimer ?? addDelayedEvent(context, raise, timers),
-    Math.max(0, Math.round(delay * 1000)),
+    longestDelayMillis === null ? toMicros(delay) : [toMicros(delay), toMicros(longestDelayMillis)],
   );
 };
 

@@ -1,7 +1,7 @@
 /* A small `produce`, after Immer's. Unlike the drafts of a whole step, it takes data that is not frozen, and freezes nothing. */
 import { isObject } from '../../sim/data/type-guards.ts';
 import { deepCopy } from '../node/drafts.ts';
-import { isDeepEqual } from '../node/values.ts';
+import { childrenOf, isSameList } from '../node/values.ts';
 
 /** An array or a plain object, by its indexes or names. */
 type Slots = Record<string, unknown>;
@@ -11,6 +11,12 @@ const isPlain = (value: unknown): value is Slots =>
 
 const copySlots = (slots: Slots): Slots =>
   Array.isArray(slots) ? ([...slots] as never) : { ...slots };
+
+const isEqual = (one: unknown, other: unknown): boolean =>
+  isObject(one) &&
+  isObject(other) &&
+  Object.getPrototypeOf(one) === Object.getPrototypeOf(other) &&
+  isSameList(childrenOf(one), childrenOf(other), isEqual);
 
 const hasSameSlots = (one: Slots, other: Slots): boolean => {
   const keys = Object.keys(one);
@@ -37,7 +43,7 @@ export const produce = <Value extends object>(
     if (!isPlain(original)) {
       // The methods of Map and Set do not work through a proxy.
       const copy = deepCopy(original);
-      finishers.set(copy, () => (isDeepEqual(copy, original) ? original : copy));
+      finishers.set(copy, () => (isEqual(copy, original) ? original : copy));
       return copy;
     }
     const before = copySlots(original);
@@ -53,7 +59,13 @@ export const produce = <Value extends object>(
       },
     });
     finishers.set(draft, () => {
-      for (const key of Object.keys(copy)) if (!isUntouched(key)) copy[key] = finish(copy[key]);
+      for (const key of Object.keys(copy)) {
+        if (isUntouched(key)) continue;
+        // Assigning an equal value is no change, and so causes no write to disk.
+        const isReplaced = !finishers.has(copy[key]);
+        const next = finish(copy[key]);
+        copy[key] = isReplaced && isEqual(next, before[key]) ? before[key] : next;
+      }
       return hasSameSlots(copy, before) ? original : copy;
     });
     return draft;

@@ -64,7 +64,7 @@ type ListsIn<Context> = {
  * @example always: { guard: quorum('votes'), target: 'leader' }
  */
 export const quorum = <Context extends MachineContext>(
-  list: unknown extends Context[string] ? string : NoInfer<ListsIn<Context>>,
+  list: string extends keyof Context ? string : NoInfer<ListsIn<Context>>,
   size: QuorumRule['size'] = 'majority',
 ): ((args: { readonly context: Context }) => boolean) => {
   invariant(

@@ -16,8 +16,10 @@ import {
 import { stateValueOf } from '../../sim/machine/statechart.ts';
 import { Run } from '../../sim/run/run.ts';
 import { checkedDriver } from '../../sim/testing/checked-driver.ts';
+import { serverIds } from '../../sim/world/nodes.ts';
 import { defineProtocol } from '../protocol/define-protocol.ts';
 import { differenceWarnings } from './differences.ts';
+import { randomDelay } from './random-delay.ts';
 
 const start = (config: object, { options = {}, scenario = {} } = {}): Run => {
   const protocol = defineProtocol({ id: 'chart', machine: createMachine(config), ...options });
@@ -292,3 +294,19 @@ it.each([[['stateValue']], [{ stateValue: 'always' }]])(
     ]);
   },
 );
+
+it('draws a random delay for each timer, and leaves the next timer fixed', () => {
+  const machine = createMachine(
+    { after: { timeout: {}, 500: {} } },
+    { delays: { timeout: randomDelay(150, 300) } },
+  );
+  const run = start({}, { options: { machine }, scenario: { nodes: 9 } });
+  const millisOf = (timer: string) =>
+    serverIds(run.scenario).map(
+      (id) => run.world.node(id).timers.find(({ name }) => name === timer).firesAtMicros / 1000,
+    );
+  expect(new Set(millisOf('timeout')).size).toBe(9);
+  expect(millisOf('timeout').every((millis) => millis >= 150 && millis <= 300)).toBe(true);
+  expect(new Set(millisOf('after500'))).toEqual(new Set([500]));
+  expect(() => randomDelay(300, 150)).toThrow(/shortest and then the longest/);
+});

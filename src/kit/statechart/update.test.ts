@@ -64,6 +64,13 @@ describe('update', () => {
     expect(after.table.b).toBe(before.table.b);
   });
 
+  it('takes an equal value for no change, but not one of another kind', () => {
+    const assignAll = update((my) => void Object.assign(my, { ...createState(), empty: {} }));
+    const { before, after } = run({ ...createState(), empty: [] }, assignAll);
+    for (const name of ['log', 'table', 'map', 'set']) expect(after[name]).toBe(before[name]);
+    expect(after.empty).toEqual({});
+  });
+
   it('clears a deleted field', () => {
     expect(
       run(
