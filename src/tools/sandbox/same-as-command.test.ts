@@ -30,7 +30,9 @@ const inManual = ['api', 'write-a-protocol'].flatMap((page) =>
 );
 
 const FILES = [
-  ...readdirSync('src/examples').map((name) => [name, read(`src/examples/${name}`)]),
+  ...readdirSync('src/examples', { recursive: true })
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => [name, read(`src/examples/${name}`)]),
   ...inManual,
   ['the file of "quorate new"', protocolTemplate('mine')],
   ['the starter', STARTER],
@@ -76,7 +78,7 @@ const resultOf = (protocol: Protocol, scenario: Scenario) => {
     fingerprint: run.fingerprint(),
     state,
     description: { ...protocol.describeNode(state) },
-    holdings: [holdings?.copies, holdings?.ownsKey('x'), holdings?.ownsKey('y')],
+    holdings: [holdings?.copies, holdings?.ownsKey?.('x'), holdings?.ownsKey?.('y')],
     verdicts: judgeRun(run).map(({ id, sentence, status }) => [id, status, sentence]),
     captions: listRunStops(run).map(({ text }) => text),
   };

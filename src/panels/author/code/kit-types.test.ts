@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import * as kit from '../../../kit/index.ts';
 import { STARTER } from '../../../session/own/starter.ts';
@@ -22,6 +22,26 @@ describe('the type checker of Write your own', () => {
   it.each(['election', 'flooding', 'quorum-register'])('accepts the example %s', async (name) =>
     expect(await errorsIn(readFileSync(`src/examples/${name}.ts`, 'utf8'))).toEqual([]),
   );
+
+  it.each(readdirSync('src/examples/machines'))('accepts the machine %s', async (file) =>
+    expect(await errorsIn(readFileSync(`src/examples/machines/${file}`, 'utf8'))).toEqual([]),
+  );
+
+  it.each([
+    ["quorum('votes'),", "quorum('currentTerm'),", /^'currentTerm': /],
+    ["update('VoteGranted', (my, { from })", 'update((my, { from })', /^from: /],
+    ["when('RequestVote',", "when('RequestVot',", /^'RequestVot': /],
+    [
+      'update((my) => {\n      my.termsLed.push(my.currentTerm);\n    })',
+      'update(() => ({ votes: [] }))',
+      /votes/,
+    ],
+  ])('reports %s changed to %s in a machine', async (right, wrong, expected) => {
+    const source = readFileSync('src/examples/machines/raft-election.ts', 'utf8');
+    expect(await errorsIn(source.replace(right, wrong))).toContainEqual(
+      expect.stringMatching(expected),
+    );
+  });
 
   it.each([
     ['node.broadcast(', 'node.broadcst(', /^broadcst: .*Did you mean 'broadcast'/],

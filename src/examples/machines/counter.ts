@@ -1,0 +1,140 @@
+// A grow-only counter (G-counter), a state-based CRDT after Shapiro et
+// al. Each server adds only to its own entry, and the value is the sum
+// of all entries. No request waits for another server, so a read may be
+// stale. There is one counter, x, and it cannot decrease.
+// `my` is a server's own variables, and `my.node` sends its messages.
+import {
+  defineProtocol,
+  done,
+  failed,
+  found,
+  invariant,
+  type MachineTypes,
+  type NodeId,
+  setup,
+  update,
+  when,
+} from 'quorate';
+
+type Counts = Record<NodeId, number>; // One entry for each server.
+
+type State = {
+  counts: Counts;
+  lastRequest: Map<NodeId, number>; // Each client's last addition here.
+};
+
+type Message = { type: 'Gossip'; counts: Counts };
+
+const total = (counts: Counts): number =>
+  Object.values(counts).reduce((sum, count) => sum + count, 0);
+
+const machine = setup({
+  types: {} as MachineTypes<{ state: State; message: Message }>,
+  delays: { gossipInterval: 200 },
+  guards: {
+    isRead: when('request', (_, { operation }) => {
+      return operation.kind === 'get' && operation.key === 'x';
+    }),
+    isIncrement: when('request', (_, { operation }) => {
+      if (operation.kind !== 'add') return false;
+      return operation.key === 'x' && operation.amount >= 0;
+    }),
+  },
+  actions: {
+    increment: update('request', (my, { request, operation }) => {
+      // Unlike a merge, an addition must not be applied twice.
+      const last = my.lastRequest.get(request.client) ?? 0;
+      if (operation.kind !== 'add' || request.sequence <= last) return;
+      my.lastRequest.set(request.client, request.sequence);
+      const { id } = my.node;
+      my.counts[id] = (my.counts[id] ?? 0) + operation.amount;
+      my.node.reply(request, done);
+    }),
+    gossip: ({ context: my }) => {
+      my.node.broadcast({ type: 'Gossip', counts: my.counts });
+    },
+    // The maximum is commutative, associative and idempotent, so
+    // gossip may arrive late, twice or in any order.
+    merge: update('Gossip', (my, { counts }) => {
+      for (const [id, theirs] of Object.entries(counts)) {
+        const mine = my.counts[id] ?? 0;
+        // Try: mine + theirs in place of the maximum. Increment, play
+        // for a second, and then read.
+        my.counts[id] = Math.max(mine, theirs);
+      }
+    }),
+  },
+}).createMachine({
+  context: ({ input }) => ({
+    node: input.node,
+    counts: {},
+    lastRequest: new Map(),
+  }),
+  initial: 'running',
+  states: {
+    running: {
+      after: {
+        gossipInterval: {
+          target: 'running',
+          reenter: true,
+          actions: 'gossip',
+        },
+      },
+      on: {
+        Gossip: {
+          actions: 'merge',
+          description: 'It takes the maximum of each entry.',
+        },
+        // The first transition whose guard holds is taken.
+        request: [
+          {
+            guard: 'isIncrement',
+            actions: 'increment',
+            description: 'It adds to its own entry only.',
+          },
+          {
+            guard: 'isRead',
+            description: 'The value is the sum of all entries.',
+            actions: ({ context: my, event: { request } }) => {
+              my.node.reply(request, found(String(total(my.counts))));
+            },
+          },
+          {
+            actions: ({ context: my, event: { request } }) => {
+              my.node.reply(
+                request,
+                failed('there is only a growing x'),
+              );
+            },
+          },
+        ],
+      },
+    },
+  },
+});
+
+export default defineProtocol<typeof machine>({
+  id: 'my-counter',
+  title: 'My counter',
+  machine,
+  cluster: { size: 3 },
+  // These are on disk before a message leaves, and survive a crash.
+  durable: ['counts', 'lastRequest'],
+  replicas: { fields: ['counts'] },
+  // Both are guaranteed under crashes and all network faults.
+  specification: 'counter', // Reads invent nothing, and they converge.
+  invariants: [
+    invariant(
+      'never-ahead-of-owner',
+      (nodes) =>
+        nodes.every(({ id, state: owner }) => {
+          const copies = nodes.map(({ state }) => state.counts[id] ?? 0);
+          return Math.max(...copies) === (owner.counts[id] ?? 0);
+        }),
+      { label: 'Counted more than was added' },
+    ),
+  ],
+  presentation: {
+    describeNode: { items: (my) => [`x=${total(my.counts)}`] },
+  },
+});

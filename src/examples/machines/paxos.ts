@@ -1,0 +1,239 @@
+// Single-decree Paxos, after Lamport's "Paxos Made Simple".
+// Every server is an acceptor, and proposes when a client asks it.
+// A value is chosen once a majority has accepted it in one ballot,
+// even if nobody knows. Here only its proposer learns that: there are
+// no other learners. Refusals are silent, and the client retries.
+// `my` is a server's own variables, and `my.node` sends its messages.
+import {
+  and,
+  anyMessage,
+  defineProtocol,
+  found,
+  invariant,
+  type MachineTypes,
+  type NodeId,
+  quorum,
+  type RequestId,
+  setup,
+  update,
+  when,
+} from 'quorate';
+
+type Proposal = { ballot: number; value: string };
+
+type State = {
+  // The acceptor:
+  promised: number; // It accepts no lower ballot.
+  accepted: Proposal | null; // The last proposal that it accepted.
+  // The proposer:
+  request: RequestId | null;
+  ballot: number; // The paper's proposal number n.
+  value: string;
+  highest: Proposal | null; // The highest that a promise has reported.
+  promises: NodeId[];
+  acceptances: NodeId[];
+  learned: Proposal | null; // The first that it knew to be chosen.
+};
+
+type Message = { ballot: number } & (
+  | { type: 'Prepare' }
+  | { type: 'Promise'; accepted: Proposal | null }
+  | { type: 'Accept'; value: string }
+  | { type: 'Accepted' }
+);
+
+type Types = MachineTypes<{ state: State; message: Message }>;
+
+// No two proposers share a ballot. Of five servers, n1 uses 1, 6, 11
+// and so on, and n2 uses 2, 7, 12 and so on.
+const nextBallot = ({ node, promised }: Types['context']): number => {
+  const servers = node.peers.length + 1;
+  let ballot = node.index + 1;
+  while (ballot <= promised) ballot += servers;
+  return ballot;
+};
+
+const machine = setup({
+  types: {} as Types,
+  delays: { timeout: 300 },
+  guards: {
+    mayPromise: when('Prepare', (my, { ballot }) => {
+      return ballot > my.promised;
+    }),
+    mayAccept: when('Accept', (my, { ballot }) => {
+      return ballot >= my.promised;
+    }),
+    sameBallot: when(anyMessage, (my, { ballot }) => {
+      return ballot === my.ballot;
+    }),
+    enoughPromises: quorum('promises'),
+    valueReported: ({ context: my }) => my.highest !== null,
+  },
+  actions: {
+    // Phase 1a
+    prepare: update('request', (my, { request, operation }) => {
+      my.request = request;
+      if (operation.kind === 'propose') my.value = operation.value;
+      my.ballot = nextBallot(my);
+      my.node.broadcast({ type: 'Prepare', ballot: my.ballot });
+      // Its own acceptor promises without a message.
+      my.promised = my.ballot;
+      my.highest = my.accepted;
+      my.promises = [my.node.id];
+    }),
+    // Phase 1b
+    promise: update('Prepare', (my, { from, ballot }) => {
+      my.promised = ballot;
+      const { accepted } = my;
+      my.node.send(from, { type: 'Promise', ballot, accepted });
+    }),
+    countPromise: update('Promise', (my, { from, accepted }) => {
+      my.promises.push(from);
+      if (accepted && accepted.ballot > (my.highest?.ballot ?? 0)) {
+        my.highest = accepted;
+      }
+    }),
+    // Phase 2a
+    adoptValue: update((my) => {
+      // Try: delete the next line. Then press Propose twice.
+      if (my.highest) my.value = my.highest.value;
+    }),
+    propose: update((my) => {
+      const proposal = { ballot: my.ballot, value: my.value };
+      my.node.broadcast({ type: 'Accept', ...proposal });
+      // Its own acceptor may accept, since a higher promise would
+      // have ended this attempt.
+      my.accepted = proposal;
+      my.acceptances = [my.node.id];
+    }),
+    // Phase 2b
+    accept: update('Accept', (my, { from, ballot, value }) => {
+      my.promised = ballot;
+      my.accepted = { ballot, value };
+      my.node.send(from, { type: 'Accepted', ballot });
+    }),
+    countAcceptance: update('Accepted', (my, { from }) => {
+      my.acceptances.push(from);
+    }),
+    learn: update((my) => {
+      my.learned ??= { ballot: my.ballot, value: my.value };
+      if (my.request) my.node.reply(my.request, found(my.value));
+    }),
+  },
+}).createMachine({
+  context: ({ input }) => ({
+    node: input.node,
+    promised: 0,
+    accepted: null,
+    request: null,
+    ballot: 0,
+    value: '',
+    highest: null,
+    promises: [],
+    acceptances: [],
+    learned: null,
+  }),
+  // The states are the proposer's.
+  initial: 'idle',
+  states: {
+    idle: {
+      on: {
+        request: {
+          target: 'preparing',
+          actions: 'prepare',
+          description: 'Phase 1 finds any value that may be chosen.',
+        },
+      },
+    },
+    preparing: {
+      on: { Promise: { guard: 'sameBallot', actions: 'countPromise' } },
+      always: [
+        {
+          guard: and(['enoughPromises', 'valueReported']),
+          target: 'proposing',
+          actions: 'adoptValue',
+          description: 'It must adopt the highest accepted proposal.',
+        },
+        {
+          guard: 'enoughPromises',
+          target: 'proposing',
+          description: 'No promise reports a value, so it uses its own.',
+        },
+      ],
+      after: { timeout: 'idle' },
+    },
+    proposing: {
+      entry: 'propose',
+      on: {
+        Accepted: { guard: 'sameBallot', actions: 'countAcceptance' },
+      },
+      always: {
+        guard: quorum('acceptances'),
+        target: 'idle',
+        actions: 'learn',
+        description: 'It learns that this value is chosen.',
+      },
+      after: { timeout: 'idle' },
+    },
+  },
+  // The acceptor, in every state. Another server's higher ballot also
+  // makes the proposer abandon its own.
+  on: {
+    Prepare: {
+      guard: 'mayPromise',
+      target: '.idle',
+      actions: 'promise',
+      description: 'An acceptor promises to refuse lower ballots.',
+    },
+    Accept: {
+      guard: 'mayAccept',
+      target: '.idle',
+      actions: 'accept',
+      description: 'An acceptor accepts unless it promised higher.',
+    },
+  },
+});
+
+export default defineProtocol<typeof machine>({
+  id: 'my-paxos',
+  title: 'My Paxos',
+  machine,
+  cluster: { size: 5 },
+  clients: { operations: ['propose'] },
+  // These are on disk before a message leaves, and survive a crash.
+  durable: ['promised', 'accepted', 'learned'],
+  // An invariant is guaranteed under crashes and all network faults.
+  invariants: [
+    invariant(
+      'agreement',
+      (nodes) => {
+        const learned = nodes.flatMap((n) => n.state.learned ?? []);
+        return learned.every(({ value }) => value === learned[0]?.value);
+      },
+      { label: 'Two values learned' },
+    ),
+    // The paper's P2a, for the chosen proposals that a server has
+    // learned: every higher accepted proposal has the same value.
+    invariant(
+      'learned-value-stays',
+      (nodes) => {
+        const learned = nodes.flatMap((n) => n.state.learned ?? []);
+        const accepted = nodes.flatMap((n) => n.state.accepted ?? []);
+        return learned.every((chosen) =>
+          accepted
+            .filter(({ ballot }) => ballot > chosen.ballot)
+            .every(({ value }) => value === chosen.value),
+        );
+      },
+      { label: 'A chosen value is replaced' },
+    ),
+  ],
+  presentation: {
+    epochName: 'ballot',
+    fields: {
+      term: 'promised',
+      accepted: 'accepted',
+      decided: 'learned',
+    },
+  },
+});
