@@ -2,18 +2,14 @@ import { findIgnoredKeys } from '../kit/diagnosis/ignored-keys.ts';
 import { findUnknownMembers } from '../kit/diagnosis/members.ts';
 import { checkStateName, listStateNames } from '../kit/diagnosis/state-names.ts';
 import { strictInvariant } from '../kit/diagnosis/strict-invariant.ts';
-import { STRICT_METHODS } from '../kit/diagnosis/strict-node.ts';
 import { findUnknownNames } from '../kit/diagnosis/unknown-names.ts';
 import * as kit from '../kit/index.ts';
-import { StepContext } from '../kit/node/step-context.ts';
 import type { NodeTypes } from '../kit/node/types.ts';
 import type { ProtocolOptions } from '../kit/protocol/definition.ts';
 import { asHandlers } from '../kit/statechart/as-handlers.ts';
 import { listInputEvents } from '../kit/statechart/input-events.ts';
 import { withStateChanges } from '../kit/statechart/state-changes.ts';
-import { formatValue } from '../sim/data/format-value.ts';
 import { isObject } from '../sim/data/type-guards.ts';
-import { CONSOLE_NOTE } from '../sim/machine/console-notes.ts';
 import { statechartOf, WITH_MACHINE } from '../sim/machine/statechart.ts';
 import {
   inactiveWatch,
@@ -23,13 +19,11 @@ import {
 } from '../sim/protocol/monitor.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import { InvariantError, type Mistake } from '../sim/scenario/errors.ts';
+import { type AnyFunction, createCalls, type Host } from './calls.ts';
+import { isMachine } from './prelude/freeze.ts';
 
 /** The members of a definition that hold code which runs in or after a step. */
 const CODE_MEMBERS = ['initialState', 'start', 'enter', 'states', 'inEveryState', 'invariants'];
-
-const CAPTURED_METHODS: readonly PropertyKey[] = ['log', 'info', 'debug', 'warn', 'error'];
-
-type AnyFunction = (...args: unknown[]) => unknown;
 
 /** Copies nested objects and arrays, wrapping each function in them. */
 const wrapFunctions = (value: unknown, wrap: (inner: AnyFunction) => AnyFunction): unknown => {
@@ -42,41 +36,15 @@ const wrapFunctions = (value: unknown, wrap: (inner: AnyFunction) => AnyFunction
 };
 
 /**
- * Returns the kit and the console as a user's files see them. A handler's console output becomes notes of its
- * step. Its exception passes through `locate` and carries that output, since a failed step has no record.
- * A protocol lists the `mistakes` in its definition, and its steps and invariants are checked as they run.
- * @param readCode returns the user's code, as source or compiled
+ * Returns the kit and the globals as a user's files see them, and the function that loads those files. A protocol
+ * lists the `mistakes` in its definition, and its steps and invariants are checked as they run.
  */
-export const instrument = (
-  locate: (error: unknown) => unknown,
-  readCode: () => string,
-): { readonly kit: object; readonly console: Console } => {
+export const instrument = (host: Host) => {
+  const { readCode } = host;
+  const { exempt, globals, guards, load, wrap } = createCalls(host);
   const machines: Protocol['machine'][] = [];
   let stateNames = listStateNames(machines);
   const nodeMistakes = new Map<unknown, readonly Mistake[]>();
-  let step: { readonly node: StepContext; readonly lines: string[] } | null = null;
-  const wrap =
-    (inner: AnyFunction): AnyFunction =>
-    (...args) => {
-      const [node] = args;
-      const outer = step;
-      const lines: string[] = [];
-      step =
-        node instanceof StepContext ? { node: Object.assign(node, STRICT_METHODS), lines } : null;
-      try {
-        return inner(...args);
-      } catch (error) {
-        if (error instanceof Error) Reflect.set(error, 'consoleLines', lines);
-        throw locate(error);
-      } finally {
-        step = outer;
-      }
-    };
-  const log = (...values: unknown[]): void => {
-    const text = values.map((value) => (value === '' ? '' : formatValue(value))).join(' ');
-    step?.lines.push(text);
-    step?.node.note('', { id: CONSOLE_NOTE, data: { text } });
-  };
   const wrapCode = (definition: object): never => {
     const handlers: { readonly [WITH_MACHINE]?: (variant: unknown) => object } =
       asHandlers(definition);
@@ -110,6 +78,8 @@ export const instrument = (
       const create: (definition: never) => object =
         caller === 'defineNode' ? kit.defineNode : kit.defineProtocol;
       const defined = create(wrapCode(definition)) as Defined; // the caller's own result
+      guards.hold(definition);
+      exempt(defined, defined.machine);
       machines.push(defined.machine);
       stateNames = listStateNames(machines);
       return [defined, unknownMembers];
@@ -148,11 +118,28 @@ export const instrument = (
     checkStateName(name, stateNames);
     return kit.isInState(state, name);
   };
+  /** Returns a file's exports, or a protocol with the defaults if the file has only a machine. */
+  const withDefaultProtocol = (exports: object, define = defineProtocol): object => {
+    const values = Object.values(exports);
+    if (values.some((each) => machines.includes(Object(each).machine))) return exports;
+    const { default: preferred } = Object(exports);
+    const [machine, second] = new Set(
+      isMachine(preferred) ? [preferred] : values.filter(isMachine),
+    );
+    // A file that has defined a protocol for the machine has forgotten to export it.
+    if (machine === undefined || machines.some((each) => statechartOf(each) === machine))
+      return exports;
+    if (second !== undefined)
+      throw new InvariantError(
+        'The code exports several machines. Name the one that the servers run: export default machine.',
+      );
+    return { default: define({ machine } as never) };
+  };
   return {
+    globals,
+    guards,
     kit: { ...kit, defineNode, defineProtocol, isInState },
-    console: new Proxy(console, {
-      get: (real, name) =>
-        step !== null && CAPTURED_METHODS.includes(name) ? log : Reflect.get(real, name),
-    }),
+    load,
+    withDefaultProtocol,
   };
 };

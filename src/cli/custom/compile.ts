@@ -1,11 +1,14 @@
-import { statSync } from 'node:fs';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { build, type Plugin } from 'rolldown';
+import { PRELUDE_NAMES } from '../../custom/prelude/globals.ts';
 import * as kit from '../../kit/index.ts';
+import { unwrapCode } from '../../labs/sandbox/typed-code.ts';
 import { UsageError } from '../command.ts';
 import { packageRoot } from '../package-info.ts';
 import { readInput } from '../read-input.ts';
+import { guardFiles } from './guard-files.ts';
 import { originsOf } from './origins.ts';
 
 /** A user's files and their imports, as the source text of a `ProtocolBundle`. */
@@ -18,6 +21,10 @@ export interface CompiledBundle {
 const ENTRY = '\0protocols';
 const KIT = '\0quorate';
 const KIT_SOURCE = join(packageRoot, 'src', 'kit', 'index.ts');
+
+/** The prelude hides the real globals from the bundle alone. The files share one `$$loading`, since one may fill another's table. */
+const BANNER = `(function (require, exports, $$prelude, $$constants) { "use strict"; const { ${PRELUDE_NAMES} } = $$prelude, $$captured = []; let $$loading = true; (() => {`;
+const FOOTER = '})(); $$loading = false; $$constants.freeze([], $$captured); })';
 
 const requireFile = (file: string): void => {
   const found = statSync(file, { throwIfNoEntry: false });
@@ -61,8 +68,12 @@ const protocolImports = (files: readonly string[], onRead: (path: string) => voi
     if (id === ENTRY) return entrySource(files);
     // Listing the exports turns a misspelt import into a compile error.
     if (id === KIT) return `export { ${Object.keys(kit)} } from 'quorate';`;
-    if (!id.startsWith('\0')) onRead(id);
-    return null;
+    if (id.startsWith('\0')) return null;
+    onRead(id);
+    if (!files.some((file) => realpathSync(file) === id)) return null;
+    // As in the page, the code may stand in a Markdown fence.
+    const code = unwrapCode(readFileSync(id, 'utf8'));
+    return /\.[cm]?[jt]sx?$/.test(id) ? code : { code, moduleType: 'ts' };
   },
 });
 
@@ -84,8 +95,13 @@ export const compileProtocols = async (
       platform: 'browser',
       tsconfig: false,
       logLevel: 'silent',
-      transform: { target: 'es2022' },
-      plugins: [protocolImports(files, onRead)],
+      transform: {
+        target: 'es2022',
+        define: Object.fromEntries(
+          PRELUDE_NAMES.map((name) => [`globalThis.${name}`, `$$prelude.${name}`]),
+        ),
+      },
+      plugins: [protocolImports(files, onRead), ...guardFiles],
       write: false,
       output: {
         dir: '.',
@@ -93,8 +109,8 @@ export const compileProtocols = async (
         codeSplitting: false,
         dynamicImportInCjs: false,
         sourcemap: 'hidden',
-        postBanner: '(function (require, exports, console) { "use strict";',
-        postFooter: '})',
+        postBanner: BANNER,
+        postFooter: FOOTER,
       },
     });
     const sourceMap = String(chunk.map);

@@ -10,7 +10,8 @@ const listAssignCalls = (code: string): readonly string[] =>
 /** Returns whether some code sets a field of this name. Such a field is optional if the initial state lacks it. */
 export const isAssigned = (name: string, code: string): boolean => {
   if (!/^\w+$/.test(name)) return false;
-  const assignment = new RegExp(String.raw`\b(?!this\b)\w+\.${name}\s*(?:\?\?|\|\|)?=(?!=)`);
+  // The compiler's guard closes its parentheses before the dot.
+  const assignment = new RegExp(String.raw`\b(?!this\b)\w+\)*\.${name}\s*(?:\?\?|\|\|)?=(?!=)`);
   const key = new RegExp(String.raw`[{,]\s*${name}\s*[:,}]`);
   return assignment.test(code) || listAssignCalls(code).some((call) => key.test(call));
 };

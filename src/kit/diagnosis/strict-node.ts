@@ -4,6 +4,7 @@ import { formatValue } from '../../sim/data/format-value.ts';
 import { reservedTypeError } from '../../sim/machine/wire.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import { StepContext } from '../node/step-context.ts';
+import { formatInteger } from '../presentation/words.ts';
 
 type Test = (value: unknown) => boolean;
 
@@ -51,6 +52,19 @@ const PARAMETERS = {
 const quote = (value: unknown): string =>
   typeof value === 'string' ? `"${value}"` : formatValue(value, 3);
 
+/** The longest delay that `setTimeout`, and so an XState actor, can keep: almost 25 days. */
+const MAX_DELAY_MICROS = 2_147_483_647_000;
+const MICROS_PER_DAY = 86_400_000_000;
+
+/** A longer delay comes from a mix-up of units, and would only make the run stand still. */
+const checkDelayLength = (timer: unknown, delay: unknown): void => {
+  const micros = Array.isArray(delay) ? Math.max(...delay) : (Object(delay).meanMicros ?? delay);
+  if (micros > MAX_DELAY_MICROS)
+    throw new InvariantError(
+      `The delay of ${quote(timer)} is ${formatInteger(Math.round(micros / MICROS_PER_DAY))} days, and setTimeout can keep at most 24.8. "after" counts milliseconds, and node.setTimer microseconds. node.random() is an integer below 2³², so use Math.random() for a fraction.`,
+    );
+};
+
 /** The methods of a step's node that check their arguments. Assign them to a `StepContext`. */
 export const STRICT_METHODS: object = Object.fromEntries(
   Object.entries(PARAMETERS).map(([name, parameters]) => [
@@ -63,6 +77,7 @@ export const STRICT_METHODS: object = Object.fromEntries(
           );
       const { request, type } = Object(args[parameters.findIndex(([test]) => test === isMessage)]);
       if (['request', 'reply'].includes(type) && !request) throw reservedTypeError(type);
+      if (name === 'setTimer') checkDelayLength(args[0], args[1]);
       if (name === 'send' && args[0] === this.id)
         throw new InvariantError(
           `${this.id} cannot send a message to itself. Handle that case directly, or use raise in a machine.`,

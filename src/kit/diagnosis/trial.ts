@@ -43,7 +43,7 @@ export const listCodeNotices = (protocol: Protocol): readonly string[] => {
       ({ location: at, message }) =>
         `Error${at ? ` on line ${at.line} of the code` : ''}: ${message}`,
     ),
-    ...unhandledEventWarnings(steps, protocol.machine),
+    ...unhandledEventWarnings(steps, protocol.machine, undefined, protocol.code?.source),
     ...standstillWarnings(
       steps,
       protocol,

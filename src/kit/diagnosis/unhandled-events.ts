@@ -6,6 +6,9 @@ import { closestName } from '../../story/names.ts';
 import type { Context } from '../statechart/actions.ts';
 import { statesIn } from '../statechart/structure.ts';
 
+/** The events that no server sends, so that their handlers need not run. */
+const ENGINE_EVENTS = ['request', 'peersChanged', '*'];
+
 const typeOf = (step: EventRecord): string | null => {
   if (step.kind === 'timer')
     return (
@@ -37,21 +40,37 @@ const similarName = (type: string, names: readonly string[]): string | undefined
   );
 };
 
+/** Says on which lines a type is sent and a handler stands, as far as the source spells them out. */
+const describeLines = (source: string, type: string, handler: string | undefined): string => {
+  const lineOf = (name: string, pattern: (escaped: string) => string): readonly number[] => {
+    const match = new RegExp(pattern(name.replace(/[^\w\s]/g, '\\$&'))).exec(source);
+    return match ? [source.slice(0, match.index + match[0].length).split('\n').length] : [];
+  };
+  // A type declaration is no argument of a call.
+  const inCall = (name: string) => String.raw`[(,]\s*(?:\{[^{}]*?\btype:\s*)?['"\`]${name}['"\`]`;
+  const asKey = (name: string) => String.raw`[{,](?:\s|//.*)*['"]?${name}['"]?\s*[:(]`;
+  const lines = [...new Set([...lineOf(type, inCall), ...(handler ? lineOf(handler, asKey) : [])])];
+  if (lines.length === 0) return '';
+  return ` ${lines.length > 1 ? 'Compare lines' : 'See line'} ${lines.join(' and ')} of the code.`;
+};
+
 /**
  * Finds each type of message or timer that occurred and has no handler in any state. To ignore an event in
  * only some states is normal, so that is not reported. `keys` names a handler that was probably meant for it.
+ * @param source the user's file, in which to name the lines
  */
 export const findUnhandledEvents = (
   steps: readonly EventRecord[],
   machine: Protocol['machine'],
   handlers: readonly string[] = machine.events,
+  source = '',
 ): readonly Mistake[] => {
   const handled = new Set(handlers);
   const prefixes = statesIn((statechartOf(machine) ?? machine).root)
     .flatMap(({ transitions }) => [...transitions.keys()])
     .flatMap((type) => (type.endsWith('*') ? type.slice(0, -1) : []));
   const used = new Set(steps.flatMap(namesIn));
-  const unused = [...handled].filter((name) => name !== 'request' && !used.has(name));
+  const unused = [...handled].filter((name) => !ENGINE_EVENTS.includes(name) && !used.has(name));
   const warnings = new Map<string, Mistake>();
   for (const step of steps) {
     const type = typeOf(step);
@@ -61,7 +80,7 @@ export const findUnhandledEvents = (
     const advice =
       similar === undefined ? '' : ` The handler "${similar}" never ran. Should the names match?`;
     warnings.set(type, {
-      message: describeIgnored(step, type) + advice,
+      message: describeIgnored(step, type) + advice + describeLines(source, type, similar),
       ...(similar && { keys: [similar] }),
     });
   }

@@ -4,8 +4,17 @@ import { InvariantError, invariant } from '../../sim/scenario/errors.ts';
 import { childrenOf, isSameList } from './values.ts';
 
 /** Classes such as `SharedList` declare `static readonly immutable = true` and are never copied. */
-const isImmutableClass = ({ constructor: type }: object): boolean =>
+export const isImmutableClass = ({ constructor: type }: object): boolean =>
   typeof type === 'function' && 'immutable' in type;
+
+const CONSTANT = Symbol('constant');
+
+/** Marks an object outside a user's functions, just before it is frozen. A state gets a copy of it, and never shares it. */
+export const markConstant = (value: object): void =>
+  void Reflect.defineProperty(value, CONSTANT, { value: true });
+
+/** Returns whether an object may be part of an earlier state. */
+const isSnapshot = (value: object): boolean => Object.isFrozen(value) && !(CONSTANT in value);
 
 /** An array or object by its indexes or names. */
 type Slots = Record<string | number, unknown>;
@@ -18,6 +27,10 @@ const shallowCopy = (value: object): object => {
   if (Array.isArray(value)) return [...value];
   const prototype: object | null = Object.getPrototypeOf(value);
   if (prototype === Object.prototype) return { ...value };
+  if (Object.prototype.toString.call(value) === '[object Date]')
+    throw new InvariantError(
+      'A Date cannot be saved in a state or message. Save a number of milliseconds, such as Date.now().',
+    );
   if (prototype !== null && /\[native code\]|this\.#/.test(String(prototype.constructor))) {
     throw new InvariantError(
       `An instance of ${prototype.constructor.name} has hidden contents, so it cannot be saved in a state or message. Use objects, arrays, Map and Set.`,
@@ -85,7 +98,7 @@ export class Drafts {
     if (!isObject(value)) return value;
     const known = this.#drafts.get(value);
     if (known !== undefined) return known as Value;
-    if (!Object.isFrozen(value) || isImmutableClass(value)) return value;
+    if (!isSnapshot(value) || isImmutableClass(value)) return value;
     if (this.#aliased.has(value)) this.#searchesAll = true;
     // The methods of Map and Set do not work through a proxy.
     const copy = isCollection(value) ? mapChildren(value, this.draft) : shallowCopy(value);
@@ -134,7 +147,7 @@ export class Drafts {
 
   #freeze(value: object, snapshot: (child: unknown) => unknown): object {
     const source = this.#sources.get(value);
-    const isUndrafted = source === undefined && Object.isFrozen(value);
+    const isUndrafted = source === undefined && isSnapshot(value);
     // It was obtained without a draft, as from `readonlyState`, so it may be elsewhere in the state too.
     if (isUndrafted) this.#searchesAll = true;
     const unread = this.#searchesAll ? undefined : source?.original;

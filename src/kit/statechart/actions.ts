@@ -109,7 +109,7 @@ export const actionExecutor =
     } else {
       if (type.startsWith('xstate.')) refuseUnsupported(type);
       if (exec === undefined)
-        throw new InvariantError(`setup() does not define the action "${type}".`);
+        throw new InvariantError(`The machine does not define the action "${type}".`);
       node.context = context;
       checkSynchronous(exec(info, params));
       node.context = null;

@@ -13,17 +13,21 @@ export const storeContext = (step: Step, context: AnyState): void => {
     if (name !== 'node' && state[name] !== context[name]) state[name] = context[name];
 };
 
+/** The field in which an event keeps its whole message, if that has a field `message` of its own. */
+export const WHOLE_MESSAGE = '$message';
+
 /** The fields that its delivery adds to a message's event. */
-const DELIVERY_FIELDS = ['now', 'random', 'from', 'message'];
+const DELIVERY_FIELDS = ['now', 'random', 'from', 'message', WHOLE_MESSAGE];
 
 /** Lets a machine forward an event, or a changed copy of one, as the message that it was. */
 const withoutDelivery = (content: WireMessage): WireMessage => {
   const fields = Object(content);
-  if (!('random' in fields && 'now' in fields && fields.message?.type)) return content;
+  const message = fields[WHOLE_MESSAGE] ?? fields.message;
+  if (!('random' in fields && 'now' in fields && message?.type)) return content;
   const kept = Object.entries(content).filter(
-    ([name]) => name in fields.message || !DELIVERY_FIELDS.includes(name),
+    ([name]) => name in message || !DELIVERY_FIELDS.includes(name),
   );
-  return { ...fields.message, ...Object.fromEntries(kept) };
+  return { ...message, ...Object.fromEntries(kept) };
 };
 
 /** `context.node` during one step. It differs from a handler's node in that XState owns the state. */

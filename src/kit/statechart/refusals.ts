@@ -23,10 +23,13 @@ const REFUSALS: Readonly<Record<string, string>> = {
 const mistakeIn = ({ path }: AnyStateNode, word: string, problem: string): InvariantError =>
   Object.assign(new InvariantError(`${nameState(path)} ${problem}`), { keys: [...path, word] });
 
+/** Completes "A server …" for a feature that is refused. */
+export const describeRefusal = (feature: string): string => `cannot use ${REFUSALS[feature]}`;
+
 /** Throws if a feature of XState has no meaning in a replayable run. */
 export const refuseUnsupported = (feature: string, state?: AnyStateNode): void => {
   if (!Object.hasOwn(REFUSALS, feature)) return;
-  const problem = `cannot use ${REFUSALS[feature]}`;
+  const problem = describeRefusal(feature);
   throw state
     ? mistakeIn(state, feature.replace('xstate.', ''), problem)
     : new InvariantError(`A server ${problem}`);
@@ -41,11 +44,13 @@ const checkState = (state: AnyStateNode, { implementations }: AnyStateMachine): 
     const known: Readonly<Record<string, unknown>> = implementations[`${noun}s`];
     const name = typeOf(used);
     if (known[name] !== undefined) return known[name];
-    throw mistakeIn(
-      state,
-      name,
-      `uses a name that setup() does not define. ${unknownName(noun, name, Object.keys(known))}`,
-    );
+    const names = Object.keys(known);
+    // A machine without names of this kind may have no call of `setup` at all.
+    const advice =
+      names.length > 0
+        ? unknownName(noun, name, names)
+        : `Unknown ${noun} "${name}". Write a ${noun === 'delay' ? 'number of milliseconds' : 'function'} in its place, or define it, as in setup({ ${noun}s: { ${name}: … } }).createMachine(…).`;
+    throw mistakeIn(state, name, `uses a name that is not defined. ${advice}`);
   };
   if (state.invoke.length > 0) refuseUnsupported('invoke', state);
   const { initial } = state.config;

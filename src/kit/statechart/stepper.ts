@@ -11,7 +11,7 @@ import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { AnyState, NodeContext, NodeTypes } from '../node/types.ts';
 import { actionExecutor, type Context, schedule, takeDelayedEvent } from './actions.ts';
 import { transitionOf } from './guard-errors.ts';
-import { StepNode, storeContext } from './machine-node.ts';
+import { StepNode, storeContext, WHOLE_MESSAGE } from './machine-node.ts';
 import { noteQuorum, recordQuorums } from './quorum-waits.ts';
 import { refuseUnsupported } from './refusals.ts';
 import { rolesOf, statesIn, timersOf } from './structure.ts';
@@ -20,11 +20,6 @@ type Step = NodeContext<NodeTypes>;
 
 /** Ends a cycle of `always` transitions or raised events with an error. */
 const MAX_MICROSTEPS = 10_000;
-
-const RESERVED_FIELDS = [
-  ['from', 'the sender'],
-  ['message', 'the whole message'],
-] as const;
 
 /** One combination of active states. */
 interface Configuration {
@@ -58,20 +53,23 @@ const createScope = (timers: ReadonlyMap<string, string>): AnyActorScope => {
   };
 };
 
-/** Returns a message's event. A field named `from` or `message` would be hidden, so reading that name throws. */
+/**
+ * Returns a message's event. Its `message` is the whole message, unless that has a field of this name. A field named
+ * `from` would be hidden by the sender, so reading that name throws.
+ */
 const messageEvent = (delivery: AnyEventObject): AnyEventObject => {
   const { from, message, type } = delivery;
-  const event = { ...delivery, ...message, type, from, message };
-  for (const [name, meaning] of RESERVED_FIELDS)
-    if (name in message && message[name] !== delivery[name])
-      Object.defineProperty(event, name, {
-        enumerable: false,
-        get() {
-          throw new InvariantError(
-            `event.${name} could be ${meaning} or the field "${name}" of "${type}". Rename the field.`,
-          );
-        },
-      });
+  const event = { ...delivery, ...message, type, from };
+  if ('message' in message) event[WHOLE_MESSAGE] = message;
+  if ('from' in message && message.from !== from)
+    Object.defineProperty(event, 'from', {
+      enumerable: false,
+      get() {
+        throw new InvariantError(
+          `event.from could be the sender or the field "from" of "${type}". Rename the field.`,
+        );
+      },
+    });
   return event;
 };
 

@@ -120,6 +120,8 @@ export interface Guards {
   readonly wraps: ReadonlyMap<AnyNode, Wrap>;
   readonly before: string;
   readonly after: string;
+  /** The variables and classes that `after` freezes. */
+  readonly names: readonly string[];
 }
 
 /** Allows every change. It lasts for one step, because the module is then evaluated afresh. */
@@ -127,6 +129,7 @@ export const NO_GUARDS: Guards = {
   wraps: new Map(),
   before: 'let $$loading=true;',
   after: '$$loading=false',
+  names: [],
 };
 
 /**
@@ -149,9 +152,11 @@ export const guardModuleState = (tree: Program): Guards => {
   }
   for (const [owner, names] of captures) wraps.set(owner, capturing(owner, names));
   const assigned = new Set(visits.map(([node]) => rootNameOf(targetOf(node))));
+  const names = namesToFreeze(tree, assigned);
   return {
     wraps,
+    names,
     before: 'let $$loading=true;const $$captured=[];',
-    after: `$$loading=false;$$constants.freeze([${namesToFreeze(tree, assigned)}],$$captured)`,
+    after: `$$loading=false;$$constants.freeze([${names}],$$captured)`,
   };
 };

@@ -20,10 +20,7 @@ const SEEDS_IN_TURN = 3;
 
 /** Runs a file in this process, with the kit that the command gives it. */
 const loadNatively = (source: string): Protocol => {
-  const { kit } = instrument(
-    (error) => error,
-    () => source,
-  );
+  const { kit } = instrument({ locate: (error) => error, readCode: () => source, isNative: true });
   const exports: { default?: Protocol } = {};
   const { code } = transform(source, { transforms: ['typescript', 'imports'] });
   compileFunction(code, ['require', 'exports'])(

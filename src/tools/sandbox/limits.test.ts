@@ -49,13 +49,14 @@ describe('the sandbox', () => {
     [
       'a shared variable',
       { top: 'let total = 0;', action: 'total += 1;' },
-      /variable outside functions/,
+      /Data outside functions cannot change/,
       7,
     ],
     [
       'a shared constant that changes',
       { top: 'const all = [];', action: 'node.state.count = all.push(1);' },
-      /nondeterministic/,
+      /Data outside functions cannot change/,
+      7,
     ],
     [
       'an unrounded sine',
@@ -67,8 +68,23 @@ describe('the sandbox', () => {
       { top: 'const root = 2 ** 0.3;', action: 'node.state.count = root;' },
       /operator \*\*/,
     ],
+    [
+      'a quotient of logarithms',
+      { action: 'node.state.count = Math.log(5) / Math.log(2);' },
+      /Math\.log\(\)/,
+    ],
+    [
+      'a power that is assigned',
+      { action: 'node.state.count = 2; node.state.count **= 0.3;' },
+      /operator \*\*/,
+    ],
+    [
+      'hidden state that freezing cannot see',
+      { top: 'let [a, b] = [1, 2];', action: '[a, b] = [b, a]; node.state.count = a;' },
+      /nondeterministic/,
+    ],
     ['the computer’s language', { action: "'a'.localeCompare('B');" }, /localeCompare/, 7],
-    ['the clock', { action: 'Date.now();' }, /Use node\.now/, 7],
+    ['the clock at load', { top: 'Date.now();' }, /only in a server’s step/, 3],
     ['a long title', { members: "title: 'x'.repeat(200)," }, /"title".*at most 100 characters/, 10],
     ['an object as a title', { members: 'title: {},' }, /"title", which must be text/, 10],
     [

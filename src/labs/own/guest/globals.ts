@@ -1,32 +1,23 @@
-/* Runs first in the sandbox. QuickJS has only the language, so this adds the names that the kit expects, and takes away the clock and chance. */
-const refuse = (sentence: string) =>
+/* Runs first in the sandbox. QuickJS has only the language, so this adds the names that the kit and the prelude expect. */
+const lack = (name: string, instead: string) =>
   function refused(): never {
-    throw new Error(sentence);
+    throw new Error(
+      `The page cannot run ${name}, which depends on the language of the computer. Use ${instead}, or use the command: quorate serve --protocol FILE.`,
+    );
   };
 
-const forbid = (name: string, instead: string) =>
-  refuse(`${name} is nondeterministic, so the run could not be replayed. Use ${instead}.`);
+const nothing = (): void => {};
 
-const lack = (name: string, instead: string) =>
-  refuse(
-    `The page cannot run ${name}, which depends on the language of the computer. Use ${instead}, or use the command: quorate serve --protocol FILE.`,
-  );
-
-const quiet = (): void => {};
-
-Math.random = forbid('Math.random()', 'node.random() or node.pick()');
+// The prelude replaces most of these.
 Object.assign(globalThis, {
-  crypto: {
-    randomUUID: forbid('crypto.randomUUID()', 'node.id with a counter'),
-    getRandomValues: forbid('crypto.getRandomValues()', 'node.random()'),
-  },
-  performance: { now: forbid('performance.now()', 'node.now') },
-  setTimeout: forbid('setTimeout()', 'after, or node.setTimer()'),
-  setInterval: forbid('setInterval()', 'after, or node.setTimer()'),
-  console: Object.fromEntries(
-    ['log', 'info', 'debug', 'warn', 'error', 'table', 'dir'].map((name) => [name, quiet]),
-  ),
-  Date: Object.assign(forbid('Date', 'node.now'), { now: forbid('Date.now()', 'node.now') }),
+  crypto: {},
+  performance: {},
+  queueMicrotask: nothing,
+  setTimeout: nothing,
+  setInterval: nothing,
+  clearTimeout: nothing,
+  clearInterval: nothing,
+  console: { log: nothing },
   Intl: {
     PluralRules: class {
       select = (count: number) => (Math.abs(count) === 1 ? 'one' : 'other');
@@ -46,3 +37,5 @@ Object.assign(String.prototype, {
   },
 });
 Object.assign(Number.prototype, { toLocaleString: lack('toLocaleString()', 'String()') });
+for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
+  Reflect.set(Date.prototype, name, lack(`${name}()`, 'toISOString()'));

@@ -2,6 +2,7 @@
 import './globals.ts';
 import * as xstate from 'xstate';
 import { instrument } from '../../../custom/instrument.ts';
+import { SORT_METHODS } from '../../../custom/prelude/sort.ts';
 import { findUnknownMembers } from '../../../kit/diagnosis/members.ts';
 import type { AnyDefinition } from '../../../kit/node/types.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
@@ -10,9 +11,11 @@ import { decodeTrusted, encode } from '../codec.ts';
 import { MACHINE_LIMITS } from '../limits.ts';
 import { tick, withBudget } from './budget.ts';
 import { call, monitorRequests, outlineDefined } from './calls.ts';
-import { finishLoading, noteInexact, watchMaths } from './inexact-maths.ts';
+import { checkConstants, noteInexact, watchMaths } from './inexact-maths.ts';
+import { nameCallee } from './name-callee.ts';
 import { stateOf } from './states.ts';
 import { createSteps } from './steps.ts';
+import { TEXT_ENCODINGS } from './text-encodings.ts';
 
 /** The members of a definition that stay here, where the steps run. */
 const NODE_MEMBERS =
@@ -20,29 +23,27 @@ const NODE_MEMBERS =
     ' ',
   );
 
-const globals = instrument(
-  (error) => error,
-  () => String(Reflect.get(globalThis, '$$module')),
-);
-const kit = globals.kit as { defineProtocol: (given: object) => Protocol };
-const definitions = new Map<unknown, object>();
-const modules: Readonly<Record<string, object>> = {
-  xstate,
-  quorate: {
-    ...kit,
-    defineProtocol(given: object) {
-      const protocol = kit.defineProtocol(given);
-      definitions.set(protocol, given);
-      return protocol;
-    },
-  },
-};
+const readCode = (): string => String(Reflect.get(globalThis, '$$module'));
 
+// The prelude copies `Math`.
 watchMaths();
-Object.assign(globalThis, {
-  console: globals.console,
-  structuredClone: (value: unknown) => decodeTrusted(encode(value)),
+const { globals, guards, kit, load, withDefaultProtocol } = instrument({
+  locate: (error) => nameCallee(error, readCode),
+  readCode,
+  isNative: false,
 });
+const definitions = new Map<unknown, object>();
+const defineProtocol: typeof kit.defineProtocol = (given) => {
+  const protocol = kit.defineProtocol(given);
+  definitions.set(protocol, given);
+  return protocol;
+};
+const modules: Readonly<Record<string, object>> = { xstate, quorate: { ...kit, defineProtocol } };
+
+// Nothing may lead back to the engine's own clock.
+Object.assign(Date.prototype, { constructor: globals.Date });
+Object.assign(Array.prototype, SORT_METHODS);
+Object.assign(globalThis, globals, TEXT_ENCODINGS);
 
 const importName = (name: string | undefined, from: string): unknown => {
   const module = modules[from] ?? {};
@@ -56,27 +57,23 @@ const importName = (name: string | undefined, from: string): unknown => {
   );
 };
 
-/** The functions that the compiler's guards call. Constants are not frozen, because XState caches in its machines. */
-const constants = {
-  second: (_: unknown, value: unknown) => value,
-  isFrozen: () => false,
-  freeze: () => {},
-  power: noteInexact,
-  refuse(): never {
-    throw new Error(
-      'In the page, a step cannot assign to a variable outside functions, which all servers would share. Keep it in the server’s state.',
-    );
-  },
+/** Runs the author's module, and returns every value in its constants. */
+const runModule = (exports: object): readonly unknown[] => {
+  const module = Reflect.get(globalThis, '$$module');
+  const constants = { ...guards, power: noteInexact };
+  return load(() =>
+    withBudget(() => module(exports, importName, tick, undefined, guards.second, constants)),
+  );
 };
 
 /** Evaluates the author's module, and returns the protocol that it exports. */
 const evaluate = (): Protocol => {
   const exports = {};
-  const module = Reflect.get(globalThis, '$$module');
-  withBudget(() => module(exports, importName, tick, undefined, constants.second, constants));
-  finishLoading();
+  checkConstants(runModule(exports), () => runModule({}));
   const [protocol, second] = new Set(
-    Object.values<Protocol>(exports).filter((each) => definitions.has(each)),
+    Object.values(withDefaultProtocol(exports, defineProtocol)).filter((each): each is Protocol =>
+      definitions.has(each),
+    ),
   );
   if (protocol === undefined)
     throw new Error('The code exports no protocol. Add: export default defineProtocol({ … }).');
@@ -118,6 +115,7 @@ const outlineProtocol = (protocol: Protocol): string => {
   return encode(
     {
       ...Object.fromEntries(given.filter(isForPage)),
+      id: protocol.id,
       // The kit has added its checks to these.
       invariants: Reflect.get(protocol, 'invariants'),
       updates,

@@ -1,0 +1,46 @@
+/* Gives a user's own files the guards that the sandbox's compiler inserts, so that data outside functions is constant here too. */
+import { type Plugin, RolldownMagicString } from 'rolldown';
+import { parseSync, transformSync } from 'rolldown/utils';
+import { editsOf } from '../../labs/sandbox/module-edits.ts';
+import { guardModuleState } from '../../labs/sandbox/module-state.ts';
+import { guardWrites } from '../../labs/sandbox/write-guards.ts';
+
+/** Installed packages and the bundler's own modules stay as they are. */
+const OWN_FILES = { id: { exclude: [/node_modules/, /\0/] } };
+
+const stripTypes: Plugin = {
+  name: 'quorate:strip-types',
+  transform: {
+    filter: { ...OWN_FILES, moduleType: ['ts'] },
+    handler(source, id) {
+      const options = { lang: 'ts', sourcemap: true, tsconfig: false } as const;
+      const { code, errors, map = null } = transformSync(id, source, options);
+      // The bundler then reports the same errors, with an excerpt.
+      return errors.length > 0 ? null : { code, map, moduleType: 'js' };
+    },
+  },
+};
+
+const insertGuards: Plugin = {
+  name: 'quorate:guards',
+  transform: {
+    filter: { ...OWN_FILES, moduleType: ['js'] },
+    handler(code, id) {
+      const { errors, program } = parseSync(id, code, { lang: 'js', preserveParens: false });
+      if (errors.length > 0) return null;
+      const tree = program as never; // both parsers produce ESTree
+      const { names, wraps } = guardModuleState(tree);
+      // The map lists children before their parents.
+      const all = [...guardWrites(tree)]
+        .reverse()
+        .flatMap(([node, writes]) => [wraps.get(node) ?? [], writes].flat());
+      const guarded = new RolldownMagicString(code);
+      for (const [offset, , text] of editsOf(all)) guarded.appendLeft(offset, text);
+      guarded.append(`\n;$$captured.push(${names.map((name) => `()=>${name}`)});`);
+      return { code: String(guarded), map: String(guarded.generateMap({ hires: 'boundary' })) };
+    },
+  },
+};
+
+/** The plugins that insert the guards. The bundle must declare `$$constants`, `$$loading` and `$$captured`. */
+export const guardFiles: readonly Plugin[] = [stripTypes, insertGuards];
