@@ -36,6 +36,7 @@ const DEFAULT_EXPERIMENTS: readonly FreePlayExperiment[] = [
     id: 'crash-a-server',
     title: 'Crash a server',
     question: 'What can the others still do?',
+    repeats: 'crash',
     scene: 'n1 has crashed.',
     setup: ['crash n1'],
     turns: [{ prompt: 'Restart n1.', action: 'restart n1' }],

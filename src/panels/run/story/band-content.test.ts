@@ -1,8 +1,17 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { awaitsResults, loadGuide, setAnimated } from '../../../narration/index.ts';
+import { setup } from 'xstate';
+import { defineProtocol, invariant } from '../../../kit/index.ts';
+import { withStateChanges } from '../../../kit/statechart/state-changes.ts';
+import {
+  awaitsResults,
+  loadedExperiments,
+  loadGuide,
+  setAnimated,
+} from '../../../narration/index.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
+import { takeStep } from '../../../session/free-play/take-step.ts';
 import { session } from '../../../session/store.ts';
 import { story } from '../../../session/story/story.ts';
 import { Run } from '../../../sim/run/run.ts';
@@ -153,5 +162,49 @@ describe('the band above the stage', () => {
     session.setConstantSpeed(true);
     session.announce('There is no node number 9.');
     expect(text()).toMatch(/^n2 crashes\. With 4 of 5 servers/);
+  });
+});
+
+describe('a user’s protocol that nobody has touched', () => {
+  /** Every server leads after its timeout, n3 first. */
+  const define = async (invariants = []) => {
+    const machine = setup({
+      delays: { timeout: ({ context }) => 700 - 200 * Number(context.node.id.slice(1)) },
+    }).createMachine({
+      context: ({ input }) => ({ node: input.node }),
+      initial: 'follower',
+      states: { follower: { after: { timeout: 'leader' } }, leader: {} },
+    });
+    const protocol = withStateChanges(defineProtocol({ id: 'eager', machine, invariants }));
+    await loadGuide(protocol);
+    session.open(protocol, freePlayOf(protocol).scenario, 0, { play: true });
+  };
+  const playUntil = (isThere: () => boolean): void => {
+    for (let frame = 0; frame < 2_000 && !isThere(); frame++) session.frame(50);
+  };
+  const shown = () => bandContentOf(session.store.getState());
+
+  it('invites an action only until its first step', async () => {
+    await define();
+    expect(shown().kind).toBe('invitation');
+    playUntil(() => shown().kind !== 'invitation');
+    expect(shown().text).toMatch(/^n3 .*leader/);
+  });
+
+  it('tells the violation at which Play stops', async () => {
+    const count = (nodes) => nodes.filter(({ state }) => state.role === 'leader').length;
+    await define([invariant('one-leader', (nodes) => count(nodes) < 2, { label: 'Two leaders' })]);
+    playUntil(() => session.store.getState().mode === 'paused');
+    expect(shown().text).toMatch(/Two leaders|“One leader” is violated/);
+  });
+
+  it('crashes its leader at the moment shown, and not n1 at the start', async () => {
+    await define();
+    session.seekTo(150_000);
+    const [experiment] = loadedExperiments(session.playback.theRun().protocol);
+    takeStep(session, { kind: 'start', experiment });
+    expect(session.playback.theRun().scenario.script).toMatchObject([
+      { atMicros: 150_000, intervention: { kind: 'kill', node: 'n3' } },
+    ]);
   });
 });
