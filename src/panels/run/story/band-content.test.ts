@@ -12,7 +12,7 @@ import { freePlayOf } from '../../../protocols/free-play.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
 import { takeStep } from '../../../session/free-play/take-step.ts';
-import { session } from '../../../session/store.ts';
+import { createSession, session } from '../../../session/store.ts';
 import { story } from '../../../session/story/story.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { bandContentOf } from './band-content.ts';
@@ -166,6 +166,7 @@ describe('the band above the stage', () => {
 });
 
 describe('a user’s protocol that nobody has touched', () => {
+  const own = createSession();
   /** Every server leads after its timeout, n3 first. */
   const define = async (invariants = []) => {
     const machine = setup({
@@ -177,12 +178,12 @@ describe('a user’s protocol that nobody has touched', () => {
     });
     const protocol = withStateChanges(defineProtocol({ id: 'eager', machine, invariants }));
     await loadGuide(protocol);
-    session.open(protocol, freePlayOf(protocol).scenario, 0, { play: true });
+    own.open(protocol, freePlayOf(protocol).scenario, 0, { play: true });
   };
   const playUntil = (isThere: () => boolean): void => {
-    for (let frame = 0; frame < 2_000 && !isThere(); frame++) session.frame(50);
+    for (let frame = 0; frame < 2_000 && !isThere(); frame++) own.frame(50);
   };
-  const shown = () => bandContentOf(session.store.getState());
+  const shown = () => bandContentOf(own.store.getState());
 
   it('invites an action only until its first step', async () => {
     await define();
@@ -194,16 +195,16 @@ describe('a user’s protocol that nobody has touched', () => {
   it('tells the violation at which Play stops', async () => {
     const count = (nodes) => nodes.filter(({ state }) => state.role === 'leader').length;
     await define([invariant('one-leader', (nodes) => count(nodes) < 2, { label: 'Two leaders' })]);
-    playUntil(() => session.store.getState().mode === 'paused');
+    playUntil(() => own.store.getState().mode === 'paused');
     expect(shown().text).toMatch(/Two leaders|“One leader” is violated/);
   });
 
   it('crashes its leader at the moment shown, and not n1 at the start', async () => {
     await define();
-    session.seekTo(150_000);
-    const [experiment] = loadedExperiments(session.playback.theRun().protocol);
-    takeStep(session, { kind: 'start', experiment });
-    expect(session.playback.theRun().scenario.script).toMatchObject([
+    own.seekTo(150_000);
+    const [experiment] = loadedExperiments(own.playback.theRun().protocol);
+    takeStep(own, { kind: 'start', experiment });
+    expect(own.playback.theRun().scenario.script).toMatchObject([
       { atMicros: 150_000, intervention: { kind: 'kill', node: 'n3' } },
     ]);
   });
