@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { explain } from '../hunt/why/explain.ts';
 import { listResults } from '../hunt/why/results.ts';
+import { closingSentences } from '../hunt/why/sentences.ts';
 import { defineProtocol, done, found, invariant } from '../kit/index.ts';
 import { fillDial } from '../narration/dial-band/trial.ts';
 import { zonesOf } from '../narration/dial-band/zones.ts';
@@ -149,4 +150,14 @@ it('is foreseen for a message in flight', async () => {
       .find(({ message }) => message.type === 'store');
   while (!inFlight()) run().advanceTo(run().nowMicros + 1_000);
   expect(foreseeMessage(run(), messageIdOf(inFlight())).text).toContain('planted');
+});
+
+it('is reported by Why? if only a replay reaches it', async () => {
+  // The crash keeps the backups' acknowledgements from n1.
+  const { protocol, run, scenario } = await open('ack', `${WRITE}\n1020 ms crash n1`);
+  const result = { kind: 'blocked', id: 'c1#1' };
+  run().advanceTo(10_000_000);
+  const explanation = await explain(protocol, { scenario, result, nowMicros: run().nowMicros });
+  expect(explanation.sets[0].causes).toMatchObject([{ error: expect.stringContaining('planted') }]);
+  expect(closingSentences(explanation).at(-1)).toMatch(/^A replay ended with an error.*planted/);
 });

@@ -25,8 +25,10 @@ export interface Cause {
   readonly kind: 'fault' | 'rule';
   /** Such as `crash n1 at 1.000 s`. */
   readonly label: string;
-  /** Whether removing it alone from the whole run prevents the result; null if the budget ran out. */
+  /** Whether removing it alone from the whole run prevents the result; null if the budget ran out, or after an `error`. */
   readonly isNecessary: boolean | null;
+  /** The error in a user's code that ends the whole run without it. */
+  readonly error?: string;
   /** Replays of its set without it under other seeds, and how many of them had the result anyway. */
   readonly otherSeeds: { readonly replays: number; readonly results: number };
   /** The runs with it and without it. They have only the faults of its set. */
@@ -71,6 +73,8 @@ export interface Explanation {
   readonly replays: number;
   /** False if the budget ran out, so that a set may not be minimal. */
   readonly isComplete: boolean;
+  /** The first error in a user's code that ended a replay. Such a replay shows nothing, so a set may not be minimal. */
+  readonly error?: string;
 }
 
 /** The worker handler. It reports the number of replays so far. */

@@ -1,11 +1,12 @@
 import { isBlocked } from '../../check/metrics/blocked-requests.ts';
 import { RunObserver } from '../../check/run/run-observer.ts';
-import type { Guide, Stop } from '../../narration/index.ts';
+import { type Guide, haltAfter, type Stop } from '../../narration/index.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import { scriptEntryOf } from '../../sim/run/record.ts';
 import { Run } from '../../sim/run/run.ts';
-import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { clientIds } from '../../sim/world/nodes.ts';
@@ -34,6 +35,8 @@ export interface Trial {
   readonly isFaithful: boolean;
   /** Whether the property was kept, and is guaranteed with this setup and these faults. */
   readonly isPromised: boolean;
+  /** The error in a user's code that ended it without the result, which might have come later. */
+  readonly error?: string | undefined;
 }
 
 /** A workload's requests depend on timing, so their IDs mean nothing in another run. */
@@ -119,6 +122,7 @@ export const runTrial = (
   );
   let isFaithful = false;
   let isPromised = false;
+  let failure: string | undefined;
   try {
     for (const micros of moments) {
       if (occurrence !== null) break;
@@ -134,6 +138,8 @@ export const runTrial = (
     isPromised = verdict?.promised === true;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
+    if (occurrence === null && endsRunEarly(error) && isUserProtocol(protocol))
+      failure = error.what;
   }
   const script = scenario.script.filter((entry) => applies.get(entry) !== false);
   return {
@@ -142,6 +148,7 @@ export const runTrial = (
     events: world.eventCount,
     isFaithful,
     isPromised,
+    error: failure,
   };
 };
 
@@ -201,6 +208,7 @@ export const judgeEnding = (
   return {
     ...trial,
     occurrence: isFound ? { atMicros: ending.atMicros, lostWrites: [], signature } : null,
+    error: isFound || !isUserProtocol(protocol) ? undefined : (trial.error ?? haltAfter(ending)),
     events: trial.events + ENDING_EVENTS,
   };
 };
