@@ -1,4 +1,4 @@
-import { mapValues } from 'es-toolkit/object';
+import { mapValues, omitBy } from 'es-toolkit/object';
 import { formatPoints } from '../progress.ts';
 import { ID_PADDING, objectiveElements, readObjectives } from './objectives.ts';
 import type { ItemScores } from './saved-state.ts';
@@ -45,8 +45,11 @@ export interface ScormSession {
   readonly submit: (report: PlatformReport) => boolean;
   /** In the review of a finished attempt, sends a result that the platform lacks. */
   readonly repair: (report: PlatformReport) => boolean;
-  /** Sends the last report a second time, from a page that is hidden or closing. A third could undo another device's work. */
-  readonly repeat: () => void;
+  /**
+   * Sends the last report a second time, from a page that is hidden or closing. A third could undo another device's work.
+   * @param isFinishDelivered leaves the scores alone, because a respelled one could arrive last and stay for good
+   */
+  readonly repeat: (isFinishDelivered?: boolean) => void;
   /** Ends the session. Later calls do nothing. */
   readonly finish: (elapsedMillis: number) => void;
 }
@@ -64,6 +67,8 @@ const formatSessionTime = (millis: number): string =>
 /** Some platforms return a boolean instead of the string. */
 const succeeded = (result: string): boolean => String(result) === 'true';
 
+const isScore = (name: string): boolean => name.includes('.score.');
+
 /** A gradebook rounds this away. Moodle compares scores as numbers, so another spelling would be no change. */
 const SCORE_NUDGE = 0.000_001;
 
@@ -73,7 +78,7 @@ const SCORE_NUDGE = 0.000_001;
  */
 const respelled = (values: Elements): Elements =>
   mapValues(values, (value, name) => {
-    if (name.includes('.score.'))
+    if (isScore(name))
       return (Number(value) + (value === '100' ? -SCORE_NUDGE : SCORE_NUDGE)).toFixed(6);
     if (name === 'core.exit') return 'suspend';
     if (name === STATUS) return value;
@@ -165,10 +170,10 @@ export const startScormSession = (
       return isReadOnly || save(report, '');
     },
     repair: (report) => isSubmitted && save(report, ''),
-    repeat: () => {
+    repeat: (isFinishDelivered = false) => {
       if (latest === null || isFinished) return;
       // These go as beacons, in any order, so the status stays as it is.
-      send(respelled(latest));
+      send(omitBy(respelled(latest), (_, name) => isFinishDelivered && isScore(name)) as Elements);
       send(latest);
       latest = null;
     },

@@ -133,7 +133,7 @@ const createSender = (scorm: ScormSession, signal: AbortSignal) => {
   }, RETRY_MILLIS);
   signal.addEventListener('abort', () => clearInterval(timer));
   window.addEventListener('online', () => resend(), { signal });
-  const stopRepeating = saveWhenHidden(() => isStale() || scorm.repeat());
+  const stopRepeating = saveWhenHidden(() => isStale() || scorm.repeat(isDelivered));
   signal.addEventListener('abort', stopRepeating);
   return send;
 };

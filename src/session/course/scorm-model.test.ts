@@ -230,6 +230,15 @@ test('an attempt is finished only while online, and a mastery score holds back t
   expect(moodle.standing()).toMatchObject({ status: 'passed', grade: 10 });
 });
 
+test('a delivered finish keeps its exact score, whichever beacon arrives last', async () => {
+  const [moodle, laptop] = start();
+  await laptop.enter();
+  await laptop.solve(1);
+  await laptop.finish();
+  await laptop.exit((beacons) => beacons.toReversed());
+  expect(moodle.stored()['cmi.core.score.raw']).toBe('10');
+});
+
 test('a review raises a grade that is too low, and records no new work', async () => {
   const [moodle, laptop, phone] = start();
   await laptop.enter();
