@@ -132,6 +132,7 @@ test('only predictions earn practice points, and progress survives export, reset
   const { answers: exported } = JSON.parse(String(file.buffer)).work['abd/first-visit'];
   expect(exported.filter(({ status }) => status === 'predicted')).toHaveLength(1);
   await button(page, 'Reset').click();
+  await button(page, 'Delete').click();
   await expect(progress).toHaveAttribute('data-status', 'new');
   await upload(page, 'Import progress', file);
   await expect(progress).toContainText('Started');

@@ -127,7 +127,7 @@ test('a hurried student’s hand-in is marked as her ticks say, and a reset leav
     await expect(editorOf(other)).toContainText('++node.state.count');
     const saved = await download(page, () => button(page, 'Export progress').click());
     await button(page, 'Reset').click();
-    await button(page, 'Delete both').click();
+    await button(page, 'Delete').click();
     await expect(editorOf(other)).toContainText('type State');
     await expect(page.getByLabel('Your name')).toHaveValue('');
     expect(JSON.parse(String(await handIn(page, 'Student B'))).work).toEqual({});
@@ -196,7 +196,7 @@ test('the work that release 1.8 stored opens whole', async ({ page }) => {
   await expect(progressOf(page)).toContainText('2 of 3 done');
 
   await button(page, 'Reset').click();
-  await button(page, 'Delete both').click();
+  await button(page, 'Delete').click();
   await expect(progressOf(page)).toContainText('0 of 3 done');
   const buffer = Buffer.from(files['progress-assignment.json'] ?? '');
   await upload(page, 'Import progress', { name: 'a.json', mimeType: 'application/json', buffer });
