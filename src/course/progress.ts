@@ -95,5 +95,9 @@ export const countPendingAnswers = (work: Work): number =>
     .flatMap(({ answers = [] }) => answers)
     .filter(isPending).length;
 
+/** Lists the labs whose code has earned nothing so far, perhaps because it was never checked. */
+export const listUnscoredLabs = (items: readonly Item[], work: Work): readonly Item[] =>
+  items.filter(({ key }) => work[key]?.code !== undefined && !work[key].score);
+
 /** Formats points with at most two decimals. */
 export const formatPoints = (points: number): string => String(Math.round(points * 100) / 100);

@@ -34,6 +34,16 @@ export const questionColumns = (
         (students.length || 1),
     }));
 
+/** Says which scores are taken from the students' files, or returns null if every mark is computed. */
+export const describeTrustedScores = (course: LoadedCourse): string | null => {
+  const labels = markedItems(course)
+    .flatMap(({ kind, questions }) => questions.map(() => kind))
+    .flatMap((kind, index) => (kind === 'check' ? `Q${index + 1}` : []));
+  return labels.length === 0
+    ? null
+    : `Quiz scores (${labels.join(', ')}) come from the students’ files, which do not contain the answers. They cannot be checked.`;
+};
+
 /** Formats a score. An unanswered or ungraded question is blank. */
 export const formatMark = ({ status, score }: Mark): string =>
   status === 'missing' || status === 'ungraded' ? '' : formatPoints(score);

@@ -11,6 +11,7 @@ import {
   storyLink,
   submissionText,
 } from '../testing/homework.ts';
+import { describeTrustedScores, markRows } from './mark-table.ts';
 import { markClass } from './marking.ts';
 
 const course = await loadCourse(parseCourse(HOMEWORK));
@@ -143,4 +144,14 @@ test('a replay that throws does not stop the class', async () => {
     rejected: [{ file: '0.json', reason: expect.stringContaining('A bug') }],
     students: [{ name: 'Student B' }],
   });
+});
+
+test('says once that quiz scores come from the files, and flags nobody for it', async () => {
+  const quiz = await loadCourse(parseCourse('# Assignment: Quiz\n- exercise/check/raft'));
+  const text = submissionText(quiz, 'Student A', { 'exercise/check/raft': { score: 0.8 } });
+  const file = { name: 'a.json', size: text.length, arrayBuffer: async () => Buffer.from(text) };
+  const result = await markClass(quiz, [file]);
+  expect(result.students).toMatchObject([{ points: 0.8, notes: [] }]);
+  expect(markRows(quiz, result)[0][4]).toBe('Q1 Quiz: Raft');
+  expect(describeTrustedScores(quiz)).toMatch(/^Quiz scores \(Q1\) come from/);
 });

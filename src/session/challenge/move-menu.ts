@@ -53,6 +53,13 @@ export const titleOf = ({ moves }: Allowance): string => {
   return client && clients.size === 1 ? `${client}: ${title}` : capitalised(title);
 };
 
+/** Whether an allowance is one request to one server, which leaves nothing to choose in a menu. */
+export const isOneRequest = ({ moves: [move, other] }: Allowance): boolean =>
+  other === undefined &&
+  typeof move === 'object' &&
+  move.kind === 'operation' &&
+  move.to !== undefined;
+
 /** Names a move with its target. */
 export const labelOf = ({ protocol, world }: Run, action: Intervention): string => {
   if (action.kind === 'operation')

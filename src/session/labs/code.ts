@@ -34,6 +34,9 @@ export interface DraftLocation {
   readonly folder: string;
 }
 
+/** One key can add this many characters, as when it closes a bracket. */
+const MAX_TYPED_CHARACTERS = 2;
+
 const keyOf = (key: string, isLinked: boolean): string => (isLinked ? key + LINKED : key);
 
 /** Reads the student's draft, or a link's code if that is asked for and stored. */
@@ -115,7 +118,13 @@ export const createCodeActions = (
   return {
     /** Stores the code, with any that has just passed, or null if the code that had passed now fails. */
     save,
-    edit,
+    /** Stores an edit. Code that is pasted in the other language goes to that language's editor. */
+    edit(source: string): void {
+      const { language, source: before } = get();
+      const isPasted = Math.abs(source.length - before.length) > MAX_TYPED_CHARACTERS;
+      if (isPasted && languageOf(source, language) !== language) replace(source);
+      else edit(source);
+    },
     /** Puts the code aside, and opens the student's code in another language or its starter. */
     switchLanguage,
     /** Leaves a link's code for the student's own draft. */

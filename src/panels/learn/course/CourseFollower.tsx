@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { type CourseBar, useCourseBar } from '../../../session/course/bar.ts';
 import { courseLinksAt } from '../../../session/course/bar-links.ts';
 import { NO_COURSE, useCourseContext } from '../../../session/course/context.ts';
-import { rememberAssignment } from '../../../session/course/last-assignment.ts';
+import { lastAssignment, rememberAssignment } from '../../../session/course/last-assignment.ts';
 import { guardOpenQuestions } from '../../../session/course/open-question.ts';
 import { findPosition, type Position, screenKey } from '../../../session/course/position.ts';
 import { useWorkStorage } from '../../../session/course/storage.ts';
@@ -14,6 +14,7 @@ import { session, useSession } from '../../../session/store.ts';
 import { loadAnswers } from '../../../session/story/answers.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import { BackLink, OnwardLinks } from '../../shell/top-bar/CourseLinks.tsx';
+import { AssignmentReminder } from './AssignmentReminder.tsx';
 import styles from './CourseStrip.module.css';
 
 const AttemptNotices = lazyComponent(
@@ -85,6 +86,7 @@ export const CourseFollower = () => {
   const bar = useBar();
   const isEmbedded = usePageLayout((layout) => layout.isEmbedded);
   const isPresenting = usePageLayout((layout) => layout.isPresenting);
+  const isAssigned = useCourseContext(({ scope }) => scope !== '');
   useEffect(guardOpenQuestions, []);
   useEffect(guardUnsavedWork, []);
   useLayoutEffect(() => {
@@ -92,7 +94,13 @@ export const CourseFollower = () => {
     return () => useCourseBar.setState(null, true);
   }, [bar, isEmbedded]);
   if ('scorm' in document.documentElement.dataset && !isEmbedded) return <AttemptNotices />;
-  if (bar === null || !isEmbedded || isPresenting) return null;
+  if (isPresenting) return null;
+  if (!isEmbedded) {
+    // The course has many items that an assignment can list too.
+    const path = isAssigned ? null : lastAssignment();
+    return path && <AssignmentReminder path={path} />;
+  }
+  if (bar === null) return null;
   return (
     <div className={styles['strip']}>
       <BackLink {...bar} />

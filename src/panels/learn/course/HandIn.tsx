@@ -2,8 +2,8 @@ import { useState } from 'react';
 import { CourseError } from '../../../course/course.ts';
 import { submissionLimits } from '../../../course/homework/submission.ts';
 import type { LoadedCourse } from '../../../course/load-course.ts';
-import { countPendingAnswers } from '../../../course/progress.ts';
-import { formatCount } from '../../../kit/presentation/words.ts';
+import { countPendingAnswers, listUnscoredLabs } from '../../../course/progress.ts';
+import { formatCount, formatList } from '../../../kit/presentation/words.ts';
 import { readWork } from '../../../session/course/stored-work.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useAction } from '../../common/use-async.ts';
@@ -22,7 +22,9 @@ export const HandIn = ({
   const [name, setName] = useState('');
   const [studentId, setStudentId] = useState('');
   const action = useAction();
-  const pending = countPendingAnswers(readWork(course.items));
+  const work = readWork(course.items);
+  const pending = countPendingAnswers(work);
+  const drafts = listUnscoredLabs(course.items, work).map(({ title }) => `“${title}”`);
   const save = (): string => {
     if (name.trim() === '') throw new CourseError('Enter your name first.');
     return saveSubmission(course, name.trim(), studentId.trim());
@@ -66,6 +68,12 @@ export const HandIn = ({
           <p className={frame['note']}>
             {formatCount(pending, 'answer is', 'answers are')} not in your points yet, because you
             have not seen the outcome. Marking counts {pending === 1 ? 'it' : 'them'}.
+          </p>
+        )}
+        {drafts.length > 0 && (
+          <p className={frame['note']}>
+            Your file has your draft for {formatList(drafts)}. Marking grades it, even if you have
+            not checked it, so your mark can be higher than your points here.
           </p>
         )}
         <Button large type="submit" look={unfinished === 0 ? 'accent' : 'plain'}>

@@ -14,7 +14,7 @@ import { drawReleasedPaper } from '../../../course/checks/released-paper.ts';
 import { readChapter } from '../../../course/testing/chapters.ts';
 import { sameData } from '../../../scenario/schema/same-data.ts';
 import { capitalised } from '../../../scenario/wording.ts';
-import { labelOf, listOptions } from '../../../session/challenge/move-menu.ts';
+import { isOneRequest, labelOf, listOptions } from '../../../session/challenge/move-menu.ts';
 import { all, eventually, expectText, find, openPage } from '../../testing/open-page.tsx';
 
 const TIME_BUTTONS = { step: 'Next', finish: 'Run to end' };
@@ -27,6 +27,7 @@ const play = async (page, { challenge, run }, text) => {
   const index = challenge.allowances.findIndex((each) => permits(run.world, each, action));
   const toolbar = await find('toolbar', 'Allowed moves');
   await page.user.click(all('button', undefined, toolbar)[index]);
+  if (isOneRequest(challenge.allowances[index])) return;
   const twins = listOptions(run, challenge.allowances[index]).filter(
     (each) => labelOf(run, each) === labelOf(run, action),
   );

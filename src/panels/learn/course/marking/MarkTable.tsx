@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import {
+  describeTrustedScores,
   markRows,
   type QuestionColumn,
   questionColumns,
@@ -73,6 +74,7 @@ export const MarkTable = ({
   const rows = listStudentRows(result, choices, sheet.filled);
   const { length: toCheck } = rows.filter(({ problems }) => problems.length > 0);
   const columns = questionColumns(course, marks);
+  const trusted = describeTrustedScores(course);
   return (
     <>
       <ReturnMarks course={course} marks={marks} {...sheet} />
@@ -95,6 +97,7 @@ export const MarkTable = ({
             name to see the answers.
           </Status>
         </div>
+        {trusted && <p>{trusted}</p>}
         <div className={styles['marks']}>
           <table>
             <thead>
