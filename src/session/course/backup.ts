@@ -1,5 +1,6 @@
 /* Moodle clears local storage at each login, and leaves IndexedDB alone. */
 
+import { delay } from 'es-toolkit/promise';
 import { createStore, del, entries, set } from 'idb-keyval';
 import { useDeviceStorage } from '../storage/device.ts';
 import { listStored, readStored, writeStored } from '../storage/local.ts';
@@ -8,16 +9,16 @@ import { useWorkStorage } from './storage.ts';
 /** A browser that refuses the backup still has local storage, and the platform has its own copy. */
 const ignoreRefusal = (): [] => [];
 
-/**
- * Copies the keys that contain one of `names` to IndexedDB as they change, until the signal aborts. It puts them back
- * whenever local storage has been cleared. Call it before anything else watches the work, which must never seem empty.
- */
-export const backUpWork = async (names: readonly string[], signal: AbortSignal): Promise<void> => {
+/** Some browsers never answer a request to open IndexedDB. */
+const MAX_WAIT_MILLIS = 3_000;
+
+const keepBackup = async (names: readonly string[], signal: AbortSignal): Promise<void> => {
   const isOwn = (key: string): boolean => names.some((name) => key.includes(name));
   const store = createStore('quorate', 'backup');
   const stored = await Promise.resolve()
     .then(() => entries<string, string>(store))
     .catch(ignoreRefusal);
+  if (signal.aborted) return;
   const backup = new Map(stored.filter(([key]) => isOwn(key)));
   // Without this key, a missing one was cleared by the platform, and not deleted by the student.
   const marker = `quorate.backed-up${names.join('')}`;
@@ -42,3 +43,11 @@ export const backUpWork = async (names: readonly string[], signal: AbortSignal):
   for (const stop of [useDeviceStorage.subscribe(update), useWorkStorage.subscribe(update)])
     signal.addEventListener('abort', stop);
 };
+
+/**
+ * Copies the keys that contain one of `names` to IndexedDB as they change, until the signal aborts. It puts them back
+ * whenever local storage has been cleared. Call it before anything else watches the work, which must never seem empty.
+ * If IndexedDB is slow, the student can begin, and the backup is read and written only once it answers.
+ */
+export const backUpWork = (names: readonly string[], signal: AbortSignal): Promise<void> =>
+  Promise.race([keepBackup(names, signal), delay(MAX_WAIT_MILLIS)]);
