@@ -77,6 +77,33 @@ const protocolImports = (files: readonly string[], onRead: (path: string) => voi
   },
 });
 
+const bundle = async (plugins: Plugin[]) => {
+  const { output } = await build({
+    input: ENTRY,
+    platform: 'browser',
+    tsconfig: false,
+    logLevel: 'silent',
+    transform: {
+      target: 'es2022',
+      define: Object.fromEntries(
+        PRELUDE_NAMES.map((name) => [`globalThis.${name}`, `$$prelude.${name}`]),
+      ),
+    },
+    plugins,
+    write: false,
+    output: {
+      dir: '.',
+      format: 'cjs',
+      codeSplitting: false,
+      dynamicImportInCjs: false,
+      sourcemap: 'hidden',
+      postBanner: BANNER,
+      postFooter: FOOTER,
+    },
+  });
+  return output[0];
+};
+
 /**
  * Compiles protocol files for both Node and the browser, whatever package.json or tsconfig.json is nearby.
  * @param onRead called before each source file is read
@@ -87,31 +114,12 @@ export const compileProtocols = async (
   onRead: (path: string) => void = () => {},
 ): Promise<CompiledBundle> => {
   files.forEach(requireFile);
+  const plugin = protocolImports(files, onRead);
   try {
-    const {
-      output: [chunk],
-    } = await build({
-      input: ENTRY,
-      platform: 'browser',
-      tsconfig: false,
-      logLevel: 'silent',
-      transform: {
-        target: 'es2022',
-        define: Object.fromEntries(
-          PRELUDE_NAMES.map((name) => [`globalThis.${name}`, `$$prelude.${name}`]),
-        ),
-      },
-      plugins: [protocolImports(files, onRead), ...guardFiles],
-      write: false,
-      output: {
-        dir: '.',
-        format: 'cjs',
-        codeSplitting: false,
-        dynamicImportInCjs: false,
-        sourcemap: 'hidden',
-        postBanner: BANNER,
-        postFooter: FOOTER,
-      },
+    // An error quotes the code as the plugins have left it, so the one to report comes from the files as written.
+    const chunk = await bundle([plugin, ...guardFiles]).catch(async (error: unknown) => {
+      await bundle([plugin]);
+      throw error;
     });
     const sourceMap = String(chunk.map);
     const origins = JSON.stringify(originsOf(chunk.code, sourceMap));

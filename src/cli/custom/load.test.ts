@@ -35,8 +35,8 @@ it.each([
   ['a Node import', "import 'node:fs';", /cannot import "node:fs"/],
   [
     'a misspelt import',
-    "import { don } from 'quorate'; export const f = () => don;",
-    /"don" is not exported by "quorate"/,
+    "type A = 1;\n\nimport { don } from 'quorate'; export const f = () => don;",
+    /"don" is not exported by "quorate".*mine\.ts:3/s,
   ],
   ['no protocol', '', /mine\.ts exports no protocol/],
   ['a built-in ID', protocolTemplate('raft'), /ID of a built-in protocol/],

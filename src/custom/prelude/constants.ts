@@ -27,7 +27,14 @@ export const createConstants = (isInStep: () => boolean) => {
     refusal = new InvariantError(isInStep() ? IN_STEP : ELSEWHERE);
     throw refusal;
   };
-  const guardMethods = createMethodGuard(refuse);
+  const hold = <Value>(value: Value): Value => {
+    held?.push(value);
+    return value;
+  };
+  const guardMethods = createMethodGuard((args) => {
+    refuse();
+    args.forEach(hold);
+  });
   const freezeAll = (values: unknown[]): readonly unknown[] => {
     for (const value of values) {
       if (!isReference(value) || constants.has(value)) continue;
@@ -50,10 +57,6 @@ export const createConstants = (isInStep: () => boolean) => {
       );
     }
   };
-  const hold = <Value>(value: Value): Value => {
-    held?.push(value);
-    return value;
-  };
   return {
     /** The functions that the compiled code calls as `$$constants`. `labs/sandbox/write-guards.ts` inserts the calls. */
     guards: {
@@ -74,9 +77,10 @@ export const createConstants = (isInStep: () => boolean) => {
       /** Takes an object that the code is about to change. */
       writable<Value>(value: Value): Value {
         if (constants.has((ArrayBuffer.isView(value) ? value.buffer : value) as object)) refuse();
-        return value;
+        // The compiler hands over only the functions to whose members the code assigns by name.
+        return typeof value === 'function' ? hold(value) : value;
       },
-      /** Takes an object that the code is about to freeze itself, after which its methods could not be guarded. */
+      /** Guards a container's methods now, because the code is about to freeze it, bind one, or hide values in it. */
       lock<Value>(value: Value): Value {
         if (held !== null && isReference(value)) guardMethods(value);
         return value;

@@ -22,15 +22,17 @@ const listMethods = (prototype: object | null): readonly string[] =>
     ? []
     : [...Object.getOwnPropertyNames(prototype), ...listMethods(Object.getPrototypeOf(prototype))];
 
-/** Returns a function that makes the changing methods of a built-in container call `beforeChange` first. */
-export const createMethodGuard = (beforeChange: () => void): ((value: object) => void) => {
+/** Returns a function that makes the changing methods of a built-in container pass their arguments to `beforeChange` first. */
+export const createMethodGuard = (
+  beforeChange: (args: readonly unknown[]) => void,
+): ((value: object) => void) => {
   const guardedPrototypes = new Map<object, object>();
   const guard = (prototype: object): object => {
     const methods = listMethods(prototype)
       .filter((name) => CHANGING_METHODS.test(name))
       .map((name) => {
         function value(this: object, ...args: readonly unknown[]): unknown {
-          beforeChange();
+          beforeChange(args);
           return Reflect.get(prototype, name).apply(this, args);
         }
         return [name, { value, writable: true }];

@@ -7,6 +7,10 @@ import type { Wrap } from './module-edits.ts';
 const CHANGING_CALLS =
   /^(Object|Reflect)\.(assign|definePropert(y|ies)|deleteProperty|set|setPrototypeOf)$/;
 
+/** A container's method that is called in this way passes by the container's own guard. */
+const BORROWED_METHODS =
+  /\.(add|clear|delete|fill|pop|push|reverse|set|shift|sort|splice|unshift)\.(apply|call)$/;
+
 const calling = (name: string, node: AnyNode): Wrap => ({
   node,
   before: ` $$constants.${name}((`,
@@ -31,25 +35,28 @@ const objectsIn = (target: AnyNode | null): readonly AnyNode[] => {
   }
 };
 
-/** Returns a name such as `Object.assign` for a plain member of a variable, and else an empty text. */
-const memberName = (node: AnyNode): string =>
-  node.type === 'MemberExpression' &&
-  node.object.type === 'Identifier' &&
-  node.property.type === 'Identifier'
-    ? `${node.object.name}.${node.property.name}`
-    : '';
+/** Spells a chain of members, such as `Object.assign`. Any other part is left empty. */
+const nameOf = (node: AnyNode): string => {
+  if (node.type === 'MemberExpression') return `${nameOf(node.object)}.${nameOf(node.property)}`;
+  return node.type === 'Identifier' ? node.name : '';
+};
 
 const isPrivate = (node: AnyNode): boolean => node.type === 'PrivateIdentifier';
 
 /** Hands over a value that freezing could not reach later. A function would lose its name, and holds no data. */
 const holding = (value: AnyNode | null | undefined): readonly Wrap[] =>
-  value && !/Function|Class|Literal/.test(value.type) ? [calling('hold', value)] : [];
+  value && !/Function|Class|^Literal|Spread/.test(value.type) ? [calling('hold', value)] : [];
 
 const wrapsOfCall = (callee: AnyNode, first: AnyNode | undefined): readonly Wrap[] => {
   if (first === undefined || first.type === 'SpreadElement') return [];
-  const name = memberName(callee);
+  const name = nameOf(callee);
   if (/^Object\.(freeze|seal)$/.test(name)) return [calling('lock', first)];
-  return CHANGING_CALLS.test(name) ? [calling('writable', first)] : [];
+  // A method that is bound now must be the guarded one.
+  if (/\.(add|clear|delete|set)\.bind$/.test(name))
+    return [calling('lock', Object(callee).object.object)];
+  return CHANGING_CALLS.test(name) || BORROWED_METHODS.test(name)
+    ? [calling('writable', first)]
+    : [];
 };
 
 const writable = (target: AnyNode): readonly Wrap[] =>
@@ -60,7 +67,7 @@ const wrapsOf = (node: AnyNode): readonly Wrap[] => {
     case 'AssignmentExpression': {
       const { left, right } = node;
       const isHidden =
-        memberName(left).startsWith('globalThis.') ||
+        nameOf(left).startsWith('globalThis.') ||
         (left.type === 'MemberExpression' && isPrivate(left.property));
       return [...writable(left), ...(isHidden ? holding(right) : [])];
     }
@@ -70,6 +77,14 @@ const wrapsOf = (node: AnyNode): readonly Wrap[] => {
       return node.operator === 'delete' ? writable(node.argument) : [];
     case 'CallExpression':
       return wrapsOfCall(node.callee, node.arguments[0]);
+    case 'NewExpression':
+      // Its values cannot be listed later.
+      return nameOf(node.callee) === 'WeakMap'
+        ? [calling('lock', node), ...holding(node.arguments[0])]
+        : [];
+    case 'ForInStatement':
+    case 'ForOfStatement':
+      return writable(node.left);
     case 'PropertyDefinition':
       return isPrivate(node.key) ? holding(node.value) : [];
     case 'ExportDefaultDeclaration':

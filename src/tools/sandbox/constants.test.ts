@@ -36,6 +36,18 @@ describe.each(LOADERS)('data outside functions, in %s', (_, load) => {
     ['a new global', '', 'globalThis.leader ??= node.id;'],
     ['a field of a function', 'function f() {} f.calls = 0;', 'f.calls = 1;'],
     ['a static field', 'class Ids { static last = 0; }', 'Ids.last = 1;'],
+    ['a bound method', 'const seen = new Set(); const add = seen.add.bind(seen);', 'add(1);'],
+    ['a borrowed method', 'const seen = new Map();', 'Map.prototype.set.call(seen, 1, 1);'],
+    [
+      'a value of a WeakMap',
+      'const [key, all] = [{}, new WeakMap()]; all.set(key, []);',
+      'all.get(key).push(1);',
+    ],
+    [
+      'a Set on a function',
+      'const f = () => 1; Object.assign(f, { seen: new Set() });',
+      'f.seen.add(1);',
+    ],
     ['Object.assign', 'const all = {};', 'Object.assign(all, { a: 1 });'],
     ['Reflect.set, which does not throw', 'const all = {};', "Reflect.set(all, 'a', 1);"],
     ['a write whose error is caught', 'const all = {};', 'try { all.a = 1; } catch {}'],

@@ -8,6 +8,19 @@ declare const console: Record<
 >;
 /** Returns a deep copy. */
 declare function structuredClone<Value>(value: Value): Value;
+/** Encodes Latin-1 text in base64. */
+declare function btoa(text: string): string;
+/** Decodes base64. */
+declare function atob(text: string): string;
+declare class TextEncoder {
+  /** Returns the UTF-8 bytes of a text. */
+  encode(text?: string): Uint8Array;
+}
+declare class TextDecoder {
+  constructor(label?: string);
+  /** Returns the text in UTF-8 bytes. */
+  decode(bytes?: ArrayBufferView | ArrayBuffer): string;
+}
 declare const performance: {
   /** Returns the server's clock in milliseconds. */
   now(): number;
