@@ -161,6 +161,53 @@ test('a mistake is shown once at its line, and its fix runs', async ({ page }) =
   await expect(paneOf(page)).not.toContainText('oops');
 });
 
+test('a misspelt name takes the place of the verdicts until its fix runs, and Share names it', async ({
+  page,
+}) => {
+  await openLink(page, '#/write');
+  const misspelt = STARTER.replace('op.value', 'op.vaule');
+  const line = lineOf(misspelt, 'vaule');
+  await run(page, misspelt);
+  const verdicts = page.getByRole('region', { name: 'Verdicts' });
+  await expect(verdicts).toContainText(`Error on line ${line}`, { timeout: 0 });
+  await expect(paneOf(page)).toContainText(`Line ${line} op has no field "vaule"`);
+  await waitForPrimary(page);
+  await button(page, 'Partition').press('Enter');
+  await page.getByRole('menuitem', { name: /^Isolate the primary/ }).press('Enter');
+  await expect(page.getByRole('button', { name: /^n\d,.*primary/i })).toHaveCount(2);
+  await expect(harmOf(page)).toHaveCount(0);
+  await expect(button(page, 'Why?')).toHaveCount(0);
+  expect(await axeViolationsInBothThemes(page)).toEqual([]);
+
+  await write(page, STARTER);
+  await button(page, 'Share').press('Enter');
+  await expect(page.getByRole('dialog')).toContainText(`error on line ${line}`);
+  await expect(page.getByRole('dialog')).toContainText('the code that last ran');
+  await page.keyboard.press('Escape');
+  await button(page, 'Run').press('Enter');
+  await expect(harmOf(page)).toContainText('Two primaries');
+  await expect(verdicts).not.toContainText('Error');
+});
+
+test('Undo in the editor stops at the file that was opened, and a reload keeps it as the user’s own', async ({
+  page,
+}) => {
+  await openLink(page, '#/write');
+  await run(page, titled('First'));
+  await button(page, 'New').click();
+  await expect(titleOf(page)).toContainText('My protocol');
+  await run(page, titled('Second'));
+  await button(page, 'Open').click();
+  await page.getByRole('button', { name: /title: 'First'/ }).click();
+  await expect(titleOf(page)).toContainText('First');
+  await editorOf(page).press('ControlOrMeta+z');
+  expect(await download(page)).toBe(titled('First'));
+  await expect(page).toHaveURL(/code=/);
+  await page.reload();
+  await expect(titleOf(page)).toContainText('First');
+  await expect(page.getByText('From a link')).toHaveCount(0);
+});
+
 test('edits survive a reload, a second tab, New and a dropped file', async ({ page, context }) => {
   await openLink(page, '#/write');
   await run(page, titled('First'));

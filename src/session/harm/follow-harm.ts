@@ -2,6 +2,7 @@ import type { StoreApi } from 'zustand';
 import type { CheckResults } from '../../check/run/property-verdict.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { nameErrorOf, useCodeStatus } from '../own/code-status.ts';
 import type { SessionState } from '../state.ts';
 import { currentResults } from '../verdicts/current-results.ts';
 import { useVerdicts } from '../verdicts/verdict-store.ts';
@@ -21,7 +22,9 @@ export const followHarm = (store: StoreApi<SessionState>, run: Run): (() => void
     // After a step back, the violations that had happened by then still stand until the worker answers.
     const judged = page.judged && { ...page.judged, eventCount: run.eventCount };
     const results = page.run === run ? currentResults(run, { ...page, judged }) : ownResults;
-    const harm = state.run === run ? shownHarm(state, results) : null;
+    // The stage's label is a verdict too, so a misspelt name in the code takes its place.
+    const isJudged = state.run === run && nameErrorOf(run.protocol.id) === undefined;
+    const harm = isJudged ? shownHarm(state, results) : null;
     if (!isSameValue(harm, state.harm)) store.setState({ harm });
   };
 
@@ -38,6 +41,9 @@ export const followHarm = (store: StoreApi<SessionState>, run: Run): (() => void
   };
 
   const stopVerdicts = useVerdicts.subscribe((page) => page.run === run && publish());
+  const stopCode = useCodeStatus.subscribe(
+    (now, before) => now.nameErrors !== before.nameErrors && publish(),
+  );
   const stopSession = store.subscribe((state, before) => {
     if (MOMENT.some((part) => state[part] !== before[part])) update();
     else if (state.subject !== before.subject) publish();
@@ -45,6 +51,7 @@ export const followHarm = (store: StoreApi<SessionState>, run: Run): (() => void
   update();
   return () => {
     stopVerdicts();
+    stopCode();
     stopSession();
     ownChecks?.end();
     store.setState({ harm: null });

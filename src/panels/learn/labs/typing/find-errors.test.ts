@@ -39,7 +39,7 @@ describe('in a file with types', () => {
     ['op.value', 'op.vaule', '!vaule: op has no field "vaule". Did you mean "value"?'],
     ["=== 'get'", "=== 'read'", `!'read': The name "read" is unknown here.`],
     ['{ values: event.values }', '{ values: event.values, vaules: 1 }', '!vaules: The key'],
-    ["if (op.kind !== 'put') return {};", '', "value: Property 'value' does not exist"],
+    ["if (op.kind !== 'put') return {};", '', 'value: Not every member of this union has'],
     ['return primaries.length', 'primaries.length', '(nodes) => {'],
   ])('reports %s changed to %s', async (right, wrong, expected) => {
     const errors = await errorsIn(STARTER.replace(right, wrong));

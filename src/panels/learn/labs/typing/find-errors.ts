@@ -34,6 +34,15 @@ const causeOf = (text: string | ts.DiagnosticMessageChain): string => {
   return next ? causeOf(next) : text.messageText;
 };
 
+/** TypeScript spells out a whole member of the union that lacks a field, which takes lines for an event. */
+const summarise = ({ code, messageText }: ts.Diagnostic): string => {
+  const cause = causeOf(messageText);
+  const [, field] = /^Property '(\w+)' does not exist/.exec(cause) ?? [];
+  return field && code === 2339 && typeof messageText !== 'string'
+    ? `Not every member of this union has the field "${field}". Test its "type" or "kind" first.`
+    : cause;
+};
+
 /** An error in a transition is reported at its event. Returns the guard under that key that returns nothing, if any. */
 const findEmptyGuard = (key: ts.Node): ts.Node | undefined =>
   descendantsOf(ts.isPropertyAssignment(key.parent ?? key) ? key.parent : key)
@@ -51,11 +60,15 @@ export const findErrors = (
     const [from, to] = [toSource(start), toSource(end)];
     return { from, to, line: source.slice(0, from).split('\n').length, sentence };
   };
-  const toProblem = ({ length = 0, messageText, start = 0 }: ts.Diagnostic): TypeProblem => ({
-    ...problemAt(start, start + length, causeOf(messageText)),
-    message: ts.flattenDiagnosticMessageText(messageText, '\n'),
-    isAboutName: false,
-  });
+  const toProblem = (diagnostic: ts.Diagnostic): TypeProblem => {
+    const { length = 0, messageText, start = 0 } = diagnostic;
+    const message = ts.flattenDiagnosticMessageText(messageText, '\n');
+    return {
+      ...problemAt(start, start + length, summarise(diagnostic)),
+      message,
+      isAboutName: false,
+    };
+  };
   const nameNode = (node: ts.Node, sentence: string, isAboutName: boolean): TypeProblem => ({
     ...problemAt(node.getStart(), node.end, sentence),
     message: sentence,

@@ -1,0 +1,76 @@
+import { useRef } from 'react';
+import type { NameError } from '../../../session/own/code-status.ts';
+import { useHasAudience } from '../../../session/page/layout.ts';
+import { showInColumn } from '../../../session/page/side-view.ts';
+import { session, useSession } from '../../../session/store.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Popover } from '../../../ui/Popover.tsx';
+import { useIsCodeInView } from '../../common/use-code.ts';
+import styles from './VerdictSummary.module.css';
+
+interface CodeErrorSummaryProps {
+  readonly error: NameError;
+  /** The form of the verdicts that it replaces. */
+  readonly form: 'lines' | 'row' | 'headline' | 'chip';
+}
+
+const showCode = (): void => {
+  session.closeDialog();
+  showInColumn('code');
+};
+
+/** Takes the place of the verdicts while the code has a misspelt name. They would blame the algorithm for it. */
+export const CodeErrorSummary = ({ error: { line, sentence }, form }: CodeErrorSummaryProps) => {
+  const section = useRef<HTMLElement>(null);
+  const isOpen = useSession(({ dialog }) => dialog === 'verdicts');
+  const [hasAudience, isCodeInView] = [useHasAudience(), useIsCodeInView()];
+  const title = `Error on line ${line}`;
+  const button = (
+    <button
+      type="button"
+      className={styles['rest']}
+      aria-haspopup="dialog"
+      aria-expanded={isOpen}
+      onClick={() => session.openDialog('verdicts')}
+    >
+      <b className={styles['headline']} data-tone="bad">
+        <span aria-hidden="true">✗ </span>
+        {title}
+      </b>{' '}
+      <span className={form === 'lines' ? undefined : 'unseen'}>{sentence}</span>
+    </button>
+  );
+  return (
+    <section
+      ref={section}
+      className={styles[form === 'headline' ? 'chip' : form]}
+      aria-label="Verdicts"
+    >
+      {form === 'lines' ? (
+        <div className={styles['fixed']} data-one-verdict-line>
+          {button}
+        </div>
+      ) : (
+        button
+      )}
+      {isOpen && (
+        <Popover
+          title={title}
+          anchor={() => section.current}
+          side={form === 'lines' ? 'top' : 'bottom'}
+          align="end"
+          onClose={session.closeDialog}
+        >
+          <div className={styles['codeError']}>
+            <p>{sentence}</p>
+            <p>
+              The code runs as it is written. The verdicts return when you correct the name and
+              press Run.
+            </p>
+            {!hasAudience && !isCodeInView && <Button onClick={showCode}>Show the code</Button>}
+          </div>
+        </Popover>
+      )}
+    </section>
+  );
+};
