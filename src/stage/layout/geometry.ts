@@ -117,20 +117,21 @@ export const firstIntersection = (a: Point, b: Point, line: readonly Point[]): P
   return first;
 };
 
-/**
- * Whether a point lies inside a closed polygon (even-odd rule). A point on an edge shared by two
- * polygons lies in exactly one, because each edge is evaluated from its upper end in either
- * direction.
- */
+/** Returns the x at which the segment ab crosses a height, or null. It is the same in either direction. */
+export const crossingAt = (y: number, a: Point, b: Point): number | null => {
+  if (a.y > y === b.y > y) return null;
+  const upper = a.y < b.y ? a : b;
+  const lower = upper === a ? b : a;
+  return ((lower.x - upper.x) * (y - upper.y)) / (lower.y - upper.y) + upper.x;
+};
+
+/** Whether a point lies inside a closed polygon (even-odd rule). A point on an edge shared by two polygons lies in exactly one. */
 export const insidePolygon = (point: Point, polygon: readonly Point[]): boolean => {
   let inside = false;
   let previous = polygon.at(-1);
   for (const corner of polygon) {
-    if (previous !== undefined && corner.y > point.y !== previous.y > point.y) {
-      const [upper, lower] = corner.y < previous.y ? [corner, previous] : [previous, corner];
-      const x = ((lower.x - upper.x) * (point.y - upper.y)) / (lower.y - upper.y) + upper.x;
-      if (point.x < x) inside = !inside;
-    }
+    const x = crossingAt(point.y, previous ?? corner, corner);
+    if (x !== null && point.x < x) inside = !inside;
     previous = corner;
   }
   return inside;

@@ -6,6 +6,30 @@ export const CELL = 8;
 /** On a phone, two sides' labels can be closer than a usual cell is wide. */
 export const PHONE_CELL = 4;
 
+/** A priority queue of cells. Costs are small, so it has one bucket for each whole number. */
+type Queue = number[][];
+
+const enqueue = (queue: Queue, cost: number, cell: number): void => {
+  queue[cost] ??= [];
+  queue[cost].push(cell);
+};
+
+/** Calls `enter` for each cell that shares a side with this one and is not closed. */
+const enterNeighbours = (
+  cell: number,
+  columns: number,
+  isClosed: Uint8Array,
+  enter: (next: number, from: number) => void,
+  from: number,
+): void => {
+  const column = cell % columns;
+  if (column > 0 && isClosed[cell - 1] === 0) enter(cell - 1, from);
+  if (column < columns - 1 && isClosed[cell + 1] === 0) enter(cell + 1, from);
+  if (cell >= columns && isClosed[cell - columns] === 0) enter(cell - columns, from);
+  if (cell + columns < isClosed.length && isClosed[cell + columns] === 0)
+    enter(cell + columns, from);
+};
+
 /** The stage divided into cells, which are numbered row by row. */
 export class Grid {
   readonly columns: number;
@@ -49,72 +73,61 @@ export class Grid {
     return cells;
   }
 
+  /** Tests the cells after the first along a segment until one fails. Each shares a side with the one before. */
+  #everyCellAlong(from: Point, to: Point, passes: (cell: number) => boolean): boolean {
+    const steps = Math.max(1, Math.ceil((2 * distance(from, to)) / this.side));
+    let before = this.cellAt(from);
+    for (let step = 1; step <= steps; step++) {
+      const cell = this.cellAt(interpolate(from, to, step / steps));
+      if (cell === before) continue;
+      const turn = before + (cell % this.columns) - (before % this.columns);
+      if ((turn !== before && turn !== cell && !passes(turn)) || !passes(cell)) return false;
+      before = cell;
+    }
+    return true;
+  }
+
   /** Returns cells along a polyline, each of which shares a side with the one before. */
   cellsAlong(line: readonly Point[]): readonly number[] {
-    const cells: number[] = [];
+    const cells = line.slice(0, 1).map((start) => this.cellAt(start));
     line.forEach((to, index) => {
-      const from = line[index - 1] ?? to;
-      const steps = Math.max(1, Math.ceil((2 * distance(from, to)) / this.side));
-      for (let step = 1; step <= steps; step++) {
-        const cell = this.cellAt(interpolate(from, to, step / steps));
-        const before = cells.at(-1) ?? cell;
-        const turn = before + (cell % this.columns) - (before % this.columns);
-        if (turn !== before && turn !== cell) cells.push(turn);
-        if (cell !== cells.at(-1)) cells.push(cell);
-      }
+      this.#everyCellAlong(line[index - 1] ?? to, to, (cell) => cells.push(cell) > 0);
     });
     return cells;
   }
 
-  /**
-   * Visits cells that share a side, cheapest first, until one is a goal or costs more than `maxCost`. `costOf`
-   * returns the total cost of reaching a cell from its neighbour, or infinity if it cannot be entered.
-   */
+  /** Visits the cells around the sources, nearest first, as far as `reach`. */
   #flood(
     sources: readonly number[],
-    costOf: (cell: number, origin: number, costBefore: number) => number,
-    isGoal: (cell: number) => boolean = () => false,
-    maxCost = Number.POSITIVE_INFINITY,
+    reach: number,
+    isFree?: (cell: number, source: number) => boolean,
   ) {
-    const { columns, count } = this;
-    const costs = new Float64Array(count).fill(Number.POSITIVE_INFINITY);
-    const previous = new Int32Array(count).fill(-1);
+    const { columns, count, side } = this;
+    const distances = new Float64Array(count).fill(Number.POSITIVE_INFINITY);
     const origins = new Int32Array(count);
     const isDone = new Uint8Array(count);
-    // Costs are small, so one bucket for each whole number serves as the priority queue.
-    const buckets = [[...sources]];
-    for (const cell of sources) [costs[cell], origins[cell]] = [0, cell];
+    const queue: Queue = [[...sources]];
+    for (const cell of sources) {
+      distances[cell] = 0;
+      origins[cell] = cell;
+    }
     let level = 0;
-    const enter = (next: number, cell: number): void => {
-      if (next < 0 || next >= count || isDone[next] === 1) return;
-      const origin = origins[cell] ?? cell;
-      const cost = costOf(next, origin, costs[cell] ?? 0);
-      if (cost >= (costs[next] ?? 0)) return;
-      costs[next] = cost;
-      previous[next] = cell;
+    const enter = (next: number, origin: number): void => {
+      const across = (next % columns) - (origin % columns);
+      const down = (next - origin - across) / columns;
+      const far = isFree?.(next, origin) ? 0 : side * Math.sqrt(across * across + down * down);
+      if (far >= (distances[next] ?? 0)) return;
+      distances[next] = far;
       origins[next] = origin;
-      const bucket = Math.max(level, Math.round(cost));
-      buckets[bucket] ??= [];
-      buckets[bucket].push(next);
+      enqueue(queue, Math.max(level, Math.round(far)), next);
     };
-    for (; level < buckets.length && level <= maxCost; level++)
-      for (const cell of buckets[level] ?? []) {
+    for (; level < queue.length && level <= reach; level++)
+      for (const cell of queue[level] ?? []) {
         if (isDone[cell] === 1) continue;
         isDone[cell] = 1;
-        if (isGoal(cell)) return { costs, previous, origins, goal: cell };
-        if (cell % columns > 0) enter(cell - 1, cell);
-        if (cell % columns < columns - 1) enter(cell + 1, cell);
-        enter(cell - columns, cell);
-        enter(cell + columns, cell);
+        enterNeighbours(cell, columns, isDone, enter, origins[cell] ?? cell);
       }
-    return { costs, previous, origins, goal: -1 };
-  }
-
-  #distanceBetween(cell: number, source: number): number {
-    const { columns } = this;
-    const across = (cell % columns) - (source % columns);
-    const down = Math.floor(cell / columns) - Math.floor(source / columns);
-    return this.side * Math.sqrt(across * across + down * down);
+    return { origins, distances };
   }
 
   /**
@@ -125,38 +138,59 @@ export class Grid {
     sources: readonly number[],
     isFree: (cell: number, source: number) => boolean,
   ): { readonly origins: Int32Array; readonly distances: Float64Array } {
-    const { origins, costs } = this.#flood(sources, (cell, source) =>
-      isFree(cell, source) ? 0 : this.#distanceBetween(cell, source),
-    );
-    return { origins, distances: costs };
+    return this.#flood(sources, Number.POSITIVE_INFINITY, isFree);
   }
 
   /** Returns each cell's distance from the sources in stage units. Beyond `reach`, it may be infinite. */
   distancesFrom(sources: readonly number[], reach: number): Float64Array {
-    const costOf = (cell: number, source: number): number => this.#distanceBetween(cell, source);
     // A cell within reach can be entered from a neighbour that is just beyond it.
-    return this.#flood(sources, costOf, undefined, reach + this.side).costs;
+    return this.#flood(sources, reach + this.side).distances;
   }
 
-  /** Returns the corners of the cheapest path from a source to a goal, or null if there is none. */
+  /** Searches from the sources, cheapest cells first. A cell's weight is the same from every side, so its first way is its best. */
+  #search(
+    sources: readonly number[],
+    isGoal: (cell: number) => boolean,
+    weightOf: (cell: number) => number,
+  ) {
+    const { columns, count } = this;
+    const costs = new Int32Array(count);
+    const previous = new Int32Array(count).fill(-1);
+    const isSeen = new Uint8Array(count);
+    const queue: Queue = [[...sources]];
+    for (const cell of sources) isSeen[cell] = 1;
+    let level = 0;
+    const enter = (next: number, cell: number): void => {
+      const cost = level + weightOf(next);
+      isSeen[next] = 1;
+      if (cost === Number.POSITIVE_INFINITY) return;
+      costs[next] = cost;
+      previous[next] = cell;
+      enqueue(queue, cost, next);
+    };
+    for (; level < queue.length; level++)
+      for (const cell of queue[level] ?? []) {
+        if (isGoal(cell)) return { costs, previous, goal: cell };
+        enterNeighbours(cell, columns, isSeen, enter, cell);
+      }
+    return { costs, previous, goal: -1 };
+  }
+
+  /** Returns the corners of the cheapest path from a source to a goal, or null if there is none. Weights are whole or infinite. */
   findPath(
     sources: readonly number[],
     isGoal: (cell: number) => boolean,
     weightOf: (cell: number) => number,
   ): readonly Point[] | null {
-    const { costs, previous, goal } = this.#flood(
-      sources,
-      (cell, _, before) => before + weightOf(cell),
-      isGoal,
-    );
+    const { costs, previous, goal } = this.#search(sources, isGoal, weightOf);
     if (goal === -1) return null;
     const cells = [goal];
     for (let cell = previous[goal] ?? -1; cell !== -1; cell = previous[cell] ?? -1)
       cells.unshift(cell);
     const isShortCut = (from: number, to: number): boolean => {
       let spare = (costs[to] ?? 0) - (costs[from] ?? 0);
-      return this.cellsAlong([this.centreOf(from), this.centreOf(to)]).every((cell, index) => {
-        if (index > 0) spare -= weightOf(cell);
+      return this.#everyCellAlong(this.centreOf(from), this.centreOf(to), (cell) => {
+        spare -= weightOf(cell);
         return spare >= 0;
       });
     };

@@ -33,6 +33,8 @@ const MAX_LINKED = 16;
 const LINK_WORTH = 120;
 const PIECE_WORTH = 10_000;
 
+type Weights = (cell: number) => number;
+
 /** The cells that each side must own, before the rest go to the nearest side. */
 class Claims {
   readonly owners: Int32Array;
@@ -67,17 +69,18 @@ class Claims {
     for (const cell of cells) this.owners[cell] = group;
   }
 
-  cellsOf(isWanted: (group: number) => boolean): readonly number[] {
+  /** Lists the claimed cells, without those of one side. */
+  listCells(exceptGroup = UNCLAIMED): readonly number[] {
+    const { owners } = this;
     const cells: number[] = [];
-    this.owners.forEach((group, cell) => {
-      if (group !== UNCLAIMED && isWanted(group)) cells.push(cell);
-    });
+    for (let cell = 0; cell < owners.length; cell++)
+      if (owners[cell] !== UNCLAIMED && owners[cell] !== exceptGroup) cells.push(cell);
     return cells;
   }
 
-  #weightsFor(group: number): (cell: number) => number {
-    const others = this.cellsOf((other) => other !== group);
-    const distances = this.#grid.distancesFrom(others, GOOD_GAP);
+  /** Returns the cost of a cell to one side. It holds until another side claims more. */
+  weightsFor(group: number): Weights {
+    const distances = this.#grid.distancesFrom(this.listCells(group), GOOD_GAP);
     return (cell) => {
       if (this.owners[cell] === group) return 1;
       const gap = distances[cell] ?? 0;
@@ -89,9 +92,8 @@ class Claims {
   }
 
   /** Claims a tree that joins a side's nodes, as far as the other sides leave a way. */
-  joinNodes(group: number): void {
+  joinNodes(group: number, weightOf: Weights): void {
     const grid = this.#grid;
-    const weightOf = this.#weightsFor(group);
     const own = this.#sites.filter((site) => site.group === group);
     const waiting = new Set(own.map(({ point }) => grid.cellAt(point)));
     const tree = [...waiting].slice(0, 1);
@@ -105,9 +107,7 @@ class Claims {
   }
 
   /** Claims the straight lines between a side's nodes that keep clear of the other sides. */
-  claimLinks(group: number): void {
-    if (this.#sites.length > MAX_LINKED) return;
-    const weightOf = this.#weightsFor(group);
+  claimLinks(group: number, weightOf: Weights): void {
     const own = this.#sites.filter((site) => site.group === group);
     own.forEach((one, index) => {
       for (const other of own.slice(index + 1)) {
@@ -134,13 +134,14 @@ export const growZones = (sites: readonly Site[], size: Size, cellSide = CELL): 
   const attempt = (order: readonly number[], linksFirst: boolean) => {
     const claims = new Claims(grid, sites);
     for (const group of order) {
-      claims.joinNodes(group);
-      if (linksFirst) claims.claimLinks(group);
+      const weightOf = claims.weightsFor(group);
+      claims.joinNodes(group, weightOf);
+      if (linksFirst && sites.length <= MAX_LINKED) claims.claimLinks(group, weightOf);
     }
-    if (!linksFirst) for (const group of order) claims.claimLinks(group);
+    if (!linksFirst) for (const group of order) claims.claimLinks(group, claims.weightsFor(group));
     const { owners, labels } = claims;
     const { origins, distances } = grid.grow(
-      claims.cellsOf(() => true),
+      claims.listCells(),
       (cell, source) => labels[cell] === owners[source],
     );
     const zones = traceZones(

@@ -1,3 +1,4 @@
+import { lazy } from '../../kit/protocol/lazy.ts';
 import { type LinkKey, linkKey, type NetworkComponent } from '../../narration/cluster.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import {
@@ -59,28 +60,24 @@ export const withLinksInZones = (
   // Finer than the zones' grid, so that a route fits through the narrowest part of a zone.
   const grid = new Grid(layout.size, (layout.isOnPhone ? PHONE_CELL : CELL) / 2);
   const { radius } = layout.metrics;
-  let weights: Float64Array | undefined;
-  const weigh = (): Float64Array => {
+  const weigh = lazy(() => {
     const onBoundary = boundaries.flatMap(({ line }) => grid.cellsAlong(line));
-    const all = grid.distancesFrom(onBoundary, CLEARANCE).map((far) => {
-      if (far === 0) return Number.POSITIVE_INFINITY;
-      return far < CLEARANCE ? NEAR_BOUNDARY_WEIGHT : 1;
-    });
+    const distances = grid.distancesFrom(onBoundary, CLEARANCE);
+    const isUnderNode = new Uint8Array(grid.count);
     for (const point of layout.points.values())
-      for (const cell of grid.cellsIn(boxAround(point, radius, radius)))
-        all[cell] = Math.max(all[cell] ?? 0, UNDER_NODE_WEIGHT);
-    return all;
-  };
+      for (const cell of grid.cellsIn(boxAround(point, radius, radius))) isUnderNode[cell] = 1;
+    return (cell: number): number => {
+      const far = distances[cell] ?? 0;
+      if (far === 0) return Number.POSITIVE_INFINITY;
+      if (isUnderNode[cell] === 1) return UNDER_NODE_WEIGHT;
+      return far < CLEARANCE ? NEAR_BOUNDARY_WEIGHT : 1;
+    };
+  });
   const route = (from: NodeId, to: NodeId, direct: Lane): Lane | null => {
     const origin = layout.points.get(from) ?? direct.start;
     const target = layout.points.get(to) ?? direct.end;
-    weights ??= weigh();
     const goal = grid.cellAt(target);
-    const corners = grid.findPath(
-      [grid.cellAt(origin)],
-      (cell) => cell === goal,
-      (cell) => weights?.[cell] ?? 1,
-    );
+    const corners = grid.findPath([grid.cellAt(origin)], (cell) => cell === goal, weigh());
     if (corners === null) return null;
     const isClearOf = (id: NodeId, centre: Point, point: Point): boolean =>
       distance(centre, borderPoint(layout, id, point)) > 0;

@@ -61,15 +61,7 @@ const outerEdges = (grid: Grid, groups: Int32Array): Map<number, GroupEdge[]> =>
       ? -1
       : (groups[row * columns + column] ?? -1);
   const edges = new Map<number, GroupEdge[]>();
-  groups.forEach((group, cell) => {
-    const x = cell % columns;
-    const y = Math.floor(cell / columns);
-    const isInner =
-      groupAt(x, y - 1) === group &&
-      groupAt(x + 1, y) === group &&
-      groupAt(x, y + 1) === group &&
-      groupAt(x - 1, y) === group;
-    if (isInner) return;
+  const addEdges = (x: number, y: number, group: number): void => {
     const own = edges.get(group) ?? [];
     edges.set(group, own);
     const add = (beyond: number, fromX: number, fromY: number, toX: number, toY: number): void => {
@@ -79,7 +71,19 @@ const outerEdges = (grid: Grid, groups: Int32Array): Map<number, GroupEdge[]> =>
     add(groupAt(x + 1, y), x + 1, y, x + 1, y + 1);
     add(groupAt(x, y + 1), x + 1, y + 1, x, y + 1);
     add(groupAt(x - 1, y), x, y + 1, x, y);
-  });
+  };
+  for (let cell = 0; cell < groups.length; cell++) {
+    const group = groups[cell] ?? -1;
+    const x = cell % columns;
+    const isInner =
+      x > 0 &&
+      x < columns - 1 &&
+      groups[cell - 1] === group &&
+      groups[cell + 1] === group &&
+      groups[cell - columns] === group &&
+      groups[cell + columns] === group;
+    if (!isInner) addEdges(x, (cell - x) / columns, group);
+  }
   return edges;
 };
 
