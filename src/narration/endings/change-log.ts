@@ -1,6 +1,6 @@
 import { lazy } from '../../kit/protocol/lazy.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
-import { isRead, type OperationRecord } from '../../sim/clients/operation.ts';
+import { isRead, type OperationRecord, type Written } from '../../sim/clients/operation.ts';
 import { operationsAfter } from '../../sim/clients/operations-log.ts';
 import { type OperationId, operationIdOf } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -12,13 +12,13 @@ import { isDestruction } from '../../sim/scenario/intervention.ts';
 import type { World } from '../../sim/world/world.ts';
 import { isUpdate } from '../cluster/updates.ts';
 import { createRunJudge, type JudgedCluster } from '../forecast/durability.ts';
-import { notesBetween, type RecordedNote } from '../forecast/notes.ts';
+import type { RecordedNote } from '../forecast/notes.ts';
 import { type RetainedEvent, requestedIn } from '../forecast/retained-events.ts';
 import type { FateClaim } from '../model/claim.ts';
 import { hasSameStatus, isDropped, judge } from '../model/result.ts';
 import { viewAt } from './current-view.ts';
 import { phasesFor } from './factual-phases.ts';
-import { fatesOf } from './fates.ts';
+import { fatesOf, phrasesOf } from './fates.ts';
 import { NOT_DURABLE } from './lost-writes.ts';
 import { MAX_RECENT, RequestSample } from './request-sample.ts';
 
@@ -108,6 +108,9 @@ export class ChangeLog {
   readonly #unsettled = new Set<OperationId>();
   /** The indexes of the followed requests among the run's operations, whose records are replaced as they end. */
   readonly #followed: number[] = [];
+  /** Each followed request's position in that list. */
+  readonly #positions = new Map<OperationId, number>();
+  #phrases: readonly Written[] = [];
   readonly #sample = new RequestSample();
   /** The writes that the Durability verdict listed when all were last judged. */
   #lost: ReadonlySet<OperationId> = new Set();
@@ -237,8 +240,10 @@ export class ChangeLog {
     const { operations } = this.#run;
     let index = (this.#followed.at(-1) ?? -1) + 1;
     while (index < operations.length && operations[index]?.id !== id) index++;
-    if (index === operations.length) return;
-    this.#followed.push(index);
+    const request = operations[index];
+    if (request === undefined) return;
+    this.#phrases = [...this.#phrases, ...phrasesOf(request.operation)];
+    this.#positions.set(id, this.#followed.push(index) - 1);
     this.changes.set(id, []);
     this.#unsettled.add(id);
   }
@@ -263,14 +268,20 @@ export class ChangeLog {
   /** Returns the latest requests that are unsettled, and the latest that another request can still undo. */
   #listWatched(started: readonly OperationRecord[]): readonly OperationRecord[] {
     const unsettled = [...this.#unsettled].slice(-MAX_WATCHED);
-    const oldest = unsettled.filter((id) => this.#canMove(id));
-    const recentIndex = started.length - MAX_RECENT;
-    return started.filter(({ id, operation }, index) => {
-      if ((index < recentIndex ? oldest : unsettled).includes(id)) return true;
-      if (index < started.length - MAX_WATCHED || isRead(operation.kind)) return false;
-      const { result } = this.#lastOf(id)?.fate ?? {};
-      return !result?.isOverwritten;
-    });
+    const recent = started.slice(-MAX_RECENT);
+    const older = unsettled
+      .filter((id) => this.#canMove(id))
+      .map((id) => this.#positions.get(id) ?? started.length)
+      .filter((position) => position < started.length - MAX_RECENT)
+      .sort((one, other) => one - other);
+    return [
+      ...older.flatMap((position) => started[position] ?? []),
+      ...recent.filter(({ id, operation }, index) => {
+        if (unsettled.includes(id)) return true;
+        if (index < recent.length - MAX_WATCHED || isRead(operation.kind)) return false;
+        return !this.#lastOf(id)?.fate.result.isOverwritten;
+      }),
+    ];
   }
 
   /** Whether a request's client still waits, or a server holds it. Any other is unsettled only because it was given up. */
@@ -279,15 +290,14 @@ export class ChangeLog {
     return reply === 'open' || Boolean(holders?.running.length || holders?.crashed.length);
   }
 
-  /** Returns the notes that some requests need: an update none before it, and a read none before the recent requests. */
-  #notesFor(
+  /** Returns the first event whose notes some requests need: an update none before it, and a read none before the recent requests. */
+  #firstNoteEvent(
     watched: readonly OperationRecord[],
     started: readonly OperationRecord[],
-  ): readonly RecordedNote[] {
+  ): number {
     const firstEvent = watched[0]?.invokedByEvent ?? 0;
     const recentEvent = started.at(-MAX_RECENT - 1)?.invokedByEvent ?? 0;
-    const fromEvent = watched.every(isUpdate) ? firstEvent : Math.min(firstEvent, recentEvent);
-    return notesBetween(this.#notes, fromEvent, Number.POSITIVE_INFINITY);
+    return watched.every(isUpdate) ? firstEvent : Math.min(firstEvent, recentEvent);
   }
 
   /** Adds to the sample the requests whose results can change one by one: the unsettled, and those that the Durability verdict has begun or ceased to list. */
@@ -308,13 +318,18 @@ export class ChangeLog {
     if (watched[0] === undefined) return [];
     const world = this.#worldAt(eventCount);
     const durability = lazy(() => ({ lost: createRunJudge(run)(world) }));
-    const cluster = viewAt(run, {
-      world,
-      requests: started,
-      notes: judgesAll ? this.#notes : this.#notesFor(watched, started),
-      eventsBefore: () => this.#records,
-      judgeDurability: () => durability().lost,
-    });
+    const cluster = viewAt(
+      run,
+      {
+        world,
+        requests: started,
+        phrases: this.#phrases,
+        notes: this.#notes,
+        eventsBefore: () => this.#records,
+        judgeDurability: () => durability().lost,
+      },
+      judgesAll ? 0 : this.#firstNoteEvent(watched, started),
+    );
     const phases = phasesFor(run, this.phases);
     const judgeTogether = (requests: readonly OperationRecord[]): readonly FateClaim[] =>
       fatesOf(run.protocol, phases, cluster, operationsAfter(requests, eventCount)).map((fresh) =>

@@ -1,6 +1,7 @@
 import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { countActionsBefore } from '../forecast/count-actions.ts';
 import type { JudgedCluster } from '../forecast/durability.ts';
 import { type ViewOptions, viewOf } from '../forecast/forecast.ts';
 import { notesOf, type RecordedNote } from '../forecast/notes.ts';
@@ -36,22 +37,24 @@ const recentNotes = (run: Run): readonly RecordedNote[] => {
   return notes;
 };
 
-/** Returns a run's cluster as its protocol sees it, at the position of a world. */
+/** Returns a run's cluster as its protocol sees it, at the position of a world. It has no notes before `fromNoteEvent`. */
 export const viewAt = (
   run: Run,
   known: Pick<Parameters<typeof viewOf>[0], 'eventsBefore' | 'notes' | 'requests' | 'world'> &
     ViewOptions,
+  fromNoteEvent = 0,
 ): JudgedCluster => {
-  const isAction = ({ atMicros, index }: Run['interventions'][number]): boolean =>
-    index < known.world.eventCount && atMicros > 0;
-  const first = run.interventions.find(isAction);
+  const { interventions } = run;
+  const { eventCount } = known.world;
+  const first = interventions.find(({ atMicros, index }) => index < eventCount && atMicros > 0);
+  // Other traffic can begin before the first action.
+  const firstEvent = Math.min(first?.index ?? 0, known.requests[0]?.invokedByEvent ?? 0);
   const present = {
     ...known,
     history: run.operations,
     firstActedAtMicros: first?.atMicros ?? 0,
-    // Other traffic can begin before the first action.
-    firstActionEvent: Math.min(first?.index ?? 0, known.requests[0]?.invokedByEvent ?? 0),
-    fromMicros: run.interventions.findLast(isAction)?.atMicros ?? 0,
+    firstActionEvent: Math.max(firstEvent, fromNoteEvent),
+    fromMicros: interventions[countActionsBefore(run, eventCount) - 1]?.atMicros ?? 0,
   };
   return viewOf(present, []);
 };

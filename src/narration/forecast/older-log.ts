@@ -18,8 +18,8 @@ const cache = new WeakMap<OutcomeLog, Reading>();
 function* beginReading(run: Run, log: OutcomeLog): Task<Reading> {
   const retained = yield* retainedBefore(run, log.fromEvent, run.eventCount);
   const records = retained.map(({ record }) => record);
-  // Whether the replicas agreed after each old write is not in the history.
-  const older = logBefore(run, records, run.world, Number.POSITIVE_INFINITY);
+  // The history lists only actions and elections, so the replicas need not be compared.
+  const older = logBefore(run, records, run.world, null);
   return { older, unread: records.toReversed() };
 }
 

@@ -90,8 +90,8 @@ export class OutcomeLog implements sentences.Situation {
   nowMicros: Micros = 0;
   /** The time of the last check that has run. */
   checkedAtMicros: Micros = 0;
-  /** Before this event and any fault, the replicas are not compared after a write. */
-  comparesFromEvent = 0;
+  /** Before this event and any fault, the replicas are not compared after a write. With null, they never are. */
+  comparesFromEvent: number | null = 0;
   readonly delayMicros: Micros;
   readonly #hasWorkload: boolean;
   readonly #replicas: ReplicaWatch;
@@ -273,6 +273,11 @@ export class OutcomeLog implements sentences.Situation {
       this.outcomes[index] = { ...stop, subject: { ...stop.subject, messages: sent } };
   }
 
+  #followReplicas(key: string | null, reportsCatchingUp: boolean): void {
+    if (this.comparesFromEvent !== null)
+      this.#replicas.follow(this.nowMicros, key, reportsCatchingUp);
+  }
+
   #checkReplicas(): void {
     const isWaiting = this.#requests.length > 0;
     const outcome = this.#replicas.check(this.nowMicros, isWaiting, this.world.sides.length > 1);
@@ -353,8 +358,9 @@ export class OutcomeLog implements sentences.Situation {
       this.#after(client, DELAYS_TO_BLOCK, () =>
         this.world.isFaulty ? sentences.describeWaitingClient(this, client, action.to) : null,
       );
-      if (!isRead(operation.kind) && (this.#hasActions || record.index >= this.comparesFromEvent))
-        this.#replicas.follow(this.nowMicros, keysOf(operation)[0] ?? null, true);
+      const isCompared = this.#hasActions || record.index >= (this.comparesFromEvent ?? 0);
+      if (!isRead(operation.kind) && isCompared)
+        this.#followReplicas(keysOf(operation)[0] ?? null, true);
       return;
     }
     const isClientLink =
@@ -363,7 +369,7 @@ export class OutcomeLog implements sentences.Situation {
     this.#hasActions = true;
     this.#awaitsStep = true;
     this.#awaitsCommit = true;
-    this.#replicas.follow(this.nowMicros, null, this.outcomes.at(-1)?.kind === 'repair');
+    this.#followReplicas(null, this.outcomes.at(-1)?.kind === 'repair');
     this.#after('stall', DELAYS_TO_STALL, () =>
       this.world.isFaulty ? sentences.describeStall(this) : null,
     );
