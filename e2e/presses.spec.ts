@@ -117,20 +117,20 @@ test('an election changes no item of a menu under the pointer', async ({ page })
   await expect(items).not.toHaveText(before);
 });
 
-test('a server’s panel shows its body only once that is fitted', async ({ page }) => {
+test('a server’s panel is fitted in its first frame', async ({ page }) => {
   await openPaused(page, FREE_PLAY);
   const frames = await nodeOf(page, 'n3').evaluate(async (node) => {
     node.dispatchEvent(new MouseEvent('click', { bubbles: true }));
     const seen = [];
-    while (seen.filter((each) => each !== 'opening').length < 10) {
+    while (seen.length < 10) {
       await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       const panel = document.querySelector('[data-density]');
       const top = panel?.querySelector('[data-variable]')?.getBoundingClientRect().top;
-      if (panel) seen.push(panel.hasAttribute('data-opening') ? 'opening' : top);
+      if (panel) seen.push(top);
     }
     return seen;
   });
-  expect([...new Set(frames)]).toEqual(['opening', expect.any(Number)]);
+  expect([...new Set(frames)]).toEqual([expect.any(Number)]);
 });
 
 test('a server’s panel opens without a download once the page has settled', async ({ page }) => {

@@ -23,7 +23,7 @@ const CLICKS: readonly Click[] = [
     name: 'A server',
     target: '[data-node="n2"] circle',
     millis: 1_200,
-    opens: '[data-density]:not([data-opening])',
+    opens: '[data-density] > [role=group]',
   },
 ];
 const HOVER_MILLIS = 150;

@@ -15,7 +15,7 @@ export const InspectorSlot = ({
 }: InspectorProps & { readonly isFloating?: boolean }) => (
   <div className={styles['slot']} data-floating={isFloating}>
     <PanelBoundary name="The selection’s panel">
-      <Inspector {...props} isGradual />
+      <Inspector {...props} />
     </PanelBoundary>
   </div>
 );
