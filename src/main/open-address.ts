@@ -4,7 +4,7 @@ import { startRouter } from '../session/routing/address.ts';
 import { standalone } from '../standalone/page.ts';
 import { whenIdle } from '../ui/when-idle.ts';
 import { loadForStage } from './steps.ts';
-import { whenSession } from './when-session.ts';
+import { whenSession } from './waits.ts';
 
 /** Registers the protocols that were added to this site with `--protocol`, and returns their IDs. */
 const registerSiteProtocols = async (): Promise<readonly string[]> => {

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { formatList } from '../kit/presentation/words.ts';
+import { awaitsCaptions } from '../narration/index.ts';
 import { parseServerNumbers, withTheirClients } from '../session/network/create-partition.ts';
 import { type Session, type SessionState, useOwnSession, useSession } from '../session/store.ts';
 import { useIsScreenLoading } from '../ui/screen.tsx';
@@ -35,11 +36,12 @@ const usePassingNote = (): string | null => {
   return note === null || note === read || !note.isShown ? null : note.text;
 };
 
-/** Says that the picture is still incomplete. The untouched home page has nothing to mark, so it lacks nothing. */
+/** Says that the marks are still missing. The untouched home page has nothing to mark. */
 const LoadingNote = () => {
-  const isLoading = useIsScreenLoading();
+  const lacksScreen = useIsScreenLoading();
+  const lacksCaptions = useSession(({ run }) => run !== null && awaitsCaptions(run));
   const isUntouchedHome = useSession(({ greeting, touched }) => greeting === 'site' && !touched);
-  if (!isLoading || isUntouchedHome) return null;
+  if (isUntouchedHome || !(lacksScreen || lacksCaptions)) return null;
   return (
     <p className={styles['note']} data-loading>
       Loading…

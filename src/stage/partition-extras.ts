@@ -1,4 +1,4 @@
-// The code that only a partition or a hash ring needs, which loads after the first paint.
+// The code that only a partition or a hash ring needs, which loads after the simulator.
 export { changeSide } from '../session/network/change-side.ts';
 export { partitionZones } from './partitions/partition-zones.ts';
 export { withLinksInZones } from './partitions/route-links.ts';

@@ -1,10 +1,22 @@
-import { useContext, useEffect, useLayoutEffect, useState } from 'react';
+import { useContext, useEffect, useLayoutEffect } from 'react';
+import { createGlobalStore } from '../../runtime/stores.ts';
 import { session, useOwnSession, useSession } from '../../session/store.ts';
 import { useIsNearQuestion } from '../../session/story/use-is-near-question.ts';
 import { useVerdicts } from '../../session/verdicts/verdict-store.ts';
+import type { Run } from '../../sim/run/run.ts';
 import { LoadListener } from '../../ui/lazy-component.tsx';
 
 type HarmCode = typeof import('./harm-code.ts');
+
+const useLoadedCode = createGlobalStore<HarmCode | null>(() => null);
+
+/** Loads the code that marks a violation. If that fails, the verdict still names the violation. */
+export const loadHarmCode = (): Promise<void> =>
+  import('./harm-code.ts').then((code) => useLoadedCode.setState(code, true), reportError);
+
+/** Returns whether a run may have a violation, even without a verdict: a monitor has found one, or the algorithm is altered. */
+export const isSuspectRun = ({ broken, scenario }: Run): boolean =>
+  Boolean(broken[0] ?? scenario.rulesOff?.[0] ?? scenario.changes);
 
 /** Returns whether the stage's run may have a violation. Only the page's own run has verdicts that say so. */
 const useIsSuspect = (): boolean => {
@@ -14,7 +26,7 @@ const useIsSuspect = (): boolean => {
   );
   return useSession(({ run }) => {
     if (run === null) return false;
-    if (run.broken[0] || run.scenario.rulesOff?.[0] || run.scenario.changes) return true;
+    if (isSuspectRun(run)) return true;
     return hasVerdicts ? isViolated : run.operations.length > 0;
   });
 };
@@ -22,14 +34,13 @@ const useIsSuspect = (): boolean => {
 /** Keeps the session's `harm` up to date, except near a question, and returns the code that draws it once loaded. */
 export const useHarmCode = (): HarmCode | null => {
   const { store } = useOwnSession();
-  const [code, setCode] = useState<HarmCode | null>(null);
+  const code = useLoadedCode();
   const onLoad = useContext(LoadListener);
   const run = useSession((state) => state.run);
   const isSuspect = useIsSuspect();
   const isShown = !useIsNearQuestion() && isSuspect;
   useEffect(() => {
-    // If it fails to load, the verdict still names the violation.
-    if (isSuspect) onLoad(import('./harm-code.ts').then(setCode, reportError));
+    if (isSuspect) onLoad(loadHarmCode());
   }, [isSuspect, onLoad]);
   useLayoutEffect(
     () => (run && isShown ? code?.followHarm(store, run) : undefined),

@@ -54,12 +54,8 @@ document.head.appendChild = (link) => {
   setTimeout(() => link.dispatchEvent(new window.Event('load')));
   return link;
 };
-// With the clock stopped, no time budget or timeout runs out, so a slow machine renders the same frame.
+// With the clock stopped, no time budget runs out, so a slow machine renders the same frame.
 performance.now = () => 0;
-const { setTimeout: startTimer } = globalThis;
-Reflect.set(globalThis, 'setTimeout', (/** @type {() => void} */ call, millis = 0) =>
-  millis === 0 ? startTimer(call) : 0,
-);
 
 for (const name of Object.keys(window))
   if (!(name in globalThis)) Reflect.set(globalThis, name, Reflect.get(window, name));

@@ -5,7 +5,7 @@ import {
   type RaftInput,
   type RaftMessage,
   stepRaftServer,
-} from '../../raft/index.ts';
+} from '../../raft/algorithm/embedded.ts';
 import { note } from '../teaching/notes.ts';
 import { type KeyRange, withRoute } from './ranges.ts';
 import { type Envelope, groupsLedBy, type Node } from './state.ts';

@@ -8,7 +8,7 @@ import {
   SharedMap,
   withEntry,
 } from '../../../kit/internal.ts';
-import type { RaftServer } from '../../raft/index.ts';
+import type { RaftServer } from '../../raft/algorithm/embedded.ts';
 import { note } from '../teaching/notes.ts';
 import { sendEach, startReplica, stepGroup } from './groups.ts';
 import { contains, type KeyRange, nextMember, positionOf } from './ranges.ts';

@@ -13,7 +13,12 @@ import {
   type StartInput,
   type Store,
 } from '../../../kit/internal.ts';
-import type { RaftDurable, RaftEntry, RaftMessage, RaftServer } from '../../raft/index.ts';
+import type {
+  RaftDurable,
+  RaftEntry,
+  RaftMessage,
+  RaftServer,
+} from '../../raft/algorithm/embedded.ts';
 import type { MultiRaftParameters, RuleId } from '../paper.ts';
 import { findRoute, initialRoutes, type KeyRange, positionOf, type Route } from './ranges.ts';
 

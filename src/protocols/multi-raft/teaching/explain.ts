@@ -21,7 +21,7 @@ import {
   resultText,
 } from '../../../kit/internal.ts';
 import { nameServedKeys } from '../../families/stores/served-keys.ts';
-import { matchIndexOf } from '../../raft/index.ts';
+import { matchIndexOf } from '../../raft/algorithm/embedded.ts';
 import { multiRaftNode } from '../algorithm/multi-raft.ts';
 import { byStart, formatRange, REPLICATION_FACTOR, type Route } from '../algorithm/ranges.ts';
 import {

@@ -14,6 +14,10 @@ import { raftDefinition } from './raft.ts';
 import { replicate } from './replication.ts';
 import type { Node, Raft, Server } from './state.ts';
 
+export { matchIndexOf } from './server.ts';
+export type { Durable as RaftDurable } from './state.ts';
+export type { Entry as RaftEntry, Message as RaftMessage, Server as RaftServer };
+
 /** An input to an embedded server: a timer, a message, or an entry for the leader to append. */
 export type RaftInput =
   | { readonly type: Raft['timer'] }
