@@ -25,14 +25,22 @@ import { isMachine } from './prelude/freeze.ts';
 /** The members of a definition that hold code which runs in or after a step. */
 const CODE_MEMBERS = ['initialState', 'start', 'enter', 'states', 'inEveryState', 'invariants'];
 
-/** Copies nested objects and arrays, wrapping each function in them. */
-const wrapFunctions = (value: unknown, wrap: (inner: AnyFunction) => AnyFunction): unknown => {
+/** Copies nested objects and arrays, wrapping each function in them. All events of a machine share one entry, which is copied once. */
+const wrapFunctions = (
+  value: unknown,
+  wrap: (inner: AnyFunction) => AnyFunction,
+  copies = new Map<object, object>(),
+): unknown => {
   if (typeof value === 'function') return wrap(value as AnyFunction);
-  if (Array.isArray(value)) return value.map((item) => wrapFunctions(item, wrap));
   if (!isObject(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => [name, wrapFunctions(item, wrap)]),
-  );
+  const wrapItem = (item: unknown): unknown => wrapFunctions(item, wrap, copies);
+  const copy =
+    copies.get(value) ??
+    (Array.isArray(value)
+      ? value.map(wrapItem)
+      : Object.fromEntries(Object.entries(value).map(([name, item]) => [name, wrapItem(item)])));
+  copies.set(value, copy);
+  return copy;
 };
 
 /**

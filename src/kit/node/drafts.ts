@@ -1,6 +1,6 @@
 import { isObject } from '../../sim/data/type-guards.ts';
 import { deepFreeze, freezeShallow } from '../../sim/machine/frozen.ts';
-import { InvariantError, invariant } from '../../sim/scenario/errors.ts';
+import { InvariantError } from '../../sim/scenario/errors.ts';
 import { childrenOf, isSameList } from './values.ts';
 
 /** Classes such as `SharedList` declare `static readonly immutable = true` and are never copied. */
@@ -39,7 +39,10 @@ const shallowCopy = (value: object): object => {
   return Object.setPrototypeOf({ ...value }, prototype);
 };
 
-const isPrimitive = (value: unknown): boolean => !isObject(value) && typeof value !== 'function';
+/*
+ * These loops run for every object of every step. In the sandbox's interpreter a call or a spread costs as much as
+ * ten comparisons, so they have few of either.
+ */
 
 /** Returns a shallow copy with every child passed through `convert`, except those in the same slot of `skipped`. */
 const mapChildren = (
@@ -48,27 +51,78 @@ const mapChildren = (
   skipped?: object,
 ): object => {
   if (value instanceof Set) return new Set([...value].map(convert));
-  if (value instanceof Map)
-    return new Map([...value].map(([key, child]) => [convert(key), convert(child)]));
+  if (value instanceof Map) {
+    const map = new Map();
+    value.forEach((child, key) => void map.set(convert(key), convert(child)));
+    return map;
+  }
   const copy = shallowCopy(value) as Slots;
-  const convertSlot = (key: string | number): void => {
+  const keys = Array.isArray(copy) ? null : Object.keys(copy);
+  const length = keys === null ? (copy['length'] as number) : keys.length;
+  for (let index = 0; index < length; index++) {
+    const key = keys === null ? index : (keys[index] as string); // in range
     const child = copy[key];
-    if (child !== (skipped as Slots | undefined)?.[key] && !isPrimitive(child))
-      copy[key] = convert(child);
-  };
-  if (Array.isArray(copy)) for (let index = 0; index < copy.length; index++) convertSlot(index);
-  else for (const key of Object.keys(copy)) convertSlot(key);
+    if (typeof child !== 'object' && typeof child !== 'function') continue;
+    if (child !== (skipped as Slots | undefined)?.[key]) copy[key] = convert(child);
+  }
   return copy;
 };
 
-const hasSameChildren = (one: object, other: object): boolean =>
-  Array.isArray(one) && Array.isArray(other)
-    ? isSameList(one, other)
-    : isSameList(childrenOf(one), childrenOf(other));
+const hasSameChildren = (one: object, other: object): boolean => {
+  if (Array.isArray(one) && Array.isArray(other)) return isSameList(one, other);
+  if (Symbol.iterator in one || Symbol.iterator in other)
+    return (
+      (one as Slots)['size'] === (other as Slots)['size'] &&
+      isSameList(childrenOf(one), childrenOf(other))
+    );
+  const keys = Object.keys(one);
+  const otherKeys = Object.keys(other);
+  if (keys.length !== otherKeys.length) return false;
+  for (let index = 0; index < keys.length; index++) {
+    const key = keys[index] as string; // in range
+    if (key !== otherKeys[index] || !Object.is((one as Slots)[key], (other as Slots)[key]))
+      return false;
+  }
+  return true;
+};
 
 /** Returns a mutable deep copy, as a network would deliver it. */
 export const deepCopy = <Value>(value: Value): Value =>
   isObject(value) && !isImmutableClass(value) ? (mapChildren(value, deepCopy) as Value) : value;
+
+/** A draft that copies its collection only if it must. */
+export interface LazyDraft {
+  /** What the handler holds. */
+  readonly facade: object;
+  /** Returns the mutable copy, which it makes on the first call. */
+  fill(): object;
+  /** Returns a frozen version without copying, or undefined if it is filled already. */
+  freeze(snapshot: (child: unknown) => unknown): object | undefined;
+  close(): void;
+}
+
+/** Makes the drafts of large collections where a copy is slow, as in the sandbox. It changes no result. */
+export interface LargeData {
+  /** Returns whether a value is a large collection of an earlier state. */
+  isSnapshot(value: object): boolean;
+  /** Returns whether it is such a collection, and holds no objects. */
+  isFlat(value: object): boolean;
+  /** Returns a draft, unless the value is small. */
+  draft(value: object, draftItem: (item: unknown) => unknown): LazyDraft | undefined;
+  /** Freezes an instance of an immutable class, with all that is in it. */
+  freezeShared(value: object): void;
+}
+
+/** The object that a draft was made from, and the mutable copy behind it. */
+type Source = { readonly original: object } & (
+  | { readonly copy: object; readonly lazy?: undefined }
+  | { readonly copy?: undefined; readonly lazy: LazyDraft }
+);
+
+interface DraftOptions {
+  readonly searchesAll?: boolean;
+  readonly large?: LargeData | undefined;
+}
 
 /**
  * Copy-on-write drafts for one step. Unlike Immer's, they keep two references to one object identical,
@@ -80,15 +134,16 @@ export const deepCopy = <Value>(value: Value): Value =>
 export class Drafts {
   /** The draft of each frozen object that has been read. */
   readonly #drafts = new Map<object, object>();
-  /** The mutable copy behind each draft, and the object that it was made from. */
-  readonly #sources = new Map<object, { readonly copy: object; readonly original: object }>();
+  readonly #sources = new Map<object, Source>();
   /** The last frozen version of each draft or new object. */
   readonly #versions = new Map<object, object>();
   readonly #aliased: WeakSet<object>;
+  readonly #large: LargeData | undefined;
   #searchesAll: boolean;
 
   /** `aliased` collects, across steps, the frozen objects that a snapshot has reached twice. */
-  constructor(aliased: WeakSet<object>, { searchesAll = false } = {}) {
+  constructor(aliased: WeakSet<object>, { large, searchesAll = false }: DraftOptions = {}) {
+    this.#large = large;
     this.#aliased = aliased;
     this.#searchesAll = searchesAll;
   }
@@ -98,24 +153,36 @@ export class Drafts {
     if (!isObject(value)) return value;
     const known = this.#drafts.get(value);
     if (known !== undefined) return known as Value;
-    if (!isSnapshot(value) || isImmutableClass(value)) return value;
+    if (!this.#isSnapshot(value) || isImmutableClass(value)) return value;
     if (this.#aliased.has(value)) this.#searchesAll = true;
+    const lazy = this.#large?.draft(value, this.draft);
+    if (lazy !== undefined) return this.#add(lazy.facade, { lazy, original: value }) as Value;
     // The methods of Map and Set do not work through a proxy.
     const copy = isCollection(value) ? mapChildren(value, this.draft) : shallowCopy(value);
     const draft = isCollection(value) ? copy : new Proxy(copy, { get: this.#draftChild });
-    this.#drafts.set(value, draft).set(draft, draft);
-    this.#sources.set(draft, { copy, original: value });
-    return draft as Value;
+    return this.#add(draft, { copy, original: value }) as Value;
   };
+
+  #add(draft: object, source: Source): object {
+    this.#drafts.set(source.original, draft).set(draft, draft);
+    this.#sources.set(draft, source);
+    return draft;
+  }
+
+  #isSnapshot(value: object): boolean {
+    return this.#large?.isSnapshot(value) || isSnapshot(value);
+  }
 
   readonly #draftChild = (copy: object, key: PropertyKey, receiver: object): unknown => {
     const child: unknown = Reflect.get(copy, key, receiver);
+    if (typeof child !== 'object') return child;
     const draft = this.draft(child);
     return draft !== child && Reflect.set(copy, key, draft) ? draft : child;
   };
 
   /** Returns a frozen copy of the value as it is now. Unchanged parts keep their identity. */
   snapshot<Value>(value: Value): Value {
+    if (typeof value !== 'object' && typeof value !== 'function') return value;
     const searchedAll = this.#searchesAll;
     const frozen = this.#snapshot(value, new Map());
     return searchedAll === this.#searchesAll ? frozen : this.#snapshot(value, new Map());
@@ -127,14 +194,17 @@ export class Drafts {
         'A function cannot be saved in a state or message. Store the data that it needs instead.',
       );
     }
-    if (!isObject(value)) return value;
-    if (isImmutableClass(value)) return deepFreeze(value);
+    if (typeof value !== 'object' || value === null) return value;
+    if (isImmutableClass(value)) {
+      this.#large?.freezeShared(value);
+      return deepFreeze(value);
+    }
     const current = this.#drafts.get(value) ?? value;
     const earlier = visited.get(current);
-    invariant(
-      earlier !== null,
-      'A state or message cannot contain a cycle. Refer to the other object by an ID.',
-    );
+    if (earlier === null)
+      throw new InvariantError(
+        'A state or message cannot contain a cycle. Refer to the other object by an ID.',
+      );
     if (earlier !== undefined) {
       this.#aliased.add(earlier);
       return earlier as Value;
@@ -147,20 +217,41 @@ export class Drafts {
 
   #freeze(value: object, snapshot: (child: unknown) => unknown): object {
     const source = this.#sources.get(value);
-    const isUndrafted = source === undefined && isSnapshot(value);
+    const isUndrafted = source === undefined && this.#isSnapshot(value);
     // It was obtained without a draft, as from `readonlyState`, so it may be elsewhere in the state too.
     if (isUndrafted) this.#searchesAll = true;
+    if (isUndrafted && this.#large?.isFlat(value)) return value;
+    const version = source?.lazy && this.#freezeLazily(source.lazy, source.original, snapshot);
+    if (version !== undefined) {
+      this.#versions.set(value, version);
+      return version;
+    }
     const unread = this.#searchesAll ? undefined : source?.original;
-    const copy = mapChildren(source?.copy ?? value, snapshot, unread);
+    const current = source?.copy ?? source?.lazy.fill() ?? value;
     const last = this.#versions.get(value) ?? (isUndrafted ? value : source?.original);
+    // A machine has a draft of every field, and leaves most of them alone.
+    if (last !== undefined && last === unread && hasSameChildren(last, current)) return last;
+    const copy = mapChildren(current, snapshot, unread);
     if (last !== undefined && hasSameChildren(last, copy)) return last;
     freezeShallow(copy);
     this.#versions.set(value, copy);
     return copy;
   }
 
+  /** A search must see every object, and a lazy draft knows only those that have been read. */
+  #freezeLazily(lazy: LazyDraft, original: object, snapshot: (child: unknown) => unknown) {
+    return this.#searchesAll && !this.#large?.isFlat(original) ? undefined : lazy.freeze(snapshot);
+  }
+
   /** Freezes the drafts, so that a write after the step throws instead of being lost. */
   close(): void {
-    for (const { copy } of this.#sources.values()) freezeShallow(copy);
+    this.#sources.forEach(({ copy, lazy }) => {
+      if (lazy === undefined) freezeShallow(copy);
+      else lazy.close();
+    });
+    // The sandbox counts references, so it frees the drafts at once if they are in no cycle.
+    this.#drafts.clear();
+    this.#sources.clear();
+    this.#versions.clear();
   }
 }

@@ -70,7 +70,8 @@ export class StateCopier {
 }
 
 /** XState's `assign` cannot remove a field, so a deleted one becomes undefined under every driver. */
-export const keepDeletedFields = (before: AnyState, after: AnyState): AnyState => ({
-  ...Object.fromEntries(Object.keys(before).map((name) => [name, undefined])),
-  ...after,
-});
+export const keepDeletedFields = (before: AnyState, after: AnyState): AnyState => {
+  const state = { ...before, ...after };
+  for (const name of Object.keys(before)) if (!Object.hasOwn(after, name)) state[name] = undefined;
+  return state;
+};

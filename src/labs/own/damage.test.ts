@@ -22,6 +22,11 @@ const JUNK = [
     ['\u0001', 'undefined'],
     ['\u0001', 'same', 0],
     ['\u0001', 'Map', 1],
+    ['\u0001', 'kept', 1],
+    ['\u0001', 'kept', 1e9],
+    ['\u0001', 'constant', [-1, {}]],
+    ['\u0001', 'revision', [[], [[1e9, 0]]]],
+    ['\u0001', 'revision', [{}, [['__proto__', { isPolluted: true }]]]],
     ['\u0001', 'function', { index: 0 }],
   ],
 ];
@@ -37,8 +42,7 @@ const damage = (reply: string, choice: number, junk: unknown): string => {
   const root = { value: JSON.parse(reply) };
   const places = placesIn(root);
   const [holder, key] = places[choice % places.length];
-  const isState = String(holder[key]).startsWith('{"');
-  holder[key] = isState ? damage(holder[key], choice >> 4, junk) : junk;
+  holder[key] = junk;
   return JSON.stringify(root.value);
 };
 
@@ -74,7 +78,8 @@ describe('a damaged reply from the sandbox', () => {
   beforeAll(async () => {
     exchange = await startSandbox(EVERYTHING);
     const record = (request: string): string => {
-      const kind = /^\(\[\{"index":\d+|^\["\w+/.exec(request)[0];
+      // A request's last line follows the definitions of its objects.
+      const [kind] = /^\(\[\{"index":\d+|^\["\w+/m.exec(request);
       kinds.set(kind, [...(kinds.get(kind) ?? []), request]);
       return recorded.set(request, exchange(request)).get(request);
     };
@@ -85,7 +90,7 @@ describe('a damaged reply from the sandbox', () => {
 
   it('is tried for every kind of request', () => {
     expect([...kinds.keys()].map((kind) => kind.replace('["', ''))).toEqual(
-      expect.arrayContaining(['load', 'initialState', 'start', 'step', 'watch', 'observe']),
+      expect.arrayContaining(['load', 'step', 'watch', 'observeEvent']),
     );
     expect(kinds.size).toBeGreaterThan(10);
   });

@@ -28,3 +28,11 @@ export const STATE_TOO_LARGE = `The state of this server is too large for the pa
 /** Returns the sentence for a reply that is too large. `subject` names it, such as `The step`. */
 export const describeLargeReply = (subject: string): string =>
   `${subject} is too large for the page, whose limit is ${formatInteger(LIMITS.effectCharacters)} characters as JSON. Make it smaller, ${OR_USE_THE_COMMAND}`;
+
+/** Returns the sentence for a server with too many states. */
+export const describeManyStates = (count: number): string =>
+  `The server has ${formatInteger(count)} states, and the page’s limit is ${MACHINE_LIMITS.states}. Keep numbers in a field instead of in states, ${OR_USE_THE_COMMAND}`;
+
+/** Returns the sentence for a server with too many transitions. */
+export const describeManyTransitions = (count: number): string =>
+  `The server has ${formatInteger(count)} transitions, counted for each state, event and target, and the page’s limit is ${formatInteger(MACHINE_LIMITS.transitions)}. Handle fewer events in each state, ${OR_USE_THE_COMMAND}`;

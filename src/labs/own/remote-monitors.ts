@@ -7,9 +7,8 @@ import {
   type MonitorWatch,
   type WatchRun,
 } from '../../sim/protocol/monitor.ts';
-import type { EventRecord } from '../../sim/run/record.ts';
+import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { CodeError } from '../sandbox/errors.ts';
-import { encode } from './codec.ts';
 import type { Connection } from './connection.ts';
 import { observerSchemas } from './schema/replies.ts';
 import type { Address } from './wire.ts';
@@ -47,18 +46,42 @@ class RemoteObserver {
     return this.#attempt(method, ['observe', this.#handle, method, argument]);
   }
 
-  /** Calls a member for an event. The run reports the error. */
+  /** Calls a member, and throws if the observer has failed. */
   require<Name extends Method>(method: Name, argument?: unknown): Answer<Name> {
     const answer = this.ask(method, argument);
     if (this.failure !== null) throw this.failure;
     return answer as Answer<Name>;
   }
 
-  #attempt<Name extends Method>(method: Name, request: readonly unknown[]) {
+  /** Gives it an event. Many monitors read only the effects, so the rest is attached. */
+  observe({ after, before, sent, ...record }: EventRecord): Answer<'observe'> {
+    const { objects } = this.#connection;
+    const { message, ...others } = record as typeof record & { message?: MessageInFlight };
+    // A message stays one object from its effect to its delivery, as in the command.
+    for (const each of [...record.effects, ...sent, message])
+      if (each && 'message' in each) objects.adopt(each.message);
+    const request = ['observeEvent', this.#handle, others];
+    const answer = this.#attempt('observe', request, [
+      { before, after },
+      { sent, message },
+    ]);
+    if (this.failure !== null) throw this.failure;
+    return answer ?? null;
+  }
+
+  #attempt<Name extends Method>(
+    method: Name,
+    request: readonly unknown[],
+    attachments?: readonly unknown[],
+  ) {
     if (this.failure !== null) return undefined;
     const schema = observerSchemas[method] as v.GenericSchema<unknown, Answer<Name>>;
     try {
-      return this.#connection.read(this.#connection.sendToMonitors(request), schema, this.#subject);
+      return this.#connection.read(
+        this.#connection.sendToMonitors(request, attachments),
+        schema,
+        this.#subject,
+      );
     } catch (error) {
       if (!(error instanceof CodeError)) throw error;
       this.failure = error;
@@ -83,9 +106,7 @@ class RemoteTally extends Tally {
 }
 
 const watchOf = (observer: RemoteObserver, members: readonly string[]): MonitorWatch => {
-  // One text for both states keeps the fields that they share identical.
-  const observe = ({ after, before, ...record }: EventRecord) =>
-    observer.require('observe', { ...record, states: encode([before, after]) });
+  const observe = (record: EventRecord) => observer.observe(record);
   const uncheckedReason = (eventCount: number): string | null => {
     const reason = members.includes('uncheckedReason')
       ? observer.ask('uncheckedReason', eventCount)

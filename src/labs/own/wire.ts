@@ -19,3 +19,18 @@ export const STACK_OVERFLOW = 'stack overflow';
 /** Returns whether a reply is the error for a full memory. */
 export const isOutOfMemory = (reply: string): boolean =>
   reply.startsWith(`!{"message":"${OUT_OF_MEMORY}"`);
+
+/** A key's new value in a collection, or its removal. In a `SharedList`, a removal ends the list at that index. */
+export type Change = readonly [key: unknown, value: unknown] | readonly [key: unknown];
+
+/** A collection as the changes to an earlier one. */
+export interface Revision {
+  readonly original: object;
+  readonly changes: readonly Change[];
+}
+
+/** The line before a request that empties the sandbox's table of objects. Each other such line defines one of them. */
+export const FORGET = '=';
+
+/** The character before each attachment of a request. JSON has none. */
+export const ATTACHMENT = '\t';

@@ -10,10 +10,10 @@ import { DEFAULT_QUESTION, loadTables, tableRequestOf } from '../../narration/wh
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { randomFaultScript } from '../../scenario/random-faults.ts';
 import { STARTER } from '../../session/own/starter.ts';
-import { seconds } from '../../sim/data/time.ts';
+import { type Micros, seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
-import { type BenchCase, cpuMillis, rowCase } from './case.ts';
+import { type BenchCase, collectGarbage, cpuMillis, cpuMillisOf, rowCase } from './case.ts';
 
 const EXAMPLES = ['election', 'flooding', 'quorum-register'];
 const SEEDS_IN_TURN = 3;
@@ -72,7 +72,55 @@ const eventCase = (name: string, source: string): BenchCase =>
     return compare(measureEvents(native, 1), measureEvents(await loadInSandbox(source), 1));
   });
 
-/** Runs the same files in the command's way and in the sandbox. */
+/** Each of three servers announces itself every 50 ms, and remembers the IDs that it has seen. */
+const growingFile = (empty: string, remember: string): string => `
+import { defineProtocol, ms, SharedList } from 'quorate';
+export default defineProtocol({
+  id: 'seen-ids',
+  initialState: () => ({ seq: 0, seen: ${empty} }),
+  start: (node) => node.setTimer('tick', ms(50)),
+  states: {
+    running: {
+      tick(node) {
+        node.setTimer('tick', ms(50));
+        node.broadcast({ type: 'ping', id: node.id + ':' + node.state.seq++ });
+      },
+      ping({ state }, { message: { id } }) { ${remember}; },
+    },
+  },
+});`;
+
+const GROWING_FILES = {
+  Set: growingFile('new Set()', 'state.seen.add(id)'),
+  Map: growingFile('new Map()', 'state.seen.set(id, { id })'),
+  array: growingFile('[]', 'state.seen.push({ id })'),
+  object: growingFile('{}', 'state.seen[id] = true'),
+  SharedList: growingFile('SharedList.of()', 'state.seen = state.seen.append(id)'),
+};
+
+const SHORT_MICROS = seconds(2);
+const SHORT_RUNS = 5;
+
+/** Returns the CPU time of a run of three servers in a new sandbox, without loading. */
+const measureRun = async (source: string, untilMicros: Micros): Promise<number> => {
+  const protocol = await loadInSandbox(source);
+  const run = Run.start(protocol, { ...freePlayOf(protocol).scenario, nodes: 3 });
+  collectGarbage();
+  return cpuMillisOf(() => run.advanceTo(untilMicros));
+};
+
+const growthCase = ([name, source]: readonly [string, string]): BenchCase =>
+  rowCase(`A growing ${name}`, async () => {
+    await measureRun(source, 10 * SHORT_MICROS);
+    // The short runs come last, because compilation would inflate them and flatter the ratio.
+    const long = await measureRun(source, 10 * SHORT_MICROS);
+    let short = 0;
+    for (let count = 0; count < SHORT_RUNS; count++)
+      short += (await measureRun(source, SHORT_MICROS)) / SHORT_RUNS;
+    return { '2 s': [short, 'ms'], '20 s': [long, 'ms'], Ratio: [long / short, 'ratio'] };
+  });
+
+/** Runs the same files in the command's way and in the sandbox, and a state that grows for a short and a long time. */
 export const sandboxCases: readonly BenchCase[] = [
   eventCase('the starter', STARTER),
   ...EXAMPLES.map((name) => eventCase(name, readFileSync(`src/examples/${name}.ts`, 'utf8'))),
@@ -81,4 +129,5 @@ export const sandboxCases: readonly BenchCase[] = [
     const sandboxed = await measureTable(await loadInSandbox(STARTER));
     return compare(await measureTable(loadNatively(STARTER)), sandboxed);
   }),
+  ...Object.entries(GROWING_FILES).map(growthCase),
 ];

@@ -120,6 +120,7 @@ describe('the sandbox', () => {
     ['a timer of NaN', { action: "node.setTimer('a', 0 / 0);" }, /setTimer is NaN.*delay/, 7],
     ['a negative timer', { action: "node.setTimer('a', -5);" }, /setTimer is -5.*negative/, 7],
     ['a text that is shown backwards', { action: "node.state.count = '\\u202e';" }, /U\+202E/],
+    ['a thrown null', { action: 'throw null;' }, /0\.1 s: null\./],
     ['a huge array', { action: 'new Array(3e7).fill(0);' }, /out of memory.*64 MiB/],
     [
       'endless work in a built-in function',
@@ -218,6 +219,38 @@ describe('the sandbox', () => {
     let millis = 0;
     advanceWithin(run, seconds(1), () => (millis += 100));
     expect(run.eventCount).toBe(before + 1);
+  });
+
+  /** A ring of states. Each has some events, and leads to the next after 10 ms. */
+  const ringOf = (states: number, events: number): string => `
+import { createMachine } from 'xstate';
+import { defineProtocol } from 'quorate';
+const record = (length, entry) => Object.fromEntries(Array.from({ length }, (_, index) => entry(index)));
+const stateAt = (i) => ({ after: { 10: 's' + ((i + 1) % ${states}) }, on: record(${events}, (j) => ['e' + j, 's' + ((i * 7 + j) % ${states})]) });
+const machine = createMachine({ initial: 's0', states: record(${states}, (i) => ['s' + i, stateAt(i)]) });
+export default defineProtocol({ id: 'ring', machine });`;
+
+  it('runs a machine with the most states, also as it plays', async () => {
+    const protocol = await loadSource(ringOf(100, 30));
+    const run = Run.start(protocol, freePlayOf(protocol).scenario);
+    run.advanceTo(seconds(0.055));
+    run.live(() => run.advanceTo(seconds(0.105)));
+    expect(run.world.node('n1').state.value).toBe('s10');
+  });
+
+  it.each([
+    [101, /has 101 states, and the page’s limit is 100/],
+    [2_000, /Loading the code.*100 million instructions.*more than 100 states/],
+  ])('names the limit on states for a machine of %i', (states, message) =>
+    expect(loadSource(ringOf(states, 1))).rejects.toThrow(message),
+  );
+
+  it('keeps a title and a sentence on one line', async () => {
+    const run = await play({
+      members: `title: 'One\\rtwo\\nthree', invariants: [invariant('i', () => false, { explain: () => 'Four\\r\\nfive.' })],`,
+    });
+    expect(run.protocol.title).toBe('One two three');
+    expect(run.broken[0].violation.sentence).toBe('Four five.');
   });
 
   it('runs states and events with the names of an object’s own members', async () => {

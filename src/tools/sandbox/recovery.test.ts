@@ -23,7 +23,7 @@ export default defineProtocol({
         if (value === 'large') fill([]);
         if (value === 'deep') nest();
         if (value === 'roomy') 'x'.repeat(30_000_000);
-        if (value === 'heavy') for (let count = 0; count < 6; count++) 'a'.repeat(1_000_000).indexOf('b');
+        if (value === 'heavy') for (let count = 0; count < 9; count++) 'a'.repeat(1_000_000).indexOf('b');
         node.state.value = value;
         node.reply(request, done);
       },

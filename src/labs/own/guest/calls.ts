@@ -1,18 +1,11 @@
 /* Lets the page call the functions of a definition, and those that they return, without giving them any of its own. */
-import { lazy } from '../../../kit/protocol/lazy.ts';
 import { combinationOf } from '../../../kit/statechart/references.ts';
-import {
-  inactiveWatch,
-  type MonitorSetup,
-  type MonitorWatch,
-} from '../../../sim/protocol/monitor.ts';
-import type { EventRecord } from '../../../sim/run/record.ts';
 import { decodeTrusted, encode } from '../codec.ts';
 import { withPlainNote } from '../plain-note.ts';
 import { TextCache } from '../text-cache.ts';
 import type { Address, Callback } from '../wire.ts';
 import { withBudget } from './budget.ts';
-import { stateOf } from './states.ts';
+import { objectOf } from './objects.ts';
 
 type AnyFunction = (...args: never[]) => unknown;
 
@@ -31,7 +24,8 @@ export const outlineDefined = (given: AnyFunction): object => {
   return { index: defined.push(given) - 1, ...combinationOf(given), ...Object.fromEntries(shown) };
 };
 
-const functionAt = ({ index, call: text }: Address): AnyFunction | undefined => {
+/** Returns the function at an address. */
+export const functionAt = ({ index, call: text }: Address): AnyFunction | undefined => {
   if (text === undefined) return defined[index];
   if (returned.get(text) === undefined) call(text);
   return returned.get(text)?.[index];
@@ -54,7 +48,7 @@ export const call = (text: string): string => {
       throw new Error('The page has yet to answer.');
     };
   };
-  const [address, args, answers] = decodeTrusted(text, { revive, expand: stateOf }) as [
+  const [address, args, answers] = decodeTrusted(text, { revive, objectOf }) as [
     Address,
     never[],
     Record<string, unknown>,
@@ -70,48 +64,4 @@ export const call = (text: string): string => {
     if (state.question === undefined) throw error;
     return `?${state.question}`;
   }
-};
-
-/** The observers of the page's runs. They are the only thing that the sandbox remembers. */
-const watches = new Map<number, MonitorWatch>();
-
-/** Many monitors read only an event's effects, so its two states are decoded on first use. */
-const withStates = ({ states, ...record }: { readonly states: string }): EventRecord => {
-  const read = lazy(() => decodeTrusted(states) as readonly unknown[]);
-  return {
-    ...record,
-    get before() {
-      return read()[0];
-    },
-    get after() {
-      return read()[1];
-    },
-  } as EventRecord;
-};
-
-const METHODS = {
-  observe: (watch, record) => watch(withStates(record)),
-  memory: (watch) => watch.memory?.(),
-  hears: (watch, record) => watch.hears?.(record),
-  uncheckedReason: (watch, eventCount) => watch.uncheckedReason?.(eventCount),
-  after: (watch, eventCount) => watch.tally?.after(eventCount),
-  findOverdue: (watch, nowMicros) => watch.tally?.findOverdue(nowMicros),
-} satisfies Record<string, (watch: MonitorWatch, argument: never) => unknown>;
-
-/** The requests that run a protocol's own monitors. */
-export const monitorRequests = {
-  /** Creates an observer and returns its members, after dropping the observers of runs that are gone. */
-  watch({ index }: Address, handle: number, setup: MonitorSetup, dropped: readonly number[]) {
-    for (const each of dropped) watches.delete(each);
-    const watch = withBudget(() => defined[index]?.(setup as never)) as MonitorWatch;
-    if (watch === inactiveWatch) return encode(null);
-    watches.set(handle, watch);
-    return encode(Object.keys(watch).filter((name) => Reflect.get(watch, name) !== undefined));
-  },
-  observe: (handle: number, method: keyof typeof METHODS, argument: never) =>
-    withBudget(() =>
-      encode(METHODS[method](watches.get(handle) as MonitorWatch, argument), {
-        replace: withPlainNote,
-      }),
-    ),
 };

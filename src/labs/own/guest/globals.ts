@@ -24,6 +24,9 @@ Object.assign(globalThis, {
     },
   },
 });
+
+/** The author's code must not see when an object is freed. */
+export const WeakReference = WeakRef;
 for (const name of ['WeakRef', 'FinalizationRegistry']) Reflect.deleteProperty(globalThis, name);
 
 /** Every language sorts these characters by their codes, so IDs such as `n1` and `c1#2` can be compared. */

@@ -5,15 +5,19 @@ import { instrument } from '../../../custom/instrument.ts';
 import { SORT_METHODS } from '../../../custom/prelude/sort.ts';
 import { findUnknownMembers } from '../../../kit/diagnosis/members.ts';
 import type { AnyDefinition } from '../../../kit/node/types.ts';
+import { statesIn } from '../../../sim/machine/statechart.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { unknownName } from '../../../story/names.ts';
 import { decodeTrusted, encode } from '../codec.ts';
+import { describeManyStates } from '../limit-errors.ts';
 import { MACHINE_LIMITS } from '../limits.ts';
+import { ATTACHMENT } from '../wire.ts';
 import { tick, withBudget } from './budget.ts';
-import { call, monitorRequests, outlineDefined } from './calls.ts';
+import { call, outlineDefined } from './calls.ts';
 import { checkConstants, noteInexact, watchMaths } from './inexact-maths.ts';
+import { monitorRequests } from './monitors.ts';
 import { nameCallee } from './name-callee.ts';
-import { stateOf } from './states.ts';
+import { keepConstants, objectOf, takeDefinitions } from './objects.ts';
 import { createSteps } from './steps.ts';
 import { TEXT_ENCODINGS } from './text-encodings.ts';
 
@@ -69,7 +73,9 @@ const runModule = (exports: object): readonly unknown[] => {
 /** Evaluates the author's module, and returns the protocol that it exports. */
 const evaluate = (): Protocol => {
   const exports = {};
-  checkConstants(runModule(exports), () => runModule({}));
+  const values = runModule(exports);
+  keepConstants(values);
+  checkConstants(values, () => runModule({}));
   const [protocol, second] = new Set(
     Object.values(withDefaultProtocol(exports, defineProtocol)).filter((each): each is Protocol =>
       definitions.has(each),
@@ -97,9 +103,6 @@ const outlineMachine = (value: object): object =>
 const mapValues = (record: object, convert: (value: never) => unknown): object =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, convert(value as never)]));
 
-const targetsOf = (handlers: object): object =>
-  mapValues(handlers, (entry) => (Array.isArray(entry) ? entry[1] : {}));
-
 /** An unknown member is one of the protocol's `mistakes`, and is otherwise ignored. */
 const isForPage = ([name, value]: readonly [string, unknown]): boolean =>
   !NODE_MEMBERS.includes(name) &&
@@ -111,6 +114,11 @@ const isForPage = ([name, value]: readonly [string, unknown]): boolean =>
 const outlineProtocol = (protocol: Protocol): string => {
   const definition: AnyDefinition = protocol.machine.config.meta.definition;
   const { durable, inEveryState = {}, initial, serves, statechart, states, updates } = definition;
+  const stateCount = statechart ? statesIn(statechart.root).length - 1 : Object.keys(states).length;
+  if (stateCount > MACHINE_LIMITS.states) throw new Error(describeManyStates(stateCount));
+  // Any event of a machine may lead to any state, which the page knows.
+  const targetsOf = (handlers: object): object =>
+    mapValues(handlers, (entry) => (Array.isArray(entry) && !statechart ? entry[1] : {}));
   const given = Object.entries(definitions.get(protocol) ?? {});
   return encode(
     {
@@ -145,18 +153,20 @@ const requests: Record<string, (...args: never[]) => string> = {
 
 const encodeError = (thrown: unknown): string => {
   const { cause, consoleLines, keys, line, message, name, stack } = Object(thrown);
-  const text = thrown === null ? 'out of memory' : String(message ?? thrown);
+  const text = String(message ?? thrown);
   const prefix = /^(Type|Reference|Range)Error$/.test(name) ? `${name}: ` : '';
   const frames = `${Object(cause).stack}${stack}`;
   return `!${JSON.stringify({ message: prefix + text, keys, line, stack: frames, output: consoleLines })}`;
 };
 
 /** Answers a request. A reply that starts with `!` is an error. */
-export const serve = (request: string): string => {
+export const serve = (text: string): string => {
   try {
+    const request = takeDefinitions(text);
     if (request.startsWith('(')) return call(request.slice(1));
-    const [name, ...args] = decodeTrusted(request, { expand: stateOf }) as [string, ...never[]];
-    return requests[name]?.(...args) ?? '';
+    const attachments = request.split(ATTACHMENT);
+    const args = decodeTrusted(attachments.shift() ?? '', { objectOf }) as never[];
+    return requests[String(args.shift())]?.(...args, ...(attachments as never[])) ?? '';
   } catch (thrown) {
     return encodeError(thrown);
   }

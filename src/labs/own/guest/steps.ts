@@ -6,76 +6,128 @@ import { lazy } from '../../../kit/protocol/lazy.ts';
 import { tracedHandlers } from '../../../kit/statechart/trace-step.ts';
 import type { EventBase } from '../../../sim/machine/wire.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
-import { encode } from '../codec.ts';
+import { Packer, Recipe } from '../codec.ts';
 import { withPlainNote } from '../plain-note.ts';
 import { withBudget } from './budget.ts';
 import { requireExact } from './inexact-maths.ts';
-import { aliased, textOf } from './states.ts';
+import { LargeCollections } from './large-data.ts';
+import { aliased, describeConstant, idOf, keep, objectOf } from './objects.ts';
 
-/** The command repeats every step to detect hidden state. Here each kind of step is repeated at first, and then at intervals. */
-const FIRST_REPEATED_STEPS = 8;
-const STEPS_BETWEEN_REPEATS = 32;
+/** A step's result, and whether it has read neither the time nor the random bits. */
+type Timed = readonly [result: StepResult, isTimeless: boolean];
 
-const NONDETERMINISTIC =
-  'The step is nondeterministic: it gave two different results for the same state and event. Keep all variables in the server’s state, not outside functions.';
+/** An encoded result, with what the sandbox keeps of it. */
+interface Report {
+  readonly text: string;
+  readonly state: AnyState;
+  readonly numbers: ReadonlyMap<object, number | null>;
+  readonly isTimeless: boolean;
+}
 
-/** Takes a step, and encodes its new state, the fields that changed, its effects and its target. */
-const report = (
-  before: AnyState,
-  event: EventBase,
-  step: (event: EventBase) => StepResult,
-): string => {
+const watchTime = (event: EventBase, step: (event: EventBase) => StepResult): Timed => {
   // Copying the event reads each of these once. Any further read is the node's.
-  const reads = { now: 0, random: 0 };
-  const { effects, state, target } = step({
+  let [nowReads, randomReads] = [0, 0];
+  const result = step({
     ...event,
     get now() {
-      reads.now += 1;
+      nowReads += 1;
       return event.now;
     },
     get random() {
-      reads.random += 1;
+      randomReads += 1;
       return event.random;
     },
   });
-  const changed = Object.keys(state).filter(
-    (name) => !(name in before) || before[name] !== state[name],
-  );
-  return encode({
-    state: changed.length === 0 ? null : textOf(state),
-    changed,
-    effects: effects.map(withPlainNote),
-    target,
-    isTimeless: reads.now <= 1 && reads.random <= 1,
-  });
+  return [result, nowReads <= 1 && randomReads <= 1];
 };
 
-/** Returns the requests that run a protocol's servers. */
+const changedFields = (before: AnyState | null, state: AnyState): object | null => {
+  if (state === before) return null;
+  const changes: Record<string, unknown> = Object.create(null);
+  for (const name of Object.keys(state))
+    if (before === null || !Object.is(before[name], state[name]) || !Object.hasOwn(before, name))
+      changes[name] = state[name];
+  return changes;
+};
+
+/** Returns the request that runs a protocol's servers. */
 export const createSteps = ({ machine }: Protocol) => {
-  const interpreter = interpret(machine.config.meta.definition, { aliased });
+  const large = new LargeCollections();
+  const interpreter = interpret(machine.config.meta.definition, { aliased, large });
   const traced = lazy((): { chart: Interpreter['chart'] | null } => ({
     chart: tracedHandlers(machine),
   }));
-  const counts = new Map<string, number>();
-  const checked = (kind: string, compute: () => string): string => {
-    const run = (): string => withBudget(() => requireExact(compute));
-    const count = counts.get(kind) ?? 0;
-    const result = run();
-    const isRepeated = count < FIRST_REPEATED_STEPS || count % STEPS_BETWEEN_REPEATS === 0;
-    if (isRepeated && run() !== result) throw new Error(NONDETERMINISTIC);
-    counts.set(kind, count + 1);
-    return result;
+
+  const replace = (value: object): object => {
+    const revision = large.revisions.get(value);
+    return revision !== undefined && idOf(revision.original) !== undefined
+      ? new Recipe('revision', [revision.original, revision.changes])
+      : (describeConstant(value) ?? value);
   };
+
+  const encoding = { idOf, replace };
+
+  const report = (before: AnyState | null, [result, isTimeless]: Timed): Report => {
+    const { effects, state, target } = result;
+    const packer = new Packer(encoding);
+    const changes = changedFields(before, state);
+    const text = JSON.stringify({
+      changes: changes && packer.packUnshared(changes),
+      effects: effects.map((each) => packer.packUnshared(withPlainNote(each))),
+      target,
+    });
+    return { text, state, numbers: packer.numbers, isTimeless };
+  };
+
+  const take = (
+    before: AnyState | null,
+    event: EventBase,
+    role?: string,
+    type = '',
+    isTraced = false,
+  ): Timed => {
+    if (before === null)
+      return [
+        { state: interpreter.initialState(event as never), effects: [], target: null },
+        false,
+      ];
+    if (role === undefined) return watchTime(event, (each) => interpreter.start(before, each));
+    const transition = (isTraced ? traced() : interpreter).chart?.get(role)?.get(type);
+    if (transition === undefined) throw new Error(`"${role}" does not handle "${type}".`);
+    return watchTime(event, (each) => transition.step(before, each, true));
+  };
+
   return {
-    initialState: (input: never) =>
-      checked('initialState', () => encode(textOf(interpreter.initialState(input)))),
-    start: (state: AnyState, event: EventBase) =>
-      checked('start', () => report(state, event, (each) => interpreter.start(state, each))),
-    step(state: AnyState, event: EventBase, role: string, type: string, isTraced: boolean) {
-      const transition = (isTraced ? traced() : interpreter).chart?.get(role)?.get(type);
-      if (transition === undefined) throw new Error(`"${role}" does not handle "${type}".`);
-      const step = (each: EventBase): StepResult => transition.step(state, each, true);
-      return checked(`${role} ${type}`, () => report(state, event, step));
+    /**
+     * Builds an initial state if there is no `beforeId`, starts the server if there is no `role`, and else handles
+     * an event. The new state is kept under `id`, and the objects of the reply under the IDs after it.
+     */
+    step(
+      id: number,
+      beforeId: number | null,
+      event: EventBase,
+      role?: string,
+      type?: string,
+      isTraced?: boolean,
+    ): string {
+      const before = beforeId === null ? null : (objectOf(beforeId) as AnyState);
+      large.revisions.clear();
+      aliased.found.length = 0;
+      const reports: Report[] = [];
+      withBudget(() =>
+        requireExact(() => {
+          const made = report(before, take(before, event, role, type, isTraced));
+          reports.push(made);
+          return made.text;
+        }),
+      );
+      const { isTimeless, numbers, state, text } = reports[0] as Report; // the step ran at least once
+      numbers.forEach((number, value) => {
+        keep(value, id + 1 + Number(number));
+      });
+      if (state !== before) keep(Object.freeze(state), id);
+      const aliasedIds = aliased.found.map(idOf).filter(Number.isInteger);
+      return `${text.slice(0, -1)},"isTimeless":${isTimeless},"aliased":[${aliasedIds}]}`;
     },
   };
 };

@@ -12,6 +12,7 @@ import {
   number,
   oneOf,
   optional,
+  path,
   RemoteFunction,
   record,
   sentence,
@@ -61,7 +62,7 @@ const reference: v.GenericSchema<unknown, unknown> = v.lazy((value) => {
 const known = (entries: v.ObjectEntries) => shape(optional(entries));
 
 const transitionObject = known({
-  target: oneOrMore(sentence),
+  target: oneOrMore(path),
   guard: reference,
   actions: oneOrMore(v.optional(reference)),
   description: sentence,
@@ -69,7 +70,7 @@ const transitionObject = known({
 });
 
 const transition = v.optional(
-  v.lazy((value) => (typeof value === 'string' ? sentence : transitionObject)),
+  v.lazy((value) => (typeof value === 'string' ? path : transitionObject)),
 );
 
 const byEvent = v.lazy((value) =>
@@ -83,7 +84,7 @@ const state: v.GenericSchema<unknown, Record<string, unknown>> = known({
   type: name,
   history: v.union([name, flag]),
   description: sentence,
-  target: oneOrMore(sentence),
+  target: oneOrMore(path),
   initial: transition,
   entry: oneOrMore(v.optional(reference)),
   exit: oneOrMore(v.optional(reference)),

@@ -26,6 +26,7 @@ import {
   sentence,
   shape,
   text,
+  title,
   truth,
 } from './parts.ts';
 import { phases, presentation, replicas } from './presentation.ts';
@@ -61,7 +62,7 @@ const node = shape({
   }),
 });
 
-const declared = { name, label: name, explanation: text, ...optional({ needs: modes }) };
+const declared = { name, label: title, explanation: text, ...optional({ needs: modes }) };
 const range = { minimum: number, maximum: number, default: number };
 
 const parameter = v.variant('kind', [
@@ -83,7 +84,7 @@ const parameter = v.variant('kind', [
   shape({
     ...declared,
     kind: v.literal('choice'),
-    choices: list(shape({ value: name, label: name }), MAX_DECLARATIONS),
+    choices: list(shape({ value: name, label: title }), MAX_DECLARATIONS),
     default: name,
     ...optional({ relabel: shape({ when: v.tuple([name, name]), labels: record(name) }) }),
   }),
@@ -93,7 +94,7 @@ const invariant = shape({
   name,
   holds: callable('an invariant', truth),
   ...optional({
-    title: name,
+    title,
     claim: text,
     citation,
     explain: callable('explain', sentence),
@@ -105,15 +106,15 @@ const invariant = shape({
 const monitor = shape({
   id: name,
   kind: oneOf('always', 'sometimes'),
-  title: name,
+  title,
   claim: text,
   citation,
   watch: v.instance(RemoteFunction, 'a function'),
   ...optional({
     about: oneOf('acknowledged-writes', 'whole-transactions'),
     cases: shape({
-      noun: name,
-      ...optional({ plural: name, result: name, verb: name, isCompared: flag }),
+      noun: title,
+      ...optional({ plural: title, result: title, verb: title, isCompared: flag }),
     }),
     requires: parameterValues,
     boundMicros: callable('boundMicros', micros),
@@ -160,7 +161,7 @@ const guarantee = shape({
 });
 
 const namedOperation = shape({
-  label: name,
+  label: title,
   kind: name,
   ...optional({
     key: name,
@@ -235,9 +236,9 @@ export const definitionSchema = v.strictObject(
     id: name,
     node,
     ...optional({
-      title: name,
+      title,
       summary: text,
-      family: name,
+      family: title,
       paper: citation,
       uncheckedSources: list(name, MAX_DECLARATIONS),
       // A stamp of the code identifies its version.
@@ -258,7 +259,7 @@ export const definitionSchema = v.strictObject(
         v.nullable(shape({ name, what: sentence, ...optional({ affectsSafety: flag }) })),
       ),
       rules: list(
-        shape({ id: name, title: name, claim: text, citation, ...optional({ modes }) }),
+        shape({ id: name, title, claim: text, citation, ...optional({ modes }) }),
         MAX_DECLARATIONS,
       ),
       specification: oneOf('register', 'set', 'counter', 'log', 'lock'),

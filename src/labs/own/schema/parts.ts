@@ -51,15 +51,20 @@ const limited = (characters: number) =>
 const shortened = (characters: number) =>
   v.pipe(
     v.string('text'),
+    oneLine,
     v.transform((each) => (each.length > characters ? `${each.slice(0, characters - 1)}…` : each)),
   );
 
 /** An ID or another name. A run may depend on it, so it stays as it is. */
 export const name = limited(MACHINE_LIMITS.nameCharacters);
+/** A list of names, such as the path of a state. */
+export const path = limited(MACHINE_LIMITS.textCharacters);
+/** A title or label in a definition. */
+export const title = v.pipe(name, oneLine);
 /** A description in a definition. */
 export const text = v.pipe(limited(MACHINE_LIMITS.textCharacters), oneLine);
 /** Words that are computed during a run, which is not stopped for their length. */
-export const label = v.pipe(shortened(MACHINE_LIMITS.nameCharacters), oneLine);
+export const label = shortened(MACHINE_LIMITS.nameCharacters);
 export const sentence = shortened(MACHINE_LIMITS.textCharacters);
 
 export const number = v.pipe(v.number('a number'), v.finite('a finite number'));
@@ -126,6 +131,8 @@ const hasFunction = (value: unknown): boolean =>
   value instanceof RemoteFunction ||
   (typeof value === 'object' &&
     value !== null &&
+    // The objects of a step are frozen, and were decoded without functions.
+    !Object.isFrozen(value) &&
     (Symbol.iterator in value ? [...(value as Iterable<unknown>)] : Object.values(value)).some(
       hasFunction,
     ));
@@ -157,12 +164,12 @@ const USE_THE_COMMAND = 'Remove it, or use the command: quorate serve --protocol
 
 /** Words the first way in which `subject` does not fit its schema. */
 export const describeIssue = (issue: v.BaseIssue<unknown>, subject: string): string => {
-  const path = v.getDotPath(issue)?.slice(0, 2 * MACHINE_LIMITS.nameCharacters);
+  const keys = v.getDotPath(issue)?.slice(0, 2 * MACHINE_LIMITS.nameCharacters);
   const isUnsupported = issue.expected === 'never' || issue.expected === 'undefined';
-  if (path && (isUnsupported || issue.input instanceof RemoteFunction))
-    return `The page cannot run "${path}". ${USE_THE_COMMAND}`;
-  if (!path) return `${subject} must be ${issue.message}.`;
+  if (keys && (isUnsupported || issue.input instanceof RemoteFunction))
+    return `The page cannot run "${keys}". ${USE_THE_COMMAND}`;
+  if (!keys) return `${subject} must be ${issue.message}.`;
   return issue.input === undefined
-    ? `${subject} lacks "${path}".`
-    : `${subject} has a wrong "${path}", which must be ${issue.message}.`;
+    ? `${subject} lacks "${keys}".`
+    : `${subject} has a wrong "${keys}", which must be ${issue.message}.`;
 };

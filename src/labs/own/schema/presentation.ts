@@ -24,6 +24,7 @@ import {
   record,
   sentence,
   shape,
+  title,
   truth,
 } from './parts.ts';
 import { place } from './replies.ts';
@@ -351,7 +352,7 @@ const phase = v.strictObject(
 
 const stateChart = v.strictObject(
   {
-    title: name,
+    title,
     machine: chart,
     read: callable(
       'a chart’s read',

@@ -132,19 +132,14 @@ export const effectsSchema = v.pipe(
   v.maxLength(LIMITS.stepEffects, `at most ${LIMITS.stepEffects} messages, timers and notes`),
 ) as v.GenericSchema<unknown, readonly AnyEffect[]>;
 
-export const stateTextSchema = v.string('text');
-
-export const stateSchema = v.pipe(
-  fields,
-  verbatim<object>(v.object({ role: name }), 'an object with a role'),
-);
-
 export const stepSchema = shape({
-  state: v.nullable(stateTextSchema),
-  changed: v.array(v.string()),
+  /** The fields of the state that have changed, or null if it is the same object. */
+  changes: v.nullable(fields),
   effects: effectsSchema,
   target: v.nullable(name),
   isTimeless: flag,
+  /** The IDs of the objects that the step has reached through several references. */
+  aliased: v.array(number),
 });
 
 /** A place on the stage. */
