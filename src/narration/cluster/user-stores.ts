@@ -1,8 +1,10 @@
 /** Reads the store of a user or a student, whose protocol does not say what has become of a write. */
 
 import { keyOf, type OperationRecord } from '../../sim/clients/operation.ts';
-import { countTablesWith } from '../../sim/data/find-store.ts';
+import { findStore } from '../../sim/data/find-store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
+import { isObject } from '../../sim/data/type-guards.ts';
+import { SNAPSHOT_FIELDS } from '../../sim/machine/statechart.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -10,21 +12,23 @@ import type { NodeState } from '../../sim/run/record.ts';
 import { holdingsOf } from './copies.ts';
 import { isAssignment, isUpdate } from './updates.ts';
 
-/** Whether no store is declared and a server has several tables with one of these keys, so that its copies may be of the wrong one. */
+/** Counts the variables that could hold a store: lists, tables and records. */
+const countCollections = (variables: object): number =>
+  Object.entries(variables).filter(
+    ([name, value]) => name !== 'self' && !SNAPSHOT_FIELDS.includes(name) && isObject(value),
+  ).length;
+
+/** Whether the copies on the stage come from a table that nothing declares, and another variable may be the real store. */
 export const isStoreAmbiguous = (
-  { holdings, listsVariables, replicaData, replicaFields }: Protocol,
+  { colours, holdings, listsVariables, replicaData, replicaFields }: Protocol,
   { servers }: ClusterView,
-  writes: readonly Copy[],
 ): boolean =>
   Boolean(listsVariables) &&
+  colours !== 'epoch' &&
   !(holdings ?? replicaData ?? replicaFields) &&
   servers
     .map(({ state }) => Object(state))
-    .some(
-      (variables) =>
-        !('values' in variables) &&
-        writes.some(({ key = '' }) => countTablesWith(variables, key) > 1),
-    );
+    .some((each) => !('values' in each) && findStore(each) !== null && countCollections(each) > 1);
 
 /**
  * Returns the servers at which one step has replaced a write by another of its key, which may be a deletion. A restart

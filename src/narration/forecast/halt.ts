@@ -1,6 +1,7 @@
 /** An error that ends a run within its forecast: an exception in a user's code, a limit, or a changed formula's failure. */
 
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
+import type { Monitoring } from '../../sim/run/monitoring.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Claim } from '../model/claim.ts';
 import type { Stop } from '../model/stop.ts';
@@ -22,8 +23,9 @@ export const haltAfter = (stop: Stop | null | undefined): string | undefined =>
 export const userHaltOf = ({ protocol }: Run, { halt }: Forecast): string | undefined =>
   isUserProtocol(protocol) ? halt : undefined;
 
-/** Throws that error, since the forecast's result would otherwise pass for final. */
-export const throwIfHalted = (run: Run, forecast: Forecast): void => {
+/** Throws that error, or one in a property that has watched the forecast, since the forecast's result would otherwise pass for final. */
+export const throwIfHalted = (run: Run, forecast: Forecast, { failure }: Monitoring): void => {
+  if (failure) throw failure;
   if (userHaltOf(run, forecast) === undefined) return;
   const { fromEvent, untilMicros } = forecast;
   // A forecast keeps only the error's sentence, and a second copy meets the error itself, with its line.

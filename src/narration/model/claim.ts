@@ -2,7 +2,7 @@ import type { OperationRecord, Written } from '../../sim/clients/operation.ts';
 import type { Conclusion, Condition, Fate } from '../../sim/protocol/phases.ts';
 import { sentencesOf } from '../../text/prose.ts';
 import type { Evidence } from './evidence.ts';
-import type { RequestResult } from './result.ts';
+import { judge, type RequestResult } from './result.ts';
 
 /** A statement that a caption makes, as data and in words. Logic and tests read the data. */
 export interface Claim
@@ -54,3 +54,7 @@ export const firstSentenceOf = ({ text, writes = [] }: Claim): string =>
 /** Whether a claim only says that no server is down and no link is cut, which would reassure falsely beside harm. */
 export const isAllClear = ({ isImplied, kind, source }: Claim): boolean =>
   source === 'plain' && kind === 'faults' && isImplied === true;
+
+/** Whether only a write's reply says that it has taken effect, because no copy of it was found. */
+export const isUnseen = ({ result, source }: FateClaim): boolean =>
+  source === 'plain' && result.holders === null && judge(result).status === 'applied';

@@ -26,7 +26,7 @@ const verdictOf = (...args: Parameters<typeof play>) => lostWritesOf(play(...arg
 
 randomSearch(
   'says of a naive store only what its servers hold',
-  { count: 12, cost: 20, regressions: [4, 29, 52, 57, 60] },
+  { count: 12, cost: 20, regressions: [4, 29, 52, 57, 60, 121, 235, 242] },
   async (seeds) => {
     for (const seed of seeds) expect((await auditNaiveStore(seed)).faults).toEqual([]);
   },

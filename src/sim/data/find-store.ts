@@ -28,15 +28,6 @@ const readTable = (field: unknown, isNamed: boolean): Entries | null => {
   return pairs.length > 0 && entries.length === 0 ? null : entries;
 };
 
-/** Counts the variables that are tables with a text for a key. If there are several and none is declared, any may be the store. */
-export const countTablesWith = (
-  variables: Readonly<Record<string, unknown>>,
-  key: string,
-): number =>
-  Object.values(variables).filter((field) =>
-    readTable(field, true)?.some(([name, value]) => name === key && typeof value === 'string'),
-  ).length;
-
 /**
  * Finds the store in a user's variables, for the stage and the Durability verdict: a table from keys to values, or to
  * versions with a `value`. A plain object counts only if it is called `values` or is among `replicaFields`.
