@@ -19,6 +19,13 @@ export interface TrialServer {
   readonly timers: Timers;
 }
 
+/** The reads of a trial. */
+export interface TrialRead {
+  readonly key: string;
+  /** Set to ask no further server after a reply, which costs a fraction of the steps. */
+  readonly stopsAtFirst: boolean;
+}
+
 interface Delivery {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -65,14 +72,15 @@ class Trial {
     this.#nowMicros = nowMicros;
   }
 
-  /** Sends a read to every server, and delivers the messages that follow. */
-  read(key: string): void {
+  /** Sends a read to one server after another, and delivers the messages that follow. */
+  read({ key, stopsAtFirst }: TrialRead): void {
     for (const [index, to] of [...this.#servers.keys()].entries()) {
       const request = { client: `c${FIRST_READER + index}`, sequence: 1 };
       const message = { type: 'request', request, operation: { kind: 'get', key } };
       this.#queue.push({ from: request.client, to, message });
+      this.#deliverAll();
+      if (stopsAtFirst && this.values.length > 0) return;
     }
-    this.#deliverAll();
   }
 
   /** Fires the next timer, and delivers the messages that follow. Returns false if there is no timer. */
@@ -127,16 +135,16 @@ class Trial {
 export const tryReads = (
   protocol: Protocol,
   servers: readonly TrialServer[],
-  key: string,
+  read: TrialRead,
   nowMicros: Micros,
 ): readonly ListedValue[] => {
   if (!protocol.operations.includes('get')) return [];
   const trial = new Trial(protocol, servers, nowMicros);
-  trial.read(key);
+  trial.read(read);
   for (let left = MAX_TIMEOUTS_PER_SERVER * servers.length; left > 0; left--) {
     if (trial.values.length > 0 || !trial.fireTimer()) break;
     // A server that was not ready, such as a candidate, may have dropped the read.
-    if (trial.values.length === 0) trial.read(key);
+    if (trial.values.length === 0) trial.read(read);
   }
   return trial.values;
 };

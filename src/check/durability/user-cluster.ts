@@ -1,14 +1,21 @@
 import type { ListedValue } from '../../sim/clients/elements.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Deadline, deadlineAfter, initialDeadline } from '../replicas/deadline.ts';
 import type { Copy } from './copies.ts';
-import { type Timers, timersAfter, tryReads } from './trial-reads.ts';
+import { type Timers, type TrialRead, timersAfter, tryReads } from './trial-reads.ts';
 
 const NO_TIMERS: Timers = new Map();
+
+/** The replies to a trial, and the servers' variables on which it ran. */
+interface Replies {
+  readonly variables: readonly unknown[];
+  readonly values: readonly ListedValue[];
+}
 
 /** Follows what Durability needs only in a user's protocol: the deadline for convergence, and the timers for trial reads. */
 export class UserCluster {
@@ -16,6 +23,8 @@ export class UserCluster {
   readonly #scenario: Scenario;
   #deadline: Deadline;
   #timers = new Map<NodeId, Timers>();
+  /** The latest replies to each read, which clones share. Heartbeats would otherwise cause a trial for every verdict. */
+  #replies = new Map<string, Replies>();
 
   constructor(
     protocol: Protocol,
@@ -36,6 +45,7 @@ export class UserCluster {
   clone(): UserCluster {
     const clone = new UserCluster(this.#protocol, this.#scenario, this.#deadline);
     clone.#timers = new Map(this.#timers);
+    clone.#replies = this.#replies;
     return clone;
   }
 
@@ -52,7 +62,11 @@ export class UserCluster {
   }
 
   /** Returns what reads of a key would return at some running or restarted servers, on a healed network. */
-  read(running: readonly Copy[], key: string, nowMicros: Micros): readonly ListedValue[] {
+  read(running: readonly Copy[], read: TrialRead, nowMicros: Micros): readonly ListedValue[] {
+    const name = `${read.stopsAtFirst} ${read.key}`;
+    const variables = running.map(({ state }) => state.context);
+    const known = this.#replies.get(name);
+    if (known && isSameValue(known.variables, variables)) return known.values;
     const servers = running.map(({ id, startTimers, state }) => ({
       id,
       state,
@@ -60,6 +74,8 @@ export class UserCluster {
         ? new Map([...startTimers].map(([name, delayMicros]) => [name, nowMicros + delayMicros]))
         : (this.#timers.get(id) ?? NO_TIMERS),
     }));
-    return tryReads(this.#protocol, servers, key, nowMicros);
+    const values = tryReads(this.#protocol, servers, read, nowMicros);
+    this.#replies.set(name, { variables, values });
+    return values;
   }
 }

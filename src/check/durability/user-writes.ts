@@ -3,7 +3,6 @@
  * in the declared store, or if a read can return it. A match anywhere else only leaves the question open.
  */
 
-import { once } from 'es-toolkit/function';
 import { elementsOf, type ListedValue } from '../../sim/clients/elements.ts';
 import { TOMBSTONE } from '../../sim/clients/operation.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -17,14 +16,14 @@ import { searchEachVariable, searchMessage } from './search-server.ts';
 export interface UserSearch extends KeySearch {
   readonly type: KeyType;
   /** Returns what reads of the key would return. It simulates, so it is called only if the variables leave a doubt. */
-  readonly read: () => readonly ListedValue[];
+  readonly read: (stopsAtFirst?: boolean) => readonly ListedValue[];
 }
 
-/** Returns a function that tries reads once, and keeps the replies that say something about the writes. `tea (version 2)` does not. */
+/** Returns a function that tries reads, and keeps the replies that say something about the writes. `tea (version 2)` does not. */
 export const createRead = (
   type: KeyType,
   isWritten: (value: string) => boolean,
-  tryReads: () => readonly ListedValue[],
+  tryReads: (stopsAtFirst: boolean) => readonly ListedValue[],
 ): UserSearch['read'] => {
   const isKnown = (value: string | null): boolean =>
     !value || value === TOMBSTONE || isWritten(value);
@@ -32,28 +31,37 @@ export const createRead = (
     type === 'counter'
       ? !Number.isNaN(Number(reply.value))
       : type === 'collection' || isKnown(reply.value) || elementsOf(reply).every(isKnown);
-  return once(() => tryReads().filter(isIntelligible));
+  return (stopsAtFirst = false) => tryReads(stopsAtFirst).filter(isIntelligible);
 };
+
+/** Returns the writes that a search misses even with the replies to reads. The first reply is usually enough. */
+const findUnreturned = (search: UserSearch): readonly HistoryOperation[] => {
+  const missingWith = (returned: readonly ListedValue[]) =>
+    findMissingWrites(search.type, { ...search, returned });
+  return missingWith(search.read(true)).length === 0 ? [] : missingWith(search.read());
+};
+
+const isAnswered = ({ read }: UserSearch): boolean => read(true).length > 0 || read().length > 0;
 
 /** Returns the writes that no read can return, and that no variable has. */
 export const findGoneWrites = (search: UserSearch): readonly HistoryOperation[] =>
-  findMissingWrites(search.type, search).length === 0
-    ? []
-    : findMissingWrites(search.type, { ...search, returned: search.read() });
+  findMissingWrites(search.type, search).length === 0 ? [] : findUnreturned(search);
 
 /** Returns the writes that no read can return, and that no declared store has. */
 export const findUnconfirmedWrites = (search: UserSearch): readonly HistoryOperation[] => {
-  const { copies, read, reader, type } = search;
+  const { copies, reader } = search;
   const isDeclared = copies.some((copy) => reader.declaredVariablesOf(copy) !== null);
   // Without a declaration, the table that the stage draws may be any variable, so the reads decide.
-  return isDeclared || read().length === 0
+  return isDeclared || !isAnswered(search)
     ? findGoneWrites({ ...search, isDeclaredOnly: true })
-    : findMissingWrites(type, { ...search, copies: [], returned: read() });
+    : findUnreturned({ ...search, copies: [] });
 };
 
 /** Whether a write would be found if the servers had it. A store in an unknown encoding that answers no read hides it. */
-export const isLegible = ({ copies, isInStore, read, reader }: UserSearch): boolean =>
-  isInStore || copies.every((copy) => reader.hasEmptyStore(copy)) || read().length > 0;
+export const isLegible = (search: UserSearch): boolean =>
+  search.isInStore ||
+  search.copies.every((copy) => search.reader.hasEmptyStore(copy)) ||
+  isAnswered(search);
 
 /** Whether the servers' counters show one total. Nothing says that a user's protocol ever merges those that differ. */
 export const hasOneTotal = ({
