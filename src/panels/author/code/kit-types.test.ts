@@ -44,7 +44,7 @@ describe('the type checker of Write your own', () => {
   });
 
   it.each([
-    ['node.broadcast(', 'node.broadcst(', /^broadcst: .*Did you mean 'broadcast'/],
+    ['node.broadcast(', 'node.broadcst(', /^broadcst: .*Did you mean "broadcast"/],
     ["{ type: 'copy', values }", "{ type: 'copy' }", /'values' is missing/],
     ['on: { copy:', 'on: { coppy:', /^coppy: /],
     ["durable: ['values']", "durable: ['value']", /^'value': /],

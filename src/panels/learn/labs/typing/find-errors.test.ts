@@ -47,6 +47,14 @@ describe('in a file with types', () => {
     expect(errors.filter((each) => each.startsWith('!'))).toHaveLength(Number(expected[0] === '!'));
   });
 
+  it('accepts a protocol without an ID, whose states are durable', async () => {
+    const source = STARTER.replace("id: 'my-protocol',", '').replace(
+      'durable: [',
+      "$&'stateValue', ",
+    );
+    expect(await errorsIn(source)).toEqual([]);
+  });
+
   it('takes a comparison that narrowing has made needless for no misspelt name', async () => {
     const source = STARTER.replace('return { values: { ...', "if (op.kind === 'get') return {};$&");
     expect(await errorsIn(source)).toEqual([expect.stringMatching(/^op\.kind === 'get': /)]);
@@ -114,6 +122,6 @@ describe('in a file without types', () => {
 it('knows the globals of a step', async () =>
   expect(
     await errorsIn(
-      'const { now } = performance; console.assert(Math.random(), Date.now(), now, structuredClone(crypto.randomUUID()), crypto.getRandomValues(new Uint8Array(1)));',
+      'const { now } = performance; console.assert(Math.random(), Date.now(), now, structuredClone(crypto.randomUUID()), crypto.getRandomValues(new TextEncoder().encode(atob(btoa(new TextDecoder().decode())))));',
     ),
   ).toEqual([]));

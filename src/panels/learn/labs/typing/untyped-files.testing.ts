@@ -39,7 +39,7 @@ const machine = setup({
         switch (kind) { case 'put': return { ...context, log: [...context.log, { type: 'put', key, value }], pending: { request, value } };
         case 'get': context.node.reply(request, found(context.log.findLast((e) => e.key === key)?.value)); } return {}; }) } } },
     h: { type: 'history' }, z: { type: 'final' } } });
-export default defineProtocol({ id: 'b', machine, durable: ['log', 'round'], presentation: { fields: { term: 'round' } },
+export default defineProtocol({ id: 'b', machine, durable: ['log', 'round', 'stateValue'], presentation: { fields: { term: 'round' } },
   invariants: [invariant('x', (ns) => ns.every(({ state }) => state.stamp !== 1 && state.self.id && state.votes.size < 9 && state.stateValue !== 'z'))] });
 `,
   ],
