@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { courseAddress } from '../src/course/address.ts';
 import { parseCourse } from '../src/course/course-text.ts';
+import { FAILOVER } from '../src/labs/own/testing/failover.ts';
 import { machineFile } from '../src/labs/own/testing/machine-file.ts';
 import { stampedId } from '../src/protocols/stamp.ts';
 import { packCode } from '../src/scenario/links/code.ts';
-import { STARTER } from '../src/session/own/starter.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { choose, openLink, stageOf, waitForRun } from './cluster.ts';
 import { activate } from './course-steps.ts';
@@ -21,7 +21,7 @@ const linkTo = (source: string, id: string, path: string): string =>
 const example = (id: string, path: string): string =>
   linkTo(readFileSync(`src/examples/${id}.ts`, 'utf8'), id, path);
 
-const starter = (path: string): string => linkTo(STARTER, /id: '(.*)'/.exec(STARTER)![1], path);
+const starter = (path: string): string => linkTo(FAILOVER, /id: '(.*)'/.exec(FAILOVER)![1], path);
 
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });

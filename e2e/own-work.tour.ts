@@ -4,7 +4,6 @@ import { expect } from '@playwright/test';
 import { courseAddress, readCourseAddress } from '../src/course/address.ts';
 import { assignmentIdOf, createAssignment } from '../src/course/course.ts';
 import { stampedId } from '../src/protocols/stamp.ts';
-import { STARTER } from '../src/session/own/starter.ts';
 import { expectActionsInAddress, type Tab } from './history-flows.ts';
 import { test } from './host.ts';
 import { drivers, withBrowser } from './system-browsers.ts';
@@ -107,6 +106,11 @@ const saveAndOpen = async (tab: Tab): Promise<void> => {
   await expectActionsInAddress(tab, 5);
 };
 
+const STARTER = readFileSync(
+  new URL('../src/examples/machines/primary-backup.ts', import.meta.url),
+  'utf8',
+);
+
 const runOwnMachine = async (tab: Tab, site: string): Promise<void> => {
   const comment = '// 1 ';
   const editor = `document.querySelector('[aria-label="Your code"]')`;
@@ -115,9 +119,9 @@ const runOwnMachine = async (tab: Tab, site: string): Promise<void> => {
   await eventually(tab, primary).toMatch(/primary/i);
   await focus(tab, editor);
   await tab.type(comment);
-  await eventually(tab, `${editor}.textContent`).toContain(`${comment}// Every server`);
+  await eventually(tab, `${editor}.textContent`).toContain(`${comment}// Primary/backup`);
   await tab.control(ENTER);
-  const id = stampedId('my-protocol', comment + STARTER);
+  const id = stampedId('my-primary-backup', comment + STARTER);
   await eventually(tab, 'location.hash').toContain(id);
   await eventually(tab, primary).toMatch(/primary/i);
   await press(tab, /^Partition$/);
@@ -126,7 +130,7 @@ const runOwnMachine = async (tab: Tab, site: string): Promise<void> => {
     'Two primaries',
   );
   await reload(tab);
-  await eventually(tab, `${editor}.textContent`).toContain(`${comment}// Every server`);
+  await eventually(tab, `${editor}.textContent`).toContain(`${comment}// Primary/backup`);
   await eventually(tab, `${buttonOf(/^Heal/)} !== undefined`).toBe(true);
 };
 

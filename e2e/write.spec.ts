@@ -1,12 +1,16 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { STARTER } from '../src/session/own/starter.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { nodeOf, openLink, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
 import { dragOver, waitUntilSettled } from './settled.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
+
+const STARTER = readFileSync(
+  new URL('../src/examples/machines/primary-backup.ts', import.meta.url),
+  'utf8',
+);
 
 /** The starter with the tutorial's fix. */
 const [removed, added] = ['-', '+'].map((sign) =>
@@ -18,7 +22,7 @@ const [removed, added] = ['-', '+'].map((sign) =>
 );
 const FIXED = STARTER.replace(removed, added);
 
-const titled = (title: string): string => STARTER.replace("'My protocol'", `'${title}'`);
+const titled = (title: string): string => STARTER.replace("'My primary/backup'", `'${title}'`);
 const lineOf = (source: string, text: string): number =>
   source.split('\n').findIndex((line) => line.includes(text)) + 1;
 
@@ -83,8 +87,8 @@ test('the starter breaks, Run replays the partition on its fix, Undo returns, an
 
   await page.keyboard.press('Escape');
   await button(page, 'Open').press('Enter');
-  await page.getByRole('button', { name: /^my-protocol\.ts/ }).press('Enter');
-  await expect(editorOf(page)).toContainText('guard');
+  await page.getByRole('button', { name: /^my-primary-backup\.ts/ }).press('Enter');
+  expect(await download(page)).toBe(FIXED);
 });
 
 test('the library and Search lead to the editor, and opening Code moves no server', async ({
@@ -104,6 +108,34 @@ test('the library and Search lead to the editor, and opening Code moves no serve
     .first()
     .click();
   await expect(editorOf(page)).toBeVisible();
+});
+
+test('the library, an Algorithm tab and Open lead to the short machines, which save no draft until edited', {
+  tag: '@gate',
+}, async ({ page }) => {
+  await page.goto('./#/library');
+  const links = page.getByRole('navigation', { name: 'Short machines' }).getByRole('link');
+  await expect(links).toHaveCount(8);
+  await links.getByText('Bully election').click();
+  await expect(titleOf(page)).toContainText('My bully election');
+
+  await openLink(page, '#/paxos/free-play?t=1');
+  await page.getByRole('tab', { name: 'Algorithm' }).click();
+  await page.getByRole('link', { name: /a short version as code/ }).click();
+  await expect(titleOf(page)).toContainText('My Paxos');
+  await expect(editorOf(page)).toContainText('Single-decree Paxos');
+
+  await button(page, 'Open').click();
+  await expect(page.getByRole('dialog')).toContainText('This browser saves your code as you type');
+  await page.getByRole('button', { name: /^G-counter/ }).press('Enter');
+  await expect(titleOf(page)).toContainText('My counter');
+  await editorOf(page).press('Space');
+  await button(page, 'Open').click();
+  await expect(page.getByRole('button', { name: /^my-.*\.ts/ })).toHaveCount(1);
+
+  await page.keyboard.press('Escape');
+  await page.goto('./#/write?open=paxis');
+  await expect(page.getByText('There is no machine called “paxis”')).toBeVisible();
 });
 
 test('the editor completes and checks the kit’s types, and Guide fits on one screen', async ({
@@ -129,11 +161,11 @@ test('the editor completes and checks the kit’s types, and Guide fits on one s
 test('a mistake is shown once at its line, and its fix runs', async ({ page }) => {
   await openLink(page, '#/write');
   await waitForPrimary(page);
-  const misspelt = titled('Misspelt').replace("silence: 'primary'", "silence: 'primry'");
+  const misspelt = titled('Misspelt').replace("target: 'primary',\n", "target: 'primry',\n");
   await run(page, misspelt);
   await expect(paneOf(page).getByRole('alert')).toContainText(`Line ${lineOf(misspelt, 'primry')}`);
   await expect(page.locator('.line-threw')).toBeInViewport();
-  await expect(titleOf(page)).toContainText('My protocol');
+  await expect(titleOf(page)).toContainText('My primary/backup');
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
 
   const ignored = STARTER.replace("'primary', reenter", "'primary', cond: () => true, reenter");
@@ -142,8 +174,8 @@ test('a mistake is shown once at its line, and its fix runs', async ({ page }) =
   await expect(page.getByRole('complementary', { name: /^About this link/ })).toHaveCount(0);
 
   const throwing = STARTER.replace(
-    'const isRead',
-    "if (node.id) throw new Error('o' + 'ops');\nconst isRead",
+    "if (operation.kind === 'get')",
+    "if (my.node.id) throw new Error('o' + 'ops');\n$&",
   );
   await run(page, throwing);
   await waitForPrimary(page);
@@ -165,12 +197,12 @@ test('a misspelt name takes the place of the verdicts until its fix runs, and Sh
   page,
 }) => {
   await openLink(page, '#/write');
-  const misspelt = STARTER.replace('op.value', 'op.vaule');
+  const misspelt = STARTER.replace('operation.value', 'operation.vaule');
   const line = lineOf(misspelt, 'vaule');
   await run(page, misspelt);
   const verdicts = page.getByRole('region', { name: 'Verdicts' });
   await expect(verdicts).toContainText(`Error on line ${line}`, { timeout: 0 });
-  await expect(paneOf(page)).toContainText(`Line ${line} op has no field "vaule"`);
+  await expect(paneOf(page)).toContainText(`Line ${line} operation has no field "vaule"`);
   await waitForPrimary(page);
   await button(page, 'Partition').press('Enter');
   await page.getByRole('menuitem', { name: /^Isolate the primary/ }).press('Enter');
@@ -195,7 +227,7 @@ test('Undo in the editor stops at the file that was opened, and a reload keeps i
   await openLink(page, '#/write');
   await run(page, titled('First'));
   await button(page, 'New').click();
-  await expect(titleOf(page)).toContainText('My protocol');
+  await expect(titleOf(page)).toContainText('My primary/backup');
   await run(page, titled('Second'));
   await button(page, 'Open').click();
   await page.getByRole('button', { name: /title: 'First'/ }).click();
@@ -224,7 +256,7 @@ test('edits survive a reload, a second tab, New and a dropped file', async ({ pa
 
   await write(page, titled('Third'));
   await button(page, 'New').click();
-  await expect(titleOf(page)).toContainText('My protocol');
+  await expect(titleOf(page)).toContainText('My primary/backup');
   const dataTransfer = await page.evaluateHandle(
     (text) => {
       const transfer = new DataTransfer();
@@ -240,13 +272,13 @@ test('edits survive a reload, a second tab, New and a dropped file', async ({ pa
   await button(page, 'Open').click();
   expect(await axeViolationsInBothThemes(page)).toEqual([]);
   await page
-    .getByRole('button', { name: /^my-protocol\.ts/ })
+    .getByRole('button', { name: /^my-primary-backup\.ts/ })
     .first()
     .click();
   await expect(titleOf(page)).toContainText('Third');
   await button(page, 'Open').click();
   await page
-    .getByRole('button', { name: /^my-protocol\.ts/ })
+    .getByRole('button', { name: /^my-primary-backup\.ts/ })
     .last()
     .click();
   await expect(titleOf(page)).toContainText('Second');
@@ -263,7 +295,7 @@ test('on a phone, Run returns to the stage, and Code returns to the cursor', asy
   await expect(stageOf(page)).toBeInViewport();
   await button(page, 'Code').press('Enter');
   await expect(button(page, 'Run')).toBeInViewport({ ratio: 1 });
-  await expect(editorOf(page).getByText('Two primaries')).toBeInViewport();
+  await expect(editorOf(page).getByText('ringTimer')).toBeInViewport();
   await editorOf(page).press('Escape');
   await expect(paneOf(page)).toBeVisible();
   await button(page, 'Run').press('Escape');
@@ -276,7 +308,7 @@ test('the blank lab sends a new author here, and keeps Python and its own draft'
 }) => {
   await page.goto('./#/labs');
   await page.getByRole('link', { name: /Your own protocol/ }).click();
-  await expect(paneOf(page)).toContainText('createMachine');
+  await expect(paneOf(page)).toContainText('Primary/backup with');
   await page.goto('./#/labs');
   await page.getByRole('link', { name: /A protocol in Python/ }).click();
   await expect(editorOf(page)).toContainText('def start');

@@ -6,7 +6,7 @@ import { idProblem } from '../../protocols/registry.ts';
 import { defineCommand, parseArguments, UsageError } from '../command.ts';
 import { writeOutput } from '../output/write-output.ts';
 import { packageRoot } from '../package-info.ts';
-import { EXAMPLES, exampleTemplate, protocolTemplate, tsconfigTemplate } from './template.ts';
+import { EXAMPLE_NAMES, exampleTemplate, protocolTemplate, tsconfigTemplate } from './template.ts';
 
 const DEFAULT_NAME = 'mine';
 
@@ -17,7 +17,7 @@ export const newCommand = defineCommand(async (args, { write }) => {
       'Creates a working protocol in the current folder, and a tsconfig.json if there is none.',
     )
     .argument('[name]', 'the protocol ID and file name', DEFAULT_NAME)
-    .addOption(new Option('--example <name>', 'start from an example').choices(EXAMPLES))
+    .addOption(new Option('--example <name>', 'start from an example').choices(EXAMPLE_NAMES))
     .addOption(
       new Option('--machine', 'start from an XState machine: the example "election"').conflicts(
         'example',

@@ -1,16 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { SHORT_MACHINES } from '../../protocols/short-machines.ts';
 import { packageRoot } from '../package-info.ts';
 
-/** The single-file protocols that the package installs in src/examples. */
+/** The examples that lie directly in src/examples. The package also installs the short machines there. */
 export const EXAMPLES = ['election', 'flooding', 'quorum-register'] as const;
+
+/** All that `--example` takes. */
+export const EXAMPLE_NAMES: readonly string[] = [
+  ...SHORT_MACHINES.map(({ name }) => name),
+  ...EXAMPLES,
+];
+
+const readExample = (path: string): string =>
+  readFileSync(join(packageRoot, 'src', 'examples', `${path}.ts`), 'utf8');
 
 /** Returns the source of an example under another ID. */
 export const exampleTemplate = (example: string, id: string): string =>
-  readFileSync(join(packageRoot, 'src', 'examples', `${example}.ts`), 'utf8').replace(
-    `const id = '${example}'`,
-    `const id = '${id}'`,
-  );
+  SHORT_MACHINES.some(({ name }) => name === example)
+    ? readExample(`machines/${example}`).replace(`id: 'my-${example}'`, `id: '${id}'`)
+    : readExample(example).replace(`const id = '${example}'`, `const id = '${id}'`);
 
 /** Returns the source of a new protocol: a register that works but is not yet replicated. */
 export const protocolTemplate = (

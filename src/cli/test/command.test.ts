@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { protocols } from '../../protocols/index.ts';
 import { quorateCommand } from '../main.ts';
-import { EXAMPLES, exampleTemplate } from '../new/template.ts';
+import { EXAMPLE_NAMES, exampleTemplate } from '../new/template.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
 
 // Test files share the registry.
@@ -23,7 +23,7 @@ const run = async (line: string, source: string) => {
 const flooding = exampleTemplate('flooding', 'mine');
 const election = exampleTemplate('election', 'mine');
 
-it.each(EXAMPLES)('passes the example %s, which imports only quorate', async (name) => {
+it.each(EXAMPLE_NAMES)('passes the example %s, which imports only quorate', async (name) => {
   const source = exampleTemplate(name, 'mine');
   expect(source.match(/from '.*'/g)).toEqual(["from 'quorate'"]);
   const { out, status } = await run('test --seeds 0', source);

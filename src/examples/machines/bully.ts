@@ -148,9 +148,7 @@ export default defineProtocol<typeof machine>({
       { label: 'Two leaders' },
     ),
   ],
-  guarantees: [
-    holdsUnder('my-bully/one-leader', ['crashes', 'duplication']),
-  ],
+  guarantees: [holdsUnder('one-leader', ['crashes', 'duplication'])],
   presentation: {
     ringTimer: 'silence',
     roles: { ordinary: ['Follower'] },

@@ -129,11 +129,6 @@ export default defineProtocol<typeof machine>({
     ),
   ],
   // A restart or a late message can also make two servers take over.
-  guarantees: [
-    holdsUnder('my-primary-backup/one-primary', [
-      'crashes',
-      'duplication',
-    ]),
-  ],
+  guarantees: [holdsUnder('one-primary', ['crashes', 'duplication'])],
   presentation: { ringTimer: 'silence' },
 });

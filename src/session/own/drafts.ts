@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { listSaved, useDeviceStorage } from '../storage/device.ts';
 import { loadValue, saveValue } from '../storage/values.ts';
-import { STARTER } from './starter.ts';
+import { isShortMachine } from './short-machine-sources.ts';
 
 const PREFIX = 'quorate.machine.';
 
@@ -20,9 +20,11 @@ export const listCodeDrafts = (): readonly CodeDraft[] =>
     .flatMap((hash) => loadValue(PREFIX + hash, draftSchema) ?? [])
     .sort((a, b) => b.savedAtMillis - a.savedAtMillis);
 
-/** Stores code as the newest draft, unless it is blank or the starter. Returns false if it is only in memory. */
+/** Stores code as the newest draft, unless it is blank or an unedited example. Returns false if it is only in memory. */
 export const saveCodeDraft = (source: string, savedAtMillis = Date.now()): boolean =>
-  source.trim() === '' || source === STARTER || saveValue(keyOf(source), { source, savedAtMillis });
+  source.trim() === '' ||
+  isShortMachine(source) ||
+  saveValue(keyOf(source), { source, savedAtMillis });
 
 /** Returns whether a draft has exactly this code. */
 export const hasCodeDraft = (source: string): boolean =>

@@ -15,7 +15,7 @@ import { listCodeDrafts } from './drafts.ts';
 import { createEditor, type ShowCode } from './editor.ts';
 import { problemOf } from './own-protocol.ts';
 import { type CodeReplay, replayOn, startAfresh } from './replay.ts';
-import { STARTER } from './starter.ts';
+import { STARTER, shortMachineSource } from './short-machine-sources.ts';
 import { recallPane, rememberPane } from './tab-memory.ts';
 import { markWrittenHere } from './written-here.ts';
 
@@ -127,10 +127,15 @@ export const prepareOpen = async (
 /** Returns the pane as it was before a reload, if the page is only now opening its address. */
 const paneBeforeReload = () => (session.store.getState().run === null ? recallPane() : null);
 
-/** Opens the newest draft, or else the starter, with the code beside the stage. */
-export const openEditor = async (signal: AbortSignal): Promise<void> => {
-  const source = paneBeforeReload()?.text ?? listCodeDrafts()[0]?.source ?? STARTER;
+/** Opens the short machine of that name, or else the newest draft or the starter, with the code beside the stage. */
+export const openEditor = async (signal: AbortSignal, name?: string): Promise<void> => {
+  const named = name === undefined ? undefined : shortMachineSource(name);
+  const source = named ?? paneBeforeReload()?.text ?? listCodeDrafts()[0]?.source ?? STARTER;
   const open = await prepareOpen(source, {
+    ...(name !== undefined &&
+      named === undefined && {
+        notices: [`There is no machine called “${name}”. Press Open to see those that there are.`],
+      }),
     remember: false,
     isPausePressed: false,
     play: !prefersReducedMotion(),

@@ -4,7 +4,7 @@ import { useDeviceStorage } from '../storage/device.ts';
 import { listCodeDrafts } from './drafts.ts';
 import { createEditor } from './editor.ts';
 import { declaredIdOf } from './file-name.ts';
-import { STARTER } from './starter.ts';
+import { STARTER } from './short-machine-sources.ts';
 
 let isFull = false;
 
@@ -204,7 +204,7 @@ describe('the code pane', () => {
 });
 
 it.each([
-  [STARTER, 'my-protocol'],
+  [STARTER, 'my-primary-backup'],
   ['createMachine({ id: \'server\' }); defineProtocol<T>({ id: "ring" })', 'ring'],
   ["const id = 'vote'; defineProtocol({ id, rules: [{ id: 'one' }] })", 'vote'],
   ['defineProtocol({ initialState: ({ id }) => ({}) })', null],

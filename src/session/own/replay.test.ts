@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { loadSource } from '../../labs/own/register.ts';
+import { FAILOVER } from '../../labs/own/testing/failover.ts';
 import { complete } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { Run } from '../../sim/run/run.ts';
 import { replayOn } from './replay.ts';
-import { STARTER } from './starter.ts';
 
 const WRITE = { kind: 'operation', client: 'c1', operation: { kind: 'put', key: 'x', value: '1' } };
 const CRASH = { kind: 'kill', node: 'n3' };
-const THROWING = STARTER.replace('const isRead', "if (op) throw new Error('oops'); const isRead");
+const THROWING = FAILOVER.replace('const isRead', "if (op) throw new Error('oops'); const isRead");
 
 /** Plays a crash and a write, as far as the code allows. */
 const play = async (source: string, setup = {}) => {
@@ -28,28 +28,28 @@ const replay = async (shown: Run, source: string) =>
 const kindsOf = ({ scenario }: Run) => scenario.script.map(({ intervention }) => intervention.kind);
 
 it('replays the actions and the user’s setup on new code', async () => {
-  const source = STARTER.replace('50:', '30:');
-  const { run, gaps } = await replay(await play(STARTER, { nodes: 4 }), source);
+  const source = FAILOVER.replace('50:', '30:');
+  const { run, gaps } = await replay(await play(FAILOVER, { nodes: 4 }), source);
   expect([run.protocol.code.source, run.scenario.nodes, gaps]).toEqual([source, 4, []]);
   expect(kindsOf(run)).toEqual(['kill', 'operation']);
 });
 
 it('replays the actions on the fix of a mistake that stopped the run', async () => {
-  const { run } = await replay(await play(THROWING), STARTER);
+  const { run } = await replay(await play(THROWING), FAILOVER);
   expect(kindsOf(run)).toEqual(['kill', 'operation']);
 });
 
 it('names an action that the new code does not offer', async () => {
-  const source = STARTER.replaceAll('on: { request:', 'on: { unused:');
-  const { run, gaps } = await replay(await play(STARTER), source);
+  const source = FAILOVER.replaceAll('on: { request:', 'on: { unused:');
+  const { run, gaps } = await replay(await play(FAILOVER), source);
   expect(kindsOf(run)).toEqual(['kill']);
   expect(gaps).toHaveLength(1);
 });
 
 it('keeps the actions and the setup when the protocol is renamed', async () => {
   const { run, gaps } = await replay(
-    await play(STARTER, { nodes: 4 }),
-    STARTER.replace('my-', 'other-'),
+    await play(FAILOVER, { nodes: 4 }),
+    FAILOVER.replace('my-', 'other-'),
   );
   expect([kindsOf(run), run.scenario.nodes, gaps]).toEqual([['kill', 'operation'], 4, []]);
 });

@@ -3,6 +3,7 @@ import { quorateCommand } from '../../cli/main.ts';
 import { type Course, createAssignment } from '../../course/course.ts';
 import { loadCourse } from '../../course/load-course.ts';
 import { loadLinkedCode, loadSource } from '../../labs/own/register.ts';
+import { FAILOVER } from '../../labs/own/testing/failover.ts';
 import { machineFile } from '../../labs/own/testing/machine-file.ts';
 import { listDesigns, loadPair } from '../../narration/pairs.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
@@ -10,7 +11,6 @@ import { listSources, loadProtocol, protocols, withCode } from '../../protocols/
 import { stampedId } from '../../protocols/stamp.ts';
 import { packCode } from '../../scenario/links/code.ts';
 import { encodeLink } from '../../scenario/links/encode-link.ts';
-import { STARTER } from '../../session/own/starter.ts';
 import { storyName } from '../../sim/scenario/origin.ts';
 
 /** Returns a link to code that this thread has never seen, since the comment changes its stamp. */
@@ -99,7 +99,7 @@ describe('the code in a link', () => {
   });
 
   it('can be paired with a built-in store, if it is a store', async () => {
-    const [store, other] = [await loadSource(STARTER), await loadSource(machineFile())];
+    const [store, other] = [await loadSource(FAILOVER), await loadSource(machineFile())];
     const storesOf = (protocol) =>
       listDesigns({ protocol, scenario: freePlayOf(protocol).scenario }).stores;
     expect(storesOf(store).length).toBeGreaterThan(10);

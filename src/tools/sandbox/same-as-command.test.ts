@@ -7,11 +7,11 @@ import { protocolTemplate } from '../../cli/new/template.ts';
 import { temporaryFolder } from '../../cli/testing/temporary-folder.ts';
 import { loadSource } from '../../labs/own/register.ts';
 import { EVERYTHING } from '../../labs/own/testing/everything.ts';
+import { FAILOVER } from '../../labs/own/testing/failover.ts';
 import { listRunStops, loadGuide } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { protocols } from '../../protocols/index.ts';
 import { randomFaultScript } from '../../scenario/random-faults.ts';
-import { STARTER } from '../../session/own/starter.ts';
 import { seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -35,7 +35,7 @@ const FILES = [
     .map((name) => [name, read(`src/examples/${name}`)]),
   ...inManual,
   ['the file of "quorate new"', protocolTemplate('mine')],
-  ['the starter', STARTER],
+  ['a machine in plain XState', FAILOVER],
   ['a file with every kind of member', EVERYTHING],
 ];
 

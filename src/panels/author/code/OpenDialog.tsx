@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { formatCount } from '../../../kit/presentation/words.ts';
+import { SHORT_MACHINES, type ShortMachine } from '../../../protocols/short-machines.ts';
 import { type DraftDifference, findDifference } from '../../../session/own/draft-difference.ts';
 import {
   type CodeDraft,
@@ -8,20 +9,13 @@ import {
   saveCodeDraft,
 } from '../../../session/own/drafts.ts';
 import { codeFileNameOf } from '../../../session/own/file-name.ts';
+import { shortMachineSource } from '../../../session/own/short-machine-sources.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { FileButton } from '../../../ui/FileButton.tsx';
 import { formatSavedAt } from '../../common/saved-at.ts';
 import { requestImport } from '../script/request-import.ts';
 import styles from './OpenDialog.module.css';
-
-const EXAMPLES = Object.values(
-  import.meta.glob<string>('../../../examples/*.ts', {
-    query: '?raw',
-    import: 'default',
-    eager: true,
-  }),
-);
 
 interface OpenDialogProps {
   /** The code in the editor. */
@@ -34,6 +28,9 @@ interface DraftRowProps extends Omit<OpenDialogProps, 'onClose'> {
   readonly draft: CodeDraft;
   readonly difference: DraftDifference | null;
 }
+
+const formatLength = (source: string): string =>
+  formatCount(source.trimEnd().split('\n').length, 'line');
 
 /** A deleted draft keeps its row until the dialog closes, so that it can be restored. */
 const DraftRow = ({
@@ -60,8 +57,7 @@ const DraftRow = ({
       >
         <b translate="no">{name}</b>{' '}
         <span>
-          {formatSavedAt(savedAtMillis)} ·{' '}
-          {formatCount(source.trimEnd().split('\n').length, 'line')}
+          {formatSavedAt(savedAtMillis)} · {formatLength(source)}
           {source === current && ' · In the editor'}
         </span>
         {difference && (
@@ -83,7 +79,26 @@ const DraftRow = ({
   );
 };
 
-/** Offers the drafts in this browser, the examples and the file chooser. */
+const ShortMachineRow = ({
+  name,
+  onOpen,
+  summary,
+  title,
+}: ShortMachine & Pick<OpenDialogProps, 'onOpen'>) => {
+  const source = shortMachineSource(name) ?? '';
+  return (
+    <li>
+      <button type="button" className={styles['file']} onClick={() => onOpen(source)}>
+        <b>{title}</b>{' '}
+        <span>
+          {summary} · {formatLength(source)}
+        </span>
+      </button>
+    </li>
+  );
+};
+
+/** Offers the short machines, the drafts in this browser and the file chooser. */
 export const OpenDialog = ({ current, onOpen, onClose }: OpenDialogProps) => {
   const [drafts] = useState(listCodeDrafts);
   const sources = drafts.map(({ source }) => source);
@@ -93,12 +108,17 @@ export const OpenDialog = ({ current, onOpen, onClose }: OpenDialogProps) => {
   };
   return (
     <Dialog
-      narrow
       title="Open"
       onClose={onClose}
       foot={<FileButton onFiles={openFiles}>Choose a file</FileButton>}
     >
       <div className={styles['lists']}>
+        <h3>Classic protocols</h3>
+        <ul className={styles['machines']}>
+          {SHORT_MACHINES.map((machine) => (
+            <ShortMachineRow key={machine.name} {...machine} onOpen={onOpen} />
+          ))}
+        </ul>
         <h3>Your drafts</h3>
         {drafts.length === 0 ? (
           <p>This browser saves your code as you type, and lists it here.</p>
@@ -113,17 +133,6 @@ export const OpenDialog = ({ current, onOpen, onClose }: OpenDialogProps) => {
             ))}
           </ul>
         )}
-        <h3>Examples</h3>
-        <ul>
-          {EXAMPLES.map((source) => (
-            <li key={source}>
-              <button type="button" className={styles['file']} onClick={() => onOpen(source)}>
-                <b translate="no">{codeFileNameOf(source)}</b>{' '}
-                <span>{/^\/\/ (.*)/.exec(source)?.[1]}</span>
-              </button>
-            </li>
-          ))}
-        </ul>
       </div>
     </Dialog>
   );

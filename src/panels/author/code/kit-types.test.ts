@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import * as kit from '../../../kit/index.ts';
-import { STARTER } from '../../../session/own/starter.ts';
+import { FAILOVER } from '../../../labs/own/testing/failover.ts';
 import { createTypeChecker } from '../../learn/labs/type-checker.ts';
 
 const checker = createTypeChecker('kit');
@@ -17,7 +17,7 @@ const completionsAt = async (marked: string) =>
   );
 
 describe('the type checker of Write your own', () => {
-  it('accepts the starter', async () => expect(await errorsIn(STARTER)).toEqual([]));
+  it('accepts a machine in plain XState', async () => expect(await errorsIn(FAILOVER)).toEqual([]));
 
   it.each(['election', 'flooding', 'quorum-register'])('accepts the example %s', async (name) =>
     expect(await errorsIn(readFileSync(`src/examples/${name}.ts`, 'utf8'))).toEqual([]),
@@ -51,7 +51,7 @@ describe('the type checker of Write your own', () => {
     ["isInState(state, 'primary')", 'state.isPrimary', /^isPrimary: /],
     ["from 'xstate'", "from 'react'", /^'react': Cannot find module/],
   ])('reports %s changed to %s at its place', async (right, wrong, expected) =>
-    expect(await errorsIn(STARTER.replace(right, wrong))).toContainEqual(
+    expect(await errorsIn(FAILOVER.replace(right, wrong))).toContainEqual(
       expect.stringMatching(expected),
     ),
   );
@@ -62,8 +62,8 @@ describe('the type checker of Write your own', () => {
     ));
 
   it('completes the members of a node and of an event', async () => {
-    expect(await completionsAt(STARTER.replace('node.peers', 'node.^'))).toContain('sendAll');
-    expect(await completionsAt(STARTER.replace('event.values', 'event.^'))).toEqual(
+    expect(await completionsAt(FAILOVER.replace('node.peers', 'node.^'))).toContain('sendAll');
+    expect(await completionsAt(FAILOVER.replace('event.values', 'event.^'))).toEqual(
       expect.arrayContaining(['from', 'values']),
     );
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { STARTER } from '../../../../session/own/starter.ts';
+import { FAILOVER } from '../../../../labs/own/testing/failover.ts';
 import { createTypeChecker } from '../type-checker.ts';
 import { UNTYPED_FILES } from './untyped-files.testing.ts';
 
@@ -42,7 +42,7 @@ describe('in a file with types', () => {
     ["if (op.kind !== 'put') return {};", '', 'value: Not every member of this union has'],
     ['return primaries.length', 'primaries.length', '(nodes) => {'],
   ])('reports %s changed to %s', async (right, wrong, expected) => {
-    const errors = await errorsIn(STARTER.replace(right, wrong));
+    const errors = await errorsIn(FAILOVER.replace(right, wrong));
     expect(errors.find((each) => each.startsWith(expected))).toBeDefined();
     expect(errors.filter((each) => each.startsWith('!'))).toHaveLength(Number(expected[0] === '!'));
   });
@@ -56,7 +56,10 @@ describe('in a file with types', () => {
   });
 
   it('takes a comparison that narrowing has made needless for no misspelt name', async () => {
-    const source = STARTER.replace('return { values: { ...', "if (op.kind === 'get') return {};$&");
+    const source = FAILOVER.replace(
+      'return { values: { ...',
+      "if (op.kind === 'get') return {};$&",
+    );
     expect(await errorsIn(source)).toEqual([expect.stringMatching(/^op\.kind === 'get': /)]);
   });
 });
