@@ -44,7 +44,7 @@ type State = {
 // `op` names the request, so that a late answer is not counted.
 type Message = { op: string } & (
   | { type: 'Query'; key: string }
-  | { type: 'Reply'; version: Version }
+  | { type: 'Reply'; key: string; version: Version }
   | { type: 'Store'; key: string; version: Version }
   | { type: 'Ack' }
 );
@@ -177,7 +177,7 @@ const machine = setup({
     Query: {
       actions: ({ context: my, event: { from, op, key } }) => {
         const version = read(my, key);
-        my.node.send(from, { type: 'Reply', op, version });
+        my.node.send(from, { type: 'Reply', op, key, version });
       },
     },
     Store: {

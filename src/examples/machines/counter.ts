@@ -135,6 +135,12 @@ export default defineProtocol<typeof machine>({
     ),
   ],
   presentation: {
-    describeNode: { items: (my) => [`x=${total(my.counts)}`] },
+    describeNode: {
+      // The chips beside a server: the value, and then each entry.
+      items: ({ counts }) => [
+        `x=${total(counts)}`,
+        ...Object.entries(counts).map(([id, count]) => `${id}=${count}`),
+      ],
+    },
   },
 });

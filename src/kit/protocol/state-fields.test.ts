@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { scenarioOf } from '../../protocols/testing/scenario-runs.ts';
 import { Run } from '../../sim/run/run.ts';
 import { defineProtocol } from '../index.ts';
+import { describeAnyMessage } from './defaults.ts';
 import { describeAnyNode } from './describe-node.ts';
 import type { StateFields } from './state-fields.ts';
 
@@ -57,4 +58,11 @@ it('offers the stage every variable whole, except the term that the disc shows',
     'votedFor=n2',
     'votes=[n1, n2, n3]',
   ]);
+});
+
+it('labels a long message by its write, and colours one by the protocol’s word for a term', () => {
+  const store = { type: 'Store', op: 'c1#1', key: 'x', version: { time: 3, value: '1' } };
+  expect(describeAnyMessage()(store).label).toBe('Store x=1');
+  const prepare = { type: 'Prepare', ballot: 6 };
+  expect(describeAnyMessage({ term: 'promised' }, 'ballot')(prepare).epoch).toBe(6);
 });

@@ -68,14 +68,17 @@ export const describeStateFields = (
   };
 };
 
-/** Returns the parts of a message's description that its `term` and `entries` determine. */
+/** Returns the parts of a message's description that its `entries` and its `term`, or the protocol's word for one, determine. */
 export const describeMessageFields = (
   message: WireMessage,
   fields: StateFields,
+  epochWord = 'term',
 ): Partial<MessageDescription> => {
   const entries = fields.log !== undefined && 'entries' in message ? message.entries : null;
   return {
-    ...(fields.term !== undefined && { epoch: termOf(message, fields) }),
+    ...(fields.term !== undefined && {
+      epoch: termOf(message, fields) ?? termOf(message, { term: epochWord }),
+    }),
     ...(Array.isArray(entries) && {
       family: entries.length === 0 ? 'heartbeat' : 'data',
       cells: entries.map((entry) => termOf(entry, fields) ?? 0),
