@@ -56,7 +56,7 @@ const Route = ({ drawn, isLit }: { readonly drawn: DrawnMark; readonly isLit: bo
 
 /** A message's name under its button, for a saved picture, which has only the SVG. */
 const Name = ({ colour, count, place: { centre, text }, principal: { state } }: DrawnMark) => {
-  const name = [state === 'lost' && '×', count > 1 && `${count}:`, text].filter(Boolean).join(' ');
+  const name = [state === 'lost' && '×', text, count > 1 && `[${count}]`].filter(Boolean).join(' ');
   return (
     <g className={styles['name']} color={colour} data-state={state}>
       {name && <Pill centre={centre} text={name} />}

@@ -35,16 +35,11 @@ const styleOf = ({ colour, lanes: [first], place: { box, centre } }: DrawnMark):
   } as CSSProperties;
 };
 
-/** A cross, or else an arrow towards a single receiver and the count of a crowd. */
-const Icons = ({ count, lanes: [first, second], principal }: DrawnMark) =>
-  principal.state === 'lost' ? (
-    <X />
-  ) : (
-    <>
-      {!second && <ArrowRight style={{ rotate: `${first?.lane.degrees}deg` }} />}
-      {count > 1 && <b className={styles['count']}>{count}</b>}
-    </>
-  );
+/** A cross, or else an arrow if there is a single receiver. */
+const Icon = ({ lanes: [first, second], principal }: DrawnMark) => {
+  if (principal.state === 'lost') return <X />;
+  return second ? null : <ArrowRight style={{ rotate: `${first?.lane.degrees}deg` }} />;
+};
 
 /** A message on its link: a button while it waits, then a cross or a flight to its receiver. A crowd's button opens a list. */
 export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) => {
@@ -53,8 +48,9 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
   const { state } = principal;
   const face = (
     <>
-      <Icons {...drawn} />
+      <Icon {...drawn} />
       {place.text && <span>{place.text}</span>}
+      {drawn.count > 1 && <b className={styles['count']}>{drawn.count}</b>}
     </>
   );
   if (state === 'lost' || state === 'delivered')

@@ -48,7 +48,7 @@ interface Placeable {
   readonly count: number;
 }
 
-/** Returns half the width of a button. A crowd's count stands beside the arrow, or in its place for a broadcast. */
+/** Returns half the width of a button. A crowd's count needs room too, unless it is a broadcast, which has no arrow. */
 const halfWidthOf = ({ count, lanes }: Placeable, text: string): number =>
   ((text ? textWidth(text) + PADDING : HEIGHT) +
     (count > 1 && lanes.length === 1 ? COUNT_WIDTH : 0)) /
