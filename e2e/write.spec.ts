@@ -138,6 +138,27 @@ test('the library, an Algorithm tab and Open lead to the short machines, which s
   await expect(page.getByText('There is no machine called “paxis”')).toBeVisible();
 });
 
+test('a pasted machine says what it waits for, and the blue button and a server send its events', async ({
+  page,
+}) => {
+  await openLink(page, '#/write');
+  await run(
+    page,
+    `import { createMachine } from 'xstate';
+export const machine = createMachine({
+  initial: 'idle',
+  states: { idle: { on: { CONNECT: 'online' } }, online: { on: { CLOSE: 'idle' } } },
+});`,
+  );
+  await expect(page.getByText(/wait for “CONNECT”, which no server sends/).first()).toBeVisible();
+  await button(page, 'Send CONNECT to n1').click();
+  await expect(nodeOf(page, 'n1')).toHaveAccessibleName(/online/i);
+  await nodeOf(page, 'n1').press('Shift+F10');
+  await expect(button(page, 'Send CONNECT')).toHaveCount(0);
+  await button(page, 'Send CLOSE').click();
+  await expect(nodeOf(page, 'n1')).not.toHaveAccessibleName(/online/i);
+});
+
 test('the editor completes and checks the kit’s types, and Guide fits on one screen', async ({
   page,
 }) => {
