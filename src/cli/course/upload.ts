@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { partition } from 'es-toolkit/array';
 import { readInputFile } from '../../course/homework/archives.ts';
 import type { ClassMarks } from '../../course/homework/marking.ts';
 import { createFeedbackZip, recipientsOf } from '../../course/homework/platform/feedback-zip.ts';
@@ -71,7 +70,8 @@ export const writeUpload = (
   if (filled === undefined) return { opening: [], lines, isComplete: left.length === 0 };
   const { csv, notes, summary } = filled;
   writeOutput(sheetPath, csv);
-  const [resubmitted, others] = partition(notes, ({ kind }) => kind === 'Handed in again');
+  const resubmitted = notes.filter(({ kind }) => kind === 'Handed in again');
+  const others = notes.filter((note) => !resubmitted.includes(note));
   const format = (listed: readonly SheetNote[]): readonly string[] => [
     ...listed.map(({ kind, text }) => `${kind}: ${text}`),
     ...(isKept({ notes: listed }) ? [HOW_TO_REPLACE] : []),

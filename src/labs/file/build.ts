@@ -1,28 +1,13 @@
 import { defineProtocol } from '../../kit/protocol/define-protocol.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type GuestTypes, guestNode } from '../guest/node.ts';
-import type { LabSearch } from '../lab.ts';
 import { requiringFields } from '../ladder/guest-state.ts';
 import { loadProgram, type Program } from '../sandbox/program.ts';
-import { type CodeBlock, inPart } from './blocks.ts';
-import type { FileCheck } from './checks.ts';
+import { inPart } from './blocks.ts';
 import { readJudge } from './judge.ts';
+import type { LabParts } from './parts.ts';
 import { withChecks } from './stories.ts';
-import { type SuppliedServer, suppliedNode, withStudent } from './supplied.ts';
-
-/** The parts of a lab file from which its protocol is built. */
-export interface LabParts {
-  readonly title: string;
-  /** Set for a lab of the catalogue, whose judge is known to be right. */
-  readonly isBuiltIn: boolean;
-  /** The task, the reference and the hints. */
-  readonly prose: string;
-  readonly starter: string;
-  readonly judge: CodeBlock;
-  readonly server: SuppliedServer | undefined;
-  readonly checks: readonly FileCheck[];
-  readonly search: LabSearch;
-}
+import { suppliedNode, withStudent } from './supplied.ts';
 
 /**
  * Builds a lab file's protocol. The lecturer's parts are built first and without the student's code, so

@@ -27,7 +27,7 @@ export interface JudgeCall {
 }
 
 /** Runs a function in the judge's sandbox, and returns its result. */
-export type CallJudge = (call: JudgeCall) => unknown;
+type CallJudge = (call: JudgeCall) => unknown;
 
 const run = (
   program: Program,

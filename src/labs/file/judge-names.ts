@@ -2,9 +2,9 @@ import { InvariantError } from '../../sim/scenario/errors.ts';
 import { closestName, unknownName } from '../../story/names.ts';
 import { CodeError } from '../sandbox/errors.ts';
 import { type CodeBlock, mistakeIn } from './blocks.ts';
-import type { LabParts } from './build.ts';
 import type { LecturerJudge, ServerFields } from './judge-calls.ts';
 import { findMissingReturn, findUnsetNames, listNodes, wordsIn } from './judge-syntax.ts';
+import type { LabParts } from './parts.ts';
 import { readStateFields, type StateFields } from './state-fields.ts';
 
 /** The members of a judge that name fields and messages. */

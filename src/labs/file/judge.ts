@@ -8,10 +8,10 @@ import { type CallInvariant, guestOptions } from '../guest/options.ts';
 import { DEFINITION, FUNCTION, options, TEXT, TEXTS } from '../guest/outline.ts';
 import { CodeError } from '../sandbox/errors.ts';
 import type { Program } from '../sandbox/program.ts';
-import type { LabParts } from './build.ts';
 import { callBuiltInJudge, callLecturerJudge } from './judge-calls.ts';
 import { readJudgeNames } from './judge-names.ts';
 import { type CallProperty, progressMonitor, safetyMonitor } from './monitors.ts';
+import type { LabParts } from './parts.ts';
 import { MAX_SERVERS } from './values.ts';
 
 const whole = (minimum: number, maximum: number, text: string) =>
