@@ -21,7 +21,7 @@ interface Assignment {
 }
 
 const totalText = ({ marks, name, points, studentId }: MarkedStudent): string =>
-  `${name}${studentId && ` (${studentId})`}: ${formatPoints(points)} of ${formatCount(marks.length, 'point')}.`;
+  `${name}${studentId && ` (${studentId})`}: ${formatPoints(points)} of ${formatCount(marks.length, 'point')}${marks.some(({ status }) => status === 'ungraded') ? ' so far' : ''}.`;
 
 const markText = (mark: Mark): string => {
   const { failures = [], score, status, summary = '' } = mark;

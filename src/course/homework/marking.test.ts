@@ -155,3 +155,10 @@ test('says once that quiz scores come from the files, and flags nobody for it', 
   expect(markRows(quiz, result)[0][4]).toBe('Q1 Quiz: Raft');
   expect(describeTrustedScores(quiz)).toMatch(/^Quiz scores \(Q1\) come from/);
 });
+
+test('a question without a correct option is not graded', async () => {
+  const story = OWN_STORY.replace('is ok', 'is refused');
+  const flawed = await loadCourse(createAssignment('Week 1', [await storyLink(story)]));
+  const text = submissionText(flawed, 'Student A', answerAll(flawed.items, 0));
+  expect((await markOne(text, flawed)).marks).toMatchObject([{ status: 'ungraded' }]);
+});

@@ -21,7 +21,8 @@ export interface Mark {
   readonly score: number;
   /**
    * `late` was answered after the outcome was seen. `changed` answers another version of the question. `recorded`
-   * is the score that the student's browser stored, which cannot be replayed. `ungraded` work reached a time limit or could not be decoded.
+   * is the score that the student's browser stored, which cannot be replayed. `ungraded` work reached a time limit,
+   * could not be decoded, or met a mistake in its lab or question.
    */
   readonly status: 'marked' | 'missing' | 'late' | 'changed' | 'invalid' | 'recorded' | 'ungraded';
   /** For a lab: the most that the student can have been shown, which leaves out private checks. */

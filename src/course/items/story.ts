@@ -64,7 +64,14 @@ const markAnswer = (ask: Prediction, given: Answer | undefined, solve: () => Sol
   const response = ask.options[given.option ?? -1]?.text;
   if (response === undefined) return { score: 0, status: 'changed', response: given.answer };
   if (given.status === 'late') return { score: 0, status: 'late', response };
-  return { score: Number(given.option === solve().option), status: 'marked', response };
+  const { option } = solve();
+  return option === null
+    ? {
+        score: 0,
+        status: 'ungraded',
+        response: `${response}. No option of this question is correct.`,
+      }
+    : { score: Number(given.option === option), status: 'marked', response };
 };
 
 const findQuestionFlaw = (

@@ -22,6 +22,7 @@ export interface SheetNote {
     | 'Unmatched'
     | 'Present twice'
     | 'Not marked'
+    | 'Changed'
     | 'Partly marked'
     | 'Locked'
     | 'Kept'
@@ -95,6 +96,12 @@ const matchRow = (
   const inFile = student.submitter?.name ?? '';
   if (cleanName(inFile) !== cleanName(alias) && !canBeSameName(inFile, name))
     return { kind: 'Unmatched', text: `has the number of ${student.file}, but another name` };
+  // The answer may have been right, if the lecturer has only corrected a word.
+  if (student.marks.some(({ status }) => status === 'changed'))
+    return {
+      kind: 'Changed',
+      text: 'answered a question that you have changed since. Mark with the version that the student was sent, or enter the grade yourself',
+    };
   return student.marks.some(({ status }) => status === 'ungraded')
     ? { kind: 'Not marked', text: 'has work that could not be graded' }
     : student;

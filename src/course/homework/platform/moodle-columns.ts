@@ -50,5 +50,5 @@ export const readUnusualStatus = (row: Row, column: number): string => {
  */
 export const isResubmitted = (row: Row, column: number): boolean =>
   cellOf(row, column)
-    .split(' - ')
+    .split(/\s\p{Pd}\s/u)
     .filter((part) => !/\p{N}|\blate$/u.test(part)).length > 2;

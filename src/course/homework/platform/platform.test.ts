@@ -213,6 +213,16 @@ describe('a grade that differs from its mark', () => {
     ]);
   });
 
+  it('is not entered for an answer to a question that has changed since', () => {
+    const students = fromMoodle.students.map((each) => ({
+      ...each,
+      marks: [{ status: 'changed', score: 0 }],
+    }));
+    const sheet = 'Identifier,Full name,Grade,Maximum grade\nParticipant 2,Student B,,100';
+    const { notes, rows } = fill(sheet, { ...fromMoodle, students });
+    expect([rows[1][2], notes[0].kind]).toEqual(['', 'Changed']);
+  });
+
   it('is replaced for the chosen student only', () => {
     expect(fillB('70', ['-', '-'], ENGLISH, ['Moodle 2']).rows[1][2]).toBe('50');
     expect(fillB('70', ['-', '-'], ENGLISH, ['Moodle 1']).rows[1][2]).toBe('70');

@@ -57,22 +57,24 @@ export const ResetDialog = ({ onCleared, onClose, onReset, ...view }: ResetDialo
         </>
       }
     >
-      <div role="radiogroup" aria-label="Work to delete" className={frame['stack']}>
-        {choices.map(({ isAll, label, text }) => (
-          <label key={label}>
-            <input
-              type="radio"
-              name="reset"
-              checked={isAll === isForAll}
-              onChange={() => setForAll(isAll)}
-            />{' '}
-            <b>{label}.</b> <span className={frame['note']}>{text}</span>
-          </label>
-        ))}
+      <div className={frame['stack']}>
+        <div role="radiogroup" aria-label="Work to delete" className={frame['stack']}>
+          {choices.map(({ isAll, label, text }) => (
+            <label key={label}>
+              <input
+                type="radio"
+                name="reset"
+                checked={isAll === isForAll}
+                onChange={() => setForAll(isAll)}
+              />{' '}
+              <b>{label}.</b> <span className={frame['note']}>{text}</span>
+            </label>
+          ))}
+        </div>
+        <p className={frame['note']}>
+          To keep a copy of this {view.course.kind}’s work, cancel and press Export.
+        </p>
       </div>
-      <p className={frame['note']}>
-        To keep a copy of this {view.course.kind}’s work, cancel and press Export.
-      </p>
     </Dialog>
   );
 };
