@@ -17,6 +17,7 @@ import { tableRequestOf } from '../narration/what-if/table.ts';
 import { freePlayOf } from '../protocols/free-play.ts';
 import { openFreePlay } from '../session/testing/open-free-play.ts';
 import { captionOfPair } from '../session/two-clusters/pair-view.ts';
+import { runErrorOf } from '../session/verdicts/run-error.ts';
 import { messageIdOf } from '../sim/run/record.ts';
 import { parseStory } from '../story/parse-story.ts';
 import { vocabularyOf } from '../story/vocabulary.ts';
@@ -101,6 +102,8 @@ describe.each([
       place: 'transport',
       text: expect.stringMatching(ERROR),
     });
+    session.openDialog('verdicts');
+    expect(runErrorOf(session.store.getState())).toMatch(ERROR);
     expect(captionOfPair([run()], [], [{ title: 'Mine' }], true)).toMatch(/^Mine: n\d failed/);
   });
 
@@ -140,6 +143,19 @@ describe.each(['ack', 'retry', 'invariant'])('an exception in “%s”', (site) 
       detail: expect.stringContaining('planted'),
     });
   });
+});
+
+it('takes the verdict’s place where Play meets it, and not before', async () => {
+  const { session, settle } = await open('ack', WRITE);
+  const error = () => runErrorOf(session.store.getState());
+  expect(error()).toBeUndefined();
+  session.play();
+  while (session.store.getState().mode !== 'paused') session.frame(100);
+  session.openDialog('verdicts');
+  expect(error()).toContain('planted');
+  session.seekTo(1_000_000);
+  settle();
+  expect(error()).toBeUndefined();
 });
 
 it('is foreseen for a message in flight', async () => {

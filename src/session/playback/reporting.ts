@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand';
 import type { Run } from '../../sim/run/run.ts';
-import { ScenarioError } from '../../sim/scenario/errors.ts';
+import { endsRunEarly, ScenarioError } from '../../sim/scenario/errors.ts';
 import type { ErrorPlacement, SessionState } from '../state.ts';
 import { latestMoment } from '../text/announcements.ts';
 
@@ -59,6 +59,11 @@ export const createReporting = (
   /** Shows an error at `place`, and rethrows it unless it is a ScenarioError. */
   const showError = (error: unknown, place: ErrorPlacement): void => {
     if (error instanceof ScenarioError) {
+      const { run } = get();
+      if (run && place === 'transport' && endsRunEarly(error)) {
+        const { eventCount, scenario } = run;
+        set({ failedAt: { eventCount, run, scenario, text: error.what } });
+      }
       refuse(`${error.what} ${error.remedy}`, place, error.cause);
       return;
     }

@@ -1,0 +1,19 @@
+import { currentOutcome, haltAfter } from '../../narration/index.ts';
+import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
+import type { SessionState } from '../state.ts';
+
+/** Returns the error in a user's code that has just refused an action, or that stops the run at the moment shown. */
+export const runErrorOf = ({
+  actionError,
+  failedAt,
+  run,
+}: Pick<SessionState, 'actionError' | 'failedAt' | 'run'>): string | undefined => {
+  if (run === null || !isUserProtocol(run.protocol)) return undefined;
+  // Only an exception has a cause.
+  if (actionError?.cause !== undefined) return actionError.text;
+  const isThere =
+    failedAt?.run === run &&
+    failedAt.scenario === run.scenario &&
+    failedAt.eventCount === run.eventCount;
+  return isThere ? failedAt.text : haltAfter(currentOutcome(run));
+};
