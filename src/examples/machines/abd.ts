@@ -7,7 +7,6 @@ import {
   and,
   defineProtocol,
   done,
-  failed,
   found,
   type MachineTypes,
   type NodeId,
@@ -35,6 +34,7 @@ type State = {
   values: Map<string, Version>;
   // The work for a client:
   lastRequest: Map<NodeId, number>; // The last that each client sent.
+  waiting: Map<NodeId, Job>; // Each client's next request.
   job: Job | null;
   latest: Version;
   replies: NodeId[];
@@ -74,22 +74,28 @@ const machine = setup({
       const last = my.lastRequest.get(request.client) ?? 0;
       return request.sequence > last;
     }),
+    hasWaitingJob: ({ context: my }) => my.waiting.size > 0,
     isCurrentReply: when('Reply', isForJob),
     isCurrentAck: when('Ack', isForJob),
     isRead: ({ context: my }) => my.job?.value === null,
     enoughReplies: quorum('replies', QUORUM),
   },
   actions: {
-    rememberRequest: update('request', (my, { request }) => {
+    enqueue: update('request', (my, { request, operation }) => {
+      if (operation.kind !== 'put' && operation.kind !== 'get') return;
+      const { key } = operation;
+      const value = operation.kind === 'put' ? operation.value : null;
+      my.waiting.set(request.client, { request, key, value });
       my.lastRequest.set(request.client, request.sequence);
     }),
     // Phase 1. In both phases, its own replica needs no message.
-    startQuery: update('request', (my, { request, operation }) => {
-      if (operation.kind !== 'put' && operation.kind !== 'get') return;
+    startQuery: update((my) => {
+      const [job] = my.waiting.values();
+      if (job === undefined) return;
+      const { request, key } = job;
       const op = operationIdOf(request);
-      const { key } = operation;
-      const value = operation.kind === 'put' ? operation.value : null;
-      my.job = { request, key, value };
+      my.waiting.delete(request.client);
+      my.job = job;
       my.latest = read(my, key);
       my.replies = [my.node.id];
       my.node.broadcast({ type: 'Query', op, key });
@@ -126,6 +132,7 @@ const machine = setup({
     node: input.node,
     values: new Map(),
     lastRequest: new Map(),
+    waiting: new Map(),
     job: null,
     latest: UNWRITTEN,
     replies: [],
@@ -134,13 +141,11 @@ const machine = setup({
   initial: 'idle',
   states: {
     idle: {
-      on: {
-        request: {
-          guard: 'isNewRequest',
-          target: 'querying',
-          actions: ['rememberRequest', 'startQuery'],
-          description: 'Phase 1 finds the highest tag.',
-        },
+      always: {
+        guard: 'hasWaitingJob',
+        target: 'querying',
+        actions: 'startQuery',
+        description: 'Phase 1 finds the highest tag.',
       },
     },
     querying: {
@@ -172,8 +177,9 @@ const machine = setup({
       after: { timeout: 'idle' },
     },
   },
-  // In every state, a server is also a replica.
+  // In every state, a server takes requests and is also a replica.
   on: {
+    request: { guard: 'isNewRequest', actions: 'enqueue' },
     Query: {
       actions: ({ context: my, event: { from, op, key } }) => {
         const version = read(my, key);
@@ -186,16 +192,6 @@ const machine = setup({
         store(my, key, version);
         my.node.send(from, { type: 'Ack', op });
       }),
-    },
-    // It is not idle. The refused request will never take effect.
-    request: {
-      guard: 'isNewRequest',
-      actions: [
-        'rememberRequest',
-        ({ context: my, event: { request } }) => {
-          my.node.reply(request, failed('busy'));
-        },
-      ],
     },
   },
 });

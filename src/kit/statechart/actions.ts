@@ -39,9 +39,9 @@ interface Raise {
 /** The timer of each `after`, by its event type. */
 type AfterTimers = ReadonlyMap<string, string>;
 
-/** Names the timer of a delayed event after its ID or type, unless an `after` has that name. */
+/** Names the timer of a delayed event after its ID or type, unless an `after` or a client's request has that name. */
 const timerFor = (name: string, timers: AfterTimers): string =>
-  [...timers.values()].includes(name) ? `${name}-raised` : name;
+  ['request', ...timers.values()].includes(name) ? `${name}-raised` : name;
 
 /** Stores a delayed event and returns its timer's name. Events without an ID do not replace each other. */
 const addDelayedEvent = (context: Context, { event, id }: Raise, timers: AfterTimers): string => {

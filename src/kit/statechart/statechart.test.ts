@@ -18,6 +18,7 @@ import { Run } from '../../sim/run/run.ts';
 import { checkedDriver } from '../../sim/testing/checked-driver.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
 import { defineProtocol } from '../protocol/define-protocol.ts';
+import { done } from '../replica/outcomes.ts';
 import { differenceWarnings } from './differences.ts';
 import { randomDelay } from './random-delay.ts';
 
@@ -309,4 +310,28 @@ it('draws a random delay for each timer, and leaves the next timer fixed', () =>
   expect(millisOf('timeout').every((millis) => millis >= 150 && millis <= 300)).toBe(true);
   expect(new Set(millisOf('after500'))).toEqual(new Set([500]));
   expect(() => randomDelay(300, 150)).toThrow(/shortest and then the longest/);
+});
+
+it('lets a machine put off a client’s request with a delayed raise', () => {
+  const run = start({
+    initial: 'busy',
+    states: {
+      busy: {
+        after: { 100: 'free' },
+        on: { request: { actions: raise(({ event }) => event, { delay: 30 }) } },
+      },
+      free: {
+        on: {
+          request: { actions: ({ context, event }) => context.node.reply(event.request, done) },
+        },
+      },
+    },
+  });
+  run.intervene({
+    kind: 'operation',
+    client: 'c1',
+    operation: { kind: 'put', key: 'x', value: '1' },
+  });
+  run.advanceTo(200_000);
+  expect(run.operations.map(({ outcome }) => outcome)).toEqual(['ok']);
 });

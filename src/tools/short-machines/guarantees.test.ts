@@ -37,13 +37,19 @@ it.each(['bully', 'primary-backup'])('has one leader in %s after lasting crashes
   }
 });
 
+// With this seed, a register that refused requests while it was busy made no progress.
+it('serves the requests that reach a busy server of ABD', async () => {
+  expect(huntGuarantees(await loadMachine('abd'), 1, 1_055)).toBeNull();
+});
+
+const ENQUEUE = "{ guard: 'isNewRequest', actions: 'enqueue' }";
+const REFUSE =
+  "({ context, event }) => context.node.reply(event.request, { kind: 'fail', reason: 'busy' })";
+
 it.each([
-  [
-    'refuses the copy of a write that is under way',
-    "request: {\n      guard: 'isNewRequest',",
-    'request: {',
-  ],
-  ['runs a late copy of a write again', "guard: 'isNewRequest',\n          target", 'target'],
-])('finds the bug of an ABD register that %s', async (_, from, to) => {
-  expect(huntGuarantees(await loadMachine('abd', [from, to]), 64)?.verdict).toBe('linearizable');
+  ['refuses the copy of a write that is under way', `[${ENQUEUE}, { actions: ${REFUSE} }]`],
+  ['runs a late copy of a write again', "{ actions: 'enqueue' }"],
+])('finds the bug of an ABD register that %s', async (_, transition) => {
+  const changed = await loadMachine('abd', [ENQUEUE, transition]);
+  expect(huntGuarantees(changed, 64)?.verdict).toBe('linearizable');
 });
