@@ -29,9 +29,9 @@ export const screenPart = <Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   Fallback: ComponentType<Props> = () => null,
 ): ComponentType<Props> => {
-  const Part = lazyComponent(load, Fallback);
+  const Part = lazyComponent(load, Fallback, useIsScreenLoading);
   partLoaders.add(Part.preload);
-  return (props) => (useIsScreenLoading() ? <Fallback {...props} /> : <Part {...props} />);
+  return Part;
 };
 
 /** Loads every `screenPart`, and those that they declare in turn. One that fails tries again when it is rendered. */
