@@ -2,9 +2,10 @@
 import { STRICT_METHODS } from '../kit/diagnosis/strict-node.ts';
 import { StepContext } from '../kit/node/step-context.ts';
 import { formatValue } from '../sim/data/format-value.ts';
-import { split } from '../sim/data/random.ts';
+import { draw, split } from '../sim/data/random.ts';
 import { CONSOLE_NOTE } from '../sim/machine/console-notes.ts';
 import type { EventBase } from '../sim/machine/wire.ts';
+import type { StartEvent } from '../sim/protocol/protocol-setup.ts';
 import { explainError } from './explain-error.ts';
 import { createConstants } from './prelude/constants.ts';
 import { createPrelude, type Server } from './prelude/globals.ts';
@@ -26,35 +27,48 @@ export interface Host {
 interface Call {
   /** Null for a property, which belongs to no server. */
   readonly server: Server | null;
+  readonly step: StepContext | null;
   readonly lines: string[];
 }
 
-/** Returns the clock and chance of a starting server. Its draws differ from those of its first step, which count upwards. */
-const startingServer = ({ now, random }: EventBase = { now: 0, random: 0 }): Server => {
-  let part = -1;
-  return { now, random: (): number => split(random, --part) };
-};
+/** The draws of a step have the parts from 1 upwards, so these two are independent of them and of each other. */
+const [INITIAL_STATE, START_HANDLER] = [-2, -3];
 
-const serverOf = (argument: unknown): Server | null => {
-  if (argument instanceof StepContext) return Object.assign(argument, STRICT_METHODS);
-  const input = Object(argument);
-  return 'incarnation' in input && 'peers' in input ? startingServer(input.startEvent) : null;
+/** Returns the clock and chance of a starting server. */
+const startingServer = ({ now, random }: EventBase, part: number): Server => {
+  let draws = 0;
+  return { now, random: () => draw(split(random, part), draws++) };
 };
 
 /** Returns the globals of a user's code, and the functions through which it must be called. */
 export const createCalls = ({ isNative, locate }: Host) => {
   let call: Call | null = null;
   let isLoading = false;
+  /** A step of `start` continues in `enter`, which does not get the event. */
+  const starts = new WeakMap<StepContext, Server>();
+  /** Tells a handler, an initial state and a property apart by their arguments. */
+  const callWith = ([first, second]: readonly unknown[]): Call => {
+    if (first instanceof StepContext) {
+      const { forPrelude }: StartEvent = Object(second);
+      if (forPrelude) starts.set(first, startingServer(forPrelude, START_HANDLER));
+      const step = Object.assign(first, STRICT_METHODS);
+      return { server: starts.get(step) ?? step, step, lines: [] };
+    }
+    const input = Object(first);
+    const event: StartEvent = input.startEvent ?? { now: 0, random: 0 };
+    const isInput = 'incarnation' in input && 'peers' in input;
+    const server = isInput ? startingServer(event.forPrelude ?? event, INITIAL_STATE) : null;
+    return { server, step: null, lines: [] };
+  };
   const constants = createConstants(() => Boolean(call?.server));
   const print = (...values: readonly unknown[]): void => {
     const text = values.map((value) => (value === '' ? '' : formatValue(value))).join(' ');
     call?.lines.push(text);
-    if (call?.server instanceof StepContext)
-      call.server.note('', { id: CONSOLE_NOTE, data: { text } });
+    call?.step?.note('', { id: CONSOLE_NOTE, data: { text } });
   };
   const globals = createPrelude({
     server: () => call?.server ?? null,
-    printer: () => (call?.server instanceof StepContext ? print : null),
+    printer: () => (call?.step ? print : null),
     // An installed package may use chance while it loads, unless the user's own file has called it.
     isOutsideRun: (error) =>
       isNative && call === null && !(isLoading && 'location' in Object(locate(error))),
@@ -88,8 +102,8 @@ export const createCalls = ({ isNative, locate }: Host) => {
       (inner: AnyFunction): AnyFunction =>
       (...args) => {
         const outer = call;
-        const lines: string[] = [];
-        call = { server: serverOf(args[0]), lines };
+        call = callWith(args);
+        const { lines } = call;
         try {
           return run(() => constants.check(() => inner(...args)));
         } catch (error) {

@@ -18,6 +18,7 @@ import {
   type MonitorWatch,
 } from '../sim/protocol/monitor.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
+import { HAS_PRELUDE } from '../sim/protocol/protocol-setup.ts';
 import { InvariantError, type Mistake } from '../sim/scenario/errors.ts';
 import { type AnyFunction, createCalls, type Host } from './calls.ts';
 import { isMachine } from './prelude/freeze.ts';
@@ -63,6 +64,7 @@ export const instrument = (host: Host) => {
     ]);
     return {
       ...Object.fromEntries(members),
+      [HAS_PRELUDE]: true,
       // A step is repeated on a variant of the machine to learn its guards, actions and descriptions.
       ...(withMachine && { [WITH_MACHINE]: (variant: unknown) => wrapCode(withMachine(variant)) }),
     } as never; // the definition keeps its type, whatever that is

@@ -21,5 +21,14 @@ export interface NodeInput<Durable, Parameters = Readonly<Record<string, Paramet
   /** The initial Byzantine mode, one of the protocol's `modes`. Absent for an honest node. */
   readonly behaviour?: string;
   /** The clock and random bits for a machine's first step. Handlers start with zero for both. */
-  readonly startEvent?: EventBase;
+  readonly startEvent?: StartEvent;
 }
+
+/** The event of a server's start. */
+export interface StartEvent extends EventBase {
+  /** For a user's handlers: the true values, which `Date.now()` and `Math.random()` read. */
+  readonly forPrelude?: EventBase;
+}
+
+/** The key that marks the definition of a server whose code has the prelude of `custom`. */
+export const HAS_PRELUDE = Symbol.for('quorate.hasPrelude');

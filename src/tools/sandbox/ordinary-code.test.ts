@@ -49,6 +49,28 @@ describe.each(LOADERS)('ordinary JavaScript in %s', (_, load) => {
     expect(new Set(states.map(({ id }) => id)).size).toBe(3);
   });
 
+  it('has chance and the clock while handlers start, and leaves node.random() as it was', async () => {
+    const file = `import { defineProtocol } from 'quorate';
+      export default defineProtocol({
+        initialState: () => ({ draws: [Math.random()], at: [Date.now()] }),
+        start: [(node) => {
+          node.state.draws.push(Math.random());
+          node.state.at.push(Date.now(), node.random());
+          node.become('b');
+        }, { b: '' }],
+        enter: { b: (node) => void node.state.draws.push(Math.random()) },
+        states: { a: {}, b: {} },
+      });`;
+    const protocol = await load(file);
+    const [run, other] = [play(protocol, 1), play(protocol, 2)];
+    const before = [run, other].flatMap(statesOf);
+    for (const kind of ['kill', 'restart']) run.intervene({ kind, node: 'n1' });
+    run.advanceTo(400_000);
+    const [restarted] = statesOf(run);
+    expect(restarted.at).toEqual([350, 350, 0]);
+    expect(new Set([...before, restarted].flatMap(({ draws }) => draws)).size).toBe(21);
+  });
+
   it('encodes text', async () => {
     const [values] =
       await evaluate(`[btoa('é!'), atob('6SE='), [...new TextEncoder().encode('é😀\\ud800')],
