@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { loadSource } from '../../labs/own/register.ts';
+import { machineFile } from '../../labs/own/testing/machine-file.ts';
+import { complete } from '../../narration/index.ts';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { seconds } from '../../sim/data/time.ts';
+import { Run } from '../../sim/run/run.ts';
+import { replayOn } from './replay.ts';
+import { standInFor } from './stand-in.ts';
+
+const errorOf = (work: () => unknown): unknown => {
+  try {
+    return work();
+  } catch (error) {
+    return error;
+  }
+};
+
+it('gives code that cannot start a run with its error, whose actions the corrected code gets', async () => {
+  const source = machineFile({ top: 'const seen = new Set();' });
+  const broken = await loadSource(source.replace('count: 0', 'count: seen.add(1).size'));
+  const script = [{ atMicros: seconds(1), intervention: { kind: 'kill', node: 'n1' } }];
+  const scenario = { ...freePlayOf(broken).scenario, script };
+  const error = errorOf(() => Run.start(broken, scenario));
+  const shown = Run.start(standInFor(broken, error), scenario);
+  expect(shown.protocol.code).toBe(broken.code);
+  expect(error.message).toMatch(/your code:5.*cannot change/);
+  expect(() => shown.advanceTo(seconds(2))).toThrow(error.message);
+  expect(complete(replayOn(await loadSource(source), shown)).run.scenario.script).toEqual(script);
+});

@@ -1,0 +1,45 @@
+import { pick } from 'es-toolkit/object';
+import { defineProtocol } from '../../kit/protocol/define-protocol.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import type { ProtocolError } from '../../sim/scenario/errors.ts';
+
+/** The members that name a protocol and make a scenario valid. None reads a server's state. */
+const KEPT = [
+  'adminActions',
+  'behaviours',
+  'code',
+  'id',
+  'inputEvents',
+  'membership',
+  'modes',
+  'nodeCounts',
+  'operations',
+  'parameters',
+  'revision',
+  'rules',
+  'scenarios',
+  'storyWords',
+  'title',
+] as const;
+
+/**
+ * Returns a protocol whose servers are empty, and stop the run at once with an error. Code that cannot start its
+ * servers has no run, but its link must still open with the code and the actions, so that the user can correct it.
+ */
+export const standInFor = (
+  protocol: Protocol,
+  { cause, node: failed }: ProtocolError,
+): Protocol => ({
+  ...defineProtocol<{ state: object; message: never; timer: 'start' }>({
+    initialState: () => ({}),
+    start: (node) => void (node.id === failed && node.setTimer('start', 0)),
+    states: {
+      starting: {
+        start() {
+          throw cause;
+        },
+      },
+    },
+  }),
+  ...pick(protocol, KEPT),
+});
