@@ -1,28 +1,34 @@
 import type { EditorView } from '@codemirror/view';
+import type { StoreApi } from 'zustand';
 import { recordNameError } from '../../../session/own/code-status.ts';
+import type { EditorState } from '../../../session/own/editor.ts';
 import { whenSettled } from '../../../ui/when-idle.ts';
 import type { TypeConnection } from '../../learn/labs/type-connection.ts';
 import { checkTypes } from '../../learn/labs/type-support.ts';
 
-/** A CodeMirror editor and its type checker. */
-export interface CheckedView {
-  readonly view: EditorView;
-  readonly checker: TypeConnection;
-}
-
 /**
- * Checks the code that ran, and records an unknown name in it for the verdicts. The type checker is large, so its
- * first use waits until the page has loaded and is idle.
+ * Checks all code that runs, and records an unknown name in it for the verdicts. The type checker is large, so its
+ * first use waits until the page has loaded and is idle. Returns a function that stops.
  */
-export const checkNames = async (
-  { checker, view }: CheckedView,
-  ran: string,
-  signal: AbortSignal,
-): Promise<void> => {
-  if (!checker.isStarted()) await whenSettled();
-  if (signal.aborted) return;
-  const errors = checker.findErrors(ran);
-  checkTypes(view);
-  const first = (await errors).find(({ isAboutName }) => isAboutName);
-  if (first) recordNameError(ran, first);
+export const checkNames = (
+  store: StoreApi<EditorState>,
+  view: EditorView,
+  checker: TypeConnection,
+): (() => void) => {
+  let isStopped = false;
+  const check = async (): Promise<void> => {
+    if (!checker.isStarted()) await whenSettled();
+    if (isStopped) return;
+    const { ran } = store.getState();
+    const errors = checker.findErrors(ran);
+    checkTypes(view);
+    const first = (await errors).find(({ isAboutName }) => isAboutName);
+    if (first) recordNameError(ran, first);
+  };
+  void check();
+  const unsubscribe = store.subscribe(({ ran }, before) => ran !== before.ran && void check());
+  return () => {
+    isStopped = true;
+    unsubscribe();
+  };
 };
