@@ -36,17 +36,12 @@ const usePassingNote = (): string | null => {
   return note === null || note === read || !note.isShown ? null : note.text;
 };
 
-/** Says that the marks are still missing. The untouched home page has nothing to mark. */
-const LoadingNote = () => {
+/** Returns whether the marks are still loading. The untouched home page has nothing to mark. */
+const useLacksMarks = (): boolean => {
   const lacksScreen = useIsScreenLoading();
   const lacksCaptions = useSession(({ run }) => run !== null && awaitsCaptions(run));
   const isUntouchedHome = useSession(({ greeting, touched }) => greeting === 'site' && !touched);
-  if (isUntouchedHome || !(lacksScreen || lacksCaptions)) return null;
-  return (
-    <p className={styles['note']} data-loading>
-      Loading…
-    </p>
-  );
+  return !isUntouchedHome && (lacksScreen || lacksCaptions);
 };
 
 /** Briefly shows the result of the last action, instructions while a partition is being drawn, or "Loading…". */
@@ -54,7 +49,15 @@ export const StageNotes = () => {
   const passing = usePassingNote();
   const own = useOwnSession();
   const prompt = useSession((state) => promptOf(state, own));
-  if (passing === null && prompt === null) return <LoadingNote />;
+  const lacksMarks = useLacksMarks();
+  if (passing === null && prompt === null)
+    return (
+      lacksMarks && (
+        <p className={styles['note']} data-loading>
+          Loading…
+        </p>
+      )
+    );
   return (
     // The live region announces temporary notes.
     <p

@@ -27,7 +27,7 @@ const partLoaders = new Set<() => Promise<unknown>>();
  */
 export const screenPart = <Props extends object>(
   load: () => Promise<ComponentType<Props>>,
-  Fallback: ComponentType<Props> = () => null,
+  Fallback?: ComponentType<Props>,
 ): ComponentType<Props> => {
   const Part = lazyComponent(load, Fallback, useIsScreenLoading);
   partLoaders.add(Part.preload);

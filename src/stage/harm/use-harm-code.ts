@@ -10,9 +10,11 @@ type HarmCode = typeof import('./harm-code.ts');
 
 const useLoadedCode = createGlobalStore<HarmCode | null>(() => null);
 
+const keepCode = (code: HarmCode): void => useLoadedCode.setState(code, true);
+
 /** Loads the code that marks a violation. If that fails, the verdict still names the violation. */
 export const loadHarmCode = (): Promise<void> =>
-  import('./harm-code.ts').then((code) => useLoadedCode.setState(code, true), reportError);
+  import('./harm-code.ts').then(keepCode, reportError);
 
 /** Returns whether a run may have a violation, even without a verdict: a monitor has found one, or the algorithm is altered. */
 export const isSuspectRun = ({ broken, scenario }: Run): boolean =>
