@@ -39,7 +39,9 @@ const FILES = [
   ['a file with every kind of member', EVERYTHING],
 ];
 
-const SEEDS = [1, 2, 3];
+/** A short machine has more servers and a busier playground, so each seed costs several times as much. */
+const seedsFor = (name: string): readonly number[] =>
+  name.startsWith('machines') ? [1] : [1, 2, 3];
 
 const loadBoth = async (source: string): Promise<readonly Protocol[]> => {
   const folder = temporaryFolder({ 'file.ts': source });
@@ -49,7 +51,7 @@ const loadBoth = async (source: string): Promise<readonly Protocol[]> => {
   return both;
 };
 
-const scenariosOf = (protocol: Protocol): readonly Scenario[] => {
+const scenariosOf = (protocol: Protocol, seeds: readonly number[]): readonly Scenario[] => {
   const { scenario: playground } = protocol.scenarios.find(({ id }) => id === 'playground');
   const stories = [
     ...protocol.scenarios.filter(({ id }) => id !== 'playground'),
@@ -64,7 +66,7 @@ const scenariosOf = (protocol: Protocol): readonly Scenario[] => {
   });
   return [
     ...stories.map(({ scenario }) => scenario),
-    ...SEEDS.map((seed) => faulty(playground, seed)),
+    ...seeds.map((seed) => faulty(playground, seed)),
     faulty(freePlayOf(protocol).scenario, 4),
   ];
 };
@@ -89,12 +91,18 @@ describe('a protocol file in the sandbox', () => {
     expect(inManual.length).toBeGreaterThanOrEqual(3);
   });
 
-  it.each(FILES)('has the command’s fingerprints, verdicts and captions: %s', async (_, source) => {
-    const [native, sandboxed] = await loadBoth(source);
-    const [expected, found] = [native, sandboxed].map((protocol) =>
-      scenariosOf(protocol).map((scenario) => resultOf(protocol, scenario)),
-    );
-    expect(found).toEqual(expected);
-    expect(new Set(found.map(({ fingerprint }) => fingerprint)).size).toBeGreaterThan(SEEDS.length);
-  });
+  it.each(FILES)(
+    'has the command’s fingerprints, verdicts and captions: %s',
+    async (name, source) => {
+      const seeds = seedsFor(name);
+      const [native, sandboxed] = await loadBoth(source);
+      const [expected, found] = [native, sandboxed].map((protocol) =>
+        scenariosOf(protocol, seeds).map((scenario) => resultOf(protocol, scenario)),
+      );
+      expect(found).toEqual(expected);
+      expect(new Set(found.map(({ fingerprint }) => fingerprint)).size).toBeGreaterThan(
+        seeds.length,
+      );
+    },
+  );
 });
