@@ -50,10 +50,17 @@ const mapChildren = (
   convert: (child: unknown) => unknown,
   skipped?: object,
 ): object => {
-  if (value instanceof Set) return new Set([...value].map(convert));
+  if (value instanceof Set) {
+    const items = [...value];
+    for (let index = 0; index < items.length; index++)
+      if (typeof items[index] !== 'string') items[index] = convert(items[index]);
+    return new Set(items);
+  }
   if (value instanceof Map) {
     const map = new Map();
-    value.forEach((child, key) => void map.set(convert(key), convert(child)));
+    value.forEach((child, key) => {
+      map.set(typeof key === 'string' ? key : convert(key), convert(child));
+    });
     return map;
   }
   const copy = shallowCopy(value) as Slots;

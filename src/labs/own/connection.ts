@@ -98,7 +98,12 @@ export class Connection {
     schema: v.GenericSchema<unknown, Output>,
     subject: string,
   ): Output {
-    return this.#read(reply, schema, subject, () => this.objects.decode(reply));
+    try {
+      return this.#read(reply, schema, subject, () => this.objects.decode(reply));
+    } catch (error) {
+      this.objects.discard(reply);
+      throw error;
+    }
   }
 
   #encode(

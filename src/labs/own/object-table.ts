@@ -104,13 +104,13 @@ export class ObjectTable implements KeptObjects {
   /** Decodes the reply to a step, and keeps its objects. */
   decode(reply: string): unknown {
     this.#keptItems += reply.length / CHARACTERS_PER_ITEM;
-    try {
-      return decode(reply, { kept: this });
-    } catch (error) {
-      // The two sides no longer agree on the next ID.
-      this.forget();
-      throw error;
-    }
+    return decode(reply, { kept: this });
+  }
+
+  /** Gives up a reply that cannot be used. The sandbox has kept its objects, which are fewer than its characters, so their IDs are taken. */
+  discard(reply: string): void {
+    this.#nextId += reply.length;
+    this.forget();
   }
 
   /** Notes the objects that a step has reached twice, which the sandbox must be told again with their definitions. */

@@ -5,17 +5,18 @@ import * as xstate from 'xstate';
 import { instrument } from '../../custom/instrument.ts';
 import { connectProtocol } from '../../labs/own/load.ts';
 import { startSandbox } from '../../labs/own/sandbox.ts';
+import { FAILOVER } from '../../labs/own/testing/failover.ts';
 import { fillTable } from '../../narration/run-cases.ts';
 import { DEFAULT_QUESTION, loadTables, tableRequestOf } from '../../narration/what-if.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { randomFaultScript } from '../../scenario/random-faults.ts';
-import { STARTER } from '../../session/own/starter.ts';
 import { type Micros, seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { type BenchCase, collectGarbage, cpuMillis, cpuMillisOf, rowCase } from './case.ts';
 
 const EXAMPLES = ['election', 'flooding', 'quorum-register'];
+const STARTER = readFileSync('src/examples/machines/primary-backup.ts', 'utf8');
 const SEEDS_IN_TURN = 3;
 
 /** Runs a file in this process, with the kit that the command gives it. */
@@ -123,6 +124,7 @@ const growthCase = ([name, source]: readonly [string, string]): BenchCase =>
 /** Runs the same files in the command's way and in the sandbox, and a state that grows for a short and a long time. */
 export const sandboxCases: readonly BenchCase[] = [
   eventCase('the starter', STARTER),
+  eventCase('a store in plain XState', FAILOVER),
   ...EXAMPLES.map((name) => eventCase(name, readFileSync(`src/examples/${name}.ts`, 'utf8'))),
   rowCase('What if of the starter', async () => {
     // The sandbox goes first, so it pays for compiling the code that both share.

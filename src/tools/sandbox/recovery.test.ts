@@ -9,7 +9,7 @@ import { Run } from '../../sim/run/run.ts';
 
 /** A store whose write of `slow`, `large` or `deep` reaches a limit. Its monitor objects to a value that it has seen before. */
 const SOURCE = `
-import { defineProtocol, done } from 'quorate';
+import { defineProtocol, done, nodeDescription } from 'quorate';
 const fill = (list) => { for (;;) list.push('x'.repeat(1_000_000)); };
 const nest = () => 1 + nest();
 const busy = () => /(a+)+b/.test('a'.repeat(60));
@@ -24,10 +24,15 @@ export default defineProtocol({
         if (value === 'deep') nest();
         if (value === 'roomy') 'x'.repeat(30_000_000);
         if (value === 'heavy') for (let count = 0; count < 9; count++) 'a'.repeat(1_000_000).indexOf('b');
+        if (value === 'wordy') node.broadcast({ type: 'text', text: ['x'.repeat(300_000)] });
         node.state.value = value;
         node.reply(request, done);
       },
     },
+  },
+  presentation: {
+    describeNode: ({ context: { value } }) =>
+      nodeDescription({ role: value === 'slow words' ? busy() : 'running', belief: 'waits', fields: {} }),
   },
   monitors: [{
     id: 'store/new-values', kind: 'always', title: 'New values', claim: 'No value is written twice.', citation: { paper: 'None' },
@@ -68,6 +73,7 @@ describe('a limit of the sandbox', () => {
   it.each([
     ['slow', /does not end within/],
     ['large', /out of memory/],
+    ['wordy', /too large for the page.*256,000 characters/],
     ['deep', /recursion is too deep/],
     ['slow monitor', /could not be checked.*does not end within/],
   ])(
@@ -90,6 +96,15 @@ describe('a limit of the sandbox', () => {
     const run = write(start(protocol), 'a', 'heavy', 'b', 'heavy');
     expect(() => write(start(protocol), 'large')).toThrow(/out of memory/);
     expect(findingsOf(run)).toEqual(['It follows a,heavy,b.']);
+  });
+
+  it('becomes the description of a server that cannot be described', async () => {
+    const { protocol, world } = write(start(await load()), 'slow words');
+    const [failed, other] = ['n1', 'n2'].map((id) => protocol.describeNode(world.node(id).state));
+    expect(failed.fields).toEqual([
+      { name: 'error', value: expect.stringContaining('does not end') },
+    ]);
+    expect(other.role).toBe('running');
   });
 
   it('leaves a step all the memory, whatever the monitors hold', async () => {

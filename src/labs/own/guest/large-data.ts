@@ -8,7 +8,7 @@ import { ABSENT, type Changes, Overlay } from './overlay.ts';
 import { findSharedChanges } from './shared-changes.ts';
 
 /** Below these sizes, a copy is cheaper. A plain object is often a record of fields, which the code spreads. */
-const MIN_ITEMS = 16;
+const MIN_ITEMS = 8;
 const MIN_FIELDS = 32;
 
 /** A version with more changes than this is filled, and is the base of the next ones. */
