@@ -141,7 +141,8 @@ const machine = setup({
         request: {
           target: 'preparing',
           actions: 'prepare',
-          description: 'Phase 1 finds any value that may be chosen.',
+          description:
+            'Phase 1 finds any value that may have been chosen.',
         },
       },
     },
@@ -152,7 +153,8 @@ const machine = setup({
           guard: and(['enoughPromises', 'valueReported']),
           target: 'proposing',
           actions: 'adoptValue',
-          description: 'It must adopt the highest accepted proposal.',
+          description:
+            'It must adopt the reported value with the highest ballot.',
         },
         {
           guard: 'enoughPromises',

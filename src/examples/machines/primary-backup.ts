@@ -1,8 +1,10 @@
 // Primary/backup with asynchronous replication: the primary replies
-// before a backup has the write. The textbook form waits for them.
-// An acknowledged write is lost if its primary fails too soon, or if a
-// server with an old copy restarts and takes over. A timeout cannot
-// tell a crash from a partition: press Partition to get two primaries.
+// before a backup has the write. The textbook form waits for every
+// backup. An acknowledged write is lost if its primary fails too soon,
+// or if a server with an old copy restarts and takes over.
+// A timeout cannot tell a crash from a partition: press Partition to
+// get two primaries (split brain). When the partition heals, one copy
+// overwrites the other, which also loses acknowledged writes.
 // It does not recognise a repeated request.
 // `my` is a server's own variables, and `my.node` sends its messages.
 import {
@@ -40,7 +42,9 @@ const machine = setup({
     heartbeat: 50,
   },
   guards: {
-    isUpToDate: when('Copy', (my, { version }) => version >= my.version),
+    hasAsManyWrites: when('Copy', (my, { version }) => {
+      return version >= my.version;
+    }),
   },
   actions: {
     serve: update('request', (my, { request, operation }) => {
@@ -100,10 +104,10 @@ const machine = setup({
   // In every state. The target '.backup' also restarts the timer.
   on: {
     Copy: {
-      guard: 'isUpToDate',
+      guard: 'hasAsManyWrites',
       target: '.backup',
       actions: 'takeCopy',
-      description: 'A server follows a primary that is up to date.',
+      description: 'It follows a primary with at least as many writes.',
     },
   },
 });

@@ -134,6 +134,9 @@ const machine = setup({
       my.votedFor = null;
       my.leaderId = null;
     }),
+    // In each state, '*' takes any message with a newer term. The
+    // server adopts that term as a follower. This action then handles
+    // the same message again, so that it can still grant a vote.
     handleAgain: raise(({ event }) => event),
     applyCommitted: update((my) => {
       for (const entry of my.log.slice(my.lastApplied, my.commitIndex)) {
@@ -179,7 +182,9 @@ const machine = setup({
     sendEntries: ({ context: my }) => {
       for (const peer of my.node.peers) sendEntriesTo(my, peer);
     },
-    // Both allow for a reply that arrives late.
+    // In Figure 2, a reply has no index, and the leader decrements
+    // nextIndex after a failure. Here a reply carries an index, so
+    // that a late or duplicated reply does no harm.
     recordMatch: update('AppendOk', (my, { from, matchIndex }) => {
       const highest = Math.max(matchIndex, my.matchIndex[from] ?? 0);
       my.matchIndex[from] = highest;
@@ -289,7 +294,8 @@ const machine = setup({
         // write at that leader.
         guard: quorum('acks'),
         actions: ['commit', 'applyCommitted', 'countAcks'],
-        description: 'The entry is of its own term, so it is committed.',
+        description:
+          'A leader counts replicas only for entries of its own term.',
       },
       on: {
         request: {

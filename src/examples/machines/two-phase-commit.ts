@@ -147,6 +147,9 @@ const machine = setup({
       },
     },
 
+    // A participant that has not voted may abort alone. In the book,
+    // it does so if PREPARE is late. Here it does so only on ASK,
+    // because it cannot know that a transaction has begun.
     participant: {
       on: {
         PREPARE: [
