@@ -5,7 +5,6 @@ import * as xstate from 'xstate';
 import { instrument } from '../../custom/instrument.ts';
 import { connectProtocol } from '../../labs/own/load.ts';
 import { startSandbox } from '../../labs/own/sandbox.ts';
-import { FAILOVER } from '../../labs/own/testing/failover.ts';
 import { fillTable } from '../../narration/run-cases.ts';
 import { DEFAULT_QUESTION, loadTables, tableRequestOf } from '../../narration/what-if.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
@@ -124,7 +123,6 @@ const growthCase = ([name, source]: readonly [string, string]): BenchCase =>
 /** Runs the same files in the command's way and in the sandbox, and a state that grows for a short and a long time. */
 export const sandboxCases: readonly BenchCase[] = [
   eventCase('the starter', STARTER),
-  eventCase('a store in plain XState', FAILOVER),
   ...EXAMPLES.map((name) => eventCase(name, readFileSync(`src/examples/${name}.ts`, 'utf8'))),
   rowCase('What if of the starter', async () => {
     // The sandbox goes first, so it pays for compiling the code that both share.
