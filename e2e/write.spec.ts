@@ -1,5 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { machineFile } from '../src/labs/own/testing/machine-file.ts';
+import { stampedId } from '../src/protocols/stamp.ts';
+import { packCode } from '../src/scenario/links/code.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { nodeOf, openLink, stageOf } from './cluster.ts';
 import { expect, test } from './fixtures.ts';
@@ -337,4 +340,19 @@ test('the blank lab sends a new author here, and keeps Python and its own draft'
   await page.goto('./#/labs/blank');
   await expect(editorOf(page)).toHaveText('# my draft');
   await expect(button(page, 'Check')).toBeVisible();
+});
+
+test('a link whose invariant writes to shared data opens with its error, and with no verdict', async ({
+  page,
+}) => {
+  const source = machineFile({
+    top: 'const seen = new Set();',
+    members: "invariants: [invariant('fresh', (nodes) => seen.add(nodes.length).size > 0)],",
+  });
+  await page.goto(`./#/${stampedId('small', source)}/free-play?t=3&code=${packCode(source)}`);
+  await expect(page.getByText(/outside functions/).first()).toBeVisible({ timeout: 60_000 });
+  await expect(stageOf(page)).toBeVisible();
+  await expect(harmOf(page)).toHaveCount(0);
+  await button(page, 'Code').click();
+  expect(await download(page)).toBe(source);
 });

@@ -44,7 +44,9 @@ it('draws a read of ABD against the write of its key, and not against another re
 it('draws an election of Raft against the last committed write', async () => {
   const { captions, pairs } = await play('raft', [WRITE, { kind: 'kill', node: 'n3' }]);
   expect(pairs).toContainEqual([expect.stringMatching(/^Votes for n/), 'Acks for x=1']);
-  expect(captions).toMatch(/n3 has acks for x=1 from .* \(3 of 5\)\. A leader counts replicas only/);
+  expect(captions).toMatch(
+    /n3 has acks for x=1 from .* \(3 of 5\)\. A leader counts replicas only/,
+  );
 });
 
 it('aborts in two-phase commit if one participant votes No', async () => {
