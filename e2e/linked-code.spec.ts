@@ -131,6 +131,52 @@ test('its markup stays text, and nothing is fetched or stored for it', async ({ 
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('small');
 });
 
+test.describe('a limit of the sandbox', () => {
+  /** A store that does some work before it answers a request. */
+  const storeWith = (work: string): string =>
+    linkTo(
+      `import { defineProtocol, done } from 'quorate';
+export default defineProtocol({ id: 'store', initialState: () => ({}), states: { running: {
+  request(node, { message }) { ${work}; node.reply(message.request, done); },
+} } });`,
+      'store',
+      'free-play?t=0.05',
+    );
+
+  const write = async (page: Page): Promise<void> => {
+    await button(page, /^Write/)
+      .first()
+      .click();
+    await button(page, 'Result').click();
+  };
+
+  test('ends its run, and leaves the stage, Undo and Code', async ({ page }) => {
+    const error = page.getByText(/does not end within the page’s limit/).last();
+    await openLink(page, storeWith("/(a+)+b/.test('a'.repeat(60))"));
+    await write(page);
+    await expect(error).toBeVisible({ timeout: 60_000 });
+    await expect(stageOf(page)).toBeVisible();
+    await button(page, /^Undo/).click();
+    await expect(error).toBeHidden();
+    await expect(stageOf(page)).toContainText('idle');
+    await button(page, 'Code').click();
+    await expect(page.getByRole('textbox', { name: 'Your code' })).toContainText('repeat(60)');
+  });
+
+  test('counts each step by itself, so a run of long steps opens from its address', async ({
+    page,
+  }) => {
+    await page.goto(`./${storeWith("Array.from({ length: 2_000_000 }).join('ab')")}`);
+    await expect(stageOf(page)).toContainText('idle', { timeout: 120_000 });
+    await waitForRun(page);
+    await write(page);
+    await expect(stageOf(page)).toContainText('saved', { timeout: 120_000 });
+    await expect(page).not.toHaveURL(/t=0\.05(&|$)/);
+    await page.reload();
+    await expect(stageOf(page)).toContainText('saved', { timeout: 120_000 });
+  });
+});
+
 test.describe('with the offline copy', () => {
   test.use({ serviceWorkers: 'allow' });
 
