@@ -34,10 +34,15 @@ export const useShownFigure = (
   const own = useOwnSession();
   const isAsking = useIsAsking();
   const isPlaying = useSession(({ mode }) => mode === 'playing');
+  const isOnTheWay = useSession(
+    ({ mode, pendingSeek }) => pendingSeek !== null && mode !== 'scrubbing',
+  );
   const plain = built && matchCopies(built, summary?.servers ?? []);
   // Like the notes below, the marks could give away an answer. They would also slow a long seek down.
   const marks =
-    plain && !isAsking && !isSeekingFar(run) ? replicaMarksOf(run, nodes, isPlaying) : null;
+    plain && !isAsking && !isOnTheWay && !isSeekingFar(run)
+      ? replicaMarksOf(run, nodes, isPlaying)
+      : null;
   const drawn = plain && marks ? markReplicas(plain, marks) : plain;
   const showsLogs = plain?.diagrams.some((each) => each.kind === 'grid' && each.log !== undefined);
   const difference =
