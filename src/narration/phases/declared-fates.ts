@@ -1,0 +1,133 @@
+/** Words a request's fate from the fields that a user's file declares in `presentation.fields`. */
+
+import { formatList } from '../../kit/presentation/words.ts';
+import { findPendingRequest } from '../../kit/protocol/pending-request.ts';
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { plainValueOf } from '../../sim/data/find-store.ts';
+import { isObject } from '../../sim/data/type-guards.ts';
+import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
+import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
+
+const readField = ({ servers }: ClusterView, name: string): readonly unknown[] =>
+  servers.map(({ state }) => Object(state)[name]);
+
+/** Whether the logs name the request of each write, and none names this one. */
+const isInNoLog = ({ id }: OperationRecord, logs: readonly unknown[]): boolean => {
+  const requestOf = (entry: unknown) => (isObject(entry) ? findPendingRequest(entry)?.id : null);
+  const entries: readonly unknown[] = logs.filter(Array.isArray).flat();
+  return entries.some(requestOf) && !entries.some((entry) => requestOf(entry) === id);
+};
+
+/** Judges a write by the servers' logs and commit indices. */
+const judgeEntry = (
+  protocol: Protocol,
+  request: OperationRecord,
+  cluster: ClusterView,
+  fate: Fate,
+  logField: string,
+): Fate => {
+  const { operation, outcome } = request;
+  const { holders, text } = fate;
+  if (!holders?.length) {
+    const isAcknowledged = outcome === 'ok' && operation.kind === 'put';
+    return isAcknowledged && isInNoLog(request, readField(cluster, logField))
+      ? { ...fate, effect: 'lost', label: 'Lost', holders: [], text: `${text} No log has it now.` }
+      : fate;
+  }
+  const committed = cluster.servers.flatMap(({ id: node }) =>
+    holdingsOf(protocol, cluster.world.node(node).state).copies.flatMap((copy) =>
+      copy.place.kind === 'index' && copy.state === 'applied'
+        ? { copy, node, index: copy.place.index }
+        : [],
+    ),
+  );
+  const copies = requestCopies(protocol, operation);
+  const own = committed.filter(
+    ({ copy, node }) => holders.includes(node) && isCopyOf({ copies, request }, copy),
+  );
+  if (own.length === 0)
+    return fate.effect === 'pending' ? { ...fate, label: 'Not committed' } : fate;
+  for (const { copy, index, node } of own) {
+    const rival = committed.find((each) => each.index === index && each.copy.label !== copy.label);
+    if (rival)
+      return {
+        ...fate,
+        effect: 'inconsistent',
+        label: 'Conflicting commit',
+        text: `${node} has committed ${copy.label} at index ${index}, but ${rival.node} has committed another entry there. ${text}`,
+      };
+  }
+  // An equal write may be the one that is committed.
+  if (fate.effect !== 'done') return { ...fate, label: 'Not committed' };
+  return { ...fate, label: 'Committed', text: `${text} It is committed.` };
+};
+
+const returnedValue = ({ result }: OperationRecord): string | null =>
+  result?.kind === 'value' ? result.value : null;
+
+/** Judges a proposal by the values that the servers know to be decided, or that they have returned. */
+const judgeProposal = (
+  request: OperationRecord,
+  value: string,
+  cluster: ClusterView,
+  fate: Fate,
+  { accepted, decided = '' }: NonNullable<Protocol['stateFields']>,
+): Fate => {
+  // "Chosen" is the word of protocols with acceptors.
+  const [label, word] = accepted === undefined ? ['Decided', 'decided'] : ['Chosen', 'chosen'];
+  const proposed = cluster.requests.flatMap(({ operation }) =>
+    operation.kind === 'propose' ? operation.value : [],
+  );
+  const learned = readField(cluster, decided).flatMap(
+    (each) => plainValueOf(each)?.toString() ?? [],
+  );
+  // A value may be chosen before any server knows it.
+  if (learned.length === 0)
+    return request.outcome === 'unknown'
+      ? { ...fate, label: accepted ? 'Not learned' : 'Undecided' }
+      : fate;
+  const returned = proposed.filter((each) => each === returnedValue(request));
+  const values = [...new Set([...learned, ...returned])];
+  const [winner] = values;
+  const { text } = fate;
+  if (values.length > 1)
+    return {
+      ...fate,
+      effect: 'inconsistent',
+      label: 'Disagreement',
+      text: `The servers have reported different values as ${word}: ${formatList(values)}. ${text}`,
+    };
+  if (winner === value)
+    return { ...fate, effect: 'done', label, text: `${text} That value is ${word}.` };
+  const wasKnown = cluster.requests.some(
+    (each) =>
+      returnedValue(each) === winner &&
+      (each.completedByEvent ?? Number.POSITIVE_INFINITY) < request.invokedByEvent,
+  );
+  const reason = wasKnown ? `had already been ${word}` : `was ${word} instead`;
+  return {
+    ...fate,
+    effect: 'refused',
+    label: `Not ${word}`,
+    text: `${text} The value ${winner} ${reason}.`,
+  };
+};
+
+/** Refines a fate that was read from replies and copies alone. It is unchanged unless a user's file declares a commit index or a decision. */
+export const applyDeclaredFields = (
+  protocol: Protocol,
+  request: OperationRecord,
+  cluster: ClusterView,
+  fate: Fate,
+): Fate => {
+  const { stateFields: fields } = protocol;
+  const { operation } = request;
+  if (!fields || !isUserProtocol(protocol) || fate.effect === 'refused') return fate;
+  if (fields.decided !== undefined && operation.kind === 'propose')
+    return judgeProposal(request, operation.value, cluster, fate, fields);
+  return fields.log !== undefined && fields.commitIndex !== undefined
+    ? judgeEntry(protocol, request, cluster, fate, fields.log)
+    : fate;
+};
