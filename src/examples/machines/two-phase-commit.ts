@@ -5,6 +5,7 @@
 // the variant "presumed abort" would not.
 // `my` is a server's own variables, and `my.node` sends its messages.
 import {
+  type Conclusion,
   defineProtocol,
   done,
   failed,
@@ -12,6 +13,7 @@ import {
   isSameRequest,
   type MachineTypes,
   type NodeId,
+  operationIdOf,
   quorum,
   type RequestId,
   setup,
@@ -222,6 +224,22 @@ const machine = setup({
   },
 });
 
+// Words the transaction's result for the page, given every log.
+const describeResult = (records: LogRecord[]): Conclusion => {
+  const isCommitted = records.includes('commit');
+  const isAborted = records.includes('abort');
+  if (isCommitted && isAborted) {
+    return { kind: 'split', text: 'The servers decided differently.' };
+  }
+  if (isCommitted) {
+    return { kind: 'committed', text: 'The transaction is committed.' };
+  }
+  if (isAborted) {
+    return { kind: 'aborted', text: 'The transaction is aborted.' };
+  }
+  return { kind: 'in-doubt', text: 'The transaction is undecided.' };
+};
+
 export default defineProtocol<typeof machine>({
   id: 'my-two-phase-commit',
   title: 'My two-phase commit',
@@ -256,4 +274,14 @@ export default defineProtocol<typeof machine>({
       { label: 'Committed without every vote' },
     ),
   ],
+  phases: {
+    fate: ({ id }, { servers }) => {
+      const states = servers.map(({ state }) => state);
+      const hasBegun = states.some(
+        ({ request }) => request && operationIdOf(request) === id,
+      );
+      if (!hasBegun) return null;
+      return describeResult(states.flatMap(({ log }) => log));
+    },
+  },
 });
