@@ -1,10 +1,12 @@
 import { replicaContents } from '../../check/replicas/replica-contents.ts';
+import { findStore } from '../../sim/data/find-store.ts';
 import { formatFields } from '../../sim/data/format-value.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import type { ModelNode } from './cluster-model.ts';
+import { memoizeWeakly } from './memoize.ts';
 
 /** Replicas that hold the same value. */
 export interface ValueGroup {
@@ -60,7 +62,9 @@ export class ReplicaComparer {
     }
     if (this.#protocol.replicasOfKey !== undefined) return preferred ?? { key: null, groups: [] };
     const whole = this.#byState(replicas);
-    return whole.groups.length > 1 ? whole : (preferred ?? whole);
+    if (whole.groups.length < 2) return preferred ?? whole;
+    const isShown = whole.groups.every(({ holds }) => holds !== null);
+    return isShown ? whole : (this.#byDeclaredStore(replicas) ?? whole);
   }
 
   #replicas(servers: readonly ModelNode[]): readonly ModelNode[] {
@@ -74,13 +78,33 @@ export class ReplicaComparer {
     );
   }
 
-  #byKey(replicas: readonly ModelNode[], key: string): Comparison {
-    const holder = replicas.find((node) => this.#contentOf(node).values.has(key));
+  /** Finds a key that differs in a user's store, for replicas that are too long to quote or of which one is empty. */
+  #byDeclaredStore(replicas: readonly ModelNode[]): Comparison | undefined {
+    const { builtInId, comparedFields } = this.#protocol;
+    if (builtInId || comparedFields === undefined) return undefined;
+    const storeOf = memoizeWeakly(({ state }: ModelNode): Content['values'] => {
+      const variables = Object(state.context);
+      const compared = Object.fromEntries(comparedFields.map((name) => [name, variables[name]]));
+      return findStore(compared, comparedFields) ?? new Map();
+    });
+    for (const key of new Set(replicas.flatMap((node) => [...storeOf(node).keys()]))) {
+      const comparison = this.#byKey(replicas, key, storeOf);
+      if (comparison.groups.length > 1) return comparison;
+    }
+    return undefined;
+  }
+
+  #byKey(
+    replicas: readonly ModelNode[],
+    key: string,
+    valuesOf = (node: ModelNode): Content['values'] => this.#contentOf(node).values,
+  ): Comparison {
+    const holder = replicas.find((node) => valuesOf(node).has(key));
     const owners = holder && this.#protocol.replicasOfKey?.(holder.state, key);
     const groups = groupBy(
       replicas.filter(({ id }) => owners?.includes(id) ?? true),
       (node) => {
-        const value = this.#contentOf(node).values.get(key);
+        const value = valuesOf(node).get(key);
         return value === undefined ? `no ${key}` : `${key}=${value || '∅'}`;
       },
     );
