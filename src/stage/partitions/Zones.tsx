@@ -67,16 +67,17 @@ export const ZoneBackgrounds = memo(({ outlooks, grounds, size, isPreview }: Gro
   </g>
 ));
 
-const lookOf = (able: SideStatus['able']): string =>
-  able === 'partly' ? able : able ? 'able' : 'unable';
+const lookOf = ({ able, isCountOnly }: SideStatus): string =>
+  able === 'partly' && !isCountOnly ? able : able ? 'able' : 'unable';
 
 /** Labels each side of a partition with its availability. */
 export const ZoneLabels = memo(({ outlooks, labels }: GroundLabelsProps) => (
   <g className={styles['labels']}>
-    {outlooks.map(({ part, able }, place) => {
+    {outlooks.map((side, place) => {
+      const { part } = side;
       const label = labels[place] ?? null;
       return label === null ? null : (
-        <g key={part.servers[0]} className={styles[lookOf(able)]} data-heading={part.servers[0]}>
+        <g key={part.servers[0]} className={styles[lookOf(side)]} data-heading={part.servers[0]}>
           <Label label={label} />
         </g>
       );
