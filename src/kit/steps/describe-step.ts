@@ -2,6 +2,7 @@ import { operationText } from '../../sim/clients/operation.ts';
 import { formatFields } from '../../sim/data/format-value.ts';
 import { operationIdOf } from '../../sim/data/identifiers.ts';
 import type { WireMessage } from '../../sim/machine/effect.ts';
+import { unnamedDelayMillisOf } from '../../sim/machine/statechart.ts';
 import { isReply, isRequest } from '../../sim/machine/wire.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { outcomeText } from '../presentation/words.ts';
@@ -27,8 +28,11 @@ export const nameStep = (record: EventRecord): string => {
       const { from, message, to } = record.message;
       return `${message.type} from ${from} to ${to} is lost`;
     }
-    case 'timer':
-      return `${node} handles ${record.isInput ? 'the event' : 'its timer'} "${record.timer}"`;
+    case 'timer': {
+      if (record.isInput) return `${node} handles the event "${record.timer}"`;
+      const delayMillis = unnamedDelayMillisOf(record.timer);
+      return `${node} handles its timer ${delayMillis === null ? `"${record.timer}"` : `of ${delayMillis} ms`}`;
+    }
     case 'diskDone':
       return `${node} completes a disk write`;
     case 'operation':

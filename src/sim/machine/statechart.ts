@@ -11,6 +11,12 @@ export const statesIn = (state: AnyStateNode): readonly AnyStateNode[] => [
 export const ancestry = (state: AnyStateNode | undefined): readonly AnyStateNode[] =>
   state === undefined ? [] : [state, ...ancestry(state.parent)];
 
+/** Returns the delay of an `after` that has no named delay, from its timer's name, such as `after150`. Null for any other timer. */
+export const unnamedDelayMillisOf = (timer: string): number | null => {
+  const digits = /(?:^|-)after(\d+(?:\.\d+)?)$/.exec(timer)?.[1];
+  return digits === undefined ? null : Number(digits);
+};
+
 /** The events that the engine itself sends, with fields that a user could not supply. */
 const ENGINE_EVENTS: readonly string[] = [
   'request',
