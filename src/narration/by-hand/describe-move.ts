@@ -32,6 +32,8 @@ export interface MoveFacts {
   /** Whether time already stood still before it. */
   readonly wasByHand: boolean;
   readonly waitingCount: number;
+  /** Whether any server has a stopwatch afterwards. */
+  readonly hasTimers: boolean;
 }
 
 const MAX_NOTES = 2;
@@ -117,14 +119,15 @@ const describeLosses = ({ actions, protocol, records }: MoveFacts): readonly str
     : [`${losses.length} messages to ${receivers} are lost.`];
 };
 
-const describeHold = ({ waitingCount, wasByHand }: MoveFacts, holdsClients: boolean): string => {
+const describeHold = (facts: MoveFacts, holdsClients: boolean): string => {
+  const { hasTimers, waitingCount, wasByHand } = facts;
   if (wasByHand)
     return holdsClients
       ? 'Clients’ requests and replies now wait too, so you can delay or drop them.'
       : 'Clients’ requests and replies no longer wait.';
   return waitingCount > 0
     ? 'Time stands still, and messages wait on their links. Choose one to deliver it.'
-    : 'Time stands still. Send a request, or fire a timer with a server’s stopwatch. Its messages will wait for you.';
+    : `Time stands still. Send a request${hasTimers ? ', or fire a timer with a server’s stopwatch' : ''}. Its messages will wait for you.`;
 };
 
 const describeCrash = (

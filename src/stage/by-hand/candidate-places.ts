@@ -17,12 +17,13 @@ const BROADCAST_SHARES = [0.2, 0.12, 0.3];
 const SLIDES = [0, 0.5, -0.5, 1, -1];
 /** The gaps and angles from its link at which a button may stand aside. */
 const GAPS = [6, 14, 26, 40, 56, 76, 100];
-const MAX_NEAR_GAP = 40;
+const MAX_NEAR_GAP = 14;
 const TURNS_DEGREES = [-90, 90, -60, 60, -120, 120, -35, 35, -145, 145];
 const ASIDE_SHARES = [0.5, 0.3, 0.7, 0.12, 0.88];
 
 /** The link to one receiver of a mark's messages. */
 export interface MarkLane {
+  readonly from: NodeId;
   readonly to: NodeId;
   readonly lane: Lane;
 }
@@ -33,7 +34,7 @@ export interface MarkPlace {
   readonly box: Box;
   /** The form of the label that it shows, or nothing. */
   readonly form: string;
-  /** That form, with the receiver if the button stands far from its link. */
+  /** That form, with the link's ends if the button stands far from its link. */
   readonly text: string;
   /** The number of messages for which it has room. */
   readonly count: number;
@@ -72,13 +73,13 @@ export const placesOnLink = (mark: Placeable, form: string): readonly MarkPlace[
   );
 };
 
-/** Lists the places beside a mark's link, nearest first. Far from its link, a label also names a single receiver. */
+/** Lists the places beside a mark's link, nearest first. Far from its link, it could pass for another link's, so a label also names its ends. */
 export const placesAside = (mark: Placeable, form: string): readonly MarkPlace[] => {
   const { count, lanes } = mark;
   return GAPS.flatMap((gap) =>
-    lanes.flatMap(({ lane, to }) => {
-      const isFar = gap > MAX_NEAR_GAP && lanes.length === 1 && form !== '';
-      const text = isFar ? `${form} to ${to}` : form;
+    lanes.flatMap(({ from, lane, to }) => {
+      const ends = lanes.length > 1 ? `${from}:` : `${from}→${to}`;
+      const text = gap > MAX_NEAR_GAP && form !== '' ? `${ends} ${form}` : form;
       const half = halfWidthOf(mark, text);
       return (lanes.length > 1 ? [0.08] : ASIDE_SHARES).flatMap((share) =>
         TURNS_DEGREES.map((turn) => {

@@ -1,8 +1,7 @@
 import { listTimers } from '../../narration/by-hand.ts';
-import { mean } from '../../sim/data/arithmetic.ts';
 import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { type Box, boxAround, distance, distanceToBox } from '../layout/geometry.ts';
+import { type Box, boxAround, distanceToBox } from '../layout/geometry.ts';
 import type { StageLayout } from '../layout/layout.ts';
 import type { StageView } from '../stage-view.ts';
 import type { MarkPlace } from './candidate-places.ts';
@@ -50,13 +49,10 @@ export const composePicture = (
     .filter((each) => each.timers.length > 0)
     .map((each) => ({ ...each, box: placeStopwatch(layout, each.node, words) }));
   const requests = listMarks(run, view, layout);
-  const middle = { x: mean(centres.map(({ x }) => x)), y: mean(centres.map(({ y }) => y)) };
   const places = placeMessages(
     requests.filter(({ principal }) => principal.state !== 'delivered'),
     {
       size,
-      middle,
-      radius: Math.max(...centres.map((centre) => distance(centre, middle))),
       obstacles: [
         ...words,
         ...centres.map((centre) => boxAround(centre, metrics.radius, metrics.radius)),

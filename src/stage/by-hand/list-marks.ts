@@ -65,7 +65,7 @@ export const listMarks = (
       forms,
       count: members.length,
       broadcast: broadcastOf(principal),
-      lanes: receivers.map((to) => ({ to, lane: laneBetween(layout, from, to) })),
+      lanes: receivers.map((to) => ({ from, to, lane: laneBetween(layout, from, to) })),
       isMinor: isMinor(principal),
       isNext: members.some(isNext),
       colour: cssColour(messageColour(descriptionOf(principal)), palette),

@@ -1,14 +1,12 @@
-import { groupBy, minBy, partition } from 'es-toolkit/array';
+import { groupBy, minBy, sortBy } from 'es-toolkit/array';
 import { sum } from '../../sim/data/arithmetic.ts';
 import type { MessageId } from '../../sim/data/identifiers.ts';
 import {
   type Box,
   boxAround,
-  distance,
   distanceToBox,
   growBox,
   interpolate,
-  type Point,
   type Size,
   totalOverlap,
 } from '../layout/geometry.ts';
@@ -38,9 +36,6 @@ export interface MarkRequest {
 interface Surroundings {
   readonly size: Size;
   readonly obstacles: readonly Box[];
-  /** The middle of the cluster, and its distance from the servers. */
-  readonly middle: Point;
-  readonly radius: number;
 }
 
 type Places = ReadonlyMap<MessageId, MarkPlace>;
@@ -80,17 +75,12 @@ const listBroadcasts = (marks: readonly MarkRequest[]): readonly (readonly MarkR
     ),
   );
 
-/** Lists the places beside a mark's link. Those outside the cluster come first, since the inside is for marks on their links. */
-const listPlacesAside = (
-  mark: MarkRequest,
-  forms: readonly string[],
-  { middle, radius }: Surroundings,
-): readonly MarkPlace[] =>
-  partition(
+/** Lists a mark's labelled places beside its link, nearest first. */
+const listPlacesAside = (mark: MarkRequest, forms: readonly string[]): readonly MarkPlace[] =>
+  sortBy(
     forms.flatMap((form) => placesAside(mark, form)),
-    ({ anchor = middle, box }) =>
-      distanceToBox(middle, box) > Math.max(distance(middle, anchor), radius / 2),
-  ).flat();
+    [({ anchor, box, centre }) => distanceToBox(anchor ?? centre, box)],
+  );
 
 /**
  * Labels one mark of each broadcast, then finds room for the others, and labels those too if that still fits.
@@ -116,7 +106,7 @@ const arrange = (
       formsOf(mark).flatMap((form) => placesOnLink(mark, form)),
     );
   const labelAside = (mark: MarkRequest): boolean =>
-    takeFree(mark, listPlacesAside(mark, formsOf(mark), around));
+    takeFree(mark, listPlacesAside(mark, formsOf(mark)));
 
   for (const members of listBroadcasts(marks)) {
     const isLabelled = members.some(({ id }) => placed.has(id)) || members.some(labelOnLink);
@@ -145,7 +135,7 @@ const rate = (marks: readonly MarkRequest[], placed: Places, around: Surrounding
 
 /**
  * Places marks clear of the obstacles and of each other, with the longest labels that leave no broadcast without one.
- * A mark whose whole label is unchanged keeps its place in `before`, if everything fits.
+ * A mark whose label is still right keeps its place in `before`, if everything fits.
  */
 export const placeMessages = (
   marks: readonly MarkRequest[],
@@ -162,11 +152,13 @@ export const placeMessages = (
   const kept = new Map<MessageId, MarkPlace>();
   for (const { count, forms, id } of marks) {
     const old = before.get(id);
-    const isUnchanged = old !== undefined && old.text === forms[0] && old.count === count;
-    if (isUnchanged && !old.anchor && costsFor(id, kept, around)(old) === 0) kept.set(id, old);
+    const isUnchanged = old !== undefined && forms.includes(old.form) && old.count === count;
+    if (isUnchanged && costsFor(id, kept, around)(old) === 0) kept.set(id, old);
   }
   const steady = arrange(ranked, 0, kept, around);
-  if (rate(marks, steady, around) === 0) return steady;
+  // A mark that stood aside stays there, so that the user's next click finds it.
+  const keptAside = [...kept.values()].filter(({ anchor }) => anchor).length;
+  if (rate(marks, steady, around) <= keptAside) return steady;
   const shortened = [1, Number.POSITIVE_INFINITY].map((level) =>
     arrange(ranked, level, new Map(), around),
   );
