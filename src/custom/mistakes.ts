@@ -95,7 +95,7 @@ const describeTarget = (path: readonly string[], target: string, sources: Source
 /** Rewords an error of XState's `createMachine`, or returns null for any other. */
 const rewordXStateError = (message: string, sources: Sources): Mistake | null => {
   const [, id, target] =
-    /for state node '(.*)':\n.*child state '(.*?)'/i.exec(message) ??
+    /for state node '(.*?)':\s.*child state '(.*?)'/i.exec(message) ??
     /^()(?:Invalid target: "|Child state node ')(.*?)['"]/.exec(message) ??
     [];
   if (target !== undefined) return describeTarget(pathOf(id ?? ''), target, sources);
