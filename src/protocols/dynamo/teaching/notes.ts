@@ -163,7 +163,7 @@ export const note = defineChangeableNotes({
     outcome: 'recovered',
     label: ({ key }: Repair) => `read repair of ${key}`,
     text: ({ key, servers }: Repair) =>
-      `performs read repair of ${key} on ${formatList(servers)}, whose ${servers.length > 1 ? 'copies were' : 'copy was'} stale`,
+      `performs read repair on ${formatList(servers)}, whose ${servers.length > 1 ? `copies of ${key} were` : `copy of ${key} was`} stale`,
     values: formatStale,
   },
   'forward-timed-out': {
