@@ -26,7 +26,7 @@ type Pending = {
   replied: Set<NodeId>;
 };
 type Types = {
-  state: { versions: Map<string, Version>; pending: Map<string, Pending>; seen: Set<string> };
+  state: { values: Map<string, Version>; pending: Map<string, Pending>; seen: Set<string> };
   message: OneOf<
     'type',
     {
@@ -43,9 +43,9 @@ const UNWRITTEN: Version = { counter: 0, writer: '', value: null };
 
 const newer = (a: Version, b: Version): Version =>
   a.counter > b.counter || (a.counter === b.counter && a.writer >= b.writer) ? a : b;
-const read = (node: Node, key: string): Version => node.state.versions.get(key) ?? UNWRITTEN;
+const read = (node: Node, key: string): Version => node.state.values.get(key) ?? UNWRITTEN;
 const store = (node: Node, key: string, version: Version): void => {
-  node.state.versions.set(key, newer(read(node, key), version));
+  node.state.values.set(key, newer(read(node, key), version));
 };
 const hasQuorum = (node: Node, { replied }: Pending): boolean =>
   replied.size >= majorityOf(node.peers.length + 1);
@@ -55,8 +55,8 @@ export default defineProtocol<Types>({
   specification: 'register',
   // A write that was retried at another server could take effect twice.
   clients: { settings: () => ({ attempts: 1 }) },
-  initialState: () => ({ versions: new Map(), pending: new Map(), seen: new Set() }),
-  durable: ['versions', 'seen'],
+  initialState: () => ({ values: new Map(), pending: new Map(), seen: new Set() }),
+  durable: ['values', 'seen'],
   states: {
     running: {
       // Phase 1: learn the latest version from a majority.
