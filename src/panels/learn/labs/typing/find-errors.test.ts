@@ -48,7 +48,7 @@ describe('in a file with types', () => {
   });
 
   it('accepts a protocol without an ID, whose states are durable', async () => {
-    const source = STARTER.replace("id: 'my-protocol',", '').replace(
+    const source = FAILOVER.replace("id: 'my-protocol',", '').replace(
       'durable: [',
       "$&'stateValue', ",
     );
