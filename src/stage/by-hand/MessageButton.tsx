@@ -50,7 +50,7 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
     <>
       <Icon {...drawn} />
       {place.text && <span>{place.text}</span>}
-      {drawn.count > 1 && <b className={styles['count']}>{drawn.count}</b>}
+      {drawn.count > 1 && <b className={styles['count']}> {drawn.count}</b>}
     </>
   );
   if (state === 'lost' || state === 'delivered')
@@ -60,6 +60,7 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
       </div>
     );
   const isCrowd = members.length > 1;
+  const visibleText = isCrowd ? `${place.text} ${members.length}`.trimStart() : place.text;
   const drop = (): void => void session.intervene(actionOn('drop', principal));
   const openList = (anchor: HTMLElement): void => onMenu(anchor, crowdMenu(session, members));
   const label = isCrowd
@@ -78,7 +79,7 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
         type="button"
         className={styles['face']}
         // Voice control finds a button by its visible words.
-        aria-label={label.includes(place.text) ? label : `${label}, shown as ${place.text}`}
+        aria-label={label.includes(visibleText) ? label : `${label}, shown as ${visibleText}`}
         aria-keyshortcuts={isCrowd ? undefined : 'Delete'}
         aria-haspopup={isCrowd ? 'menu' : undefined}
         data-tip={
