@@ -41,7 +41,7 @@ test('a card that is too small for Write and Read writes with its pencil, and ha
   await opener.click();
   await expect(page.getByRole('button', { name: /^client c1, put x=10,/ })).toBeVisible();
   await expect(nodeOf(page, 'c1').locator('[data-reply]')).toBeVisible();
-  await nodeOf(page, 'c1').press('Shift+F10');
+  await nodeOf(page, 'c1').click({ position: { x: 16, y: 24 } });
   const menu = page.getByRole('toolbar', { name: 'Actions for c1' });
   await expect(menu.getByRole('button', { name: /^Read/ })).toBeVisible();
   await expect(menu.getByRole('button', { name: /^Write/ })).toBeVisible();

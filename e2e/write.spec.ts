@@ -156,7 +156,7 @@ export const machine = createMachine({
   await expect(page.getByText(/wait for “CONNECT”, which no server sends/).first()).toBeVisible();
   await button(page, 'Send CONNECT to n1').click();
   await expect(nodeOf(page, 'n1')).toHaveAccessibleName(/online/i);
-  await nodeOf(page, 'n1').press('Shift+F10');
+  await nodeOf(page, 'n1').press('Enter');
   await expect(button(page, 'Send CONNECT')).toHaveCount(0);
   await button(page, 'Send CLOSE').click();
   await expect(nodeOf(page, 'n1')).not.toHaveAccessibleName(/online/i);
