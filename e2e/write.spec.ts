@@ -207,7 +207,9 @@ test('a mistake is shown once at its line, and its fix runs', async ({ page }) =
     .getByRole('button', { name: /^Write/ })
     .first()
     .click();
-  await expect(page.getByText(/oops/)).toHaveCount(1);
+  // The second is the verdict, which the code covers.
+  await expect(page.getByText(/oops/)).toHaveCount(2);
+  await expect(paneOf(page).getByText(/oops/)).toHaveCount(1);
   await button(page, `Line ${lineOf(throwing, 'throw')}`).press('Enter');
   await expect(editorOf(page)).toBeFocused();
   await expect(page.locator('.line-threw')).toContainText('throw');
