@@ -11,8 +11,9 @@ import { openFreePlay } from '../testing/open-free-play.ts';
 /** Plays Raft's free play, whose captions are still downloading, and crashes its leader. */
 const crashBeforeCaptions = async () => {
   const raft = await loadProtocol('raft');
-  const download = Promise.withResolvers<void>();
-  const protocol = { ...raft, phases: () => download.promise.then(raft.phases) };
+  const download = {};
+  const arrival = new Promise((resolve, reject) => Object.assign(download, { resolve, reject }));
+  const protocol = { ...raft, phases: () => arrival.then(raft.phases) };
   const { scenario } = freePlayOf(protocol);
   const session = createSession();
   session.animate();

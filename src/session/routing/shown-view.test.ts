@@ -63,6 +63,7 @@ const PRIVATE: Readonly<Record<string, readonly Field[]>> = {
   passingInspection: ['aside', 'dialog', 'huntTarget', 'whyTarget', 'causalDirection'],
   feedback: [
     'actionError',
+    'failedAt',
     'announcement',
     'note',
     'notices',
