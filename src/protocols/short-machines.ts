@@ -14,7 +14,7 @@ export const SHORT_MACHINES: readonly ShortMachine[] = [
   {
     name: 'primary-backup',
     title: 'Primary/backup',
-    summary: 'A backup takes over after a silence',
+    summary: 'A backup takes over',
     builtInId: 'primary-backup',
   },
   { name: 'counter', title: 'G-counter', summary: 'Replicas merge by gossip', builtInId: 'crdt' },
