@@ -155,11 +155,12 @@ export const machine = createMachine({
   );
   await expect(page.getByText(/wait for “CONNECT”, which no server sends/).first()).toBeVisible();
   await button(page, 'Send CONNECT to n1').click();
-  await expect(nodeOf(page, 'n1')).toHaveAccessibleName(/online/i);
-  await nodeOf(page, 'n1').press('Enter');
+  const server = page.getByRole('button', { name: /^n1,/ });
+  await expect(server).toHaveAccessibleName(/online/i);
+  await server.press('Enter');
   await expect(button(page, 'Send CONNECT')).toHaveCount(0);
   await button(page, 'Send CLOSE').click();
-  await expect(nodeOf(page, 'n1')).not.toHaveAccessibleName(/online/i);
+  await expect(server).toHaveAccessibleName(/idle/i);
 });
 
 test('the editor completes and checks the kit’s types, and Guide fits on one screen', async ({
