@@ -44,7 +44,7 @@ export const drawDesign = (seed: number): StoreDesign => {
     pick<unknown>(split(seed, index), choices),
   ]);
   const design = Object.fromEntries(entries) as StoreDesign; // one entry for each choice
-  // Without an order among values, repair would swap them for ever.
+  // Without an order among values, repair would swap them forever.
   return design.repairs && design.winner === 'last arrival'
     ? { ...design, winner: 'newest' }
     : design;
