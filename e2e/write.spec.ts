@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { machineFile } from '../src/labs/own/testing/machine-file.ts';
 import { stampedId } from '../src/protocols/stamp.ts';
+import { machineFile } from '../src/sandbox/protocol/testing/machine-file.ts';
 import { packCode } from '../src/scenario/links/code.ts';
 import { axeViolationsInBothThemes } from './axe.ts';
 import { nodeOf, openLink, stageOf } from './cluster.ts';

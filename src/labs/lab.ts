@@ -1,10 +1,10 @@
 import type { HuntBounds } from '../hunt/bounds.ts';
+import type { Program } from '../sandbox/lab/program.ts';
 import type { NodeId } from '../sim/data/identifiers.ts';
 import type { Micros } from '../sim/data/time.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import type { Run } from '../sim/run/run.ts';
 import { InputError } from '../text/input-error.ts';
-import type { Program } from './sandbox/program.ts';
 
 /** A group of checks that earns its points together. */
 export type Skill = 'basics' | 'safety' | 'progress' | 'efficiency';

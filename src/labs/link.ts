@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { formatInteger } from '../kit/presentation/words.ts';
+import { LIMITS } from '../sandbox/limits.ts';
 import { packText } from '../scenario/links/pack-text.ts';
 import { unpackText } from '../scenario/links/payload.ts';
 import { type Complaint, LabError } from './lab.ts';
 import type { LabSource } from './load.ts';
-import { LIMITS } from './sandbox/limits.ts';
 
 /*
  *     #/labs/abd                          a built-in lab

@@ -1,3 +1,6 @@
+import { CodeError, SandboxError } from '../sandbox/errors.ts';
+import { loadProgram, type Program, type ProgramOptions } from '../sandbox/lab/program.ts';
+import { LIMITS } from '../sandbox/limits.ts';
 import type { Protocol } from '../sim/protocol/protocol.ts';
 import { InvariantError } from '../sim/scenario/errors.ts';
 import { type Mailbox, mailboxExchange } from './external/mailbox.ts';
@@ -6,9 +9,6 @@ import { type Recording, recordedExchange } from './external/recording.ts';
 import type { Lab, PrivateChecks } from './lab.ts';
 import { type LabSource, loadLab } from './load.ts';
 import { languageOf } from './python/source.ts';
-import { CodeError, SandboxError } from './sandbox/errors.ts';
-import { LIMITS } from './sandbox/limits.ts';
-import { loadProgram, type Program, type ProgramOptions } from './sandbox/program.ts';
 
 /** A student's code for a lab. It is plain data, so that workers can receive it. */
 export interface Submission {

@@ -1,5 +1,5 @@
-import { readCustomSite } from '../custom/site.ts';
 import { FREE_PLAY } from '../protocols/free-play.ts';
+import { readCustomSite } from '../sandbox/native/site.ts';
 import { startRouter } from '../session/routing/address.ts';
 import { standalone } from '../standalone/page.ts';
 import { whenIdle } from '../ui/when-idle.ts';
@@ -17,7 +17,7 @@ const registerSiteProtocols = async (): Promise<readonly string[]> => {
 /** Registers the protocols from Write your own that an exported HTML file holds. */
 const registerExportedSources = async (): Promise<void> => {
   if (!standalone?.sources?.length) return;
-  const { registerSource } = await import('../labs/own/register.ts');
+  const { registerSource } = await import('../sandbox/protocol/register.ts');
   for (const source of standalone.sources) registerSource(source);
 };
 

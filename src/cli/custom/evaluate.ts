@@ -1,5 +1,5 @@
 import { runInThisContext } from 'node:vm';
-import { registerBundle } from '../../custom/register.ts';
+import { registerBundle } from '../../sandbox/native/register.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 const FILENAME = 'custom-protocols';

@@ -1,9 +1,9 @@
 /* Gives a user's own files the guards that the sandbox's compiler inserts, so that data outside functions is constant here too. */
 import { type Plugin, RolldownMagicString } from 'rolldown';
 import { parseSync, transformSync } from 'rolldown/utils';
-import { editsOf } from '../../labs/sandbox/module-edits.ts';
-import { guardModuleState } from '../../labs/sandbox/module-state.ts';
-import { guardWrites } from '../../labs/sandbox/write-guards.ts';
+import { editsOf } from '../../sandbox/source/module-edits.ts';
+import { guardModuleState } from '../../sandbox/source/module-state.ts';
+import { guardWrites } from '../../sandbox/source/write-guards.ts';
 
 /** Installed packages and the bundler's own modules stay as they are. */
 const OWN_FILES = { id: { exclude: [/node_modules/, /\0/] } };

@@ -1,5 +1,5 @@
 import { SourceMap } from 'node:module';
-import type { Origins, Segment } from '../../custom/locate.ts';
+import type { Origins, Segment } from '../../sandbox/native/locate.ts';
 
 /** Decodes a bundle's source map. Installed packages are left out, so that errors point to the user's own call. */
 export const originsOf = (code: string, sourceMap: string): Origins => {

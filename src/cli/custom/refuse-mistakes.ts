@@ -1,6 +1,6 @@
-import { locateMistake, type Sources } from '../../custom/mistakes.ts';
 import { trialSteps } from '../../kit/diagnosis/trial.ts';
 import { findUnhandledEvents } from '../../kit/diagnosis/unhandled-events.ts';
+import { locateMistake, type Sources } from '../../sandbox/native/mistakes.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { InvariantError, type Mistake } from '../../sim/scenario/errors.ts';
 import { UsageError } from '../command.ts';

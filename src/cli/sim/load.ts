@@ -114,7 +114,7 @@ const loadFirstCluster = async (hash: string, warn: Warn): Promise<LoadedScenari
 const findCodeProblem = async (hash: string): Promise<string | null> => {
   const id = findStampedId(hash);
   if (id === undefined) return null;
-  const failure = await (await import('../../labs/own/register.ts')).loadLinkedCode(hash);
+  const failure = await (await import('../../sandbox/protocol/register.ts')).loadLinkedCode(hash);
   if (failure !== null) return failure.problem.sentence;
   const mistakes = ((await loadProtocol(id))?.mistakes ?? []).map(
     ({ location, message }) =>

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { CUSTOM_SITE_ID, type CustomSite } from '../../custom/site.ts';
+import { CUSTOM_SITE_ID, type CustomSite } from '../../sandbox/native/site.ts';
 import { UsageError } from '../command.ts';
 import type { CustomProtocols } from '../custom/load.ts';
 import { contentHash } from '../output/write-folder.ts';

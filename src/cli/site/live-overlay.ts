@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import type { ServerStatus } from '../../custom/site.ts';
+import type { ServerStatus } from '../../sandbox/native/site.ts';
 import { loadCustomProtocols } from '../custom/load.ts';
 import { authorWarnings, formatWarnings } from '../custom/warnings.ts';
 import type { Terminal } from '../terminal.ts';

@@ -1,6 +1,6 @@
 import { strFromU8 } from 'fflate';
-import { CUSTOM_SITE_ID, type CustomSite } from '../../custom/site.ts';
 import { sourceOf } from '../../protocols/index.ts';
+import { CUSTOM_SITE_ID, type CustomSite } from '../../sandbox/native/site.ts';
 import {
   type BundleParts,
   COMPARISONS,

@@ -12,6 +12,6 @@ export const refuseCodeIn = ({ kind }: Pick<Course, 'kind'>, text: string): void
 /** Loads the protocol that a link defines, if any. Throws a `CourseError` if its code is damaged or fails. */
 export const loadCodeOf = async (link: string): Promise<void> => {
   if (!mentionsStamp(link)) return;
-  const failure = await (await import('../../labs/own/register.ts')).loadLinkedCode(link);
+  const failure = await (await import('../../sandbox/protocol/register.ts')).loadLinkedCode(link);
   if (failure !== null) throw new CourseError(failure.problem.sentence);
 };

@@ -1,5 +1,6 @@
 import { unhandledEventWarnings } from '../../kit/diagnosis/unhandled-events.ts';
 import { TimerUnitCheck } from '../../kit/steps/timer-units.ts';
+import type { Program } from '../../sandbox/lab/program.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -7,7 +8,6 @@ import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { outlineOf } from '../guest/functions.ts';
 import { definitionOf } from '../guest/outline.ts';
-import type { Program } from '../sandbox/program.ts';
 import { distantTimerWarnings } from './distant-timers.ts';
 
 const MAX_WARNINGS = 3;

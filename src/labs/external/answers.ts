@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { formatInteger } from '../../kit/presentation/words.ts';
+import { LIMITS } from '../../sandbox/limits.ts';
 import { isRecord } from '../../sim/data/type-guards.ts';
-import { LIMITS } from '../sandbox/limits.ts';
 
 /* The answers of a program that speaks JSON lines. `docs/lab-files.md` is their specification. */
 

@@ -1,8 +1,8 @@
 import { formatInteger, formatList } from '../../kit/presentation/words.ts';
+import type { Response } from '../../sandbox/lab/program.ts';
+import { LIMITS } from '../../sandbox/limits.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
 import { isRecord } from '../../sim/data/type-guards.ts';
-import { LIMITS } from '../sandbox/limits.ts';
-import type { Response } from '../sandbox/program.ts';
 
 type Effect = Readonly<Record<string, unknown>>;
 type Call = Response['effects'][number];

@@ -1,4 +1,4 @@
-import { SandboxError } from '../sandbox/errors.ts';
+import { SandboxError } from '../../sandbox/errors.ts';
 import type { Exchange } from './program.ts';
 
 /*

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
+import { CodeError, CompileError, SandboxError } from '../../sandbox/errors.ts';
+import type { Program, ProgramOptions, Request, Response } from '../../sandbox/lab/program.ts';
+import { StepCache } from '../../sandbox/lab/step-cache.ts';
 import { encode } from '../../sim/data/tagged-json.ts';
 import { isRecord } from '../../sim/data/type-guards.ts';
 import { excerpt } from '../../text/characters.ts';
-import { CodeError, CompileError, SandboxError } from '../sandbox/errors.ts';
-import type { Program, ProgramOptions, Request, Response } from '../sandbox/program.ts';
-import { StepCache } from '../sandbox/step-cache.ts';
 import {
   ANSWERS,
   type Answer,

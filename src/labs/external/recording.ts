@@ -1,8 +1,8 @@
 import * as v from 'valibot';
+import { CodeError } from '../../sandbox/errors.ts';
 import { isRecord } from '../../sim/data/type-guards.ts';
 import { hashOf } from '../../sim/run/fingerprint.ts';
 import { LabError } from '../lab.ts';
-import { CodeError } from '../sandbox/errors.ts';
 import type { Exchange } from './program.ts';
 
 /** The answers that a program gave in one run, as JSON. It is data: playing it runs no code. */

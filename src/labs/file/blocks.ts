@@ -1,7 +1,7 @@
 import type { Token, Tokens } from 'marked';
+import { CodeError } from '../../sandbox/errors.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import { LabError } from '../lab.ts';
-import { CodeError } from '../sandbox/errors.ts';
 
 /** The names of the fenced blocks that have a meaning in a lab file. */
 export const BLOCKS = ['starter', 'judge', 'check', 'search', 'server'];

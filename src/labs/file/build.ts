@@ -1,8 +1,8 @@
 import { defineProtocol } from '../../kit/protocol/define-protocol.ts';
+import { loadProgram, type Program } from '../../sandbox/lab/program.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type GuestTypes, guestNode } from '../guest/node.ts';
 import { requiringFields } from '../ladder/guest-state.ts';
-import { loadProgram, type Program } from '../sandbox/program.ts';
 import { inPart } from './blocks.ts';
 import { readJudge } from './judge.ts';
 import type { LabParts } from './parts.ts';

@@ -1,11 +1,11 @@
+import { CodeError, SandboxError } from '../../sandbox/errors.ts';
+import type { Program } from '../../sandbox/lab/program.ts';
+import { missingFieldIn, withShape } from '../../sandbox/lab/strict-reads.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import { closestName } from '../../story/names.ts';
 import { hasTypeOf } from '../ladder/guest-state.ts';
 import { contentsOf } from '../python/tags.ts';
-import { CodeError, SandboxError } from '../sandbox/errors.ts';
-import type { Program } from '../sandbox/program.ts';
-import { missingFieldIn, withShape } from '../sandbox/strict-reads.ts';
 import { type CodeBlock, mistakeIn } from './blocks.ts';
 import type { StateFields } from './state-fields.ts';
 

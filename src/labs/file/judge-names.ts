@@ -1,6 +1,6 @@
+import { CodeError } from '../../sandbox/errors.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import { closestName, unknownName } from '../../story/names.ts';
-import { CodeError } from '../sandbox/errors.ts';
 import { type CodeBlock, mistakeIn } from './blocks.ts';
 import type { LecturerJudge, ServerFields } from './judge-calls.ts';
 import { findMissingReturn, findUnsetNames, listNodes, wordsIn } from './judge-syntax.ts';

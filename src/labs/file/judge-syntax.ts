@@ -1,8 +1,8 @@
 /* Slips in a judge that would throw nothing, and so are found in its syntax. */
 import type { AnyNode } from 'acorn';
 import { full } from 'acorn-walk';
-import { parseTyped } from '../sandbox/compile.ts';
-import { unwrapCode } from '../sandbox/typed-code.ts';
+import { parseTyped } from '../../sandbox/source/compile.ts';
+import { unwrapCode } from '../../sandbox/source/typed-code.ts';
 
 /** Returns the names and other words of a text. */
 export const wordsIn = (text: string): readonly string[] => text.match(/[\p{L}\p{N}_$]+/gu) ?? [];

@@ -1,7 +1,7 @@
 import { isAssigned } from '../../kit/diagnosis/assigned-fields.ts';
+import { CodeError } from '../../sandbox/errors.ts';
+import { loadProgram } from '../../sandbox/lab/program.ts';
 import { guestNode } from '../guest/node.ts';
-import { CodeError } from '../sandbox/errors.ts';
-import { loadProgram } from '../sandbox/program.ts';
 import { wordsIn } from './judge-syntax.ts';
 
 /** The fields of the state of a server that a lab file contains. */

@@ -1,12 +1,12 @@
 import { splitEntry } from '../../kit/node/handler-syntax.ts';
 import type { NodeBehaviour, NodeContext, Targets } from '../../kit/node/types.ts';
+import { CodeError } from '../../sandbox/errors.ts';
+import type { Program, Response } from '../../sandbox/lab/program.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
 import { excerpt } from '../../text/characters.ts';
 import { outlineOf } from '../guest/functions.ts';
 import { type GuestTypes, guestNode } from '../guest/node.ts';
 import { noteCall } from '../guest/notes.ts';
-import { CodeError } from '../sandbox/errors.ts';
-import type { Program, Response } from '../sandbox/program.ts';
 import { type Block, type CodeBlock, mistakeIn, refuseLine } from './blocks.ts';
 
 /** A lecturer's server: it runs either on some servers, or on all of them around the student's functions. */

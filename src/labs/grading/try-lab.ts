@@ -1,6 +1,6 @@
+import { CodeError } from '../../sandbox/errors.ts';
 import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { loadLab } from '../load.ts';
-import { CodeError } from '../sandbox/errors.ts';
 import { loadSubmission, type Submission } from '../submission.ts';
 import { runCheck } from './check.ts';
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
+import { CodeError } from '../../sandbox/errors.ts';
+import type { Program } from '../../sandbox/lab/program.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
-import { CodeError } from '../sandbox/errors.ts';
-import type { Program } from '../sandbox/program.ts';
 import { type NoteTaker, noteCall } from './notes.ts';
 
 /** Returns a program's exports, with `'$function'` in place of each function. */

@@ -1,8 +1,8 @@
 import type { AnyState, NodeBehaviour, NodeContext, NodeTypes } from '../../kit/node/types.ts';
 import { isSameList } from '../../kit/node/values.ts';
+import { CodeError } from '../../sandbox/errors.ts';
+import type { Program, Response } from '../../sandbox/lab/program.ts';
 import { decode, encode } from '../../sim/data/tagged-json.ts';
-import { CodeError } from '../sandbox/errors.ts';
-import type { Program, Response } from '../sandbox/program.ts';
 import { noteCall } from './notes.ts';
 import { type DefinitionOutline, definitionOf } from './outline.ts';
 

@@ -1,8 +1,8 @@
 import { checkInvariantResult } from '../../kit/diagnosis/invariant-result.ts';
 import type { ProtocolOptions } from '../../kit/protocol/definition.ts';
 import type { NodeSnapshot } from '../../kit/protocol/invariant.ts';
+import type { Program } from '../../sandbox/lab/program.ts';
 import { decode } from '../../sim/data/tagged-json.ts';
-import type { Program } from '../sandbox/program.ts';
 import type { GuestTypes } from './node.ts';
 import { type DefinitionOutline, definitionOf } from './outline.ts';
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { CodeError } from '../sandbox/errors.ts';
-import type { Program } from '../sandbox/program.ts';
+import { CodeError } from '../../sandbox/errors.ts';
+import type { Program } from '../../sandbox/lab/program.ts';
 import { outlineOf } from './functions.ts';
 
 export const FUNCTION = v.literal('$function', 'must be a function');

@@ -1,7 +1,7 @@
 import type { NodeState, ServerState } from '../../kit/internal.ts';
 import type { NodeBehaviour } from '../../kit/node/types.ts';
+import { CodeError } from '../../sandbox/errors.ts';
 import type { GuestTypes } from '../guest/node.ts';
-import { CodeError } from '../sandbox/errors.ts';
 
 /** The state of a student's server, as monitors see it, with the fields that some task fixes. */
 export type GuestState = ServerState<GuestTypes> & {

@@ -1,6 +1,6 @@
 import { catalogue as builtIn } from 'virtual:catalogue';
-import { readCustomSite } from '../../custom/site.ts';
 import type { CatalogueProtocol } from '../../protocols/catalogue-entry.ts';
+import { readCustomSite } from '../../sandbox/native/site.ts';
 
 const custom = readCustomSite()?.catalogue ?? [];
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { listCodeNotices } from '../../kit/diagnosis/trial.ts';
-import { loadSource } from '../../labs/own/register.ts';
 import { listRunStops, loadGuide } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
+import { loadSource } from '../../sandbox/protocol/register.ts';
 import { Run } from '../../sim/run/run.ts';
 import { parseStory } from '../../story/parse-story.ts';
 import { vocabularyOf } from '../../story/vocabulary.ts';

@@ -1,8 +1,8 @@
 /* Connects the code pane to the page's run. */
 import { delay } from 'es-toolkit/promise';
 import { lazy } from '../../kit/protocol/lazy.ts';
-import { loadSource } from '../../labs/own/register.ts';
 import { isFreePlay } from '../../protocols/free-play.ts';
+import { loadSource } from '../../sandbox/protocol/register.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { pageLayout, usePageLayout } from '../page/layout.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { loadSource } from '../../labs/own/register.ts';
-import { FAILOVER } from '../../labs/own/testing/failover.ts';
 import { complete } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
+import { loadSource } from '../../sandbox/protocol/register.ts';
+import { FAILOVER } from '../../sandbox/protocol/testing/failover.ts';
 import { Run } from '../../sim/run/run.ts';
 import { replayOn } from './replay.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { loadSource } from '../../labs/own/register.ts';
-import { machineFile } from '../../labs/own/testing/machine-file.ts';
 import { complete } from '../../narration/index.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
+import { loadSource } from '../../sandbox/protocol/register.ts';
+import { machineFile } from '../../sandbox/protocol/testing/machine-file.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { replayOn } from './replay.ts';

@@ -1,5 +1,5 @@
-import { isCustomProtocol } from '../../custom/site.ts';
 import { hasRolePlay, ROLE_PLAYS } from '../../protocols/role-plays.ts';
+import { isCustomProtocol } from '../../sandbox/native/site.ts';
 import { hasRolePlayCode } from '../../standalone/page.ts';
 
 /** Returns whether this page links to a protocol's role play. An exported file has only its own, and a user's protocol has none. */

@@ -1,7 +1,7 @@
-import { readCustomSite } from '../../custom/site.ts';
 import { loadListing } from '../../kit/algorithm/parse.ts';
 import type { ServerVariables } from '../../kit/variables/value.ts';
 import { createVariableReader, type VariableReader } from '../../narration/variables.ts';
+import { readCustomSite } from '../../sandbox/native/site.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
 const files = import.meta.glob<ServerVariables<never>>('../../protocols/*/teaching/variables.ts', {

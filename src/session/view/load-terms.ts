@@ -1,4 +1,4 @@
-import { readCustomSite } from '../../custom/site.ts';
+import { readCustomSite } from '../../sandbox/native/site.ts';
 import type { Glossary, GlossaryTerm } from '../../sim/protocol/glossary.ts';
 import { standalone } from '../../standalone/page.ts';
 

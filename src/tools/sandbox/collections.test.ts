@@ -1,9 +1,9 @@
 /* The sandbox drafts large collections in its own way, and sends only their changes. The command is the reference. */
 import { afterEach, describe, expect, it } from 'vitest';
-import { connectProtocol } from '../../labs/own/load.ts';
-import { startSandbox } from '../../labs/own/sandbox.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { protocols } from '../../protocols/index.ts';
+import { connectProtocol } from '../../sandbox/protocol/load.ts';
+import { startSandbox } from '../../sandbox/protocol/sandbox.ts';
 import { randomFaultScript } from '../../scenario/random-faults.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { machineFile } from '../../labs/own/testing/machine-file.ts';
+import { machineFile } from '../../sandbox/protocol/testing/machine-file.ts';
 import { failureOf, LOADERS, loadNatively, play, statesOf } from './testing/both-ways.ts';
 
 const [TOP, ACTION, MEMBERS] = [3, 7, 10];

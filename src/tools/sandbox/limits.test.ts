@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadSource } from '../../labs/own/register.ts';
-import { machineFile } from '../../labs/own/testing/machine-file.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
+import { loadSource } from '../../sandbox/protocol/register.ts';
+import { machineFile } from '../../sandbox/protocol/testing/machine-file.ts';
 import { advanceWithin } from '../../session/playback/advance.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';

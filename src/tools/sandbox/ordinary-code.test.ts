@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { listCodeNotices } from '../../kit/diagnosis/trial.ts';
 import { blankLab } from '../../labs/blank.ts';
-import { loadSource } from '../../labs/own/register.ts';
-import { machineFile } from '../../labs/own/testing/machine-file.ts';
+import { loadSource } from '../../sandbox/protocol/register.ts';
+import { machineFile } from '../../sandbox/protocol/testing/machine-file.ts';
 import { draw, randomBelow } from '../../sim/data/random.ts';
 import { CONSOLE_NOTE } from '../../sim/machine/console-notes.ts';
 import { failureOf, LOADERS, loadNatively, play, statesOf } from './testing/both-ways.ts';

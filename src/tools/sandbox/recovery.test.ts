@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { judgeRun } from '../../check/run/judge-run.ts';
-import { connectProtocol } from '../../labs/own/load.ts';
-import { startSandbox } from '../../labs/own/sandbox.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
+import { connectProtocol } from '../../sandbox/protocol/load.ts';
+import { startSandbox } from '../../sandbox/protocol/sandbox.ts';
 import { milliseconds, seconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';

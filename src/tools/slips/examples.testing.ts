@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { protocolTemplate } from '../../cli/new/template.ts';
-import { FAILOVER } from '../../labs/own/testing/failover.ts';
+import { FAILOVER } from '../../sandbox/protocol/testing/failover.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
 

@@ -14,7 +14,7 @@ export function sandboxAssets() {
   return {
     name: 'quorate:sandbox-assets',
     load: {
-      filter: { id: /[/\\]src[/\\]labs[/\\]own[/\\]assets\.ts$/ },
+      filter: { id: /[/\\]src[/\\]sandbox[/\\]protocol[/\\]assets\.ts$/ },
       handler() {
         const json = execFileSync(
           process.execPath,

@@ -5,7 +5,7 @@ import {
   openMailbox,
   STATUS,
 } from '../../../labs/external/mailbox.ts';
-import { SandboxError } from '../../../labs/sandbox/errors.ts';
+import { SandboxError } from '../../../sandbox/errors.ts';
 import { type Fault, hiddenStateSentence, membersOf } from './faults.ts';
 import { DESCRIBE, Runner, TIME_LIMITS, type TimeLimits } from './runner.ts';
 

@@ -1,7 +1,7 @@
 import { MAX_LINE_BYTES } from '../../../labs/external/mailbox.ts';
 import { strayOutput } from '../../../labs/external/program.ts';
-import { SandboxError } from '../../../labs/sandbox/errors.ts';
-import { LIMITS } from '../../../labs/sandbox/limits.ts';
+import { SandboxError } from '../../../sandbox/errors.ts';
+import { LIMITS } from '../../../sandbox/limits.ts';
 import { type Child, startChild } from './child.ts';
 import { crashFault, type Fault, hangSentence, membersOf } from './faults.ts';
 

@@ -11,7 +11,7 @@ import {
   seconds,
   type WithDefaults,
 } from '../../../kit/internal.ts';
-import { CodeError } from '../../sandbox/errors.ts';
+import { CodeError } from '../../../sandbox/errors.ts';
 
 /** The server that runs the trusted code. */
 export const COORDINATOR = 'n1';

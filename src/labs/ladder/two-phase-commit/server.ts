@@ -1,9 +1,9 @@
 import type { NodeContext, RequestDelivered } from '../../../kit/internal.ts';
 import { splitEntry } from '../../../kit/node/handler-syntax.ts';
 import type { NodeBehaviour, Targets } from '../../../kit/node/types.ts';
+import type { Program } from '../../../sandbox/lab/program.ts';
 import { type GuestTypes, guestNode } from '../../guest/node.ts';
 import { contentsOf } from '../../python/tags.ts';
-import type { Program } from '../../sandbox/program.ts';
 import { type GuestState, requiringFields } from '../guest-state.ts';
 import {
   COORDINATOR,

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { done, ms, type NodeContext, type WithDefaults } from '../../../kit/internal.ts';
 import type { NodeBehaviour } from '../../../kit/node/types.ts';
+import type { Program } from '../../../sandbox/lab/program.ts';
 import { guestFunction } from '../../guest/functions.ts';
-import type { Program } from '../../sandbox/program.ts';
 
 type Clock = Readonly<Record<string, number>>;
 

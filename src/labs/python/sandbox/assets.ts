@@ -1,4 +1,4 @@
-import { SandboxError } from '../../sandbox/errors.ts';
+import { SandboxError } from '../../../sandbox/errors.ts';
 
 /** CPython as WebAssembly, and its standard library. Both are from the package `pyodide`. */
 export interface Assets {

@@ -1,7 +1,7 @@
-import { SandboxError } from '../../sandbox/errors.ts';
-import { LIMITS } from '../../sandbox/limits.ts';
+import { SandboxError } from '../../../sandbox/errors.ts';
+import { LIMITS } from '../../../sandbox/limits.ts';
+import { instrument } from '../../../sandbox/wasm/instrument.ts';
 import { loadAssets } from './assets.ts';
-import { instrument } from './instrument.ts';
 import { type Snapshot, UndoableMemory } from './memory.ts';
 import { startupScripts } from './startup.ts';
 import { createSystem, UnavailableError } from './system.ts';

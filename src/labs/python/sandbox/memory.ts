@@ -1,4 +1,4 @@
-import { MAP_ADDRESS, MEMORY_BYTES, PAGE_BITS } from './instrument.ts';
+import { MAP_ADDRESS, MEMORY_BYTES, PAGE_BITS } from '../../../sandbox/wasm/instrument.ts';
 
 /** The contents of the parts of a memory that differ from its base, by address. */
 export type Snapshot = ReadonlyMap<number, Uint8Array>;

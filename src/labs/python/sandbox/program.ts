@@ -1,8 +1,8 @@
 import { formatInteger } from '../../../kit/presentation/words.ts';
+import { CompileError } from '../../../sandbox/errors.ts';
+import type { Program, ProgramOptions } from '../../../sandbox/lab/program.ts';
+import { LIMITS } from '../../../sandbox/limits.ts';
 import { externalProgram } from '../../external/program.ts';
-import { CompileError } from '../../sandbox/errors.ts';
-import { LIMITS } from '../../sandbox/limits.ts';
-import type { Program, ProgramOptions } from '../../sandbox/program.ts';
 import { ownCode } from '../file.ts';
 import { type Interpreter, startInterpreter } from './interpreter.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { instrument } from '../../../sandbox/wasm/instrument.ts';
 import { decode } from '../../../sim/data/tagged-json.ts';
-import { instrument } from './instrument.ts';
 import { loadPython } from './program.ts';
 
 /** Returns a Python function with this body, which starts on line 2. */

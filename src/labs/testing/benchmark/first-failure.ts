@@ -2,10 +2,10 @@ import { attempt } from '../../../hunt/attempt.ts';
 import { boundsFor } from '../../../hunt/bounds.ts';
 import { seedOf } from '../../../hunt/handler.ts';
 import { GUARANTEED } from '../../../hunt/target.ts';
+import { CodeError } from '../../../sandbox/errors.ts';
 import { runNamedCheck } from '../../grading/check.ts';
 import { labHandlers } from '../../grading/handlers.ts';
 import { ORDERS, OUTAGES, SEARCH } from '../../grading/result.ts';
-import { CodeError } from '../../sandbox/errors.ts';
 import { isBadLuck } from '../../search/luck.ts';
 import { loadSubmission, type Submission } from '../../submission.ts';
 

@@ -4,7 +4,7 @@ import { openingOfLecture, openingOfRun } from '../../../course/export/openings.
 import { formatSize } from '../../../course/export/size.ts';
 import { exportHtml } from '../../../course/export/standalone-html.ts';
 import { formatCourse } from '../../../course/format-course.ts';
-import { readCustomSite } from '../../../custom/site.ts';
+import { readCustomSite } from '../../../sandbox/native/site.ts';
 import { hasBranchData, partnerOf } from '../../../session/branches/branches.ts';
 import { twinBranchOf } from '../../../session/branches/twin-branch.ts';
 import { linkTo } from '../../../session/routing/address.ts';

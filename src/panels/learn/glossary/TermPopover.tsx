@@ -1,6 +1,6 @@
 import { glossary } from 'virtual:glossary';
 import { type RefObject, useMemo } from 'react';
-import { readCustomSite } from '../../../custom/site.ts';
+import { readCustomSite } from '../../../sandbox/native/site.ts';
 import { listEntries } from '../../../scenario/glossary-entries.ts';
 import { Popover } from '../../../ui/Popover.tsx';
 import { Definition } from './Definition.tsx';

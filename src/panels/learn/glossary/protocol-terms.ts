@@ -1,6 +1,6 @@
 import { glossaryIndex } from 'virtual:glossary-index';
-import { readCustomSite } from '../../../custom/site.ts';
 import type { IndexedTerm } from '../../../protocols/catalogue-entry.ts';
+import { readCustomSite } from '../../../sandbox/native/site.ts';
 import { indexGlossary } from '../../../scenario/glossary-entries.ts';
 import { memoizeLast } from '../../../sim/data/memoize.ts';
 import { statechartOf, statesIn } from '../../../sim/machine/statechart.ts';

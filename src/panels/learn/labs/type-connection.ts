@@ -1,4 +1,4 @@
-import { LIMITS } from '../../../labs/sandbox/limits.ts';
+import { LIMITS } from '../../../sandbox/limits.ts';
 import { connectWorker } from '../../../workers/connection.ts';
 import type { Cursor, Imports, TypeApi } from './type-checker.ts';
 

@@ -1,7 +1,7 @@
 import { createRoot } from 'react-dom/client';
 import { createStore } from 'zustand';
-import { importBundle } from '../../../custom/register.ts';
-import type { CustomSite, ServerStatus } from '../../../custom/site.ts';
+import { importBundle } from '../../../sandbox/native/register.ts';
+import type { CustomSite, ServerStatus } from '../../../sandbox/native/site.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { CustomProtocolError } from './CustomProtocolError.tsx';
 

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { loadCustomProtocols } from '../../../cli/custom/load.ts';
 import { temporaryFolder } from '../../../cli/testing/temporary-folder.ts';
-import { loadSource } from '../../../labs/own/register.ts';
 import { freePlayOf } from '../../../protocols/free-play.ts';
+import { loadSource } from '../../../sandbox/protocol/register.ts';
 import { milliseconds } from '../../../sim/data/time.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Run } from '../../../sim/run/run.ts';

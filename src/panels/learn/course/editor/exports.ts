@@ -16,7 +16,7 @@ import {
 } from '../../../../course/held-designs.ts';
 import { describeUnprinted } from '../../../../course/lecture/omitted.ts';
 import { type LoadedCourse, loadCourse } from '../../../../course/load-course.ts';
-import { readCustomSite } from '../../../../custom/site.ts';
+import { readCustomSite } from '../../../../sandbox/native/site.ts';
 import { fileNameOf, saveFile } from '../../../../ui/save-file.ts';
 
 const fetchFile = async (path: string): Promise<Response> => {

@@ -1,0 +1,26 @@
+import type { SourceLocation } from '../../sim/scenario/errors.ts';
+
+/** Maps a bundle to the user's files: a source map that needs no decoder. Everything counts from 1. */
+export interface Origins {
+  readonly files: readonly string[];
+  /** For each line of the bundle, where its parts come from. `file` is an index into `files`. */
+  readonly lines: readonly (readonly Segment[])[];
+}
+
+/** A part of a line of the bundle, from the column `start` on. */
+export type Segment = readonly [start: number, file: number, line: number, column: number];
+
+const originOfFrame = (frame: string, { files, lines }: Origins): SourceLocation[] => {
+  const [, line, column] = frame.match(/^(\d+):(\d+)/) ?? [];
+  const segment = lines[Number(line) - 1]?.findLast(([start]) => start <= Number(column));
+  return segment ? [{ file: files[segment[1]] ?? '', line: segment[2], column: segment[3] }] : [];
+};
+
+/** Sets an error's `location` to the innermost frame of its stack that is in the user's files, and returns the error. */
+export const withLocation = (error: unknown, script: string, origins: Origins): unknown => {
+  if (!(error instanceof Error)) return error;
+  const frames = error.stack?.split(`${script}:`).slice(1) ?? [];
+  const [location] = frames.flatMap((frame) => originOfFrame(frame, origins));
+  if (location !== undefined) Reflect.set(error, 'location', location);
+  return error;
+};

@@ -1,0 +1,91 @@
+/* A QuickJS instance that has no function of the page at all: one text goes in, and one comes out. */
+import { base64 } from '@scure/base';
+import { lazy } from '../../kit/protocol/lazy.ts';
+import { CodeError } from '../errors.ts';
+import { newContext } from '../lab/program.ts';
+import { loadAssets } from './assets.ts';
+import { saveInstance } from './memory-copy.ts';
+
+/** More instructions than any request may take. */
+export const ALL_FUEL = 2 ** 31 - 1;
+
+/** How a request ended. After one that reached a limit, the memory is inconsistent until it is restored. */
+export type Result =
+  | { readonly limit: null; readonly reply: string; readonly fuel: number }
+  | { readonly limit: 'fuel' | 'memory' | 'stack'; readonly reply?: string };
+
+/** The script in `guest`, running in QuickJS. */
+export interface QuickJs {
+  /** Sends a request, which may take a number of instructions. */
+  readonly run: (request: string, maxFuel: number) => Result;
+  /** Returns the function that puts the instance back as it is now. */
+  readonly save: () => () => void;
+}
+
+const loadModule = lazy(async () => {
+  const { interpreter, script } = await loadAssets();
+  return { script, module: await WebAssembly.compile(base64.decode(interpreter).slice()) };
+});
+
+/** QuickJS reports a failed allocation as any other exception, or as `null`. Only the memory knows that it is full. */
+const watchGrowth = (memory: WebAssembly.Memory): { isRefused: boolean } => {
+  const growth = { isRefused: false };
+  const grow = memory.grow.bind(memory);
+  memory.grow = (pages) => {
+    growth.isRefused = true;
+    const before = grow(pages);
+    growth.isRefused = false;
+    return before;
+  };
+  return growth;
+};
+
+/**
+ * Starts an instance with a compiled module, without running that. Garbage collection frees the instance.
+ * @throws CodeError
+ */
+export const startQuickJs = async (compiled: string): Promise<QuickJs> => {
+  const { module, script } = await loadModule();
+  let linked: Record<string, unknown> = {};
+  const context = await newContext({
+    instantiateWasm(imports, onSuccess) {
+      const memory = Object.values(imports)
+        .flatMap((each) => Object.values(each))
+        .find((each) => each instanceof WebAssembly.Memory);
+      void WebAssembly.instantiate(module, imports).then((instance) => {
+        linked = { ...instance.exports, memory };
+        onSuccess(instance);
+      });
+      return {};
+    },
+  });
+  const memory = linked['memory'] as WebAssembly.Memory;
+  const fuel = linked['fuel'] as WebAssembly.Global<'i32'>;
+  const stackPointer = linked['stackPointer'] as WebAssembly.Global<'i32'>;
+  const growth = watchGrowth(memory);
+  const serve = context.evalCode(`${script};guest.serve`, 'kit.js').unwrap();
+  const evaluated = context.evalCode(`globalThis.$$module=${compiled}`, 'module.js');
+  if (evaluated.error)
+    throw new CodeError(`Syntax error: ${context.dump(evaluated.error).message}.`);
+  return {
+    save: () => saveInstance({ memory, stackPointer }),
+    run(request, maxFuel) {
+      fuel.value = maxFuel;
+      growth.isRefused = false;
+      try {
+        const reply = context
+          .newString(request)
+          .consume((text) => context.callFunction(serve, context.undefined, text))
+          .unwrap()
+          .consume((text) => context.getString(text));
+        return growth.isRefused && !/^[^!]/.test(reply)
+          ? { limit: 'memory', reply }
+          : { limit: null, reply, fuel: maxFuel - fuel.value };
+      } catch (error) {
+        if (fuel.value < 0) return { limit: 'fuel' };
+        // The browser's own stack may end before that of QuickJS.
+        return { limit: /call stack|recursion/.test(String(error)) ? 'stack' : 'memory' };
+      }
+    },
+  };
+};
