@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createTypeChecker } from '../../panels/learn/labs/type-checker.ts';
+import { createTypeChecker } from '../../panels/editor/type-checker.ts';
 import { EXAMPLES, withoutTypes } from './examples.testing.ts';
 
 const checker = createTypeChecker('kit');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { judgeRun } from '../../check/run/judge-run.ts';
 import { loadCustomProtocols } from '../../cli/custom/load.ts';
 import { temporaryFolder } from '../../cli/testing/temporary-folder.ts';
-import { makeSlips, type Slip } from '../../panels/learn/labs/typing/make-slips.testing.ts';
+import { makeSlips, type Slip } from '../../panels/editor/typing/make-slips.testing.ts';
 import { protocols } from '../../protocols/index.ts';
 import { randomFaultScript } from '../../scenario/random-faults.ts';
 import { seconds } from '../../sim/data/time.ts';

@@ -1,6 +1,6 @@
 /* To measure all examples, with 25 slips in each: QUORATE_SLIPS=25 npx vitest run slips.test */
 import { expect, it } from 'vitest';
-import { createTypeChecker } from '../../panels/learn/labs/type-checker.ts';
+import { createTypeChecker } from '../../panels/editor/type-checker.ts';
 import { EXAMPLES, withoutTypes } from './examples.testing.ts';
 import { findSilentSlips } from './silent-slips.testing.ts';
 

@@ -3,8 +3,8 @@ import type { StoreApi } from 'zustand';
 import { recordNameError } from '../../../session/own/code-status.ts';
 import type { EditorState } from '../../../session/own/editor.ts';
 import { whenSettled } from '../../../ui/when-idle.ts';
-import type { TypeConnection } from '../../learn/labs/type-connection.ts';
-import { checkTypes } from '../../learn/labs/type-support.ts';
+import type { TypeConnection } from '../../editor/type-connection.ts';
+import { checkTypes } from '../../editor/type-support.ts';
 
 /**
  * Checks all code that runs, and records an unknown name in it for the verdicts. The type checker is large, so its

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import * as kit from '../../../kit/index.ts';
 import { FAILOVER } from '../../../sandbox/protocol/testing/failover.ts';
-import { createTypeChecker } from '../../learn/labs/type-checker.ts';
+import { createTypeChecker } from '../../editor/type-checker.ts';
 
 const checker = createTypeChecker('kit');
 

@@ -4,7 +4,7 @@
  */
 import { uniq, uniqBy } from 'es-toolkit/array';
 import ts from 'typescript-5';
-import { closestName, excerpt } from '../../../../story/names.ts';
+import { closestName, excerpt } from '../../../story/names.ts';
 import { assignedIn, descendantsOf, keysOf, nameOf, resultsOf, unwrap, valueAt } from './syntax.ts';
 
 /** A name that its type lacks, and a sentence that says so. */

@@ -1,6 +1,6 @@
 /* Makes the typing slips of a beginner, each in one token. */
 import ts from 'typescript-5';
-import { draw, pick, randomBelow, shuffled, streamKey } from '../../../../sim/data/random.ts';
+import { draw, pick, randomBelow, shuffled, streamKey } from '../../../sim/data/random.ts';
 import { descendantsOf, nameOf } from './syntax.ts';
 
 /** A file with one changed token. */

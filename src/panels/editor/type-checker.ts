@@ -1,7 +1,7 @@
 import { kitTypes } from 'virtual:kit-types';
 import { createSystem, createVirtualTypeScriptEnvironment } from '@typescript/vfs';
 import ts from 'typescript-5';
-import { DECLARATIONS, GLOBAL_DECLARATIONS } from '../../../labs/declarations.ts';
+import { DECLARATIONS, GLOBAL_DECLARATIONS } from '../../labs/declarations.ts';
 import { ADDED_PREFIX, type Annotated, annotate, leaveAsWritten } from './typing/annotate.ts';
 import { findErrors, type TypeProblem } from './typing/find-errors.ts';
 import { PROTOCOL_GLOBALS } from './typing/protocol-globals.ts';

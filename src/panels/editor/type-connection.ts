@@ -1,5 +1,5 @@
-import { LIMITS } from '../../../sandbox/limits.ts';
-import { connectWorker } from '../../../workers/connection.ts';
+import { LIMITS } from '../../sandbox/limits.ts';
+import { connectWorker } from '../../workers/connection.ts';
 import type { Cursor, Imports, TypeApi } from './type-checker.ts';
 
 /** The note for an editor whose type checker is unavailable. */

@@ -1,5 +1,5 @@
 /* The type checker's worker. It is large, so the service worker does not download it in advance. */
-import { exposeHandlers } from '../../../workers/connection.ts';
+import { exposeHandlers } from '../../workers/connection.ts';
 import { createTypeChecker } from './type-checker.ts';
 
 /** Stores this script, in place of an earlier version, where the service worker finds it offline. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FAILOVER } from '../../../../sandbox/protocol/testing/failover.ts';
+import { FAILOVER } from '../../../sandbox/protocol/testing/failover.ts';
 import { createTypeChecker } from '../type-checker.ts';
 import { UNTYPED_FILES } from './untyped-files.testing.ts';
 

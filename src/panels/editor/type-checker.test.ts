@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { BLANK_LAB, LABS } from '../../../labs/catalogue.ts';
-import { loadLab } from '../../../labs/load.ts';
-import { GUEST_API } from '../../../sandbox/lab/guest-api.ts';
+import { BLANK_LAB, LABS } from '../../labs/catalogue.ts';
+import { loadLab } from '../../labs/load.ts';
+import { GUEST_API } from '../../sandbox/lab/guest-api.ts';
 import { createTypeChecker } from './type-checker.ts';
 
 const checker = createTypeChecker('lab');
