@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { root } from './process.mjs';
 
 /** In a process of its own, because this file also runs where Node cannot import TypeScript. */
-const PRINT_ASSETS = `import { loadAssets } from './src/labs/own/assets.ts';
+const PRINT_ASSETS = `import { loadAssets } from './src/sandbox/protocol/assets.ts';
 console.log(JSON.stringify(await loadAssets()));`;
 
 /**
