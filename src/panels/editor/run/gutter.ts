@@ -1,0 +1,99 @@
+/* The gutter's signs. A click there, or a key in the code, goes to the next time that a line runs. */
+import { type EditorState, type Extension, Facet, RangeSet } from '@codemirror/state';
+import { type EditorView, GutterMarker, gutter, keymap, lineNumbers } from '@codemirror/view';
+import { createSpan } from './create-span.ts';
+import styles from './Gutter.module.css';
+import { runField, type StepMark, shownRunOf } from './state.ts';
+
+/** The signs, weakest first. A line shows only its strongest. `idle` is code that did not run in this step. */
+const SIGNS = ['idle', 'ran', 'ignored', 'enclosing', 'false', 'taken'] as const;
+
+/** A sign in the gutter. */
+export type Sign = (typeof SIGNS)[number];
+
+const MEANINGS: Readonly<Record<Sign, string>> = {
+  idle: '',
+  ran: 'This ran',
+  ignored: 'This state ignored the event',
+  enclosing: 'The step used computed code inside this',
+  false: 'This guard was false',
+  taken: 'The step took this transition',
+};
+
+const signOf = ({ isExact, kind }: StepMark): Sign => {
+  if (!isExact) return 'enclosing';
+  return kind === 'branch' ? 'ran' : kind;
+};
+
+/** Returns the sign of each line that has one, by the offset of the line's start. */
+export const signsOf = (state: EditorState): ReadonlyMap<number, Sign> => {
+  const run = shownRunOf(state);
+  const signs = [
+    ...(run?.program.runnable ?? []).map(({ from }) => [from, 'idle'] as const),
+    ...(run?.marks ?? []).map((mark) => [mark.from, signOf(mark)] as const),
+  ];
+  return new Map(
+    signs
+      .toSorted(([, a], [, b]) => SIGNS.indexOf(a) - SIGNS.indexOf(b))
+      .map(([from, sign]) => [state.doc.lineAt(from).from, sign]),
+  );
+};
+
+/** Draws a sign. Its shape comes from the style sheet. */
+export const drawSign = (sign: Sign): HTMLElement => {
+  const element = createSpan(styles['sign']);
+  element.dataset['sign'] = sign;
+  return element;
+};
+
+class SignMarker extends GutterMarker {
+  readonly #sign: Sign;
+
+  constructor(sign: Sign) {
+    super();
+    this.#sign = sign;
+  }
+
+  override eq(other: SignMarker): boolean {
+    return this.#sign === other.#sign;
+  }
+
+  override toDOM(): HTMLElement {
+    const sign = this.#sign;
+    const element = drawSign(sign);
+    const action =
+      sign === 'ignored' || sign === 'enclosing' ? '' : 'Go to the next time that this line runs';
+    element.dataset['tip'] = [MEANINGS[sign], action].filter(Boolean).join('. ');
+    return element;
+  }
+}
+
+/** The gutter asks for its markers at every update, also while scrolling, so a facet keeps them until the run changes. */
+const markers = Facet.define<RangeSet<GutterMarker>>();
+
+const goToRunAt = ({ state }: EditorView, offset: number): boolean => {
+  const run = shownRunOf(state);
+  run?.program.onLine(state.doc.lineAt(offset));
+  return run !== null;
+};
+
+const domEventHandlers = {
+  click: (view: EditorView, { from }: { readonly from: number }): boolean => goToRunAt(view, from),
+};
+
+/** The extension that draws the signs and handles the gutter's clicks and its key. */
+export const runGutter: Extension = [
+  markers.compute([runField], (state) =>
+    RangeSet.of(
+      [...signsOf(state)].map(([from, sign]) => new SignMarker(sign).range(from)),
+      true,
+    ),
+  ),
+  lineNumbers({ domEventHandlers }),
+  gutter({
+    class: styles['gutter'] ?? '',
+    markers: ({ state }) => state.facet(markers),
+    domEventHandlers,
+  }),
+  keymap.of([{ key: 'Alt-Enter', run: (view) => goToRunAt(view, view.state.selection.main.head) }]),
+];

@@ -1,0 +1,50 @@
+/* Highlights the code that a step ran, the guards that were false, and the state that ignored the event. */
+import type { Range, Text } from '@codemirror/state';
+import { Decoration, EditorView } from '@codemirror/view';
+import { range } from 'es-toolkit/math';
+import styles from './Marks.module.css';
+import { overlaps, runField, type StepMark, shownRunOf } from './state.ts';
+
+/** Matches what may share a line with code that is highlighted as whole lines: spaces, a comma and a comment. */
+const ONLY_PUNCTUATION = /^[\s,]*(\/\/.*)?$/;
+
+const decorateText = (look: string, from: number, to: number): readonly Range<Decoration>[] =>
+  from < to
+    ? [
+        Decoration.mark({ class: styles[look] ?? '', attributes: { 'data-mark': look } }).range(
+          from,
+          to,
+        ),
+      ]
+    : [];
+
+const decorateLine = (look: string, from: number): Range<Decoration> =>
+  Decoration.line({ class: styles[look] ?? '', attributes: { 'data-mark': look } }).range(from);
+
+const decorate = (
+  doc: Text,
+  mark: StepMark,
+  branches: readonly StepMark[],
+): readonly Range<Decoration>[] => {
+  const { from, isExact, kind, to } = mark;
+  const [first, last] = [doc.lineAt(from), doc.lineAt(to)];
+  if (!isExact) return decorateText('enclosing', from, Math.min(to, first.to));
+  if (kind === 'false' || kind === 'ignored') return decorateText(kind, from, to);
+  if (kind === 'branch') return [decorateLine('taken', first.from)];
+  // Where the lines that ran are known, the rest of their handler is paler, so that they stand out.
+  const look = branches.some((each) => overlaps(each, mark)) ? 'ran' : kind;
+  const neighbours = doc.sliceString(first.from, from) + doc.sliceString(to, last.to);
+  return ONLY_PUNCTUATION.test(neighbours)
+    ? range(first.number, last.number + 1).map((line) => decorateLine(look, doc.line(line).from))
+    : decorateText(look, from, to);
+};
+
+/** The extension that draws the marks. */
+export const stepMarks = EditorView.decorations.compute([runField], (state) => {
+  const marks = shownRunOf(state)?.marks ?? [];
+  const branches = marks.filter(({ kind }) => kind === 'branch');
+  return Decoration.set(
+    marks.flatMap((mark) => decorate(state.doc, mark, branches)),
+    true,
+  );
+});

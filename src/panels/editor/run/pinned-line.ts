@@ -1,0 +1,138 @@
+/* Keeps a state's first line, with its tokens, at the top of the editor while the rest of that state scrolls under it. */
+import type { EditorState, Extension } from '@codemirror/state';
+import { EditorView, type PluginValue, ViewPlugin, type ViewUpdate } from '@codemirror/view';
+import { isEqual } from 'es-toolkit/predicate';
+import { createSpan } from './create-span.ts';
+import { drawSign } from './gutter.ts';
+import marks from './Marks.module.css';
+import styles from './PinnedLine.module.css';
+import { reveal, topMarginOf } from './reveal.ts';
+import { type StateRange, shownRunOf } from './state.ts';
+import { drawSeats, type Seating, seatTokens } from './tokens.ts';
+
+/** The content of the pinned line. */
+interface Pinned {
+  readonly from: number;
+  readonly number: number;
+  readonly text: string;
+  /** Where the state's name lies in `text`, if that state ignored the event. */
+  readonly ignored: { readonly from: number; readonly to: number } | null;
+  readonly seating: Seating;
+}
+
+/** The pinned line with the editor's measurements, in pixels. */
+interface Layout {
+  readonly pinned: Pinned;
+  readonly gutterWidth: number;
+  readonly width: number;
+}
+
+/** Returns the innermost state that begins before `topOffset`, the start of the first whole line in view, and contains `offset`. */
+export const findEnclosingState = (
+  states: readonly StateRange[],
+  topOffset: number,
+  offset: number,
+): StateRange | undefined =>
+  states.findLast(({ from, isExact, to }) => isExact && from < topOffset && offset < to);
+
+const pinnedOf = (state: EditorState, topOffset: number, offset: number): Pinned | null => {
+  const run = shownRunOf(state);
+  const enclosing = run && findEnclosingState(run.program.states, topOffset, offset);
+  if (!run || !enclosing) return null;
+  const { from, number, text } = state.doc.lineAt(enclosing.from);
+  const mark = run.marks.find((each) => each.kind === 'ignored' && each.from === enclosing.from);
+  const ignored = mark ? { from: mark.from - from, to: mark.to - from } : null;
+  return { from, number, text, ignored, seating: seatTokens(enclosing.name, run.tokens) };
+};
+
+const measure = (view: EditorView): Layout | null => {
+  const { contentDOM, documentPadding, scrollDOM, state } = view;
+  if (shownRunOf(state) === null) return null;
+  const top = scrollDOM.scrollTop - documentPadding.top;
+  const bottom = top + view.defaultLineHeight;
+  const cursor = view.hasFocus ? view.coordsAtPos(state.selection.main.head) : null;
+  if (cursor && cursor.top - view.documentTop < bottom && cursor.bottom - view.documentTop > top)
+    return null;
+  const topLine = view.lineBlockAtHeight(top);
+  const topOffset = topLine.top < top ? topLine.to + 1 : topLine.from;
+  const pinned = pinnedOf(state, topOffset, view.lineBlockAtHeight(bottom).from);
+  return pinned && { pinned, gutterWidth: contentDOM.offsetLeft, width: scrollDOM.clientWidth };
+};
+
+const drawText = ({ ignored, text }: Pinned): HTMLElement => {
+  if (ignored === null) return createSpan(styles['text'], text);
+  const element = createSpan(styles['text'], text.slice(0, ignored.from));
+  element.append(
+    createSpan(marks['ignored'], text.slice(ignored.from, ignored.to)),
+    text.slice(ignored.to),
+  );
+  return element;
+};
+
+class PinnedLine implements PluginValue {
+  readonly #view: EditorView;
+  readonly #dom = createSpan(styles['pinned']);
+  #layout: Layout | null = null;
+  readonly #request = {
+    key: this,
+    read: measure,
+    write: (layout: Layout | null) => this.#draw(layout),
+  };
+
+  constructor(view: EditorView) {
+    this.#view = view;
+    // The line repeats code that a screen reader finds in the editor.
+    this.#dom.setAttribute('aria-hidden', 'true');
+    this.#dom.translate = false;
+    this.#dom.hidden = true;
+    this.#dom.dataset['pinned'] = '';
+    // The line lies over the scrolling element, so the browser would not scroll the code under the pointer.
+    this.#dom.addEventListener('wheel', ({ deltaY }) => view.scrollDOM.scrollBy(0, deltaY), {
+      passive: true,
+    });
+    view.dom.append(this.#dom);
+  }
+
+  update({ focusChanged, geometryChanged, selectionSet, startState, state }: ViewUpdate): void {
+    const run = shownRunOf(state);
+    if (run === null) this.#draw(null);
+    else if (run !== shownRunOf(startState) || focusChanged || geometryChanged || selectionSet)
+      this.requestMeasure();
+  }
+
+  requestMeasure(): void {
+    this.#view.requestMeasure(this.#request);
+  }
+
+  destroy(): void {
+    this.#dom.remove();
+  }
+
+  #draw(layout: Layout | null): void {
+    if (isEqual(layout, this.#layout)) return;
+    this.#layout = layout;
+    this.#dom.hidden = layout === null;
+    this.#dom.replaceChildren();
+    if (layout === null) return;
+    const { gutterWidth, pinned, width } = layout;
+    const gutter = createSpan(styles['number'], String(pinned.number));
+    gutter.append(pinned.ignored ? drawSign('ignored') : createSpan());
+    gutter.style.width = `${gutterWidth}px`;
+    const text = drawText(pinned);
+    text.onclick = () => reveal(this.#view, [{ from: pinned.from, to: pinned.from }]);
+    this.#dom.style.width = `${width}px`;
+    this.#dom.append(gutter, text, drawSeats(this.#view, pinned.seating, false));
+  }
+}
+
+/** The extension that draws the pinned line. CodeMirror keeps the cursor below it. */
+export const pinnedLine: Extension = [
+  ViewPlugin.fromClass(PinnedLine, {
+    eventObservers: {
+      scroll() {
+        this.requestMeasure();
+      },
+    },
+  }),
+  EditorView.scrollMargins.of((view) => ({ top: topMarginOf(view) })),
+];

@@ -1,0 +1,112 @@
+/* Draws a token for each server at the end of its state's first line. */
+import { Decoration, EditorView, WidgetType } from '@codemirror/view';
+import { countBy } from 'es-toolkit/array';
+import { isEqual } from 'es-toolkit/predicate';
+import { formatList } from '../../../kit/presentation/words.ts';
+import { createSpan } from './create-span.ts';
+import { runField, shownRunOf, type Token } from './state.ts';
+import styles from './Token.module.css';
+
+/** A larger cluster shares this many seats, and the last one counts the servers that have none. */
+const MAX_SEATS = 9;
+
+/** The tokens on one state's line. Every state has equally many seats, so no line rewraps when a server moves. */
+export interface Seating {
+  readonly state: string;
+  /** An empty seat is null. */
+  readonly seats: readonly (Token | null)[];
+  /** The servers that are in the state, but have no seat. */
+  readonly unseated: readonly string[];
+}
+
+/** Seats the servers that are in a state. Up to nine servers each have the same seat in every state. */
+export const seatTokens = (state: string, tokens: readonly Token[]): Seating => {
+  const isInside = (token: Token): boolean => token.states.includes(state);
+  if (tokens.length <= MAX_SEATS)
+    return { state, seats: tokens.map((each) => (isInside(each) ? each : null)), unseated: [] };
+  const inside = tokens.filter(isInside);
+  const seatCount = inside.length > MAX_SEATS ? MAX_SEATS - 1 : MAX_SEATS;
+  const chosen = inside.toSorted((a, b) => +b.isActing - +a.isActing).slice(0, seatCount);
+  const seated = inside.filter((each) => chosen.includes(each));
+  return {
+    state,
+    seats: Array.from({ length: seatCount }, (_, index) => seated[index] ?? null),
+    unseated: inside.filter((each) => !chosen.includes(each)).map(({ server }) => server),
+  };
+};
+
+/** Returns the text of a state's tokens for a screen reader, such as `n1 and n3 are in candidate`, or '' if it has none. */
+export const describeSeating = ({ seats, state, unseated }: Seating): string => {
+  const servers = [...seats.flatMap((each) => each?.server ?? []), ...unseated];
+  if (servers.length === 0) return '';
+  return `${formatList(servers)} ${servers.length === 1 ? 'is' : 'are'} in ${state}`;
+};
+
+const drawToken = (view: EditorView, { colour, isActing, leads, server }: Token): HTMLElement => {
+  const token = createSpan(styles['token'], server);
+  token.style.setProperty('--colour', colour);
+  token.toggleAttribute('data-leads', leads);
+  token.toggleAttribute('data-acting', isActing);
+  token.dataset['token'] = server;
+  token.dataset['tip'] = `Follow ${server}`;
+  token.onclick = () => shownRunOf(view.state)?.program.onServer(server);
+  // A press would otherwise focus the editor, which opens a phone's keyboard and stops the scrolling.
+  token.onmousedown = (event) => event.preventDefault();
+  return token;
+};
+
+/** Draws a state's seats. `hasLabel` puts the state's name before them, for a line that does not make it clear. */
+export const drawSeats = (view: EditorView, seating: Seating, hasLabel: boolean): HTMLElement => {
+  const { seats, state, unseated } = seating;
+  const row = createSpan(styles['seats']);
+  const description = describeSeating(seating);
+  row.role = 'img';
+  if (description === '') row.setAttribute('aria-hidden', 'true');
+  else row.setAttribute('aria-label', description);
+  if (hasLabel) row.append(createSpan(styles['label'], state));
+  row.append(...seats.map((each) => (each ? drawToken(view, each) : createSpan(styles['seat']))));
+  if (unseated.length > 0) {
+    const count = createSpan(styles['seat'], `+${unseated.length}`);
+    count.dataset['tip'] = formatList(unseated);
+    row.append(count);
+  }
+  return row;
+};
+
+class SeatsWidget extends WidgetType {
+  readonly #seating: Seating;
+  readonly #hasLabel: boolean;
+
+  constructor(seating: Seating, hasLabel: boolean) {
+    super();
+    this.#seating = seating;
+    this.#hasLabel = hasLabel;
+  }
+
+  override eq(other: SeatsWidget): boolean {
+    return this.#hasLabel === other.#hasLabel && isEqual(this.#seating, other.#seating);
+  }
+
+  toDOM(view: EditorView): HTMLElement {
+    return drawSeats(view, this.#seating, this.#hasLabel);
+  }
+}
+
+/** The extension that draws the tokens. Only innermost states get them, so that a server appears once in each region. */
+export const stateTokens = EditorView.decorations.compute([runField], (state) => {
+  const run = shownRunOf(state);
+  if (run === null) return Decoration.none;
+  const { states } = run.program;
+  const lineEndOf = ({ from }: { readonly from: number }): number => state.doc.lineAt(from).to;
+  const statesOnLine = countBy(states, lineEndOf);
+  return Decoration.set(
+    states
+      .filter(({ isInnermost }) => isInnermost)
+      .map((each) => {
+        const hasLabel = !each.isExact || statesOnLine[lineEndOf(each)] !== 1;
+        const widget = new SeatsWidget(seatTokens(each.name, run.tokens), hasLabel);
+        return Decoration.widget({ widget, side: 1 }).range(lineEndOf(each));
+      }),
+    true,
+  );
+});

@@ -1,0 +1,42 @@
+/* Notices when the user works in the editor, so that the run does not scroll the code away from her. */
+import { type EditorView, ViewPlugin } from '@codemirror/view';
+import { readClock } from '../../../runtime/clock.ts';
+
+/** After the user has touched the editor, the run does not scroll it for this long. */
+const HANDS_OFF_MILLIS = 5_000;
+const INPUT_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const;
+
+/** The extension that records when the editor was last touched, and whether the user has pressed anything else since. */
+export const userActivity = ViewPlugin.define((view) => {
+  const listening = new AbortController();
+  const activity = {
+    touchedAtMillis: Number.NEGATIVE_INFINITY,
+    hasMovedOn: true,
+    destroy: () => listening.abort(),
+  };
+  const record = ({ target, type }: Event): void => {
+    // A press on a token asks for that server's step, as a press on the stage does.
+    const isInside =
+      target instanceof Element && view.dom.contains(target) && !target.matches('[data-token]');
+    if (isInside) Object.assign(activity, { touchedAtMillis: readClock(), hasMovedOn: false });
+    else if (type === 'pointerdown' || type === 'keydown') activity.hasMovedOn = true;
+  };
+  for (const type of INPUT_EVENTS)
+    document.addEventListener(type, record, {
+      capture: true,
+      passive: true,
+      signal: listening.signal,
+    });
+  return activity;
+});
+
+/**
+ * Returns whether the run must leave the scroll position alone: the editor has the focus, or was touched in the last 5 s.
+ * `isRequested` marks a step that the user asked for. If she did so outside the editor, as with Next, it need not wait.
+ */
+export const isInUse = (view: EditorView, isRequested: boolean): boolean => {
+  const activity = view.plugin(userActivity);
+  if (view.hasFocus) return true;
+  if (activity === null || (isRequested && activity.hasMovedOn)) return false;
+  return readClock() - activity.touchedAtMillis < HANDS_OFF_MILLIS;
+};
