@@ -10,7 +10,7 @@ export const PAYLOAD_ID = 'payload';
 export interface BundleParts {
   readonly entry: string;
   readonly shared: readonly string[];
-  /** The further files of each built-in protocol, `CUSTOM`, `SANDBOX`, `COMPARISONS`, `SLIDE_BLOCKS` and `rolePlayPart`. */
+  /** The further files of each built-in protocol, `CUSTOM`, `SANDBOX`, `EDITOR`, `COMPARISONS`, `SLIDE_BLOCKS` and `rolePlayPart`. */
   readonly protocols: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -19,6 +19,9 @@ export const CUSTOM = '*';
 
 /** Stands for the sandbox, which runs a protocol from a link. */
 export const SANDBOX = ':sandbox';
+
+/** Stands for the pane that shows such a protocol's code. It has no type checker, which is several times as large as the rest of the file. */
+export const EDITOR = ':editor';
 
 /** Stands for the page that compares protocols. */
 export const COMPARISONS = ':compare';
@@ -35,8 +38,9 @@ export interface Manifest {
   readonly loader: { readonly code: string; readonly hash: string };
   readonly page: BundleParts;
   readonly worker: BundleParts;
-  /** The licences of what an exported file can contain. */
+  /** The licences of what an exported file without `EDITOR` can contain. */
   readonly notices: string;
+  readonly noticesWithEditor: string;
 }
 
 /** Built ES modules by file name. */

@@ -5,6 +5,7 @@ import {
   type BundleParts,
   COMPARISONS,
   CUSTOM,
+  EDITOR,
   MANIFEST_PATH,
   type Manifest,
   PAYLOAD_ID,
@@ -71,13 +72,13 @@ const customElement = async (
 
 /** Returns one HTML file that plays a run or a lecture without a server, and has its protocols' stories and free play. */
 export const exportHtml = async (source: ExportSource, opening: Opening): Promise<string> => {
-  const { loader, notices, page, worker }: Manifest = JSON.parse(
+  const { loader, notices, noticesWithEditor, page, worker }: Manifest = JSON.parse(
     strFromU8(await source.read(MANIFEST_PATH)),
   );
   const { hasComparisons, protocols, rolePlays = [], slides, title } = opening;
   const sources = protocols.flatMap((id) => sourceOf(id) ?? []);
   const ids = [
-    ...(sources.length > 0 ? [SANDBOX] : []),
+    ...(sources.length > 0 ? [SANDBOX, EDITOR] : []),
     ...protocols.map((id) =>
       source.custom?.catalogue.some((each) => each.id === id) ? CUSTOM : id,
     ),
@@ -98,7 +99,7 @@ export const exportHtml = async (source: ExportSource, opening: Opening): Promis
     workerEntry: worker.entry,
     workerModules,
     css: await readCss(source, filesOf(page, ids)),
-    notices,
+    notices: ids.includes(EDITOR) ? noticesWithEditor : notices,
   };
   const scriptSources = `'${loader.hash}' blob:${custom ? ' data:' : ''}${sources.length > 0 ? " 'wasm-unsafe-eval'" : ''}`;
   // Apart from the title, the author's text is only in the payload, where the HTML parser cannot see it.
