@@ -51,7 +51,7 @@ test('a link with code has States, What if, a search and Present', async ({ page
 test('the keyboard breaks its cluster and reaches its code, and axe finds no fault', async ({
   page,
 }) => {
-  await openLink(page, starter('free-play?t=1'));
+  await openLink(page, starter('free-play?t=1&editor=closed'));
   await activate(button(page, 'Partition'));
   await expect(page.getByRole('menuitem', { name: /^Isolate the primary/ })).toBeFocused();
   await page.keyboard.press('Enter');
@@ -159,7 +159,6 @@ export default defineProtocol({ id: 'store', initialState: () => ({}), states: {
     await button(page, /^Undo/).click();
     await expect(error).toBeHidden();
     await expect(stageOf(page)).toContainText('idle');
-    await button(page, 'Code').click();
     await expect(page.getByRole('textbox', { name: 'Your code' })).toContainText('repeat(60)');
   });
 

@@ -83,8 +83,6 @@ test('the starter breaks, Run replays the partition on its fix, Undo returns, an
   const reader = await browser.newPage();
   await reader.goto(await link.inputValue());
   await expect(harmOf(reader)).toContainText('Two primaries');
-  await expect(paneOf(reader)).toHaveCount(0);
-  await button(reader, 'Code').click();
   expect(await download(reader)).toBe(STARTER);
   await reader.close();
 
@@ -356,6 +354,5 @@ test('a link whose invariant writes to shared data opens with its error, and wit
   await expect(page.getByText(/outside functions/).first()).toBeVisible({ timeout: 60_000 });
   await expect(stageOf(page)).toBeVisible();
   await expect(harmOf(page)).toHaveCount(0);
-  await button(page, 'Code').click();
   expect(await download(page)).toBe(source);
 });

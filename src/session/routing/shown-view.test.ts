@@ -30,6 +30,7 @@ const LINKED: readonly Field[] = [
   'compared',
   'setupChange',
   'linkedDrawers',
+  'linkedEditor',
   'dial',
   'openedAtMicros',
 ];

@@ -2,13 +2,15 @@ import type { EditorView } from '@codemirror/view';
 import type { StoreApi } from 'zustand';
 import { recordNameError } from '../../../session/own/code-status.ts';
 import type { EditorState } from '../../../session/own/editor.ts';
+import { hasAudience } from '../../../session/page/layout.ts';
 import { whenSettled } from '../../../ui/when-idle.ts';
 import type { TypeConnection } from '../../editor/type-connection.ts';
 import { checkTypes } from '../../editor/type-support.ts';
 
 /**
  * Checks all code that runs, and records an unknown name in it for the verdicts. The type checker is large, so its
- * first use waits until the page has loaded and is idle. Returns a function that stops.
+ * first use waits until the page has loaded and is idle, and a presentation or an embed starts it only for editing.
+ * Returns a function that stops.
  */
 export const checkNames = (
   store: StoreApi<EditorState>,
@@ -18,7 +20,7 @@ export const checkNames = (
   let isStopped = false;
   const check = async (): Promise<void> => {
     if (!checker.isStarted()) await whenSettled();
-    if (isStopped) return;
+    if (isStopped || (hasAudience() && !checker.isStarted())) return;
     const { ran } = store.getState();
     const errors = checker.findErrors(ran);
     checkTypes(view);

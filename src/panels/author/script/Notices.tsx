@@ -13,8 +13,9 @@ const ScaleTimeouts = lazyComponent(
 /** Shows the notices about the link or file that was just opened, until they are dismissed. */
 export const Notices = () => {
   const mistakes = useSession(({ run }) => run?.protocol.mistakes);
+  const isCodeInView = useIsCodeInView();
   // The code pane shows these at their lines.
-  const inPane = (useIsCodeInView() && mistakes) || [];
+  const inPane = (isCodeInView && mistakes) || [];
   const notices = useSession((state) => state.notices).filter(
     (notice) => !inPane.some(({ message }) => notice.endsWith(message)),
   );
@@ -28,6 +29,7 @@ export const Notices = () => {
       className={styles['notices']}
       data-seeking={isSeeking}
       data-asking={isNearQuestion}
+      data-code={isCodeInView}
       aria-label="About this link or file"
     >
       <Status>{notices.join(' ')}</Status>

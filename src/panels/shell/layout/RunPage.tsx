@@ -1,7 +1,7 @@
 import { partnerOf } from '../../../session/branches/branches.ts';
 import { useSession } from '../../../session/store.ts';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
-import { useArrangement, useIsLow, useIsUpright } from '../../common/use-arrangement.ts';
+import { useArrangement, useHasWideLayout } from '../../common/use-arrangement.ts';
 import { PhoneLayout } from './PhoneLayout.tsx';
 import type { LayoutProps } from './run-parts.tsx';
 import { WideLayout } from './WideLayout.tsx';
@@ -14,9 +14,7 @@ const PairLayout = lazyComponent(
 /** The simulator, in the layout that suits the window. */
 export const RunPage = (props: LayoutProps) => {
   const arrangement = useArrangement();
-  const isUpright = useIsUpright();
-  const isLowSlide = useIsLow() && props.mode === 'presenting';
-  const isWide = props.mode === 'full' ? arrangement === 'wide' : !isUpright && !isLowSlide;
+  const isWide = useHasWideLayout();
   const isPair = useSession(({ run, tree }) => run !== null && partnerOf(tree) !== undefined);
   if (isPair) return <PairLayout {...props} isWide={isWide} />;
   return isWide ? (

@@ -1,6 +1,8 @@
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
+import { showInColumn } from '../../../session/page/side-view.ts';
 import { step } from '../../../session/page/step-key.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { useHasCode, useIsCodeInView } from '../../common/use-code.ts';
 import { InvitationSlot } from '../../run/moments/RulerSlot.tsx';
 import { PresentButtons } from '../../run/playback/Presentation.tsx';
 import { PlayButton } from '../../run/playback/playback-controls.tsx';
@@ -9,6 +11,28 @@ import { PictureSwitch } from './PictureSwitch.tsx';
 import styles from './PlayerBar.module.css';
 
 const LABELS = { both: 'Both', stage: 'Cluster', side: 'Figure' } as const;
+const LABELS_WITH_CODE = { ...LABELS, side: 'Code' } as const;
+
+const showCode = (): void => {
+  showInColumn('code');
+  if (usePageLayout.getState().pictures === 'stage') pageLayout.showPictures('both');
+};
+
+/** Switches the column between the code and the side view, which has States. */
+const CodeSwitch = () => {
+  const isInView = useIsCodeInView();
+  return (
+    <div className={styles['buttons']}>
+      <Button
+        look="bare"
+        tip={isInView ? 'Show States and the other views' : 'Follow the run in its code'}
+        onClick={isInView ? () => showInColumn('side-view') : showCode}
+      >
+        {isInView ? 'Hide code' : 'Show code'}
+      </Button>
+    </div>
+  );
+};
 
 interface PlayerBarProps extends Pick<LayoutProps, 'mode'> {
   /** Shows Back and Next in place of the run's controls, for a slide without a caption. */
@@ -18,11 +42,16 @@ interface PlayerBarProps extends Pick<LayoutProps, 'mode'> {
 /** Takes the place of the time bar. An embed has room for only one row, so its bar also holds the toolbar. */
 export const PlayerBar = ({ hasSteps, mode }: PlayerBarProps) => {
   const pictures = usePageLayout((state) => state.pictures);
+  const hasCode = useHasCode();
+  const labels = usePageLayout(({ occupant }) =>
+    hasCode && occupant === 'code' ? LABELS_WITH_CODE : LABELS,
+  );
   if (mode === 'embedded')
     return (
       <footer className={styles['embedded']}>
         <PlayButton />
         <ToolSlot />
+        {hasCode && <CodeSwitch />}
         <VerdictSlot form="chip" />
       </footer>
     );
@@ -42,7 +71,8 @@ export const PlayerBar = ({ hasSteps, mode }: PlayerBarProps) => {
           <InvitationSlot />
         </>
       )}
-      <PictureSwitch labels={LABELS} shown={pictures} onChange={pageLayout.showPictures} />
+      {hasCode && <CodeSwitch />}
+      <PictureSwitch labels={labels} shown={pictures} onChange={pageLayout.showPictures} />
       <PresentButtons />
     </footer>
   );
