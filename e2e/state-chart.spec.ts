@@ -40,7 +40,7 @@ test('the running machine shows a selected server’s last step, and an observer
   await openLink(page, '#/raft/free-play?t=1&tab=states');
   await page.locator('[data-in=follower]').first().click();
   const step = page.getByRole('group', { name: /^Last step of n/ });
-  await expect(step).toContainText(/appendEntries from n.*isIdleHeartbeat.*acknowledgeHeartbeat/);
+  await expect(step).toContainText(/appendEntries from n.*Guard.*Actions/);
   await step.getByRole('button', { name: 'Show pseudocode' }).press('Enter');
   await expect(page.locator('[data-chosen]')).toBeVisible();
   await page.getByRole('tab', { name: 'States', exact: true }).click();

@@ -9,7 +9,8 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { loadVariableReader } from '../variables/load-reader.ts';
 import { narrateStep } from './describe-step.ts';
-import { findNextStep, followNotableSteps, isNotableFor, statesAround } from './notable-steps.ts';
+import { findNextStep, followSteps } from './find-step.ts';
+import { isNotableFor, statesAround } from './notable-steps.ts';
 
 const EVENTS_BETWEEN_SEEKS = 40;
 
@@ -43,7 +44,7 @@ export const tests: SharedTests = (protocol) => {
             const node = run.world.node(id);
             if (node.status === 'down' || node.status === 'removed' || node.state.context === null)
               continue;
-            if (!followers.has(id)) followers.set(id, followNotableSteps(run, reader, id));
+            if (!followers.has(id)) followers.set(id, followSteps(run, isNotableFor(reader, id)));
             const step = followers.get(id)();
             if (step === null || (step.index < index && lastSeen.get(id) === node.state)) continue;
             const now = textsOf(node.state);

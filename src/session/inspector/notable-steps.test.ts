@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { defineProtocol, ms } from '../../kit/index.ts';
 import { createVariableReader } from '../../narration/variables.ts';
 import { Run } from '../../sim/run/run.ts';
-import { changesVariable, findPreviousStep } from './notable-steps.ts';
+import { findPreviousStep } from './find-step.ts';
+import { changesVariable } from './notable-steps.ts';
 
 const protocol = defineProtocol({
   id: 'ticks',

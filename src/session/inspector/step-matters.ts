@@ -5,13 +5,8 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { describeProgress } from './describe-step.ts';
-import {
-  changesState,
-  findRecentStep,
-  isNotableEffect,
-  receivesNews,
-  type StepTest,
-} from './notable-steps.ts';
+import { findRecentStep, type StepTest } from './find-step.ts';
+import { changesState, isNotableEffect, receivesNews } from './notable-steps.ts';
 
 /** The same input after a longer time is no repetition. */
 const REPETITION_MICROS = seconds(3);

@@ -1,7 +1,7 @@
 import type { AnyEffect } from '../../sim/machine/effect.ts';
 import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { EVENTS_LOOKED_BACK } from './notable-steps.ts';
+import { EVENTS_LOOKED_BACK } from './find-step.ts';
 
 const isSentAs = (effect: AnyEffect, { message, to }: MessageInFlight): boolean =>
   effect.kind === 'send'

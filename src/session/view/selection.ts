@@ -1,4 +1,4 @@
-import type { MessageId, NodeId } from '../../sim/data/identifiers.ts';
+import { isServerId, type MessageId, type NodeId } from '../../sim/data/identifiers.ts';
 
 /** The selected node, message, link or event. */
 export type Selection =
@@ -16,3 +16,10 @@ export const inspectedOf = (state: {
   readonly selection: Selection | null;
   readonly isInspecting: boolean;
 }): Selection | null => (state.isInspecting ? state.selection : null);
+
+/** Returns the selected server, or null if something else or nothing is selected. */
+export const selectedServerOf = ({
+  selection,
+}: {
+  readonly selection: Selection | null;
+}): NodeId | null => (selection?.kind === 'node' && isServerId(selection.id) ? selection.id : null);

@@ -1,13 +1,21 @@
-import { Fragment, useMemo } from 'react';
+import { Fragment, useCallback, useMemo } from 'react';
 import type { Listing } from '../../../kit/algorithm/listing.ts';
 import type { Chart, RunningChart } from '../../../kit/statechart/load-charts.ts';
+import type { VariableReader } from '../../../narration/variables.ts';
+import { narrateStep } from '../../../session/inspector/describe-step.ts';
+import { isCrash } from '../../../session/inspector/notable-steps.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
-import { isServerId } from '../../../sim/data/identifiers.ts';
+import { loadVariableReader } from '../../../session/variables/load-reader.ts';
+import { selectedServerOf } from '../../../session/view/selection.ts';
+import type { NodeId } from '../../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { Prose } from '../../common/Prose.tsx';
+import { useAsync } from '../../common/use-async.ts';
+import { useShownStep } from '../../common/use-shown-step.ts';
 import { lineOfStep } from './edge-line.ts';
-import { describeStep, lastStepOf } from './running-machine.ts';
+import { describeTransition } from './running-machine.ts';
 import styles from './States.module.css';
 import { openerOf } from './use-listing.ts';
 
@@ -17,13 +25,24 @@ interface ChartFooterProps {
   readonly listing: Listing;
 }
 
-const Step = ({
-  run,
-  chart,
-  listing,
-  record,
-}: ChartFooterProps & { readonly chart: RunningChart; readonly record: EventRecord }) => {
-  const { heading, rows } = useMemo(() => describeStep(run, chart, record), [run, chart, record]);
+interface StepProps extends ChartFooterProps {
+  readonly chart: RunningChart;
+  readonly reader: VariableReader;
+  readonly record: EventRecord;
+}
+
+/** A step in the sentence of the server's panel. The code's strip has the guards of a machine written in the page. */
+const Sentence = ({ reader, record }: StepProps) => (
+  <div>
+    <Prose text={useMemo(() => narrateStep(reader, record), [reader, record])} />
+  </div>
+);
+
+const Transition = ({ run, chart, listing, record }: StepProps) => {
+  const { heading, rows } = useMemo(
+    () => describeTransition(run, chart, record),
+    [run, chart, record],
+  );
   const open = openerOf(lineOfStep(listing, record));
   return (
     <>
@@ -47,6 +66,27 @@ const Step = ({
   );
 };
 
+/** The step that the server's panel shows. */
+const LastStep = ({
+  server,
+  ...props
+}: Omit<StepProps, 'reader' | 'record'> & { readonly server: NodeId }) => {
+  const { run } = props;
+  const { protocol } = run;
+  const { value: reader = null } = useAsync(
+    useCallback(() => loadVariableReader(protocol), [protocol]),
+  );
+  const record = useShownStep(run, reader, server);
+  const Step = protocol.code || (record && isCrash(record)) ? Sentence : Transition;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
+    <div className={styles['step']} role="group" aria-label={`Last step of ${server}`} tabIndex={0}>
+      {reader && record && <Step {...props} reader={reader} record={record} />}
+      {reader && !record && <p>{server} has handled no event recently.</p>}
+    </div>
+  );
+};
+
 /** Says whether a chart runs or only observes. Under one that runs, it shows the selected server's last step. */
 export const ChartFooter = ({
   run,
@@ -56,9 +96,7 @@ export const ChartFooter = ({
 }: ChartFooterProps & { readonly charts: readonly Chart[] }) => {
   const { store } = useOwnSession();
   const running = charts.findIndex((each) => !('read' in each));
-  const server = useSession(({ selection }) =>
-    selection?.kind === 'node' && isServerId(selection.id) ? selection.id : null,
-  );
+  const server = useSession(selectedServerOf);
   if ('read' in chart)
     return (
       <p className={styles['footer']}>
@@ -79,15 +117,5 @@ export const ChartFooter = ({
         <span>Select a token for its last step.</span>
       </p>
     );
-  const record = lastStepOf(run, server);
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
-    <div className={styles['step']} role="group" aria-label={`Last step of ${server}`} tabIndex={0}>
-      {record ? (
-        <Step run={run} chart={chart} listing={listing} record={record} />
-      ) : (
-        <p>{server} has handled no event recently.</p>
-      )}
-    </div>
-  );
+  return <LastStep run={run} chart={chart} listing={listing} server={server} />;
 };

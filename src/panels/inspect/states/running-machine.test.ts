@@ -2,14 +2,20 @@ import { expect, it } from 'vitest';
 import { loadCharts } from '../../../kit/statechart/load-charts.ts';
 import { paxos } from '../../../protocols/paxos/index.ts';
 import { raft } from '../../../protocols/raft/index.ts';
+import { createStepChooser } from '../../../session/follow/choose-step.ts';
+import { loadVariableReader } from '../../../session/variables/load-reader.ts';
 import { Run } from '../../../sim/run/run.ts';
 import { chartGraph, edgeText } from './chart-graph.ts';
 import { fitChart, layoutChart } from './chart-layout.ts';
 import { currentLabels, findInstance, instancesAt, lastEdge } from './chart-view.ts';
-import { describeStep, lastStepOf, machineTokens } from './running-machine.ts';
+import { describeTransition, machineTokens } from './running-machine.ts';
 
 const charts = await loadCharts(raft);
 const [chart] = charts;
+const reader = await loadVariableReader(raft);
+
+const lastStepOf = (run, node) =>
+  createStepChooser(run, reader, node).choose({ isPlaying: false, hasAside: false });
 
 const playUntil = (isDone, script = [], parameters = {}) => {
   const run = Run.start(raft, {
@@ -41,7 +47,7 @@ it('draws Raft as Figure 4, with a label on the candidate’s loop', () => {
 
 it('shows the event, guards and actions that made a leader', () => {
   const { node, run } = playUntil(({ role }) => role === 'leader');
-  expect(describeStep(run, chart, lastStepOf(run, node))).toEqual({
+  expect(describeTransition(run, chart, lastStepOf(run, node))).toEqual({
     heading: `${node}: candidate → leader (receives votes from majority of servers)`,
     rows: [
       ['Event', expect.stringMatching(/^requestVoteResponse from n\d$/)],
@@ -85,7 +91,9 @@ it('labels an arrow with the cause for which a server took it', () => {
   expect(currentLabels(chartGraph(chart.machine), machineTokens(run, chart))[0]).toEqual([
     'wins pre-vote',
   ]);
-  expect(describeStep(run, chart, lastStepOf(run, node)).heading).toContain('(wins pre-vote)');
+  expect(describeTransition(run, chart, lastStepOf(run, node)).heading).toContain(
+    '(wins pre-vote)',
+  );
 });
 
 it('gives the released machine labelled arrows, and none from leader to candidate', () => {

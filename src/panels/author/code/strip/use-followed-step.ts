@@ -1,0 +1,28 @@
+import { useMemo } from 'react';
+import { createVariableReader } from '../../../../narration/variables.ts';
+import type { Following } from '../../../../session/follow/followed-step.ts';
+import { changesServer } from '../../../../session/follow/step-changes.ts';
+import { useSession } from '../../../../session/store.ts';
+import { useIsAsking } from '../../../../session/story/use-is-asking.ts';
+import { selectedServerOf } from '../../../../session/view/selection.ts';
+import { useShownRun } from '../../../common/use-shown-run.ts';
+import { useShownStep } from '../../../common/use-shown-step.ts';
+
+/**
+ * Returns the step that the code follows, and renders again whenever the panels do.
+ * @param isEdited whether the editor's text differs from the code on the stage
+ */
+export const useFollowedStep = (isEdited: boolean): Following => {
+  const run = useShownRun();
+  const server = useSession(selectedServerOf);
+  const isRequested = useSession(({ mode }) => mode !== 'playing');
+  // The marks would answer the question.
+  const isAsking = useIsAsking();
+  const protocol = run?.protocol.code && !isEdited && !isAsking ? run.protocol : null;
+  const reader = useMemo(() => protocol && createVariableReader(protocol), [protocol]);
+  const record = useShownStep(run, reader, server);
+  const isChange = useMemo(() => record !== null && changesServer(record), [record]);
+  if (!run?.protocol.code) return { status: 'none' };
+  if (isAsking || isEdited) return { status: isAsking ? 'asking' : 'edited' };
+  return { status: 'following', run, record, server, isRequested, isChange };
+};

@@ -1,0 +1,65 @@
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import type { VariableReader } from '../../narration/variables.ts';
+import { createStepChooser, type StepChooser } from '../../session/follow/choose-step.ts';
+import { type HeldStep, HOLD_MILLIS, holdStep } from '../../session/follow/hold-step.ts';
+import { findDistantStep } from '../../session/inspector/distant-step.ts';
+import { EVENTS_LOOKED_BACK } from '../../session/inspector/find-step.ts';
+import { useOwnSession, useSession } from '../../session/store.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { useAsync } from './use-async.ts';
+
+/** Searches the events that are too old for a render, if the recent ones have no step to show. */
+const useDistantStep = (
+  run: Run | null,
+  chooser: StepChooser | null,
+  isPaused: boolean,
+): EventRecord | null => {
+  const isNeeded = run && isPaused && chooser?.isIdle();
+  const end = isNeeded ? Math.max(0, run.eventCount - EVENTS_LOOKED_BACK) : 0;
+  const revision = run?.records.revision ?? 0;
+  const find = useCallback(
+    async (signal: AbortSignal) =>
+      run && chooser && findDistantStep(run, chooser.isShown, { end, revision }, signal),
+    [chooser, end, revision, run],
+  );
+  return useAsync(find).value ?? null;
+};
+
+/**
+ * Returns the step to show for a node, or with null for the whole cluster. During Play, each stays long enough to be read.
+ * Without a run or its reader, it returns null.
+ */
+export const useShownStep = (
+  run: Run | null,
+  reader: VariableReader | null,
+  node: NodeId | null,
+): EventRecord | null => {
+  const { playback } = useOwnSession();
+  const mode = useSession((state) => state.mode);
+  const hasAside = useSession(({ aside }) => aside !== null);
+  const chooser = useMemo(
+    () => run && reader && createStepChooser(run, reader, node),
+    [run, reader, node],
+  );
+  const distant = useDistantStep(run, chooser, mode === 'paused');
+  const [before, setHeld] = useState<HeldStep | null>(null);
+  const held =
+    run &&
+    chooser &&
+    holdStep(run, chooser, before, {
+      distant,
+      hasAside,
+      isGliding: playback.isDriven(),
+      isOfNode: node !== null,
+      isPlaying: mode === 'playing',
+    });
+  if (held !== before) setHeld(held);
+  useEffect(() => {
+    if (held === null || held.isRead) return undefined;
+    const timer = setTimeout(() => setHeld({ ...held, isRead: true }), HOLD_MILLIS);
+    return () => clearTimeout(timer);
+  }, [held]);
+  return held?.record ?? null;
+};

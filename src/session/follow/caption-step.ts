@@ -1,0 +1,77 @@
+/* Finds the server's step that the caption describes. */
+import { triggerOf } from '../../kit/algorithm/follow.ts';
+import { currentOutcome, type Stop, shownEpisode, stepOf } from '../../narration/index.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { storyPositionOf } from '../story/story-state.ts';
+import { changesServer } from './step-changes.ts';
+
+/** Returns whether an event is a server's step: its start, a message, a timer or a change of members. */
+export const isServerStep = (record: EventRecord): boolean => triggerOf(record) !== null;
+
+/** Returns the run's last event if that is a server's step at this very instant. */
+export const stepJustTaken = ({ eventCount, nowMicros, records }: Run): EventRecord | null => {
+  const record = eventCount > 0 ? records.at(eventCount - 1) : undefined;
+  return record?.atMicros === nowMicros && isServerStep(record) ? record : null;
+};
+
+/** Returns the step at an event. A reply that reaches a client, or a finished disk write, leads back to the step that caused it. */
+const stepBehind = (run: Run, index: number): EventRecord | null => {
+  const record = index >= 0 && index < run.eventCount ? run.records.at(index) : undefined;
+  if (record === undefined || isServerStep(record)) return record ?? null;
+  return record.kind === 'deliver' || record.kind === 'diskDone'
+    ? stepBehind(run, record.cause)
+    : null;
+};
+
+/** Returns the step of a move by hand. Its caption begins with the first, except that Deliver all gives the result. */
+const stepOfMove = (run: Run, action: EventRecord): EventRecord | null => {
+  const events = [...run.records.between(action.index, run.eventCount)];
+  if (action.kind === 'intervention' && action.entry.intervention.kind === 'deliverAll') {
+    const steps = events.filter(isServerStep);
+    return steps.findLast(changesServer) ?? steps.at(-1) ?? null;
+  }
+  const first = events.find((each) => isServerStep(each) || each.kind === 'deliver');
+  return first ? stepBehind(run, first.index) : null;
+};
+
+const stepOfStop = (run: Run, stop: Stop): EventRecord | null => {
+  const episode = shownEpisode(run);
+  if (episode?.isMove && episode.firstAction && stop.kind !== 'violated')
+    return stepOfMove(run, episode.firstAction);
+  const { action, arrival, ending, event, kind, node, subject } = stepOf(stop);
+  if (action) return null;
+  // An ending's own event is merely the last before its time.
+  if (ending) return stepBehind(run, ending.claims[0]?.request?.completedByEvent ?? -1);
+  const step = stepBehind(run, arrival?.event ?? event);
+  const isNamed = [node, ...subject.nodes].includes(run.records.at(event)?.node ?? '');
+  return arrival || kind === 'violated' || isNamed ? step : null;
+};
+
+/** What the caption says about a step. */
+export interface CaptionStep {
+  /** The step that it describes, if that is a single one. */
+  readonly record: EventRecord | null;
+  /** The server that a story's written caption is about. */
+  readonly server: NodeId | null;
+  /** Whether it describes the arrival or loss of a message that the user has delayed or duplicated. */
+  readonly isArrival?: boolean;
+}
+
+/**
+ * Returns the step that the caption of a paused run describes, or null between two stops.
+ * @param hasAside whether an answer has replaced the caption, as after the arrows have gone to a step
+ */
+export const captionStepOf = (run: Run, hasAside: boolean): CaptionStep | null => {
+  if (hasAside) return { record: stepJustTaken(run), server: null };
+  const outcome = currentOutcome(run);
+  const isAtOutcome = outcome?.atMicros === run.nowMicros || (outcome && run.world.isByHand);
+  const record = isAtOutcome ? stepOfStop(run, outcome) : null;
+  const position = storyPositionOf(run);
+  if (!position?.isAtStop)
+    return isAtOutcome ? { record, server: null, isArrival: outcome.arrival !== undefined } : null;
+  const servers = position.stops[position.index]?.subject?.nodes.filter(isServerId) ?? [];
+  const isAboutIt = servers.length === 0 || servers.includes(record?.node ?? '');
+  return { record: isAboutIt ? record : null, server: servers[0] ?? null };
+};

@@ -1,0 +1,111 @@
+/* Chooses the step that the code's strip, a node's panel, States and Algorithm show. */
+import { isSetupEntry } from '../../narration/setup.ts';
+import type { VariableReader } from '../../narration/variables.ts';
+import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { findRecentStep, followSteps, type StepTest } from '../inspector/find-step.ts';
+import { isCrash, isNotableFor } from '../inspector/notable-steps.ts';
+import { mattersIn } from '../inspector/step-matters.ts';
+import { captionStepOf, isServerStep, stepJustTaken } from './caption-step.ts';
+import { changesServer, changesStateValue } from './step-changes.ts';
+
+/** Play looks at most this many events back for a step that has changed something. */
+const EVENTS_FOR_PLAY = 200;
+
+/** The state of the page in which a step is chosen. */
+export interface StepView {
+  readonly isPlaying: boolean;
+  /** Whether an answer has replaced the caption. */
+  readonly hasAside: boolean;
+  /** The step that Play has shown last. */
+  readonly held?: EventRecord | null;
+  /** The result of a search with `isShown` among the older events. */
+  readonly distant?: EventRecord | null;
+}
+
+/** Chooses steps of one run, for one node or for any server. It reads each event once. */
+export interface StepChooser {
+  readonly choose: (view: StepView) => EventRecord | null;
+  /** Tests whether a step is worth showing after its own instant. */
+  readonly isShown: StepTest;
+  /** Returns whether none of the recent events passes `isShown`. */
+  readonly isIdle: () => boolean;
+}
+
+/** Returns a test for a server's steps and its crash, or with null for the steps of any server. */
+export const isStepOf =
+  (server: NodeId | null): StepTest =>
+  (record) =>
+    server === null
+      ? isServerStep(record)
+      : record.node === server && (isServerStep(record) || isCrash(record));
+
+/** Returns the index of the last action that has happened, or -1. An earlier step would seem to be its effect. */
+export const lastActionIndexOf = ({ eventCount, interventions }: Run): number =>
+  interventions.findLast(
+    ({ entry, index, skipped }) =>
+      index < eventCount && skipped === undefined && !isSetupEntry(entry),
+  )?.index ?? -1;
+
+/** A built-in protocol's node shows its step of this very instant, or else the last that mattered. */
+const createNotableChooser = (run: Run, reader: VariableReader, node: NodeId): StepChooser => {
+  const [isNotable, matters] = [isNotableFor(reader, node), mattersIn(run, reader)];
+  const isShown: StepTest = (record) => isNotable(record) && matters(record);
+  const [findLast, findShown] = [followSteps(run, isNotable), followSteps(run, isShown)];
+  return {
+    isShown,
+    isIdle: () => findShown() === null,
+    choose({ distant = null, isPlaying }) {
+      const [last, taken] = [findLast(), stepJustTaken(run)];
+      if (!isPlaying && last?.atMicros === run.nowMicros) return last;
+      // A periodic timer can share its instant with any link, but nobody stops at a heartbeat by chance.
+      if (!isPlaying && taken?.node === node && taken.kind === 'deliver') return taken;
+      const found = findShown() ?? distant;
+      // Any step says more than the first start.
+      const isWeak = found === null || (found.kind === 'start' && found.incarnation === 0);
+      return isWeak ? (last ?? found) : found;
+    },
+  };
+};
+
+/** The author of code in the page needs every step, also a routine or an ignored one. */
+const createCodeChooser = (run: Run, server: NodeId | null): StepChooser => {
+  const isShown = isStepOf(server);
+  const findLast = followSteps(run, isShown);
+  const findChange = (start: number): EventRecord | null => {
+    const { eventCount } = run;
+    const first = Math.max(start, eventCount - EVENTS_FOR_PLAY);
+    const find = (changes: StepTest) =>
+      findRecentStep(run, (each) => isShown(each) && changes(each), eventCount, first);
+    return find(changesStateValue) ?? find(changesServer);
+  };
+  return {
+    isShown,
+    isIdle: () => server !== null && findLast() === null,
+    choose({ distant = null, hasAside, held, isPlaying }) {
+      const start = server === null ? lastActionIndexOf(run) + 1 : 0;
+      const last = findLast() ?? distant;
+      const latest = last && last.index >= start ? last : null;
+      if (isPlaying) {
+        if (latest && isCrash(latest)) return latest;
+        return findChange(Math.max(start, held ? held.index + 1 : 0)) ?? latest;
+      }
+      const caption = server === null ? captionStepOf(run, hasAside) : null;
+      if (caption?.record) return caption.record;
+      const named =
+        caption?.server && findRecentStep(run, isStepOf(caption.server), run.eventCount, start);
+      return named || latest;
+    },
+  };
+};
+
+/** Creates the chooser for a node. With null it follows the caption, or else the latest step since the last action. */
+export const createStepChooser = (
+  run: Run,
+  reader: VariableReader,
+  node: NodeId | null,
+): StepChooser =>
+  node === null || (run.protocol.code && isServerId(node))
+    ? createCodeChooser(run, node)
+    : createNotableChooser(run, reader, node);

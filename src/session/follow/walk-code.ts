@@ -1,0 +1,81 @@
+/* Moves the page through the steps of the code, for the strip's arrows and the editor's gutter. */
+import { createVariableReader } from '../../narration/variables.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { narrateStep } from '../inspector/describe-step.ts';
+import {
+  findNextStep,
+  findPreviousStep,
+  type StepSearch,
+  type StepTest,
+} from '../inspector/find-step.ts';
+import { goToStep, searchLimitOf } from '../inspector/walk-steps.ts';
+import { useCodeStatus } from '../own/code-status.ts';
+import { session } from '../store.ts';
+import { formatTime } from '../text/format.ts';
+import { isServerStep } from './caption-step.ts';
+import { isStepOf } from './choose-step.ts';
+import type { FollowedStep } from './followed-step.ts';
+
+const narrate = ({ protocol }: Run, record: EventRecord): string =>
+  narrateStep(createVariableReader(protocol), record);
+
+/** Goes to the step before the followed one, even if that is routine or ignored. */
+export const goToStepBefore = ({ record, run, server }: FollowedStep): void =>
+  goToStep(
+    session,
+    (each) => findPreviousStep(each, isStepOf(server), record?.index ?? each.eventCount),
+    (found) => (found ? narrate(run, found) : `${server ?? 'The cluster'} has no earlier step.`),
+  );
+
+/** Goes to the step after the followed one. That can lie in the past, because a caption may describe an earlier step. */
+export const goToStepAfter = ({ record, run, server }: FollowedStep): void => {
+  const { limit, untilMicros } = searchLimitOf(session);
+  const isStep = isStepOf(server);
+  function* find(each: Run): StepSearch {
+    const start = record ? record.index + 1 : each.eventCount;
+    for (const past of each.records.between(start, each.eventCount)) if (isStep(past)) return past;
+    return yield* findNextStep(each, isStep, untilMicros);
+  }
+  goToStep(session, find, (found) =>
+    found
+      ? narrate(run, found)
+      : `${server ? `${server} takes no` : 'No server takes a'} step ${limit}.`,
+  );
+};
+
+/** Removes a caption at the next edit of the code, after which the line that it names may be another. */
+const dismissAtEdit = (caption: string): void => {
+  const stop = useCodeStatus.subscribe(({ editedCode }) => {
+    if (editedCode === null) return;
+    stop();
+    if (session.store.getState().aside === caption) session.store.setState({ aside: null });
+  });
+};
+
+/**
+ * Goes to the next step in which any server runs a line of the code, or else to the last.
+ * @param runsLine tests a server's step, which may be one of a copy of the run
+ */
+export const goToLineRun = (line: number, runsLine: StepTest): void => {
+  const { limit, untilMicros } = searchLimitOf(session);
+  const matches: StepTest = (record) => isServerStep(record) && runsLine(record);
+  let isEarlier = false;
+  function* find(run: Run): StepSearch {
+    const later = yield* findNextStep(run, matches, untilMicros);
+    isEarlier = later === null;
+    return later ?? (yield* findPreviousStep(run, matches, run.eventCount));
+  }
+  const captionOf = (record: EventRecord | null): string => {
+    if (record === null) return `Line ${line} has not run so far, and does not run ${limit}.`;
+    return isEarlier
+      ? `Line ${line} does not run again ${limit}. ${record.node} ran it last, at ${formatTime(record.atMicros)}.`
+      : `${record.node} runs line ${line}.`;
+  };
+  session.select(null);
+  goToStep(session, find, (record) => {
+    const caption = captionOf(record);
+    dismissAtEdit(caption);
+    return caption;
+  });
+};
