@@ -1,9 +1,17 @@
 /* Finds the server's step that the caption describes. */
 import { triggerOf } from '../../kit/algorithm/follow.ts';
-import { currentOutcome, type Stop, shownEpisode, stepOf } from '../../narration/index.ts';
+import {
+  captionOf,
+  currentOutcome,
+  hasHappened,
+  outcomesOf,
+  type Stop,
+  shownEpisode,
+} from '../../narration/index.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
+import { sentencesOf } from '../../text/prose.ts';
 import { storyPositionOf } from '../story/story-state.ts';
 import { changesServer } from './step-changes.ts';
 
@@ -29,8 +37,15 @@ const stepBehind = (run: Run, index: number): EventRecord | null => {
 const stepOfMove = (run: Run, action: EventRecord): EventRecord | null => {
   const events = [...run.records.between(action.index, run.eventCount)];
   if (action.kind === 'intervention' && action.entry.intervention.kind === 'deliverAll') {
-    const steps = events.filter(isServerStep);
-    return steps.findLast(changesServer) ?? steps.at(-1) ?? null;
+    const result = outcomesOf(run).findLast(
+      (each) =>
+        each.event > action.index &&
+        hasHappened(each, run) &&
+        !each.isRoutine &&
+        each.kind !== 'step',
+    );
+    const change = events.findLast((each) => isServerStep(each) && changesServer(each));
+    return (result && stepBehind(run, result.event)) ?? change ?? null;
   }
   const first = events.find((each) => isServerStep(each) || each.kind === 'deliver');
   return first ? stepBehind(run, first.index) : null;
@@ -40,10 +55,17 @@ const stepOfStop = (run: Run, stop: Stop): EventRecord | null => {
   const episode = shownEpisode(run);
   if (episode?.isMove && episode.firstAction && stop.kind !== 'violated')
     return stepOfMove(run, episode.firstAction);
-  const { action, arrival, ending, event, kind, node, subject } = stepOf(stop);
+  const { action, arrival, ending, event, kind, lastStep, node, subject } = stop;
   if (action) return null;
-  // An ending's own event is merely the last before its time.
-  if (ending) return stepBehind(run, ending.claims[0]?.request?.completedByEvent ?? -1);
+  if (ending) {
+    // An ending's caption may leave out its last step, and may recall a reply from before its action.
+    const [sentence] = sentencesOf(lastStep?.text ?? '', []);
+    const isStepTold = lastStep && sentence && captionOf(stop, run).includes(sentence);
+    const reply = ending.claims
+      .map(({ request }) => request?.completedByEvent ?? -1)
+      .find((index) => index >= (episode?.fromEvent ?? 0));
+    return (isStepTold && stepOfStop(run, lastStep)) || stepBehind(run, reply ?? -1);
+  }
   const step = stepBehind(run, arrival?.event ?? event);
   const isNamed = [node, ...subject.nodes].includes(run.records.at(event)?.node ?? '');
   return arrival || kind === 'violated' || isNamed ? step : null;
