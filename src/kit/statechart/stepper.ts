@@ -7,6 +7,7 @@ import {
   createMachine,
   type StateValue,
 } from 'xstate';
+import { mapValues } from '../../sim/data/map-values.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { AnyState, NodeContext, NodeTypes } from '../node/types.ts';
 import { actionExecutor, type Context, schedule, takeDelayedEvent } from './actions.ts';
@@ -28,12 +29,6 @@ interface Configuration {
   /** The event type of each running `after`, by timer. */
   readonly timeouts: ReadonlyMap<string, string>;
 }
-
-const mapValues = <From, To>(
-  record: Readonly<Record<string, From>>,
-  convert: (value: From) => To,
-): Record<string, To> =>
-  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, convert(value)]));
 
 /** Creates the surroundings that XState expects of an actor. Nothing in them runs by itself. */
 const createScope = (timers: ReadonlyMap<string, string>): AnyActorScope => {

@@ -75,10 +75,26 @@ export function update(first: unknown, second?: unknown): unknown {
  * Returns a guard that tests one type of event, or `anyMessage`. It is false for every other event.
  * @example setup({ guards: { isNewer: when(anyMessage, (my, { term }) => term > my.currentTerm) } })
  */
-export const when =
-  <Context extends MachineContext, Event extends EventObject, const Name extends EventName<Event>>(
-    name: Name,
-    test: (my: Readonly<NoInfer<Context>>, event: NoInfer<Named<Event, Name>>) => boolean,
-  ) =>
-  ({ context, event }: { readonly context: Context; readonly event: Event }): boolean =>
-    isNamed(event, name) && test(context, event as never);
+export const when = <
+  Context extends MachineContext,
+  Event extends EventObject,
+  const Name extends EventName<Event>,
+>(
+  name: Name,
+  test: (my: Readonly<NoInfer<Context>>, event: NoInfer<Named<Event, Name>>) => boolean,
+): ((args: { readonly context: Context; readonly event: Event }) => boolean) => {
+  const guard = ({
+    context,
+    event,
+  }: {
+    readonly context: Context;
+    readonly event: Event;
+  }): boolean => isNamed(event, name) && test(context, event as never);
+  return Object.assign(guard, { testedEvent: name });
+};
+
+/** Returns the event that a guard made by `when` tests, if this event is another. Null in every other case. */
+export const missedEventOf = (guard: unknown, event: AnyEventObject): string | null => {
+  const name: unknown = Object(guard).testedEvent;
+  return typeof name === 'string' && !isNamed(event, name) ? name : null;
+};

@@ -7,12 +7,12 @@ import type { AnyDefinition, NodeTypes, StartInput } from '../../kit/node/types.
 import { nodeDescription } from '../../kit/presentation/explain.ts';
 import { defineProtocol } from '../../kit/protocol/define-protocol.ts';
 import { withStateChanges } from '../../kit/statechart/state-changes.ts';
+import { TRACED } from '../../kit/statechart/trace/traced-definition.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { isBuiltIn, protocols } from '../../protocols/index.ts';
 import { idProblem } from '../../protocols/registry.ts';
 import { stampedId } from '../../protocols/stamp.ts';
 import { sum } from '../../sim/data/arithmetic.ts';
-import { WITH_MACHINE } from '../../sim/machine/statechart.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { HAS_PRELUDE } from '../../sim/protocol/protocol-setup.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -55,7 +55,7 @@ const defineRemoteNode = (connection: Connection, id: string, outline: NodeOutli
         const { role: _role, self: _self, ...variables } = steps.initialState(input);
         return variables;
       },
-      ...(statechart && { [WITH_MACHINE]: () => define(true) }),
+      [TRACED]: () => define(true),
       [HAS_PRELUDE]: true,
       [REMOTE]: (local: Interpreter) => steps.interpreter(local, isTraced),
     }) as never;

@@ -96,14 +96,15 @@ export class RemoteSteps {
     return {
       initial: local.initial,
       initialState: this.initialState,
-      start: (state, event = { now: 0, random: 0 }) => this.#step('start', state, event, []),
+      start: (state, event = { now: 0, random: 0 }) =>
+        this.#step(`start ${isTraced}`, state, event, [null, '', isTraced]),
       chart: new Map(
         [...local.chart].map(([role, on]) => [role, new Map(transitionsOf(role, on))]),
       ),
     };
   }
 
-  /** Takes a step. `handler` is empty for a server's start. */
+  /** Takes a step. `handler` is the role, the event type and whether to trace. A server's start has no role. */
   #step(kind: string, before: AnyState, event: EventBase, handler: readonly unknown[]): StepResult {
     const { objects, twins } = this.#connection;
     const twin = this.#states.twinOf(before);

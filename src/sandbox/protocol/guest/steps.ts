@@ -1,9 +1,12 @@
 /* A step here is the step that the command takes: the real kit runs the real XState. */
-import { type Interpreter, interpret } from '../../../kit/node/interpreter.ts';
+import { interpret } from '../../../kit/node/interpreter.ts';
 import type { StepResult } from '../../../kit/node/step-context.ts';
 import type { AnyState } from '../../../kit/node/types.ts';
 import { lazy } from '../../../kit/protocol/lazy.ts';
-import { tracedHandlers } from '../../../kit/statechart/trace-step.ts';
+import {
+  tracedDefinition,
+  tracedHandlers,
+} from '../../../kit/statechart/trace/traced-definition.ts';
 import type { EventBase } from '../../../sim/machine/wire.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import { Packer, Recipe } from '../codec.ts';
@@ -53,10 +56,11 @@ const changedFields = (before: AnyState | null, state: AnyState): object | null 
 /** Returns the request that runs a protocol's servers. */
 export const createSteps = ({ machine }: Protocol) => {
   const large = new LargeCollections();
-  const interpreter = interpret(machine.config.meta.definition, { aliased, large });
-  const traced = lazy((): { chart: Interpreter['chart'] | null } => ({
-    chart: tracedHandlers(machine),
-  }));
+  const { definition } = machine.config.meta;
+  const interpreter = interpret(definition, { aliased, large });
+  const traced = lazy(() =>
+    interpret(tracedDefinition(definition) ?? tracedHandlers(definition), { aliased, large }),
+  );
 
   const replace = (value: object): object => {
     const revision = large.revisions.get(value);
@@ -82,7 +86,7 @@ export const createSteps = ({ machine }: Protocol) => {
   const take = (
     before: AnyState | null,
     event: EventBase,
-    role?: string,
+    role: string | null = null,
     type = '',
     isTraced = false,
   ): Timed => {
@@ -91,8 +95,9 @@ export const createSteps = ({ machine }: Protocol) => {
         { state: interpreter.initialState(event as never), effects: [], target: null },
         false,
       ];
-    if (role === undefined) return watchTime(event, (each) => interpreter.start(before, each));
-    const transition = (isTraced ? traced() : interpreter).chart?.get(role)?.get(type);
+    const { chart, start } = isTraced ? traced() : interpreter;
+    if (role === null) return watchTime(event, (each) => start(before, each));
+    const transition = chart.get(role)?.get(type);
     if (transition === undefined) throw new Error(`"${role}" does not handle "${type}".`);
     return watchTime(event, (each) => transition.step(before, each, true));
   };
@@ -106,7 +111,7 @@ export const createSteps = ({ machine }: Protocol) => {
       id: number,
       beforeId: number | null,
       event: EventBase,
-      role?: string,
+      role?: string | null,
       type?: string,
       isTraced?: boolean,
     ): string {

@@ -1,0 +1,48 @@
+/* A copy of a server's definition that takes the same steps, and reports the parts that run. */
+import { mapValues } from '../../../sim/data/map-values.ts';
+import { compiledChartIn, WITH_MACHINE } from '../../../sim/machine/statechart.ts';
+import { splitEntry } from '../../node/handler-syntax.ts';
+import type { AnyDefinition, Entry, NodeContext, NodeTypes } from '../../node/types.ts';
+import { createVisit, type Path, type Visit } from '../visits.ts';
+import { sendReport } from './reports.ts';
+import { tracedMachine } from './traced-machine.ts';
+
+/** The key, in a definition whose code is in a sandbox, of the function that returns its traced copy. */
+export const TRACED = Symbol('traced');
+
+const tracedEntry = (entry: unknown, kind: Visit['kind'], path: Path) => {
+  const [handler, targets] = splitEntry(entry as Entry<NodeTypes, never>);
+  const traced = (node: NodeContext<NodeTypes>, event: never): void => {
+    sendReport(node, { visit: createVisit(kind, path) });
+    handler(node, event);
+  };
+  return Array.isArray(entry) ? [traced, targets] : traced;
+};
+
+const tracedEntries = (entries: object = {}, kind: Visit['kind'], path: Path): object =>
+  mapValues({ ...entries }, (entry, key) => entry && tracedEntry(entry, kind, [...path, key]));
+
+/** Returns the traced copy of a definition that consists of handlers. */
+export const tracedHandlers = (definition: AnyDefinition): AnyDefinition => {
+  const { enter, inEveryState, start, states } = definition;
+  return {
+    ...definition,
+    start: start && tracedEntry(start, 'ran', ['start']),
+    enter: tracedEntries(enter, 'ran', ['enter']),
+    inEveryState: tracedEntries(inEveryState, 'taken', ['inEveryState']),
+    states: mapValues(states, (each, role) => tracedEntries(each, 'taken', ['states', role])),
+  } as AnyDefinition; // each function keeps its parameters
+};
+
+/** Returns the traced copy of a definition that has a machine, or whose code is in a sandbox. Null for any other. */
+export const tracedDefinition = (definition: AnyDefinition): AnyDefinition | null => {
+  const { statechart } = definition;
+  const compiled = compiledChartIn(definition);
+  if (compiled)
+    return { ...definition, states: compiled.liveStates(tracedMachine(compiled.machine)) as never };
+  return (
+    Reflect.get(definition, TRACED)?.() ??
+    (statechart && Reflect.get(definition, WITH_MACHINE)?.(tracedMachine(statechart))) ??
+    null
+  );
+};

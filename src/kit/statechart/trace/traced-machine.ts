@@ -1,0 +1,93 @@
+/* A copy of a machine that takes the same steps, and reports its transitions, guards and actions. */
+
+import { type AnyStateMachine, type AnyStateNodeConfig, createMachine } from 'xstate';
+import { mapValues } from '../../../sim/data/map-values.ts';
+import { actionNames, nameOf } from '../references.ts';
+import { createVisit, type Path, pathOfState } from '../visits.ts';
+import { type Report, type Reporter, sendReport } from './reports.ts';
+import { nameGuard, tracedGuard } from './traced-guard.ts';
+
+/** Returns an action that sends a report. As a guard, it is false. */
+const reporting =
+  (report: Report) =>
+  ({ context }: { readonly context: { readonly node: Reporter } }): void =>
+    sendReport(context.node, report);
+
+const tracedActions = (actions: unknown = []): readonly unknown[] =>
+  [actions].flat().flatMap((each) => {
+    const [action] = actionNames([each]);
+    if (action === undefined) return [each];
+    const name = nameOf(each);
+    const visit = name !== null && {
+      visit: createVisit('action', [], { name, definition: ['actions', name] }),
+    };
+    return [reporting({ action, ...visit }), each];
+  });
+
+/** Traces the entry or exit actions of a state, or those of its `initial`. */
+const tracedGroup = (actions: unknown, path: Path): readonly unknown[] => {
+  const traced = tracedActions(actions);
+  return traced.length === 0 ? [] : [reporting({ visit: createVisit('ran', path) }), ...traced];
+};
+
+const tracedTransition = (given: unknown, path: Path): object => {
+  const transition = Object(typeof given === 'string' ? { target: given } : given);
+  const { actions, description, guard, target } = transition;
+  const taken = reporting({
+    visit: createVisit('taken', path),
+    ...(guard && { guard: nameGuard(guard, 'an unnamed guard') }),
+    ...(description && { cause: description }),
+    hasTarget: target !== undefined,
+  });
+  return {
+    ...transition,
+    ...(guard && { guard: tracedGuard(guard, path) }),
+    actions: [taken, ...tracedActions(actions)],
+  };
+};
+
+const tracedTransitions = (given: unknown, path: Path): readonly object[] =>
+  Array.isArray(given)
+    ? given.map((each, index) => tracedTransition(each, [...path, index]))
+    : [tracedTransition(given, path)];
+
+/** The configuration of a state, in which every event has a list of transitions. */
+type TracedState = Record<string, unknown> & { readonly on: Record<string, readonly object[]> };
+
+const tracedState = (state: AnyStateNodeConfig, names: readonly string[]): TracedState => {
+  const { after = {}, always, entry, exit, initial, on = {}, onDone, states } = state;
+  const path = pathOfState(names);
+  const name = names.join('.');
+  return {
+    ...state,
+    entry: [
+      ...(states ? [] : [reporting({ entered: name })]),
+      ...tracedGroup(entry, [...path, 'entry']),
+    ],
+    exit: [reporting({ left: name }), ...tracedGroup(exit, [...path, 'exit'])],
+    initial:
+      typeof initial === 'object'
+        ? { ...initial, actions: tracedGroup(initial.actions, [...path, 'initial']) }
+        : initial,
+    on: mapValues(on, (each, key) => tracedTransitions(each, [...path, 'on', key])),
+    // Under `on`, undefined is a transition that does nothing. Under `after`, it is no transition.
+    after: mapValues(
+      after,
+      (each, key) => each && tracedTransitions(each, [...path, 'after', key]),
+    ),
+    always: always && tracedTransitions(always, [...path, 'always']),
+    onDone: onDone && tracedTransitions(onDone, [...path, 'onDone']),
+    states: states && mapValues(states, (child, key) => tracedState(child, [...names, key])),
+  };
+};
+
+/** Returns the traced copy of a machine. */
+export const tracedMachine = ({ config, implementations }: AnyStateMachine): AnyStateMachine => {
+  const root = tracedState(config, []);
+  // XState tries the root's last wildcard only after every other transition has declined an event.
+  const wildcards = [...(root.on['*'] ?? []), { guard: reporting({ isUnhandled: true }) }];
+  return createMachine(
+    { ...root, on: { ...root.on, '*': wildcards } } as never, // the types of the original
+    implementations as never,
+  );
+};

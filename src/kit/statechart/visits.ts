@@ -1,0 +1,59 @@
+/* The parts of a server's definition that one step has visited. */
+
+/** The keys that lead to a part of a definition, such as `states`, `candidate`, `on`, `Vote`, 0. */
+export type Path = readonly (string | number)[];
+
+/** What a `quorum` guard counted. */
+export interface QuorumCount {
+  /** The field of the context that lists the servers: `votes`. */
+  readonly list: string;
+  readonly have: number;
+  readonly needed: number;
+}
+
+/** The kinds of `Visit`. */
+export const VISIT_KINDS = ['taken', 'false', 'ran', 'action', 'ignored'] as const;
+
+/** One part of a definition, and what a step did there. */
+export interface Visit {
+  /**
+   * - `taken`: a transition, or the handler that ran.
+   * - `false`: a false guard. Of an `and`, this is only the operand that decided.
+   * - `ran`: entry or exit actions, or the functions `start` and `enter` of handlers.
+   * - `action`: a named action.
+   * - `ignored`: an innermost active state, if no transition or handler took the step's event.
+   */
+  readonly kind: (typeof VISIT_KINDS)[number];
+  /** It starts at the machine's configuration, or at the definition of handlers. A named action's is empty. */
+  readonly path: Path;
+  /** The name of a false guard (`not first`), an action or an ignoring state (`backup.trusting`). Null if it has none. */
+  readonly name: string | null;
+  /** Where a named guard or action is defined, in the argument of `setup`: `guards`, `newerTerm`. */
+  readonly definition: Path | null;
+  /** The `quorum` guards that made a guard false, or that let a transition be taken. */
+  readonly quorums: readonly QuorumCount[];
+  /** The event that a `when` guard tests, if the guard was false because the event was another. */
+  readonly expectedEvent: string | null;
+  /** The formatted values that a false guard read, of those variables that also had another value during the step. */
+  readonly read: Readonly<Record<string, string>>;
+}
+
+/** Returns a visit with the defaults for its missing details. */
+export const createVisit = (kind: Visit['kind'], path: Path, details?: Partial<Visit>): Visit => ({
+  kind,
+  path,
+  name: null,
+  definition: null,
+  quorums: [],
+  expectedEvent: null,
+  read: {},
+  ...details,
+});
+
+/** Returns the keys that lead to a state, given the names of its ancestors and its own. */
+export const pathOfState = (names: readonly string[]): Path =>
+  names.flatMap((name) => ['states', name]);
+
+/** Returns whether one path begins with another, or equals it. */
+export const startsWith = (path: Path, prefix: Path): boolean =>
+  prefix.every((key, index) => path[index] === key);

@@ -1,0 +1,256 @@
+/*
+ * Decides whether other code may change a member of an object or array literal. It follows the literal through every
+ * constant, container and function that holds it. Any use that it does not understand counts as a change.
+ */
+import {
+  type Bindings,
+  definitionsIn,
+  importedNameOf,
+  initializerOf,
+  isUse,
+  isWritten,
+  parametersOf,
+} from './bindings.ts';
+import {
+  argumentsOf,
+  childOf,
+  closest,
+  hasError,
+  isFunction,
+  keyNodeOf,
+  literalKeyOf,
+  type Syntax,
+  siblingOf,
+  unwrap,
+  wrappedBy,
+} from './syntax.ts';
+
+/** The steps of a route besides `.name`: any key or index, a function's result, and any route at all. */
+const [ANY_KEY, RESULT, ANYWHERE] = ['*', '()', '**'];
+
+/** An expression, and the route from its value to the member that is watched. The route's last step is that member. */
+interface Holder {
+  readonly node: Syntax;
+  readonly route: readonly string[];
+}
+
+/** The next holders, or null if the member may change. */
+type Flow = readonly Holder[] | null;
+
+/** A literal with more holders than this counts as changed, so that no file takes long to read. */
+const MAX_HOLDERS = 2_000;
+
+const CHANGING_METHODS =
+  /^\.(apply|bind|call|copyWithin|fill|pop|push|reverse|shift|sort|splice|unshift|__\w+__)$/;
+const CALLBACK_METHODS = /^\.(every|filter|find\w*|flatMap|forEach|map|reduce\w*|some|toSorted)$/;
+const XSTATE_METHODS = /^(createAction|createMachine|createStateConfig|extend|provide)$/;
+/** Global functions that change no argument. The result of the second kind may hold a part of one. */
+const READING_CALLS =
+  /^((console|JSON|Math)\.\w+|Array\.isArray|Object\.(keys|hasOwn)|String|Number)$/;
+const HOLDING_CALLS = /^Object\.(entries|freeze|fromEntries|seal|values)$/;
+/** The parents that only read a value, or drop it. */
+const READERS =
+  /^(Export\w+|ExpressionStatement|ImportGroup|Interpolation|UnaryExpression|\w+Type|(If|While|Switch|Do)Statement|ForInSpec)$/;
+
+const stepOf = (key: Syntax | undefined): string => {
+  const literal = literalKeyOf(key);
+  return literal === null ? ANY_KEY : `.${literal}`;
+};
+
+const mayMatch = (one: string | undefined, other: string): boolean =>
+  one === other || (one !== RESULT && (one === ANY_KEY || other === ANY_KEY));
+
+const anywhereIn = (node: Syntax): Holder => ({ node, route: [ANYWHERE] });
+
+/** Whether the value may be the literal itself, and not only something that holds it. */
+const mayBeLiteral = ({ route }: Holder): boolean => route.length === 1;
+
+const join = (flows: readonly Flow[]): Flow =>
+  flows.includes(null) ? null : flows.flatMap((each) => each ?? []);
+
+/** Follows a value into the uses of a name, or of every name in a pattern. */
+const intoTarget = (target: Syntax | undefined, { route }: Holder, bindings: Bindings): Flow => {
+  if (target === undefined || target.name === 'Spread') return null;
+  if (target.name === 'VariableDefinition')
+    return bindings.isConstant(target)
+      ? bindings.usesOf(target).map((node) => ({ node, route }))
+      : null;
+  // Destructuring the literal itself only reads its members.
+  if (route.length === 1 && route[0] !== ANYWHERE) return [];
+  return definitionsIn(target).flatMap((each) => bindings.usesOf(each).map(anywhereIn));
+};
+
+/** Returns the function that an expression is, or that it names directly. */
+const localFunctionOf = (given: Syntax, bindings: Bindings): Syntax | null => {
+  const node = unwrap(given);
+  const definition = isUse(node) ? bindings.definitionOf(node) : null;
+  if (definition === null) return isFunction(node) ? node : null;
+  const value =
+    definition.parent?.name === 'FunctionDeclaration'
+      ? definition.parent
+      : initializerOf(definition);
+  return value && bindings.isConstant(definition) && isFunction(unwrap(value))
+    ? unwrap(value)
+    : null;
+};
+
+/** Returns whether a function reaches its caller's values without a parameter. */
+const usesHiddenArguments = ({ text }: Syntax): boolean => /\barguments\b/.test(text);
+
+const intoArgument = (holder: Holder, call: Syntax, bindings: Bindings): Flow => {
+  const [first] = call.parts;
+  if (first === undefined || call.name !== 'CallExpression') return null;
+  const callee = unwrap(first);
+  const isMethod = callee.name === 'MemberExpression';
+  const owner = (isMethod && callee.parts[0]) || callee;
+  const definition = isUse(owner) ? bindings.definitionOf(owner) : null;
+  const name = isMethod ? (callee.parts[1]?.text ?? '') : importedNameOf(definition);
+  if (importedNameOf(definition) !== null || XSTATE_METHODS.test(name ?? ''))
+    return name === 'defineProtocol' ? [] : [anywhereIn(call)];
+  if (definition === null && READING_CALLS.test(callee.text)) return [];
+  if (definition === null && HOLDING_CALLS.test(callee.text)) return [anywhereIn(call)];
+  const local = localFunctionOf(callee, bindings);
+  const given = argumentsOf(call);
+  if (!local || usesHiddenArguments(local) || given.some((each) => each.name === 'Spread'))
+    return null;
+  const parameters = parametersOf(local).slice(0, given.indexOf(holder.node) + 1);
+  return parameters.some((each) => each.name === 'Spread')
+    ? null
+    : intoTarget(parameters[given.indexOf(holder.node)], holder, bindings);
+};
+
+const intoCallback = (callback: Syntax | undefined, bindings: Bindings): Flow => {
+  const local = callback && localFunctionOf(callback, bindings);
+  if (!local) return callback?.text === 'Boolean' ? [] : null;
+  return parametersOf(local)
+    .flatMap(definitionsIn)
+    .flatMap((each) => bindings.usesOf(each).map(anywhereIn));
+};
+
+const intoMethod = (holder: Holder, step: string, call: Syntax, file: File): Flow => {
+  const [first, second, ...rest] = holder.route;
+  if (file.usesThis || step === ANY_KEY || first === RESULT) return null;
+  if (CHANGING_METHODS.test(step)) return null;
+  const isLiteral = mayBeLiteral(holder) && first !== ANYWHERE;
+  const callback = CALLBACK_METHODS.test(step) ? argumentsOf(call)[0] : undefined;
+  // A callback's third parameter is the array itself.
+  const seesArray =
+    callback && parametersOf(localFunctionOf(callback, file.bindings) ?? call).length > 2;
+  if (isLiteral && !seesArray) return [];
+  if (first !== ANYWHERE && first !== ANY_KEY)
+    return first === step && second === RESULT ? [{ node: call, route: rest }] : [];
+  return join([[anywhereIn(call)], callback ? intoCallback(callback, file.bindings) : []]);
+};
+
+const intoMember = (holder: Holder, member: Syntax, file: File): Flow => {
+  const [first, ...rest] = holder.route;
+  const step = stepOf(member.parts[1]);
+  const call = closest(member.parent, (each) => wrappedBy(each) === undefined);
+  if (call?.name === 'CallExpression') return intoMethod(holder, step, call, file);
+  if (first !== ANYWHERE && !mayMatch(first, step)) return [];
+  if (mayBeLiteral(holder) && isWritten(member)) return null;
+  if (first === ANYWHERE) return [anywhereIn(member)];
+  return rest.length === 0 ? [] : [{ node: member, route: rest }];
+};
+
+/** Follows a value into the object or array that it is a member of, or is spread into. */
+const intoContainer = ({ node, route }: Holder, container: Syntax, step: string): Flow => {
+  if (siblingOf(node, -1)?.name !== 'Spread') return [{ node: container, route: [step, ...route] }];
+  // A copy shares the literal's members, but a change of the copy is no change of the literal.
+  return route.length === 1 && route[0] !== ANYWHERE ? [] : [{ node: container, route }];
+};
+
+const outOfFunction = ({ node, route }: Holder, file: File): Flow => {
+  const callee = closest(node.parent, isFunction);
+  if (callee === null || childOf(callee, 'get')) return null;
+  const holder = { node: callee, route: [RESULT, ...route] };
+  if (callee.name === 'Property' && callee.parent)
+    return [{ node: callee.parent, route: [stepOf(keyNodeOf(callee)), ...holder.route] }];
+  const name = childOf(callee, 'VariableDefinition');
+  return join([
+    name ? intoTarget(name, holder, file.bindings) : [],
+    callee.name === 'FunctionDeclaration' ? [] : [holder],
+  ]);
+};
+
+/** Returns the name or pattern that a declaration gives a value to. */
+const targetOf = (value: Syntax): Syntax | undefined =>
+  siblingOf(value, siblingOf(value, -2)?.name === 'TypeAnnotation' ? -3 : -2);
+
+const intoParent = (holder: Holder, parent: Syntax, file: File): Flow => {
+  const { node, route } = holder;
+  switch (parent.name) {
+    case 'MemberExpression':
+      return parent.parts[0] === node ? intoMember(holder, parent, file) : [];
+    case 'Property':
+      return parent.parent && parent.parts.at(-1) === node
+        ? intoContainer(holder, parent.parent, stepOf(keyNodeOf(parent)))
+        : [];
+    case 'ArrayExpression':
+      return intoContainer(holder, parent, ANY_KEY);
+    case 'VariableDeclaration':
+      return intoTarget(targetOf(node), holder, file.bindings);
+    case 'ForOfSpec':
+      return intoTarget(
+        targetOf(node),
+        mayBeLiteral(holder) && route[0] !== ANYWHERE ? holder : anywhereIn(node),
+        file.bindings,
+      );
+    case 'ArgList':
+      return parent.parent && intoArgument(holder, parent.parent, file.bindings);
+    case 'CallExpression':
+      return [route[0] === RESULT ? { node: parent, route: route.slice(1) } : anywhereIn(parent)];
+    case 'ReturnStatement':
+    case 'ArrowFunction':
+      return outOfFunction(holder, file);
+    case 'BinaryExpression':
+      return childOf(parent, 'LogicOp') ? [{ node: parent, route }] : [];
+    case 'ConditionalExpression':
+    case 'SequenceExpression':
+      return [{ node: parent, route }];
+    default:
+      return READERS.test(parent.name) ? [] : null;
+  }
+};
+
+/** What the search knows of a whole file. */
+interface File {
+  readonly bindings: Bindings;
+  /** Whether an object's method may change that object. */
+  readonly usesThis: boolean;
+}
+
+const follow = (holder: Holder, file: File): Flow => {
+  const { node, route } = holder;
+  const { parent } = node;
+  if (parent === null || hasError(parent)) return null;
+  return wrappedBy(parent) === node ? [{ node: parent, route }] : intoParent(holder, parent, file);
+};
+
+/** Returns the function that tells whether a literal's member may change. For an array, the key is null. */
+export const createChangeTest = (
+  nodes: readonly Syntax[],
+  bindings: Bindings,
+): ((literal: Syntax, key: string | null) => boolean) => {
+  const isInMethod = (node: Syntax): boolean =>
+    closest(node, (each) => isFunction(each) && each.name !== 'ArrowFunction')?.parent?.name !==
+    'ClassBody';
+  const file = {
+    bindings,
+    usesThis: nodes.some((each) => each.name === 'this' && isInMethod(each)),
+  };
+  return (literal, key) => {
+    const holders: Holder[] = [{ node: literal, route: [key === null ? ANY_KEY : `.${key}`] }];
+    const seen = new Set<string>();
+    for (const holder of holders) {
+      const next = follow(holder, file);
+      if (next === null || holders.length > MAX_HOLDERS) return true;
+      for (const each of next) {
+        const id = JSON.stringify([each.node.from, each.node.to, each.node.name, each.route]);
+        if (!seen.has(id)) holders.push(each);
+        seen.add(id);
+      }
+    }
+    return false;
+  };
+};

@@ -1,0 +1,86 @@
+/* Says where in the user's source a step ran. The README beside this file explains how. */
+
+import { uniqBy } from 'es-toolkit/array';
+import { memoize } from 'es-toolkit/function';
+import { createTracer } from '../../../kit/statechart/trace-step.ts';
+import { type Path, pathOfState, type Visit } from '../../../kit/statechart/visits.ts';
+import { unwrapCode } from '../../../sandbox/source/typed-code.ts';
+import { statechartOf } from '../../../sim/machine/statechart.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { formatCondition, formatEventTest } from './conditions.ts';
+import { type Found, findDefinition, findPart } from './find-place.ts';
+import { listParts } from './parts.ts';
+import { findServerSource } from './server-source.ts';
+import { parse } from './syntax.ts';
+import type { CodeMap, Mark, Place } from './types.ts';
+import { Values } from './values.ts';
+
+/** Replaces the Markdown around pasted code by spaces. The sandbox skips it too. */
+const blankMarkdown = (source: string): string => {
+  const kept = unwrapCode(source).split('\n');
+  return source
+    .split('\n')
+    .map((line, index) => (kept[index] ? line : ' '.repeat(line.length)))
+    .join('\n');
+};
+
+const byPath = (find: (path: Path) => Found | null): typeof find =>
+  memoize(find, { getCacheKey: (path) => JSON.stringify(path) });
+
+const exactPlaces = (found: readonly (Found | null)[]): readonly Place[] =>
+  uniqBy(
+    found.flatMap((each) => (each?.place.isExact ? each.place : [])),
+    ({ from }) => from,
+  );
+
+const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
+  const source = text.replace(/\r\n?/g, '\n');
+  const nodes = parse(blankMarkdown(source));
+  const values = new Values(nodes);
+  const server = findServerSource(nodes, values, statechartOf(machine) !== null);
+  const partAt = byPath((path) => findPart(values, server, path));
+  const definitionAt = byPath((path) => findDefinition(values, server, path));
+  const findGuard = (name: string) => definitionAt(['guards', name])?.value ?? null;
+
+  const conditionOf = ({ definition, expectedEvent, path }: Visit): string | null => {
+    if (expectedEvent !== null) return formatEventTest(expectedEvent);
+    const guard = (definition ? definitionAt(definition) : partAt(path))?.value;
+    return guard ? formatCondition(values, findGuard, guard) : null;
+  };
+
+  const markOf = (visit: Visit): Mark => {
+    const { kind, name, path, quorums, read } = visit;
+    const definition = (visit.definition && definitionAt(visit.definition)?.place) ?? null;
+    const place = kind === 'action' ? definition : (partAt(path)?.place ?? null);
+    const guard = kind === 'false' && { condition: conditionOf(visit), definition };
+    return { kind, place, name, quorums, read, condition: null, definition: null, ...guard };
+  };
+
+  const parts = listParts(machine);
+  const trace = createTracer(machine);
+  return {
+    source,
+    states: parts.states.map(({ isInnermost, path }) => {
+      const found = partAt(pathOfState(path));
+      const node = values.resolve(found?.value)?.node;
+      const body = node?.name === 'ObjectExpression' ? { from: node.from, to: node.to } : null;
+      return { name: path.join('.'), path, isInnermost, place: found?.place ?? null, body };
+    }),
+    transitions: exactPlaces(parts.transitions.map((path) => partAt(path))),
+    actions: exactPlaces([
+      ...parts.actions.map((path) => partAt(path)),
+      ...parts.actionNames.map((name) => definitionAt(['actions', name])),
+    ]),
+    marksOf: (record) => trace(record)?.visits.map(markOf) ?? null,
+  };
+};
+
+const codeMaps = new WeakMap<Protocol, CodeMap>();
+
+/** Returns the map of a protocol that was written in the page, or null for any other. It reads the source only once. */
+export const codeMapOf = (protocol: Protocol): CodeMap | null => {
+  if (protocol.code === undefined) return null;
+  const map = codeMaps.get(protocol) ?? createCodeMap(protocol, protocol.code.source);
+  codeMaps.set(protocol, map);
+  return map;
+};

@@ -1,0 +1,76 @@
+/* Runs a file in the sandbox with random faults, and compares the marks of every step with the true places. */
+import { triggerOf } from '../../../kit/algorithm/follow.ts';
+import { createTracer } from '../../../kit/statechart/trace-step.ts';
+import { pathOfState, type Visit } from '../../../kit/statechart/visits.ts';
+import { scenarioOf } from '../../../protocols/testing/scenario-runs.ts';
+import { connectProtocol } from '../../../sandbox/protocol/load.ts';
+import { startSandbox } from '../../../sandbox/protocol/sandbox.ts';
+import { randomFaultScript } from '../../../scenario/random-faults.ts';
+import { seconds } from '../../../sim/data/time.ts';
+import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import type { EventRecord } from '../../../sim/run/record.ts';
+import { Run } from '../../../sim/run/run.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { codeMapOf } from './code-map.ts';
+import { readTruePlaces } from './true-places.testing.ts';
+import type { CodeMap, Mark, Place, Range } from './types.ts';
+
+type TruePlaces = ReturnType<typeof readTruePlaces>;
+
+/** Loads a file without registering it, and returns its protocol and map. */
+export const loadMapped = async (source: string): Promise<readonly [Protocol, CodeMap]> => {
+  const protocol = connectProtocol(await startSandbox(source), source);
+  return [protocol, codeMapOf(protocol) as CodeMap];
+};
+
+/** Lists the servers' steps in the start of a protocol's playground, in which clients send requests. */
+export const listSteps = (
+  protocol: Protocol,
+  settings: Partial<Scenario>,
+  untilMicros = seconds(1),
+): readonly EventRecord[] => {
+  const scenario = scenarioOf(protocol, 'playground');
+  const run = Run.start(protocol, { ...scenario, nodes: 3, ...settings }, { monitors: false });
+  run.advanceTo(untilMicros);
+  return [...run.records].filter((record) => triggerOf(record) !== null);
+};
+
+const isAt = (place: Range, truth: Range | null | undefined): boolean =>
+  place.from === truth?.from && place.to === truth.to;
+
+const judgePlace = (place: Place | null, along: readonly (Range | null)[]) => {
+  if (place?.isExact) return isAt(place, along.at(-1)) ? 'exact' : 'wrong';
+  return place === null || along.some((each) => isAt(place, each)) ? 'enclosing' : 'wrong';
+};
+
+const judgeMark = ({ definition, kind, place }: Mark, visit: Visit, truth: TruePlaces) => [
+  ...(kind === 'action' ? [] : [judgePlace(place, truth.along(visit.path))]),
+  ...(visit.definition
+    ? [judgePlace(kind === 'action' ? place : definition, [truth.definedAt(visit.definition)])]
+    : []),
+];
+
+/** Counts a file's steps by their worst mark. A step with no marks is a start, or an event that the kit has answered. */
+export const compareMarks = async (source: string, seeds: readonly number[]) => {
+  const [protocol, map] = await loadMapped(source);
+  const truth = readTruePlaces(map.source);
+  const counts = { exact: 0, ignored: 0, unmarked: 0, enclosing: 0, wrong: 0, untraced: 0 };
+  for (const seed of seeds) {
+    const script = randomFaultScript(seed, 3, seconds(1));
+    for (const record of listSteps(protocol, { seed, script }, seconds(1.5))) {
+      const trace = createTracer(protocol.machine)(record);
+      const marks = map.marksOf(record) ?? [];
+      const verdicts = (trace?.visits ?? []).flatMap((visit, index) =>
+        judgeMark(marks[index] as Mark, visit, truth),
+      );
+      const [worst = trace ? 'unmarked' : 'untraced'] = (
+        ['wrong', 'enclosing', 'exact'] as const
+      ).filter((each) => verdicts.includes(each));
+      counts[worst === 'exact' && trace?.isIgnored ? 'ignored' : worst] += 1;
+    }
+  }
+  const states = map.states.map(({ path, place }) =>
+    judgePlace(place, truth.along(pathOfState(path))),
+  );
+  return { ...counts, states: [...new Set(states)].sort() };
+};

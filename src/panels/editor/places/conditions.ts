@@ -1,0 +1,71 @@
+/* Words the condition of a guard from its source, on one line. */
+import { anyMessage } from '../../../kit/statechart/update.ts';
+import {
+  descendantsOf,
+  isComment,
+  isFunction,
+  literalKeyOf,
+  resultsOf,
+  type Syntax,
+  unwrap,
+} from './syntax.ts';
+import { argumentOf, type Value, type Values } from './values.ts';
+
+/** Returns the expression that defines a named guard. */
+type FindGuard = (name: string) => Value | null;
+
+/** Combinations and names that are nested more deeply than this are shown as they are written. */
+const MAX_DEPTH = 3;
+
+const OPERATORS: Readonly<Record<string, string>> = { and: ' && ', or: ' || ' };
+
+/** Returns a node's text without its comments and line breaks. */
+const formatNode = (node: Syntax): string =>
+  descendantsOf(node)
+    .filter(isComment)
+    .reduceRight(
+      (text, { from, to }) => text.slice(0, from - node.from) + text.slice(to - node.from),
+      node.text,
+    )
+    .replace(/\s*\n\s*(\??\.(?!\.))?/g, (_, dot?: string) => dot ?? ' ')
+    .trim();
+
+/** A function with one result is shown as that expression, and any other as its whole body. */
+const formatFunction = (callee: Syntax): string => {
+  const [result, second] = resultsOf(callee);
+  return formatNode(result && !second ? unwrap(result) : (callee.parts.at(-1) ?? callee));
+};
+
+/** Words the test of a `when` guard for the type of the event. */
+export const formatEventTest = (expected: string): string =>
+  `the event is ${expected === anyMessage ? 'a message from a server' : expected}`;
+
+/** Returns a guard's condition, such as `term > my.currentTerm`. Names inside `not`, `and` and `or` give way to their own. */
+export const formatCondition = (
+  values: Values,
+  findGuard: FindGuard,
+  guard: Value,
+  depth = 0,
+): string => {
+  const written = formatNode(guard.node);
+  const value = values.resolve(guard);
+  if (value === null || depth > MAX_DEPTH) return written;
+  const format = (inner: Value | null | undefined): string =>
+    inner ? formatCondition(values, findGuard, inner, depth + 1) : '…';
+  const { callee = '', node } = value;
+  if (callee === 'not') return `!(${format(argumentOf(value, 0))})`;
+  if (callee === 'when') return format(argumentOf(value, 1));
+  if (Object.hasOwn(OPERATORS, callee))
+    return values
+      .itemsOf(argumentOf(value, 0))
+      .map((each) => format(each))
+      .map((text) => (/\|\||&&| \? /.test(text) ? `(${text})` : text))
+      .join(OPERATORS[callee]);
+  if (callee) return formatNode(node);
+  // The arguments of `atLeast(3)` say more than the function that it returns.
+  if (isFunction(node))
+    return unwrap(guard.node).name === 'CallExpression' ? written : formatFunction(node);
+  const type = values.resolve(values.membersOf(value, 'type')[0]?.value) ?? value;
+  const definition = findGuard(literalKeyOf(type.node) ?? '');
+  return definition ? format(definition) : written;
+};

@@ -1,0 +1,85 @@
+/* Finds the definition of the servers in a protocol file: their machine with its named guards and actions, or their handlers. */
+import { initializerOf } from './bindings.ts';
+import { childOf, type Syntax, siblingOf } from './syntax.ts';
+import { argumentOf, type Member, type Value, type Values } from './values.ts';
+
+/** The expressions at which the paths of visits start. */
+export interface ServerSource {
+  /** The machine's configuration, or the definition that has the handlers. */
+  readonly root: Value | null;
+  /** The property `machine`, which encloses every part of the machine. */
+  readonly machine: Member | null;
+  /** The arguments of `provide`, `extend` and `setup`, or the second of `createMachine`. An earlier one overrides a later one. */
+  readonly implementations: readonly (Value | null)[];
+}
+
+/** Lists the expressions that a file exports. The default export comes first. */
+const listExports = (nodes: readonly Syntax[]): readonly Syntax[] => {
+  const declarations = nodes.filter(({ name }) => name === 'ExportDeclaration');
+  const isDefault = (node: Syntax): boolean =>
+    siblingOf(node, -1)?.name === 'default' || siblingOf(node, 2)?.text === 'default';
+  const exported = declarations.flatMap((declaration) => {
+    if (childOf(declaration, 'default')) return declaration.parts.slice(-1);
+    const variables = childOf(declaration, 'VariableDeclaration')?.parts ?? [];
+    const names = childOf(declaration, 'ExportGroup')?.parts ?? [];
+    return [
+      ...variables.flatMap((each) => initializerOf(each) ?? []),
+      ...names.filter((each) => each.name === 'VariableName' && siblingOf(each, -1)?.name !== 'as'),
+    ];
+  });
+  return [...exported.filter(isDefault), ...exported.filter((each) => !isDefault(each))];
+};
+
+const NO_MACHINE = { root: null, implementations: [null] };
+
+const listSetups = (value: Value | undefined): readonly (Value | null)[] => {
+  if (value?.callee === 'setup') return [argumentOf(value, 0)];
+  return value?.callee === '.extend'
+    ? [argumentOf(value, 0), ...listSetups(value.receiver)]
+    : [null];
+};
+
+const readMachine = (value: Value | null | undefined): Omit<ServerSource, 'machine'> => {
+  if (value?.callee === 'createMachine')
+    return { root: argumentOf(value, 0), implementations: [argumentOf(value, 1)] };
+  if (value?.callee === '.createMachine')
+    return { root: argumentOf(value, 0), implementations: listSetups(value.receiver) };
+  if (value?.callee !== '.provide') return NO_MACHINE;
+  const { implementations, root } = readMachine(value.receiver);
+  return { root, implementations: [argumentOf(value, 0), ...implementations] };
+};
+
+/** Returns the only candidate for a member, or null. */
+const memberOf = (values: Values, object: Value | null, key: string): Member | null => {
+  const [member = null, second] = values.membersOf(object, key);
+  return second === undefined ? member : null;
+};
+
+/** Returns the definition in a call of `defineProtocol`, or that of its `node`. */
+const definitionIn = (values: Values, call: Value): Value | null => {
+  const definition = argumentOf(call, 0);
+  if (values.membersOf(definition, 'node').every((each) => each === null)) return definition;
+  const node = values.resolve(memberOf(values, definition, 'node')?.value);
+  return node?.callee === 'defineNode' ? argumentOf(node, 0) : null;
+};
+
+/** Finds the servers' definition, as the sandbox chooses it among a file's exports. */
+export const findServerSource = (
+  nodes: readonly Syntax[],
+  values: Values,
+  hasMachine: boolean,
+): ServerSource => {
+  const exported = listExports(nodes).map((node) => values.resolve({ node }));
+  const protocol = exported.find((each) => each?.callee === 'defineProtocol');
+  if (!protocol) {
+    // A file may export only a machine. An export that cannot be read may be a protocol with another one.
+    const definesProtocol = nodes.some(({ text }) => text === 'defineProtocol');
+    const isSure = !definesProtocol && exported[0] !== null;
+    const machine = exported.find((each) => readMachine(each).root !== null);
+    return { ...readMachine(isSure ? machine : null), machine: null };
+  }
+  const definition = definitionIn(values, protocol);
+  if (!hasMachine) return { root: definition, machine: null, implementations: [] };
+  const machine = memberOf(values, definition, 'machine');
+  return { ...readMachine(values.resolve(machine?.value)), machine };
+};

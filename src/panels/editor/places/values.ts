@@ -1,0 +1,243 @@
+/* Finds the expression that makes a value, and the property that makes a member, without running the code. */
+import {
+  type Bindings,
+  importedNameOf,
+  initializerOf,
+  isUse,
+  parametersOf,
+  readBindings,
+} from './bindings.ts';
+import { createChangeTest } from './changes.ts';
+import {
+  argumentsOf,
+  childOf,
+  hasError,
+  isFunction,
+  keyNodeOf,
+  literalKeyOf,
+  resultsOf,
+  type Syntax,
+  siblingOf,
+  unwrap,
+} from './syntax.ts';
+
+/** An expression, with the arguments of the calls through which it was reached. */
+export interface Value {
+  readonly node: Syntax;
+  /** By the definition of their parameter. */
+  readonly bound?: ReadonlyMap<Syntax, Value | null> | undefined;
+  /** For a call of XState or the kit, the function's name: `setup`, or `.provide` for a method. */
+  readonly callee?: string;
+  /** The object of such a method. */
+  readonly receiver?: Value;
+}
+
+/** A property or an item that may define a member. */
+export interface Member {
+  readonly whole: Syntax;
+  /** Null for a getter. */
+  readonly value: Value | null;
+  /** False if it depends on a condition, or if its key is unknown. */
+  readonly isCertain: boolean;
+}
+
+/** The members that may define a key, latest first and up to the first certain one. Null stands for unknown code. */
+export type Candidates = readonly (Member | null)[];
+
+/** Limits on one search, so that recursive or very repetitive code cannot hang the page. */
+const MAX_DEPTH = 100;
+const MAX_STEPS = 2_000;
+
+/** The calls that return their argument. */
+const IDENTITIES = /^(\.createStateConfig|\.createAction)$/;
+
+/** Returns a part of a value's expression, in the same calls. */
+export const partOf = ({ bound }: Value, node: Syntax | undefined): Value | null =>
+  node && node.name !== 'Spread' ? { node, bound } : null;
+
+/** Returns an argument of a call. */
+export const argumentOf = (call: Value, index: number): Value | null => {
+  const given = argumentsOf(call.node).slice(0, index + 1);
+  return given.some(({ name }) => name === 'Spread') ? null : partOf(call, given[index]);
+};
+
+/** Joins the candidates of several sources, such as spreads. The first source overrides the others. */
+export const firstDefined = <Source>(
+  sources: readonly Source[],
+  candidatesOf: (source: Source) => Candidates,
+): Candidates => {
+  const found: (Member | null)[] = [];
+  for (const source of sources) {
+    found.push(...candidatesOf(source));
+    if (found.at(-1)?.isCertain) break;
+  }
+  return found;
+};
+
+/** Returns candidates that apply only under a condition. */
+export const uncertain = (candidates: Candidates): Candidates =>
+  candidates.map((each) => each && { ...each, isCertain: false });
+
+const valueOfProperty = (object: Value, property: Syntax): Value | null => {
+  if (childOf(property, 'get') || childOf(property, 'set')) return null;
+  return partOf(object, isFunction(property) ? property : property.parts.at(-1));
+};
+
+const enumMembersOf = (body: Value, key: string): Candidates => {
+  const whole = body.node.parts.find((each) => each.name === 'PropertyName' && each.text === key);
+  const value = whole && siblingOf(whole)?.name === 'Equals' ? siblingOf(whole, 2) : undefined;
+  return [whole ? { whole, value: partOf(body, value), isCertain: true } : null];
+};
+
+/** Follows constants, members, spreads, computed keys and functions with one result. */
+export class Values {
+  readonly #bindings: Bindings;
+  readonly #mayChange: ReturnType<typeof createChangeTest>;
+  #depth = 0;
+  #steps = 0;
+
+  constructor(nodes: readonly Syntax[]) {
+    this.#bindings = readBindings(nodes);
+    this.#mayChange = createChangeTest(nodes, this.#bindings);
+  }
+
+  /** Returns the literal, function or library call that makes a value, or null if that is unknown. */
+  resolve(given: Value | null | undefined): Value | null {
+    if (!given || given.callee) return given ?? null;
+    const value = { ...given, node: unwrap(given.node) };
+    return this.#limited(null, () => {
+      if (isUse(value.node)) return this.#resolveName(value);
+      if (value.node.name === 'MemberExpression') return this.#resolveMember(value);
+      return value.node.name === 'CallExpression' ? this.#resolveCall(value) : value;
+    });
+  }
+
+  /** Lists the candidates for a member of an object, an item of an array, or an operand of `and`. */
+  membersOf(given: Value | null | undefined, key: string | number): Candidates {
+    return this.#limited([null], () => {
+      const value = this.resolve(given);
+      if (value === null) return [null];
+      if (value.callee === 'and') return this.membersOf(argumentOf(value, 0), key);
+      const branches = this.#branchesOf(value);
+      if (branches) return uncertain(branches.flatMap((each) => this.membersOf(each, key)));
+      if (typeof key === 'string') return this.#propertiesOf(value, key);
+      const items = this.itemsOf(value).slice(0, key + 1);
+      const item = items.includes(null) ? null : items[key];
+      return [item ? { whole: item.node, value: item, isCertain: true } : null];
+    });
+  }
+
+  /** Lists the items of an array. Null stands for any number of unknown ones. */
+  itemsOf(given: Value | null): readonly (Value | null)[] {
+    return this.#limited([null], () => {
+      const list = this.resolve(given);
+      if (list?.node.name !== 'ArrayExpression' || !this.#isReliable(list.node, null))
+        return [null];
+      const { children, parts } = list.node;
+      // A hole, as in `[a, , b]`, has an index but no node.
+      const marks = children.filter((each) => each.name === ',' || parts.includes(each));
+      if (marks.some(({ name }, index) => name === ',' && (marks[index - 1]?.name ?? ',') === ','))
+        return [null];
+      return parts.flatMap((item, index) => {
+        if (item.name === 'Spread') return [];
+        const value = partOf(list, item);
+        return parts[index - 1]?.name === 'Spread' ? this.itemsOf(value) : [value];
+      });
+    });
+  }
+
+  #limited<Result>(unknown: Result, search: () => Result): Result {
+    if (this.#depth === 0) this.#steps = 0;
+    if (this.#depth >= MAX_DEPTH || ++this.#steps > MAX_STEPS) return unknown;
+    this.#depth += 1;
+    const result = search();
+    this.#depth -= 1;
+    return result;
+  }
+
+  #isReliable(literal: Syntax, key: string | null): boolean {
+    return !hasError(literal) && !this.#mayChange(literal, key);
+  }
+
+  /** Lists the values that `a ? b : c` or `a && b` may have, leaving out a false one. Null for any other expression. */
+  #branchesOf(value: Value): readonly (Value | null)[] | null {
+    const { name, parts } = value.node;
+    if (name === 'ConditionalExpression') return [partOf(value, parts[2]), partOf(value, parts[4])];
+    if (name === 'BinaryExpression' && parts[1]?.text === '&&') return [partOf(value, parts[2])];
+    return name === 'null' ? [] : null;
+  }
+
+  #propertiesOf(object: Value, key: string): Candidates {
+    const { node } = object;
+    if (node.name === 'EnumBody') return enumMembersOf(object, key);
+    if (node.name !== 'ObjectExpression' || !this.#isReliable(node, key)) return [null];
+    return firstDefined(node.parts.toReversed(), (whole) => {
+      if (hasError(whole)) return [null];
+      if (childOf(whole, 'Spread')) return this.membersOf(partOf(object, whole.parts[1]), key);
+      const name = this.#keyOf(object, whole, keyNodeOf(whole));
+      if (name !== null && name !== key) return [];
+      return [{ whole, value: valueOfProperty(object, whole), isCertain: name !== null }];
+    });
+  }
+
+  /** Returns the key of a property or of a member expression. */
+  #keyOf(outer: Value, owner: Syntax, key: Syntax | undefined): string | null {
+    return literalKeyOf(childOf(owner, '[') ? this.resolve(partOf(outer, key))?.node : key);
+  }
+
+  #resolveName(use: Value): Value | null {
+    const definition = this.#bindings.definitionOf(use.node);
+    if (!definition?.parent || !this.#bindings.isConstant(definition)) return null;
+    if (use.bound?.has(definition)) return this.resolve(use.bound.get(definition));
+    if (importedNameOf(definition) !== null) return { node: definition };
+    const { parent } = definition;
+    if (parent.name === 'FunctionDeclaration') return partOf(use, parent);
+    return this.resolve(partOf(use, childOf(parent, 'EnumBody') ?? initializerOf(definition)));
+  }
+
+  #resolveMember(member: Value): Value | null {
+    const [object, property] = member.node.parts;
+    const key = this.#keyOf(member, member.node, property);
+    const owner = this.resolve(partOf(member, object));
+    if (key === null || owner === null) return null;
+    const isIndex = owner.node.name === 'ArrayExpression' && /^\d+$/.test(key);
+    const [found] = this.membersOf(owner, isIndex ? Number(key) : key);
+    return found?.isCertain ? this.resolve(found.value) : null;
+  }
+
+  #resolveCall(call: Value): Value | null {
+    const [first] = call.node.parts;
+    const target = first && unwrap(first);
+    if (target?.name === 'MemberExpression') {
+      const [object, property] = target.parts;
+      if (object && target.text === 'Object.freeze' && !this.#bindings.definitionOf(object))
+        return this.resolve(argumentOf(call, 0));
+      const receiver = this.resolve(partOf(call, object));
+      const name = this.#keyOf(call, target, property);
+      if (name && importedNameOf(receiver?.node ?? null) === '*') return { ...call, callee: name };
+      if (receiver?.callee)
+        return IDENTITIES.test(`.${name}`)
+          ? this.resolve(argumentOf(call, 0))
+          : { ...call, callee: `.${name}`, receiver };
+    }
+    const callee = this.resolve(partOf(call, target));
+    const imported = importedNameOf(callee?.node ?? null);
+    return imported ? { ...call, callee: imported } : callee && this.#resolveResult(callee, call);
+  }
+
+  #resolveResult(callee: Value, call: Value): Value | null {
+    const { node } = callee;
+    const [result, second] = isFunction(node) && !childOf(node, 'Star') ? resultsOf(node) : [];
+    if (result === undefined || second !== undefined) return null;
+    const bound = new Map(callee.bound);
+    const parameters = parametersOf(node);
+    for (const [index, parameter] of parameters.entries()) {
+      // A rest parameter is no single argument, and a default may replace one.
+      const isPlain =
+        parameters[index - 1]?.name !== 'Spread' &&
+        ![1, 2].some((offset) => siblingOf(parameter, offset)?.name === 'Equals');
+      bound.set(parameter, isPlain ? argumentOf(call, index) : null);
+    }
+    return this.resolve({ node: result, bound });
+  }
+}
