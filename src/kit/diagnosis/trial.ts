@@ -34,16 +34,31 @@ export const trialSteps = (
   return steps;
 };
 
+const pageTrials = new WeakMap<Protocol, readonly EventRecord[]>();
+
+/** Returns the servers' first steps in a protocol's playground. They are simulated only once. */
+const pageTrialOf = (protocol: Protocol): readonly EventRecord[] => {
+  const playground = protocol.scenarios.find(({ id }) => id === 'playground')?.scenario;
+  const steps =
+    pageTrials.get(protocol) ??
+    (playground ? trialSteps(protocol, playground, PAGE_TRIAL_EVENTS) : []);
+  pageTrials.set(protocol, steps);
+  return steps;
+};
+
+/** Returns a sentence or two for each message and timer that a user's protocol sends or sets, and that no state handles. */
+export const listUnhandledEvents = (protocol: Protocol): readonly string[] =>
+  unhandledEventWarnings(pageTrialOf(protocol), protocol.machine, undefined, protocol.code?.source);
+
 /** Returns what the page says when a user's protocol opens: its mistakes, the events that no state handles, and those that never come. */
 export const listCodeNotices = (protocol: Protocol): readonly string[] => {
-  const playground = protocol.scenarios.find(({ id }) => id === 'playground')?.scenario;
-  const steps = playground ? trialSteps(protocol, playground, PAGE_TRIAL_EVENTS) : [];
+  const steps = pageTrialOf(protocol);
   return [
     ...(protocol.mistakes ?? []).map(
       ({ location: at, message }) =>
         `Error${at ? ` on line ${at.line} of the code` : ''}: ${message}`,
     ),
-    ...unhandledEventWarnings(steps, protocol.machine, undefined, protocol.code?.source),
+    ...listUnhandledEvents(protocol),
     ...standstillWarnings(
       steps,
       protocol,

@@ -6,6 +6,7 @@ import {
 } from '../../kit/presentation/words.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { describeIgnoring } from '../../sim/protocol/step-words.ts';
 import type { EventRecord, InterventionRecord, MessageInFlight } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
@@ -63,7 +64,8 @@ const listPredicates = (protocol: Protocol, own: readonly EventRecord[]): readon
   const [before, after] = [own[0]?.before, own.at(-1)?.after];
   const changes = before && after ? describeChanges(protocol, before, after) : [];
   const [sent] = own.flatMap((record) => listSends(protocol, record));
-  return [formatList(changes), sent && `sends ${sent}`].flatMap((each) => each || []);
+  const ignoring = own[0] && describeIgnoring(protocol, own[0]);
+  return [ignoring, formatList(changes), sent && `sends ${sent}`].flatMap((each) => each || []);
 };
 
 /** Gives the count of a quorum to which a server's events have added a reply, unless that has completed it. */

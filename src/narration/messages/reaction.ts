@@ -11,6 +11,7 @@ import type { WireMessage } from '../../sim/machine/effect.ts';
 import type { ReplyMessage } from '../../sim/machine/wire.ts';
 import type { Copy } from '../../sim/protocol/copies.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { describeIgnoring } from '../../sim/protocol/step-words.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import { holdingsOf } from '../cluster/copies.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
@@ -173,9 +174,10 @@ export const describeReaction = (protocol: Protocol, record: Delivery): string =
     return toSentence(`${to} ${narration(protocol, record)?.text ?? silent}`);
   }
   const notes = record.effects.flatMap((effect) => (effect.kind === 'note' && effect.text) || []);
+  const clauses = [describeIgnoring(protocol, record) ?? [], notes].flat();
   const change =
-    notes.length > 0
-      ? `${to} ${[...new Set(notes)].slice(0, MAX_NOTES).join('. It ')}.`
+    clauses.length > 0
+      ? `${to} ${[...new Set(clauses)].slice(0, MAX_NOTES).join('. It ')}.`
       : describeState(protocol, record);
   return `${change} ${describeSends(protocol, record)}`;
 };

@@ -1,5 +1,4 @@
 /* Finds the server's step that the caption describes. */
-import { triggerOf } from '../../kit/algorithm/follow.ts';
 import {
   captionOf,
   currentOutcome,
@@ -12,11 +11,9 @@ import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { sentencesOf } from '../../text/prose.ts';
+import { isServerStep } from '../inspector/find-step.ts';
 import { storyPositionOf } from '../story/story-state.ts';
 import { changesServer } from './step-changes.ts';
-
-/** Returns whether an event is a server's step: its start, a message, a timer or a change of members. */
-export const isServerStep = (record: EventRecord): boolean => triggerOf(record) !== null;
 
 /** Returns the run's last event if that is a server's step at this very instant. */
 export const stepJustTaken = ({ eventCount, nowMicros, records }: Run): EventRecord | null => {

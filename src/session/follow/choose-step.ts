@@ -4,10 +4,15 @@ import type { VariableReader } from '../../narration/variables.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
-import { findRecentStep, followSteps, type StepTest } from '../inspector/find-step.ts';
+import {
+  findRecentStep,
+  followSteps,
+  isServerStep,
+  type StepTest,
+} from '../inspector/find-step.ts';
 import { isCrash, isNotableFor } from '../inspector/notable-steps.ts';
 import { mattersIn } from '../inspector/step-matters.ts';
-import { captionStepOf, isServerStep, stepJustTaken } from './caption-step.ts';
+import { captionStepOf, stepJustTaken } from './caption-step.ts';
 import { changesServer, changesStateValue } from './step-changes.ts';
 
 /** Play looks at most this many events back for a step that has changed something. */

@@ -6,6 +6,7 @@ import { narrateStep } from '../inspector/describe-step.ts';
 import {
   findNextStep,
   findPreviousStep,
+  isServerStep,
   type StepSearch,
   type StepTest,
 } from '../inspector/find-step.ts';
@@ -13,7 +14,6 @@ import { goToStep, searchLimitOf } from '../inspector/walk-steps.ts';
 import { useCodeStatus } from '../own/code-status.ts';
 import { session } from '../store.ts';
 import { formatTime } from '../text/format.ts';
-import { isServerStep } from './caption-step.ts';
 import { isStepOf } from './choose-step.ts';
 import type { FollowedStep } from './followed-step.ts';
 

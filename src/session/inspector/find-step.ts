@@ -1,4 +1,5 @@
 /* Searches a run's past and future for a step. */
+import { triggerOf } from '../../kit/algorithm/follow.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { eventsPerSlice, type Run } from '../../sim/run/run.ts';
@@ -13,6 +14,9 @@ export type StepSearch = Generator<void, EventRecord | null>;
 
 /** Selects the steps that a search is for. */
 export type StepTest = (record: EventRecord) => boolean;
+
+/** Returns whether an event is a server's step: its start, a message, a timer or a change of members. */
+export const isServerStep = (record: EventRecord): boolean => triggerOf(record) !== null;
 
 /** Finds the last matching event with an index below `end`, and not below `start`. */
 export function* findPreviousStep(

@@ -39,9 +39,9 @@ it.each([{}, { phases: { stops: {} } }])(
     expect(steps.map(({ input, result }) => [input.name, result])).toEqual([
       [
         '50 ms timer',
-        'n1 enters the state “hot.rising” and updates its variable “count” (Lights the gas).',
+        'n1 goes from “cold” to “hot.rising” and updates its variable “count” (Lights the gas).',
       ],
-      ['70 ms timer', 'n1 enters the state “hot.steady”.'],
+      ['70 ms timer', 'n1 goes from “hot.rising” to “hot.steady”.'],
     ]);
   },
 );
@@ -61,7 +61,7 @@ it('names the state that a second parallel region enters', () => {
     states: { door: { initial: 'shut', states: { shut: {} } }, oven: OVEN },
   };
   const { steps } = play(chart, '# (ends 1 s)');
-  expect(steps[1].result).toBe('n1 enters the state “oven.hot.steady”.');
+  expect(steps[1].result).toBe('n1 goes from “oven.hot.rising” to “oven.hot.steady”.');
 });
 
 it('lists the present state with its parent, and none for a crashed server', () => {

@@ -1,0 +1,52 @@
+import type { FollowedStep } from '../../../../session/follow/followed-step.ts';
+import { goToStepAfter, goToStepBefore } from '../../../../session/follow/walk-code.ts';
+import { session, useSession } from '../../../../session/store.ts';
+import { formatTime } from '../../../../session/text/format.ts';
+import { Button } from '../../../../ui/Button.tsx';
+import { IconButton } from '../../../../ui/IconButton.tsx';
+import { ChevronIcon } from '../../../../ui/icons.tsx';
+import styles from './StepStrip.module.css';
+
+/** The step's time, the way into its server, and the arrows that visit every step. */
+export const StepControls = ({ step }: { readonly step: FollowedStep }) => {
+  const { record, server } = step;
+  const hasPanel = useSession(({ inspectorPlace }) => inspectorPlace !== null);
+  const whose = server === null ? '' : ` of ${server}`;
+  return (
+    <div className={styles['controls']}>
+      {server !== null && hasPanel && (
+        <Button
+          look="link"
+          tip={`Show ${server}’s variables, timers, disk and actions`}
+          onClick={() => session.inspect({ kind: 'node', id: server })}
+        >
+          Inside {server}
+        </Button>
+      )}
+      {server !== null && (
+        <Button
+          look="link"
+          tip="Follow the steps of every server"
+          onClick={() => session.select(null)}
+        >
+          All servers
+        </Button>
+      )}
+      {record && <time>{formatTime(record.atMicros)}</time>}
+      <IconButton
+        label={`Previous step${whose}`}
+        data-direction="back"
+        onClick={() => goToStepBefore(step)}
+      >
+        <ChevronIcon />
+      </IconButton>
+      <IconButton
+        label={`Next step${whose}`}
+        data-direction="next"
+        onClick={() => goToStepAfter(step)}
+      >
+        <ChevronIcon />
+      </IconButton>
+    </div>
+  );
+};

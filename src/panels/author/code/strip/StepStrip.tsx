@@ -1,0 +1,112 @@
+import { type CSSProperties, useEffect, useMemo, useRef } from 'react';
+import { descriptionOf } from '../../../../narration/cluster.ts';
+import type { FollowedStep, Following } from '../../../../session/follow/followed-step.ts';
+import { unsentEffectsOf } from '../../../../session/inspector/unsent-messages.ts';
+import { useSession } from '../../../../session/store.ts';
+import type { EventRecord } from '../../../../sim/run/record.ts';
+import type { Run } from '../../../../sim/run/run.ts';
+import { nodeColour } from '../../../../ui/epoch.ts';
+import type { CodeMap, Range } from '../../../editor/places/types.ts';
+import tokenStyles from '../../../editor/run/Token.module.css';
+import { StepControls } from './StepControls.tsx';
+import { Part, StepRows } from './StepRows.tsx';
+import styles from './StepStrip.module.css';
+import { stripContentOf } from './strip-content.ts';
+import { UnhandledEvents } from './UnhandledEvents.tsx';
+
+interface StepStripProps {
+  readonly following: Following;
+  /** The source of the followed run's protocol. */
+  readonly code: CodeMap | null;
+  /** Scrolls the editor to a guard. */
+  readonly onReveal: (range: Range) => void;
+}
+
+const REASONS = {
+  edited:
+    'The stage still runs the code from before your edit, so no line is marked. Press Run, or undo the edit.',
+  asking: 'The marks are hidden until the question is answered.',
+} as const;
+
+const Token = ({ record, run }: { readonly record: EventRecord; readonly run: Run }) => {
+  const state = record.after?.context ? record.after : record.before;
+  const description = state && descriptionOf(run.protocol, state);
+  return (
+    <span
+      className={tokenStyles['token']}
+      data-leads={description?.leads || undefined}
+      style={{ '--colour': description && nodeColour(description) } as CSSProperties}
+      translate="no"
+    >
+      {record.node}
+    </span>
+  );
+};
+
+const Step = ({
+  code,
+  onReveal,
+  step,
+}: Pick<StepStripProps, 'onReveal'> & { readonly code: CodeMap; readonly step: FollowedStep }) => {
+  const { record, run, server } = step;
+  const isPaused = useSession(({ mode }) => mode === 'paused');
+  const region = useRef<HTMLElement>(null);
+  const unsent = record ? unsentEffectsOf(run, record) : [];
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a step's unsent messages only become fewer, so their count identifies them
+  const content = useMemo(
+    () => record && stripContentOf(run, code, record, unsent),
+    [run, code, record, unsent.length],
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each step is read from its first line
+  useEffect(() => region.current?.scrollTo({ top: 0 }), [record]);
+  return (
+    <section
+      ref={region}
+      className={styles['strip']}
+      aria-label="Step"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
+      tabIndex={0}
+      data-step-strip
+    >
+      <StepControls step={step} />
+      {record && content ? (
+        <>
+          <p className={styles['input']}>
+            <Token record={record} run={run} /> {content.step.input.heading}{' '}
+            <Part {...content.step.input} />
+          </p>
+          <StepRows content={content} onReveal={onReveal} />
+        </>
+      ) : (
+        <p className={styles['input']} data-empty>
+          {server === null
+            ? 'No server has taken a step since the last action.'
+            : `${server} has taken no step lately.`}
+        </p>
+      )}
+      <p hidden data-spoken="on-change">
+        {isPaused && content?.speech}
+      </p>
+    </section>
+  );
+};
+
+/** Describes the step that the editor marks. Its height is fixed, so that the code does not move from step to step. */
+export const StepStrip = ({ code, following, onReveal }: StepStripProps) => {
+  if (following.status === 'following')
+    return (
+      code && (
+        <>
+          <UnhandledEvents protocol={following.run.protocol} />
+          <Step code={code} step={following} onReveal={onReveal} />
+        </>
+      )
+    );
+  return following.status === 'none' ? null : (
+    <section className={styles['strip']} aria-label="Step" data-step-strip>
+      <p className={styles['input']} data-empty>
+        {REASONS[following.status]}
+      </p>
+    </section>
+  );
+};

@@ -1,0 +1,22 @@
+import { useMemo, useState } from 'react';
+import { listUnhandledEvents } from '../../../../kit/diagnosis/trial.ts';
+import { useHasAudience } from '../../../../session/page/layout.ts';
+import type { Protocol } from '../../../../sim/protocol/protocol.ts';
+import { Button } from '../../../../ui/Button.tsx';
+import styles from './StepStrip.module.css';
+
+/** Names the messages and timers that no state handles. Such a step changes nothing, so Next and Play would pass it. */
+export const UnhandledEvents = ({ protocol }: { readonly protocol: Protocol }) => {
+  const text = useMemo(() => listUnhandledEvents(protocol).join(' '), [protocol]);
+  const [dismissed, setDismissed] = useState('');
+  const hasAudience = useHasAudience();
+  if (text === '' || text === dismissed || hasAudience) return null;
+  return (
+    <p className={styles['unhandled']}>
+      <span data-spoken>{text}</span>{' '}
+      <Button look="link" onClick={() => setDismissed(text)}>
+        Dismiss
+      </Button>
+    </p>
+  );
+};

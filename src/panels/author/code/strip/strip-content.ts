@@ -1,0 +1,106 @@
+/* Gathers what the strip shows of a step: the words of a server's panel, and the guards as the source has them. */
+import { nounOf } from '../../../../kit/statechart/quorum.ts';
+import type { QuorumCount } from '../../../../kit/statechart/visits.ts';
+import { createVariableReader } from '../../../../narration/variables.ts';
+import { type ContextItem, describeContext } from '../../../../session/follow/describe-context.ts';
+import {
+  describeStep,
+  narrateStep,
+  type StepDescription,
+} from '../../../../session/inspector/describe-step.ts';
+import { isCrash, statesAround } from '../../../../session/inspector/notable-steps.ts';
+import { formatFields } from '../../../../sim/data/format-value.ts';
+import type { AnyEffect } from '../../../../sim/machine/effect.ts';
+import type { EventRecord } from '../../../../sim/run/record.ts';
+import type { Run } from '../../../../sim/run/run.ts';
+import type { CodeMap, Mark, Range } from '../../../editor/places/types.ts';
+
+const UNTRACED = 'This step cannot be repeated, so no line is marked.';
+const ENCLOSING = 'This code is computed, so the dotted mark only encloses it.';
+const UNPLACED = 'Part of this step is computed code, which has no mark.';
+
+/** A guard that was false. */
+export interface FalseGuard {
+  readonly name: string | null;
+  readonly condition: string | null;
+  /** What it read: `2 of the 3 needed`, `with currentTerm=3`. It may be empty. */
+  readonly remark: string;
+  /** Where its condition is written. */
+  readonly range: Range | null;
+}
+
+/** One step, as the strip shows it. */
+export interface StripContent {
+  readonly step: StepDescription;
+  /** Its result, apart from the messages: `goes from “candidate” to “leader”`, `votes: 3 of the 3 needed`. */
+  readonly results: readonly string[];
+  readonly guards: readonly FalseGuard[];
+  readonly context: readonly ContextItem[];
+  /** Says why the marks are missing or inexact, or is null. */
+  readonly caveat: string | null;
+  /** All of that but the unchanged variables, in sentences for a screen reader. */
+  readonly speech: string;
+}
+
+const formatCount = ({ have, needed }: QuorumCount): string => `${have} of the ${needed} needed`;
+
+const nameCount = (count: QuorumCount): string => `${nounOf(count.list)}: ${formatCount(count)}`;
+
+const toFalseGuard = ({ condition, definition, name, place, quorums, read }: Mark): FalseGuard => {
+  const range = definition ?? place;
+  if (quorums.length === 0) {
+    const values = formatFields(read);
+    return { name, condition, remark: values && `with ${values}`, range };
+  }
+  const remark = quorums.map(quorums.length > 1 ? nameCount : formatCount).join(', ');
+  // An inline `quorum` is named after its arguments, which its condition shows.
+  return { name: definition || !condition ? name : null, condition, remark, range };
+};
+
+const caveatOf = (marks: readonly Mark[] | null): string | null => {
+  if (marks === null) return UNTRACED;
+  if (marks.some(({ place }) => place?.isExact === false)) return ENCLOSING;
+  return marks.some(({ kind, place }) => kind === 'taken' && place === null) ? UNPLACED : null;
+};
+
+const speakGuard = ({ condition, name, remark }: FalseGuard): string =>
+  `False: ${[name, condition, remark].filter(Boolean).join(', ') || 'an unnamed guard'}.`;
+
+const speakChange = ({ change, name, value }: ContextItem): readonly string[] => {
+  if (change === 'none') return [];
+  return [change === 'set' ? `${name} is now ${value}.` : `${name}: ${change} ${value}.`];
+};
+
+/**
+ * Returns the strip's content for a server's step or its crash.
+ * @param unsent the step's effects that still wait for the disk
+ */
+export const stripContentOf = (
+  run: Run,
+  code: CodeMap,
+  record: EventRecord,
+  unsent: readonly AnyEffect[] = [],
+): StripContent => {
+  const reader = createVariableReader(run.protocol);
+  const step = describeStep(reader, record, unsent, { hasAllFields: true });
+  const sentence = narrateStep(reader, record);
+  if (isCrash(record))
+    return { step, results: step.notes, guards: [], context: [], caveat: null, speech: sentence };
+  const marks = code.marksOf(record);
+  const guards = marks?.filter(({ kind }) => kind === 'false').map(toFalseGuard) ?? [];
+  const counts = marks?.flatMap(({ kind, quorums }) => (kind === 'taken' ? quorums : [])) ?? [];
+  const context = describeContext(statesAround(run, record));
+  const caveat = caveatOf(marks);
+  // That a server stays in its only state goes without saying, and the row Ignored names the state too.
+  const isStateNews = step.isMove || (code.states.length > 1 && step.ignored === null);
+  return {
+    step,
+    results: [...(isStateNews ? [step.state] : []), ...step.notes, ...counts.map(nameCount)],
+    guards,
+    context,
+    caveat,
+    speech: [sentence, ...guards.map(speakGuard), ...context.flatMap(speakChange), caveat]
+      .filter(Boolean)
+      .join(' '),
+  };
+};

@@ -1,0 +1,103 @@
+/* Formats a server's variables after a step, briefly enough for a few lines. */
+import { formatValue } from '../../sim/data/format-value.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import { isMap } from '../../sim/data/shared-map.ts';
+import type { EventRecord } from '../../sim/run/record.ts';
+import { variablesOf } from './step-changes.ts';
+
+/** A longer value is compared member by member if it has changed, and is otherwise only counted. */
+const MAX_CHARACTERS = 40;
+/** If more members of one variable have changed, it is shown as a whole. */
+const MAX_CHANGED_MEMBERS = 4;
+const MAX_TIP_ITEMS = 12;
+
+/** A variable, or a member of one that has changed. */
+export interface ContextItem {
+  /** `votes`, `log[3]` or `pending[c1#1].acks`. */
+  readonly name: string;
+  /** `added` and `removed` are about a member, and `value` is then that member. */
+  readonly change: 'none' | 'set' | 'added' | 'removed';
+  readonly value: string;
+  /** The old value, if the change is `set`. */
+  readonly before?: string;
+  /** The longer form of a value that has been shortened. */
+  readonly detail?: string;
+}
+
+type Members = ReadonlyMap<string, unknown>;
+
+const isShort = (value: unknown): boolean =>
+  formatValue(value, MAX_CHARACTERS).length <= MAX_CHARACTERS;
+
+/** Returns a collection's members by the suffix that names each, or null for any other value. A set's member is its own key. */
+const membersOf = (value: unknown): Members | null => {
+  if (typeof value !== 'object' || value === null) return null;
+  const byKey = (entries: Iterable<readonly [unknown, unknown]>): Members =>
+    new Map([...entries].map(([key, member]) => [`[${formatValue(key)}]`, member]));
+  if (isMap(value)) return byKey(value);
+  if (Array.isArray(value) || value instanceof Set) return byKey(value.entries());
+  return new Map(
+    Object.entries(value).map(([key, member]) => [
+      /^[A-Za-z_]\w*$/.test(key) ? `.${key}` : `[${key}]`,
+      member,
+    ]),
+  );
+};
+
+/** Formats a value, or counts its members if it is long: `[12 items]`. */
+const formatBrief = (value: unknown): string => {
+  const count = isShort(value) ? undefined : membersOf(value)?.size;
+  if (count === undefined) return formatValue(value);
+  return Array.isArray(value) || value instanceof Set
+    ? `[${count} ${count === 1 ? 'item' : 'items'}]`
+    : `{${count} ${count === 1 ? 'entry' : 'entries'}}`;
+};
+
+const toItem = (name: string, change: ContextItem['change'], value: unknown): ContextItem => {
+  const detail = formatValue(value, MAX_TIP_ITEMS);
+  // A new member is the step's news, and has no old value beside it.
+  const isWhole = change === 'added' && detail.length <= 2 * MAX_CHARACTERS;
+  const text = isWhole ? detail : formatBrief(value);
+  return { name, change, value: text, ...(text !== detail && { detail }) };
+};
+
+/** Returns two arrays without their common end, so that an item taken from the front does not change every index. */
+const withoutCommonEnd = (old: unknown, now: unknown): readonly unknown[] => {
+  if (!Array.isArray(old) || !Array.isArray(now) || old.length === now.length) return [old, now];
+  const [shorter = [], longer = []] = old.length < now.length ? [old, now] : [now, old];
+  if (isSameValue(shorter, longer.slice(0, shorter.length))) return [old, now];
+  let count = 0;
+  while (count < shorter.length && isSameValue(old.at(-1 - count), now.at(-1 - count))) count++;
+  return [old.slice(0, old.length - count), now.slice(0, now.length - count)];
+};
+
+const listChanges = (name: string, old: unknown, now: unknown): readonly ContextItem[] => {
+  const whole = [{ ...toItem(name, 'set', now), before: formatBrief(old) }];
+  const [was, is] = withoutCommonEnd(old, now).map(membersOf);
+  if ((isShort(old) && isShort(now)) || !was || !is) return whole;
+  const members = [...new Set([...was.keys(), ...is.keys()])].flatMap((key) => {
+    const member = now instanceof Set ? name : name + key;
+    if (!was.has(key)) return toItem(member, 'added', is.get(key));
+    if (!is.has(key)) return toItem(member, 'removed', was.get(key));
+    return isSameValue(was.get(key), is.get(key))
+      ? []
+      : listChanges(member, was.get(key), is.get(key));
+  });
+  return members.length > 0 && members.length <= MAX_CHANGED_MEMBERS ? members : whole;
+};
+
+/** Lists a server's variables after a step, the changed ones first. Of a long value, only the changed members are listed. */
+export const describeContext = ({
+  after,
+  before,
+}: Pick<EventRecord, 'before' | 'after'>): readonly ContextItem[] => {
+  const old = before?.context ? new Map(variablesOf(before)) : null;
+  const items = (after ? variablesOf(after) : []).flatMap(([name, value]) =>
+    old && !isSameValue(old.get(name), value)
+      ? listChanges(name, old.get(name), value)
+      : toItem(name, 'none', value),
+  );
+  return items.toSorted(
+    (one, other) => Number(one.change === 'none') - Number(other.change === 'none'),
+  );
+};
