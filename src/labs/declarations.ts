@@ -1,4 +1,4 @@
-/** The types of the module `quorate` in a lab. `sandbox/guest-api.ts` implements them. */
+/** The types of the module `quorate` in a lab. `sandbox/lab/guest` implements them. */
 export const DECLARATIONS = `
 declare module 'quorate' {
   /** Identifies a client's request. A retry has the same client and sequence number. */

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { BLANK_LAB, LABS } from '../../labs/catalogue.ts';
 import { loadLab } from '../../labs/load.ts';
-import { GUEST_API } from '../../sandbox/lab/guest-api.ts';
+import { API } from '../../sandbox/lab/guest/api.ts';
+import { createNodeFactory } from '../../sandbox/lab/guest/node.ts';
 import { createTypeChecker } from './type-checker.ts';
 
 const checker = createTypeChecker('lab');
@@ -52,15 +53,13 @@ describe('the type checker of labs', () => {
   });
 
   it('declares exactly the functions that the sandbox has', async () => {
-    const [api, methods]: readonly object[] = new Function(
-      `${GUEST_API}; return [api, nodeMethods];`,
-    )();
+    const { methods } = createNodeFactory({}, {});
     const fields = ['state', 'id', 'peers', 'role', 'now', 'incarnation'];
     expect((await completionsAt("import * as q from 'quorate'; q.^")).sort()).toEqual(
-      Object.keys(api ?? {}).sort(),
+      Object.keys(API).sort(),
     );
     // Only a lab file's own server may use `call`; the sandbox refuses it to a student's code.
-    const offered = Object.keys(methods ?? {}).filter((name) => name !== 'call');
+    const offered = Object.keys(methods).filter((name) => name !== 'call');
     expect((await completionsAt(inHandler('node.^'))).sort()).toEqual(
       [...fields, ...offered].sort(),
     );

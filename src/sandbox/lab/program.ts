@@ -9,8 +9,8 @@ import {
 import { CodeError, CompileError, SandboxError } from '../errors.ts';
 import { LIMITS } from '../limits.ts';
 import { compile } from '../source/compile.ts';
+import { loadAssets } from './assets.ts';
 import type { Request, Response } from './request.ts';
-import { RUNTIME } from './runtime.ts';
 import { type GuestError, overWire } from './wire.ts';
 
 export type { Request, Response };
@@ -106,7 +106,7 @@ export const loadProgram = async (
   }: ProgramOptions = {},
 ): Promise<Program> => {
   const script = compile(source, file, traces, undoesGlobals);
-  const context = await newContext();
+  const [context, guest] = await Promise.all([newContext(), loadAssets()]);
   let deadlineMillis = Number.POSITIVE_INFINITY;
   let draw: (() => number) | undefined;
   let hostCall: HostCall | undefined;
@@ -125,9 +125,11 @@ export const loadProgram = async (
       throw new CompileError(`Syntax error: ${context.dump(result.error).message}.`);
     return result.value;
   };
+  // The function keeps `guest` out of the globals, which a student's code can read.
+  const start = evaluate(`(() => { 'use strict'; ${guest}\nreturn guest.start; })()`, 'runtime.js');
   const entry = context
     .callFunction(
-      evaluate(RUNTIME, 'runtime.js'),
+      start,
       context.undefined,
       context.newFunction('random', () => context.newNumber(draw?.() ?? 0)),
       context.newFunction('isOverdue', () => (isOverdue() ? context.true : context.false)),

@@ -1,4 +1,5 @@
 /* In a checkout, this builds what the sandbox runs. The site and the package replace this module by its result. */
+import { bundleGuest } from '../bundle-guest.ts';
 import { meter } from '../wasm/instrument.ts';
 
 /** QuickJS as WebAssembly that counts its instructions, in base64, and the script with the kit and XState. */
@@ -11,16 +12,9 @@ export interface Assets {
 export const loadAssets = async (): Promise<Assets> => {
   const { readFileSync } = process.getBuiltinModule('node:fs');
   const { resolve } = process.getBuiltinModule('node:module').createRequire(import.meta.url);
-  const { build } = await import('rolldown');
-  const { output } = await build({
-    input: resolve('./guest/main.ts'),
-    write: false,
-    platform: 'browser',
-    transform: { define: { 'import.meta.env': 'undefined' } },
-    output: { format: 'iife', name: 'guest', minify: true, codeSplitting: false },
-    logLevel: 'silent',
-    treeshake: { moduleSideEffects: (id) => id.endsWith('globals.ts') },
-  });
   const interpreter = meter(readFileSync(resolve('@jitl/quickjs-wasmfile-release-sync/wasm')));
-  return { interpreter: Buffer.from(interpreter).toString('base64'), script: output[0].code };
+  return {
+    interpreter: Buffer.from(interpreter).toString('base64'),
+    script: await bundleGuest('protocol'),
+  };
 };
