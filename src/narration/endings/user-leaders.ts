@@ -1,0 +1,95 @@
+/** Says who leads in a user's protocol, which has no condition of its own that would name a leader. */
+
+import { formatList, formatServers } from '../../kit/presentation/words.ts';
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { ClusterView } from '../../sim/protocol/phases.ts';
+import type { Protocol } from '../../sim/protocol/protocol.ts';
+import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
+import { sentencesOf } from '../../text/prose.ts';
+import { descriptionOf } from '../cluster/descriptions.ts';
+import type { Claim } from '../model/claim.ts';
+import type { Stop } from '../model/stop.ts';
+
+/** A server that is not down, and whose description says that it leads. */
+export interface Leader {
+  readonly id: NodeId;
+  /** The file's word for it, in lower case: `primary`. */
+  readonly role: string;
+  readonly epoch: number | null;
+  readonly isPaused: boolean;
+}
+
+/** Lists the leaders of a user's protocol. Any other protocol has none here. */
+export const listUserLeaders = (
+  protocol: Protocol,
+  { servers, world }: ClusterView,
+): readonly Leader[] =>
+  (isUserProtocol(protocol) ? servers : []).flatMap(({ id, status }) => {
+    if (status === 'down') return [];
+    const { epoch, leads, role } = descriptionOf(protocol, world.node(id).state);
+    return leads ? { id, epoch, role: role.toLowerCase(), isPaused: status === 'paused' } : [];
+  });
+
+const claimLeaders = (kind: string, leaders: readonly Leader[], text: string): Claim => ({
+  source: 'plain',
+  kind,
+  nodes: leaders.map(({ id }) => id),
+  text,
+});
+
+/** Words leaders that have not stepped down: "n3 still acts as leader of term 1." */
+const describeRemaining = (protocol: Protocol, leaders: readonly Leader[]): string => {
+  const clauses = leaders.map(({ epoch, id, isPaused, role }) => {
+    const title = epoch === null ? role : `${role} of ${protocol.epochWord} ${epoch}`;
+    return isPaused ? `${id} was paused as ${title}` : `${id} still acts as ${title}`;
+  });
+  return `${formatList(clauses)}.`;
+};
+
+/** Returns the claims about how the leaders have changed since `before`, which are none if they have not. */
+export const describeLeaderChange = (
+  protocol: Protocol,
+  before: readonly Leader[],
+  cluster: ClusterView,
+): readonly Claim[] => {
+  const leaders = listUserLeaders(protocol, cluster);
+  const remaining = leaders.filter(({ epoch, id }) =>
+    before.some((each) => each.id === id && each.epoch === epoch),
+  );
+  const added = leaders.filter((each) => !remaining.includes(each));
+  if (added.length === 0 && remaining.length === before.length) return [];
+  const { id, role } = added[0] ?? remaining[0] ?? before[0] ?? {};
+  if (leaders.length === 0)
+    return [claimLeaders('leaders', [], `No running server is the ${role}.`)];
+  if (leaders.length === 1 && added.length === 0)
+    return [claimLeaders('leaders', leaders, `${id} is now the only ${role}.`)];
+  const names = formatServers(added.map((each) => each.id));
+  const news =
+    added.length > 1
+      ? claimLeaders('leaders', added, `${names} now each act as ${role}.`)
+      : claimLeaders('new-leader', added, `${id} is now the ${role}.`);
+  return [news, claimLeaders('leaders', remaining, describeRemaining(protocol, remaining))].filter(
+    ({ nodes }) => nodes?.length,
+  );
+};
+
+/** Gives an ending's new leader the sentence of its election, which also names the voters, if that election has a stop. */
+export const recallElection = (stops: readonly Stop[]): readonly Stop[] =>
+  stops.map((stop, index) => {
+    if (stop.type !== 'ending') return stop;
+    const claim = stop.ending.claims.find(
+      ({ kind, source }) => source === 'plain' && kind === 'new-leader',
+    );
+    const election = stops
+      .slice(0, index)
+      .findLast(({ kind, node }) => kind === 'elected' && node === claim?.nodes?.[0]);
+    if (claim === undefined || election === undefined) return stop;
+    const [sentence = ''] = sentencesOf(election.text, []);
+    const text = stop.text.includes(sentence)
+      ? stop.text.replace(` ${claim.text}`, '')
+      : stop.text.replace(claim.text, () => sentence);
+    const claims = stop.ending.claims.map((each) =>
+      each === claim ? { ...claim, text: sentence } : each,
+    );
+    return { ...stop, text, ending: { ...stop.ending, claims } };
+  });
