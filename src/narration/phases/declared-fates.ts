@@ -1,4 +1,4 @@
-/** Words a request's fate from the fields that a user's file declares in `presentation.fields`. */
+/** Words a request's fate from what a user's file declares in `presentation.fields` and `specification`. */
 
 import { formatList } from '../../kit/presentation/words.ts';
 import { findPendingRequest } from '../../kit/protocol/pending-request.ts';
@@ -9,6 +9,7 @@ import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
+import { judgeCounterRead } from './counter-reads.ts';
 
 const readField = ({ servers }: ClusterView, name: string): readonly unknown[] =>
   servers.map(({ state }) => Object(state)[name]);
@@ -88,7 +89,8 @@ const judgeProposal = (
     return request.outcome === 'unknown'
       ? { ...fate, label: accepted ? 'Not learned' : 'Undecided' }
       : fate;
-  const returned = proposed.filter((each) => each === returnedValue(request));
+  // A server keeps only one decision, so a second one may show only in a reply.
+  const returned = proposed.filter((each) => cluster.requests.map(returnedValue).includes(each));
   const values = [...new Set([...learned, ...returned])];
   const [winner] = values;
   const { text } = fate;
@@ -115,7 +117,7 @@ const judgeProposal = (
   };
 };
 
-/** Refines a fate that was read from replies and copies alone. It is unchanged unless a user's file declares a commit index or a decision. */
+/** Refines a fate that was read from replies and copies alone. It is unchanged unless a user's file declares a commit index, a decision or a counter. */
 export const applyDeclaredFields = (
   protocol: Protocol,
   request: OperationRecord,
@@ -124,7 +126,9 @@ export const applyDeclaredFields = (
 ): Fate => {
   const { stateFields: fields } = protocol;
   const { operation } = request;
-  if (!fields || !isUserProtocol(protocol) || fate.effect === 'refused') return fate;
+  if (!isUserProtocol(protocol) || fate.effect === 'refused') return fate;
+  if (protocol.specification === 'counter') return judgeCounterRead(request, cluster, fate);
+  if (!fields) return fate;
   if (fields.decided !== undefined && operation.kind === 'propose')
     return judgeProposal(request, operation.value, cluster, fate, fields);
   return fields.log !== undefined && fields.commitIndex !== undefined

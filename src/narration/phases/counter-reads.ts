@@ -1,0 +1,48 @@
+/** Judges a read by the clients' additions, if a user's file declares `specification: 'counter'`. */
+
+import { precedesRequest } from '../../protocols/families/stores/judge-read.ts';
+import type { OperationRecord } from '../../sim/clients/operation.ts';
+import { sum } from '../../sim/data/arithmetic.ts';
+import type { ClusterView, Fate } from '../../sim/protocol/phases.ts';
+
+interface Addition {
+  readonly amount: number;
+  readonly isAcknowledged: boolean;
+}
+
+/** Returns the least and the greatest total, if the additions that pass `isCertain` count and the others may. */
+const rangeOf = (additions: readonly Addition[], isCertain: (each: Addition) => boolean) => {
+  const totalOf = (sign: number): number =>
+    sum(additions.map((each) => (isCertain(each) || each.amount * sign > 0 ? each.amount : 0)));
+  return { least: totalOf(-1), most: totalOf(1) };
+};
+
+/** Marks a read that returned more than was added, or that missed an acknowledged addition. Other fates are unchanged. */
+export const judgeCounterRead = (
+  read: OperationRecord,
+  { history, requests }: ClusterView,
+  fate: Fate,
+): Fate => {
+  const { completedByEvent, operation, result } = read;
+  if (operation.kind !== 'get' || result?.kind !== 'value' || completedByEvent === null)
+    return fate;
+  const additions = (history?.() ?? requests).flatMap((each) =>
+    each.operation.kind === 'add' &&
+    each.operation.key === operation.key &&
+    each.outcome !== 'fail' &&
+    each.invokedByEvent < completedByEvent
+      ? { amount: each.operation.amount, isAcknowledged: precedesRequest(each, read) }
+      : [],
+  );
+  const total = Number(result.value);
+  const possible = rangeOf(additions, () => false);
+  if (total < possible.least || total > possible.most) {
+    const bound = total > possible.most ? `at most ${possible.most}` : `at least ${possible.least}`;
+    const text = `${fate.text.slice(0, -1)}, but the additions sum to ${bound}.`;
+    return { ...fate, kind: 'impossible-read', effect: 'inconsistent', label: 'Impossible', text };
+  }
+  const fresh = rangeOf(additions, ({ isAcknowledged }) => isAcknowledged);
+  if (!(total < fresh.least || total > fresh.most)) return fate;
+  const text = `${fate.text.slice(0, -1)}, and missed an acknowledged addition.`;
+  return { ...fate, kind: 'stale-read', effect: 'inconsistent', label: 'Stale', text };
+};
