@@ -1,17 +1,18 @@
 /* Tells the stage how to draw the `quorum` guards of a user's machine. No run depends on this. */
 import type { AnyStateNode } from 'xstate';
-import type { QuorumMeter } from '../../sim/protocol/descriptions.ts';
+import type { PartitionAvailability, QuorumMeter } from '../../sim/protocol/descriptions.ts';
 import type { Election } from '../../sim/protocol/election.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Count, QuorumPair, QuorumProgress } from '../../sim/protocol/quorums.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import type { AnyState } from '../node/types.ts';
 import { readServerState } from '../node/values.ts';
-import { countQuorum, nounOf } from '../statechart/quorum.ts';
+import { cannot } from '../presentation/words.ts';
+import { countQuorum, neededFor, nounOf } from '../statechart/quorum.ts';
 import { type QuorumWait, readQuorumNote } from '../statechart/quorum-waits.ts';
 import { activePaths } from '../statechart/state-values.ts';
 import { canCoexist } from '../statechart/structure.ts';
-import { titleFromId } from './defaults.ts';
+import { describeAnyPart, titleFromId } from './defaults.ts';
 import { findPendingRequest } from './pending-request.ts';
 import { labelOfEntry, type StateFields, termOf } from './state-fields.ts';
 
@@ -37,6 +38,21 @@ export const listQuorumMeters = (
   server: AnyState,
 ): readonly QuorumMeter[] =>
   listGathering(waits, server).map(({ count, wait }) => ({ label: nounOf(wait.list), ...count }));
+
+/** Says whether a side has enough running servers for every quorum. What else it can serve stays unknown. */
+const describeSide = (
+  waits: readonly QuorumWait[],
+  size: number,
+  total: number,
+): PartitionAvailability => {
+  const unmet = waits.find((wait) => size < neededFor(wait, total));
+  return {
+    ...describeAnyPart(size, total),
+    ...(unmet
+      ? { ...cannot(`get ${neededFor(unmet, total)} ${nounOf(unmet.list)}`), brief: 'no quorum' }
+      : { text: 'has a quorum', brief: 'quorum' }),
+  };
+};
 
 /** Returns whether one quorum leads to a state that waits for another, as Paxos's promises lead to its acceptances. */
 const leadsTo = (earlier: QuorumWait, later: QuorumWait): boolean =>
@@ -66,7 +82,7 @@ const labelEntryAtStake = (
 export const presentQuorums = (
   waits: readonly QuorumWait[],
   fields: StateFields = {},
-): Pick<Protocol, 'loadElection' | 'quorumPairing'> => {
+): Pick<Protocol, 'describePart' | 'loadElection' | 'quorumPairing'> => {
   const hasTerm = fields.term !== undefined;
   const isFirst = (wait: QuorumWait): boolean => !waits.some((other) => leadsTo(other, wait));
   const isLast = (wait: QuorumWait): boolean => !waits.some((other) => leadsTo(wait, other));
@@ -142,6 +158,7 @@ export const presentQuorums = (
   };
 
   return {
+    describePart: (size, total) => describeSide(waits, size, total),
     ...(waits.some(isCampaign) && { loadElection: async () => ({ election }) }),
     quorumPairing: {
       pairs,

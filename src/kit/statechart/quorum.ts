@@ -30,17 +30,20 @@ export const nameQuorum = (guard: unknown): string | null => {
 
 const isServer = (item: unknown): item is string => typeof item === 'string' && isServerId(item);
 
+/** Returns the number of servers that a rule needs in a cluster of `total`. */
+export const neededFor = ({ size }: QuorumRule, total: number): number =>
+  size === 'all' ? total : size === 'majority' ? majorityOf(total) : size;
+
 /** Counts the different servers in a rule's list. Returns null if the field is not a list of servers. */
 export const countQuorum = (
-  { list, size }: QuorumRule,
+  rule: QuorumRule,
   variables: Readonly<Record<string, unknown>>,
   total: number,
 ): Count | null => {
-  const servers = variables[list];
+  const servers = variables[rule.list];
   if (!Array.isArray(servers) && !(servers instanceof Set)) return null;
   const have: readonly unknown[] = [...new Set(servers)];
-  const needed = size === 'all' ? total : size === 'majority' ? majorityOf(total) : size;
-  return have.every(isServer) ? { have, needed, total } : null;
+  return have.every(isServer) ? { have, needed: neededFor(rule, total), total } : null;
 };
 
 /** Counts a quorum during a step. Returns null unless it is complete. */

@@ -67,8 +67,8 @@ export const ZoneBackgrounds = memo(({ outlooks, grounds, size, isPreview }: Gro
   </g>
 ));
 
-const lookOf = ({ able, isCountOnly }: SideStatus): string =>
-  able === 'partly' && !isCountOnly ? able : able ? 'able' : 'unable';
+const lookOf = ({ able, isNeutral }: SideStatus): string =>
+  able === 'partly' && !isNeutral ? able : able ? 'able' : 'unable';
 
 /** Labels each side of a partition with its availability. */
 export const ZoneLabels = memo(({ outlooks, labels }: GroundLabelsProps) => (
