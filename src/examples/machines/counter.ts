@@ -6,11 +6,14 @@
 import {
   defineProtocol,
   done,
+  type Fate,
   failed,
+  formatServers,
   found,
   invariant,
   type MachineTypes,
   type NodeId,
+  operationIdOf,
   setup,
   update,
   when,
@@ -20,7 +23,8 @@ type Counts = Record<NodeId, number>; // One entry for each server.
 
 type State = {
   counts: Counts;
-  lastRequest: Map<NodeId, number>; // Each client's last addition here.
+  // For each addition made here, this server's entry just after it.
+  additions: Map<string, number>;
 };
 
 type Message = { type: 'Gossip'; counts: Counts };
@@ -43,11 +47,11 @@ const machine = setup({
   actions: {
     increment: update('request', (my, { request, operation }) => {
       // Unlike a merge, an addition must not be applied twice.
-      const last = my.lastRequest.get(request.client) ?? 0;
-      if (operation.kind !== 'add' || request.sequence <= last) return;
-      my.lastRequest.set(request.client, request.sequence);
-      const { id } = my.node;
-      my.counts[id] = (my.counts[id] ?? 0) + operation.amount;
+      const addition = operationIdOf(request);
+      if (operation.kind !== 'add' || my.additions.has(addition)) return;
+      const count = (my.counts[my.node.id] ?? 0) + operation.amount;
+      my.counts[my.node.id] = count;
+      my.additions.set(addition, count);
       my.node.reply(request, done);
     }),
     gossip: ({ context: my }) => {
@@ -68,7 +72,7 @@ const machine = setup({
   context: ({ input }) => ({
     node: input.node,
     counts: {},
-    lastRequest: new Map(),
+    additions: new Map(),
   }),
   initial: 'running',
   states: {
@@ -113,13 +117,40 @@ const machine = setup({
   },
 });
 
+type Server = { id: NodeId; state: State };
+
+// Words an addition's result for the page: which servers count it.
+const describeAddition = (
+  addition: string,
+  servers: readonly Server[],
+): Fate | null => {
+  const owner = servers.find((n) => n.state.additions.has(addition));
+  if (owner === undefined) return null;
+  const count = owner.state.additions.get(addition) ?? 0;
+  const holders = servers
+    .filter(({ state }) => (state.counts[owner.id] ?? 0) >= count)
+    .map(({ id }) => id);
+  const missing = servers
+    .map(({ id }) => id)
+    .filter((id) => !holders.includes(id));
+  return {
+    kind: 'added',
+    effect: 'done',
+    label: missing.length > 0 ? 'Partly replicated' : 'Replicated',
+    holders,
+    missing,
+    nodes: holders,
+    text: `The addition has reached ${formatServers(holders)}.`,
+  };
+};
+
 export default defineProtocol<typeof machine>({
   id: 'my-counter',
   title: 'My counter',
   machine,
   cluster: { size: 3 },
   // These are on disk before a message leaves, and survive a crash.
-  durable: ['counts', 'lastRequest'],
+  durable: ['counts', 'additions'],
   replicas: { fields: ['counts'] },
   // Both are guaranteed under crashes and all network faults.
   specification: 'counter', // Reads invent nothing, and they converge.
@@ -134,6 +165,9 @@ export default defineProtocol<typeof machine>({
       { label: 'Counted more than was added' },
     ),
   ],
+  phases: {
+    fate: ({ id }, { servers }) => describeAddition(id, servers),
+  },
   presentation: {
     describeNode: {
       // The chips beside a server: the value, and then each entry.

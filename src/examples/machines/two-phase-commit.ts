@@ -5,9 +5,9 @@
 // the variant "presumed abort" would not.
 // `my` is a server's own variables, and `my.node` sends its messages.
 import {
-  type Conclusion,
   defineProtocol,
   done,
+  type Fate,
   failed,
   invariant,
   isSameRequest,
@@ -224,20 +224,37 @@ const machine = setup({
   },
 });
 
-// Words the transaction's result for the page, given every log.
-const describeResult = (records: LogRecord[]): Conclusion => {
-  const isCommitted = records.includes('commit');
-  const isAborted = records.includes('abort');
-  if (isCommitted && isAborted) {
-    return { kind: 'split', text: 'The servers decided differently.' };
+type Server = { id: NodeId; state: State };
+
+const serversWith = (record: LogRecord, servers: readonly Server[]) =>
+  servers.filter((n) => n.state.log.includes(record)).map((n) => n.id);
+
+const hasEveryVote = (servers: readonly Server[]): boolean =>
+  serversWith('yes', servers).length === servers.length - 1;
+
+const hasBegun = (id: string, servers: readonly Server[]): boolean =>
+  servers.some(
+    ({ state }) => state.request && operationIdOf(state.request) === id,
+  );
+
+// Words the transaction's result for the page, from every log.
+const describeResult = (servers: readonly Server[]): Fate => {
+  const committed = serversWith('commit', servers);
+  const isAborted = serversWith('abort', servers).length > 0;
+  const fate = (effect: Fate['effect'], label: string): Fate => ({
+    kind: label,
+    effect,
+    label,
+    holders: committed,
+    text: `The transaction is ${label.toLowerCase()}.`,
+  });
+  if (committed.length === 0 && isAborted) {
+    return fate('refused', 'Aborted');
   }
-  if (isCommitted) {
-    return { kind: 'committed', text: 'The transaction is committed.' };
-  }
-  if (isAborted) {
-    return { kind: 'aborted', text: 'The transaction is aborted.' };
-  }
-  return { kind: 'in-doubt', text: 'The transaction is undecided.' };
+  if (committed.length === 0) return fate('pending', 'Undecided');
+  if (isAborted) return fate('inconsistent', 'Committed and aborted');
+  if (hasEveryVote(servers)) return fate('done', 'Committed');
+  return fate('inconsistent', 'Committed too soon');
 };
 
 export default defineProtocol<typeof machine>({
@@ -256,32 +273,27 @@ export default defineProtocol<typeof machine>({
   invariants: [
     invariant(
       'agreement',
-      (nodes) => {
-        const records = new Set(nodes.flatMap((n) => n.state.log));
-        return !(records.has('commit') && records.has('abort'));
-      },
+      (nodes) =>
+        serversWith('commit', nodes).length === 0 ||
+        serversWith('abort', nodes).length === 0,
       { label: 'One commits, another aborts' },
     ),
     invariant(
       'commit-needs-every-vote',
-      (nodes) => {
-        const records = new Set(nodes.flatMap((n) => n.state.log));
-        const allVotedYes = nodes
-          .filter(({ id }) => id !== COORDINATOR)
-          .every(({ state }) => state.log.includes('yes'));
-        return allVotedYes || !records.has('commit');
-      },
+      (nodes) =>
+        serversWith('commit', nodes).length === 0 || hasEveryVote(nodes),
       { label: 'Committed without every vote' },
     ),
   ],
   phases: {
-    fate: ({ id }, { servers }) => {
-      const states = servers.map(({ state }) => state);
-      const hasBegun = states.some(
-        ({ request }) => request && operationIdOf(request) === id,
-      );
-      if (!hasBegun) return null;
-      return describeResult(states.flatMap(({ log }) => log));
+    fate: ({ id }, { servers }) =>
+      hasBegun(id, servers) ? describeResult(servers) : null,
+  },
+  presentation: {
+    describeNode: {
+      leads: ({ self }) => self.id === COORDINATOR,
+      role: ({ self }) =>
+        self.id === COORDINATOR ? 'Coordinator' : undefined,
     },
   },
 });
