@@ -16,8 +16,28 @@ export const MACHINES: readonly string[] = readdirSync(FOLDER).map((file) =>
   file.replace(/\.ts$/, ''),
 );
 
+/** The change that each machine's "Try:" comment suggests. */
+export const TRY_CHANGES: Readonly<Record<string, readonly [from: string, to: string]>> = {
+  'raft-election': ["guard: quorum('votes')", "guard: quorum('votes', 1)"],
+  raft: ["guard: quorum('acks')", "guard: quorum('acks', 2)"],
+  paxos: ['if (my.highest) my.value = my.highest.value;', ''],
+  'two-phase-commit': ["quorum('yesVotes', 'all')", "quorum('yesVotes', 'majority')"],
+  abd: ["QUORUM = 'majority'", 'QUORUM = 2'],
+  'primary-backup': ['100 * (my.node.index + 1)', '100'],
+  bully: ['answerTimeout: 100', 'answerTimeout: 1'],
+  counter: ['Math.max(mine, theirs)', 'mine + theirs'],
+};
+
 /** Returns a short machine's source. */
 export const sourceOf = (name: string): string => readFileSync(join(FOLDER, `${name}.ts`), 'utf8');
+
+/** Loads the protocol that a file with this source exports. */
+export const loadSource = async (source: string): Promise<Protocol> => {
+  const folder = temporaryFolder({ 'file.ts': source });
+  const [protocol] = (await loadCustomProtocols([join(folder, 'file.ts')]))?.protocols ?? [];
+  if (protocol === undefined) throw new Error('The file exports no protocol.');
+  return protocol;
+};
 
 /** Loads a short machine, after replacing a text that must occur in it exactly once. */
 export const loadMachine = async (
@@ -27,10 +47,7 @@ export const loadMachine = async (
   const source = sourceOf(name);
   if (change && source.split(change[0]).length !== 2)
     throw new Error(`${name}.ts must contain ${change[0]} exactly once.`);
-  const folder = temporaryFolder({ 'file.ts': change ? source.replace(...change) : source });
-  const [protocol] = (await loadCustomProtocols([join(folder, 'file.ts')]))?.protocols ?? [];
-  if (protocol === undefined) throw new Error(`${name}.ts exports no protocol.`);
-  return protocol;
+  return loadSource(change ? source.replace(...change) : source);
 };
 
 /** Searches random runs for a violated guarantee. Returns the first, with its seed, or null. */
