@@ -6,7 +6,13 @@ import { readyPartitions } from '../../session/network/sides.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { serverIds } from '../../sim/world/nodes.ts';
-import { huntGuarantees, loadMachine, MACHINES, sourceOf } from './machines.testing.ts';
+import {
+  huntGuarantees,
+  loadMachine,
+  MACHINES,
+  sourceOf,
+  TRY_CHANGES,
+} from './machines.testing.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 
@@ -31,7 +37,6 @@ const TRIES = [
   {
     name: 'raft-election',
     comment: "quorum('votes', 1). Isolate a follower, and then crash the first leader.",
-    change: ["guard: quorum('votes')", "guard: quorum('votes', 1)"],
     actions: [
       (_, leader) => ({ kind: 'partition', groups: [[leader === 'n1' ? 'n2' : 'n1']] }),
       (_, leader) => ({ kind: 'kill', node: leader }),
@@ -41,7 +46,6 @@ const TRIES = [
   {
     name: 'raft',
     comment: "quorum('acks', 2). Put the leader in a minority, and then write at that leader.",
-    change: ["guard: quorum('acks')", "guard: quorum('acks', 2)"],
     actions: [
       partition('Put the leader in a minority'),
       (_, leader) => ({ kind: 'operation', client: 'c1', operation: WRITE, to: leader }),
@@ -51,21 +55,18 @@ const TRIES = [
   {
     name: 'paxos',
     comment: 'delete the next line. Then press Propose twice.',
-    change: ['if (my.highest) my.value = my.highest.value;', ''],
     actions: ['1', '2'].map((value) => request('c1', { kind: 'propose', value })),
     violates: 'my-paxos/learned-value-stays',
   },
   {
     name: 'two-phase-commit',
     comment: "change 'all' to 'majority'. Crash n4, and then press Commit.",
-    change: ["quorum('yesVotes', 'all')", "quorum('yesVotes', 'majority')"],
     actions: [() => ({ kind: 'kill', node: 'n4' }), request('c1', { kind: 'commit()' })],
     violates: 'my-two-phase-commit/commit-needs-every-vote',
   },
   {
     name: 'abd',
     comment: 'QUORUM = 2. Split off a minority, and write on one side. Then read on the other.',
-    change: ["QUORUM = 'majority'", 'QUORUM = 2'],
     actions: [
       partition('Split off a minority'),
       () => ({ kind: 'operation', client: 'c1', operation: WRITE, to: 'n1' }),
@@ -76,21 +77,18 @@ const TRIES = [
   {
     name: 'primary-backup',
     comment: 'let every server wait 100 ms. Then press Play.',
-    change: ['100 * (my.node.index + 1)', '100'],
     actions: [],
     violates: 'my-primary-backup/one-primary',
   },
   {
     name: 'bully',
     comment: '1 ms, which is less than a round trip. Then press Play.',
-    change: ['answerTimeout: 100', 'answerTimeout: 1'],
     actions: [],
     violates: 'my-bully/one-leader',
   },
   {
     name: 'counter',
     comment: 'mine + theirs in place of the maximum. Increment, play for a second, and then read.',
-    change: ['Math.max(mine, theirs)', 'mine + theirs'],
     actions: [request('c1', { kind: 'add', key: 'x', amount: 1 }), request('c1', READ)],
     violates: 'my-counter/nothing-invented',
   },
@@ -120,9 +118,9 @@ it.each(MACHINES)('has a case for every "Try:" comment of %s', (name) => {
   );
 });
 
-describe.each(TRIES)('in $name, "Try: $comment"', ({ actions, change, name, violates }) => {
+describe.each(TRIES)('in $name, "Try: $comment"', ({ actions, name, violates }) => {
   it('gives a violation with every seed, which the search finds too', async () => {
-    const changed = await loadMachine(name, change);
+    const changed = await loadMachine(name, TRY_CHANGES[name]);
     for (const seed of SEEDS)
       expect(listViolations(changed, actions, seed), `seed ${seed}`).toContain(violates);
     expect(huntGuarantees(changed, 200)?.verdict).toMatch(/^(my-|linearizable)/);

@@ -6,7 +6,7 @@ import { milliseconds } from '../../sim/data/time.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { Run } from '../../sim/run/run.ts';
 import { sideStatus } from '../../stage/stage-view.ts';
-import { loadMachine } from './machines.testing.ts';
+import { loadMachine, TRY_CHANGES } from './machines.testing.ts';
 
 const request = (operation: object, to: string, client = 'c1') => ({
   kind: 'operation',
@@ -19,6 +19,7 @@ const write = (value: string, to: string, client?: string) =>
 const propose = (value: string, to = 'n1', client?: string) =>
   request({ kind: 'propose', value }, to, client);
 const COMMIT = request({ kind: 'commit()' }, 'n1');
+const crash = (node: string) => ({ kind: 'kill', node });
 const cutOff = (...servers: string[]) => ({ kind: 'partition', groups: [servers] });
 
 /** Plays actions, given by their times in milliseconds. Returns the last ending and the captions. */
@@ -36,13 +37,13 @@ const play = async (
   run.advanceTo(run.nowMicros + milliseconds(restMillis));
   const stops = listRunStops(run);
   const ending = stops.findLast(({ type }) => type === 'ending');
+  const rows = fatesAt(ending).map((fate) => toRow(protocol, fate, ALLOWS_NOTHING));
   return {
     run,
+    names: rows.map(({ name }) => name),
     captions: stops.map(({ text }) => text).join('\n'),
     headline: headlineOf(ending),
-    rows: fatesAt(ending)
-      .map((fate) => toRow(protocol, fate, ALLOWS_NOTHING))
-      .map(({ label, tone }) => `${label} (${tone})`),
+    rows: rows.map(({ label, tone }) => `${label} (${tone})`),
   };
 };
 
@@ -55,7 +56,7 @@ describe('Raft', () => {
   });
 
   it('does not call a write committed that reaches only a minority', async () => {
-    const crashes = { 500: { kind: 'kill', node: 'n1' }, 501: cutOff('n3', 'n2') };
+    const crashes = { 500: crash('n1'), 501: cutOff('n3', 'n2') };
     const { rows } = await play(
       await loadMachine('raft'),
       { ...crashes, 502: write('1', 'n3') },
@@ -66,11 +67,13 @@ describe('Raft', () => {
 
   it('gives the election as the result of a partition', async () => {
     const { headline } = await play(await loadMachine('raft'), { 500: cutOff('n1', 'n3') });
-    expect(headline).toMatch(/^n\d is elected, with votes from .* A partition separates/);
+    expect(headline).toMatch(
+      /^n\d is elected, with votes from .* n3 still acts as leader of term 1\.$/,
+    );
   });
 
   it('shows no success for a write that a minority has committed', async () => {
-    const broken = await loadMachine('raft', ["guard: quorum('acks')", "guard: quorum('acks', 2)"]);
+    const broken = await loadMachine('raft', TRY_CHANGES.raft);
     const split = { 500: cutOff('n1', 'n3'), 1000: write('1', 'n3') };
     const during = await play(broken, split);
     expect(during.headline).toMatch(
@@ -101,16 +104,30 @@ describe('Paxos', () => {
     expect(rows.toSorted()).toEqual(['Chosen (good)', 'Not chosen (neutral)']);
   });
 
-  it('does not call a second value chosen', async () => {
-    const broken = await loadMachine('paxos', ['if (my.highest) my.value = my.highest.value;', '']);
-    expect((await play(broken, TWICE)).rows.at(-1)).toBe('Disagreement (bad)');
+  it('calls neither value chosen once both have been reported', async () => {
+    const { rows } = await play(await loadMachine('paxos', TRY_CHANGES.paxos), TWICE);
+    expect(rows).toEqual(['Disagreement (bad)', 'Disagreement (bad)']);
+  });
+
+  it('calls a value that a majority may have accepted "Not learned"', async () => {
+    const actions = { 100: propose('1'), 140: crash('n1'), 141: cutOff('n2', 'n3') };
+    const { rows, run } = await play(await loadMachine('paxos'), actions, 8000);
+    expect(run.world.node('n4').state.context.accepted).toMatchObject({ value: '1' });
+    expect(rows).toEqual(['Not learned (caution)']);
+  });
+
+  it('says "decided" if the file declares no accepted value', async () => {
+    const protocol = await loadMachine('paxos', ["accepted: 'accepted',", '']);
+    const { headline, rows } = await play(protocol, TWICE);
+    expect(headline).toContain('The value 1 had already been decided.');
+    expect(rows).toEqual(['Decided (good)', 'Not decided (neutral)']);
   });
 });
 
 describe('two-phase commit', () => {
   it('calls a blocked transaction undecided', async () => {
-    const crash = { 100: COMMIT, 122: { kind: 'kill', node: 'n1' } };
-    const { headline, rows } = await play(await loadMachine('two-phase-commit'), crash, 8000);
+    const actions = { 100: COMMIT, 122: crash('n1') };
+    const { headline, rows } = await play(await loadMachine('two-phase-commit'), actions, 8000);
     expect(headline).toContain('The transaction is undecided.');
     expect(rows).toEqual(['Undecided (caution)']);
   });
@@ -119,6 +136,34 @@ describe('two-phase commit', () => {
     const actions = { 100: cutOff('n4'), 200: COMMIT };
     const { rows } = await play(await loadMachine('two-phase-commit'), actions);
     expect(rows).toEqual(['Aborted (neutral)']);
+  });
+
+  it('shows no success for a commit that lacks a vote, or that a participant aborts', async () => {
+    const change = TRY_CHANGES['two-phase-commit'];
+    const early = await play(await loadMachine('two-phase-commit', change), {
+      100: crash('n4'),
+      200: COMMIT,
+    });
+    expect(early.rows).toEqual(['Committed too soon (bad)']);
+    const impatient = [
+      "target: 'prepared',\n          reenter",
+      "target: 'aborted',\n          reenter",
+    ];
+    const split = await play(await loadMachine('two-phase-commit', impatient), {
+      100: COMMIT,
+      135: cutOff('n4'),
+    });
+    expect(split.headline).toContain('The transaction is committed and aborted.');
+    expect(split.rows).toEqual(['Committed and aborted (bad)']);
+  });
+
+  it('words a fate that states only the kind "split"', async () => {
+    const bare = [
+      'describeResult(servers) : null',
+      "{ kind: 'split', text: 'They differ.' } : null",
+    ];
+    const { rows } = await play(await loadMachine('two-phase-commit', bare), { 100: COMMIT });
+    expect(rows).toEqual(['Split decision (bad)']);
   });
 
   it('counts Yes votes, commits once and refuses a second request', async () => {
@@ -130,7 +175,59 @@ describe('two-phase commit', () => {
   });
 });
 
+describe('ABD', () => {
+  it('says whether a side has the quorum that the file asks for', async () => {
+    const describeMinority = async (change?: readonly [string, string]) =>
+      sideStatus({ servers: ['n1', 'n2'] }, 5, () => ({}), await loadMachine('abd', change));
+    const safe = await describeMinority();
+    expect([safe.sentence, safe.isNeutral]).toEqual(['2 of 5: cannot get 3 replies', undefined]);
+    const broken = await describeMinority(TRY_CHANGES.abd);
+    expect([broken.sentence, broken.isNeutral]).toEqual(['2 of 5: has a quorum', true]);
+  });
+
+  it('leaves open whether a write without a reply will take effect', async () => {
+    const actions = { 100: cutOff('n1', 'n2'), 200: write('1', 'n1') };
+    expect((await play(await loadMachine('abd'), actions, 2000)).rows).toEqual([
+      'Unfinished (caution)',
+    ]);
+  });
+});
+
+describe('the counter', () => {
+  const ADD = request({ kind: 'add', key: 'x', amount: 1 }, 'n1');
+  const READ = request({ kind: 'get', key: 'x' }, 'n3', 'c2');
+
+  it('shows an addition that a partition holds back, and the read that misses it', async () => {
+    const actions = { 100: ADD, 600: cutOff('n1'), 700: ADD, 1200: READ };
+    const { headline, names, rows } = await play(await loadMachine('counter'), actions);
+    expect(names).toEqual(['add 1 to x', 'add 1 to x', 'read x']);
+    expect(headline).toContain('returned 1, and missed an acknowledged addition.');
+    expect(rows).toEqual(['Replicated (good)', 'Partly replicated (caution)', 'Stale (bad)']);
+  });
+
+  it('shows no success for a read of more than was added', async () => {
+    const broken = await loadMachine('counter', TRY_CHANGES.counter);
+    const { rows } = await play(broken, { 100: ADD, 1100: READ });
+    expect(rows.at(-1)).toBe('Impossible (bad)');
+  });
+});
+
 describe('primary/backup', () => {
+  it('says who has taken over, and who remains after a partition heals', async () => {
+    const protocol = await loadMachine('primary-backup');
+    expect((await play(protocol, { 500: crash('n1') })).headline).toContain(
+      'n2 is now the primary.',
+    );
+    const healed = await play(protocol, { 500: cutOff('n1'), 1000: { kind: 'heal' } });
+    expect(healed.headline).toMatch(/n\d is now the only primary\./);
+  });
+
+  it('recalls a violation beside a later request', async () => {
+    const broken = await loadMachine('primary-backup', TRY_CHANGES['primary-backup']);
+    const { headline } = await play(broken, { 1000: write('1', 'n1') }, 8000);
+    expect(headline).toMatch(/^Two primaries at 0.100 s: .* Your request to write x=1/);
+  });
+
   it('names the value that only one side of a partition has', async () => {
     const actions = { 500: cutOff('n1'), 1000: write('1', 'n1') };
     const { captions } = await play(await loadMachine('primary-backup'), actions);
@@ -140,7 +237,7 @@ describe('primary/backup', () => {
   it('gives only the count of a side, without a warning', async () => {
     const protocol = await loadMachine('primary-backup');
     const side = sideStatus({ servers: ['n2', 'n3'] }, 3, () => ({}), protocol);
-    expect(side).toMatchObject({ sentence: '2 of 3 on this side', isCountOnly: true });
+    expect(side).toMatchObject({ sentence: '2 of 3 on this side', isNeutral: true });
   });
 });
 
