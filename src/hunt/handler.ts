@@ -2,7 +2,7 @@ import type { Protocol } from '../sim/protocol/protocol.ts';
 import { InvariantError } from '../sim/scenario/errors.ts';
 import { allowedFaults, attempt, type HuntPlan } from './attempt.ts';
 import { addCoverage, NO_COVERAGE } from './coverage.ts';
-import type { Find, HuntApi, HuntRequest, ShrinkProgress, ShrunkFind } from './messages.ts';
+import type { Find, HuntApi, HuntRequest, ShrunkFind } from './messages.ts';
 import { shrink } from './shrink.ts';
 import { targetNamed } from './target.ts';
 
@@ -53,7 +53,7 @@ const search = (
 const shrinkFind = (
   plan: HuntPlan,
   { find: { number, scenario: found, sighting }, maxReplays }: Parameters<HuntApi['shrink']>[0],
-  report: (progress: ShrinkProgress) => void,
+  report: (smallestSoFar: ShrunkFind) => void,
 ): ShrunkFind => {
   const { protocol, scenario: base } = plan;
   const shrunk = shrink({
@@ -64,10 +64,8 @@ const shrinkFind = (
     found,
     base,
     maxReplays,
-    onSmaller: ({ best, replays }) => {
-      const { script, nodes } = best;
-      report({ replays, interventions: script.length, nodes });
-    },
+    onSmaller: ({ best, sighting, replays }) =>
+      report({ number, scenario: best, sighting, replays }),
   });
   return { number, ...shrunk };
 };

@@ -63,6 +63,20 @@ describe('a random search', () => {
     expect(result).toMatchObject({ kind: 'cancelled', runs: 32 });
   });
 
+  it.each(['searching', 'shrinking'])(
+    'keeps its find when it is stopped while %s',
+    async (phase) => {
+      const stop = new AbortController();
+      const scenario = plainRaft(['raft/up-to-date-check']);
+      const result = await huntFor(scenario, 'raft/leader-completeness', {
+        signal: stop.signal,
+        onProgress: (progress) => progress.phase === phase && progress.best && stop.abort(),
+      });
+      expect(stop.signal.aborted).toBe(true);
+      expect(result.found.sighting.verdict).toBe('raft/leader-completeness');
+    },
+  );
+
   it('fails when a worker does', async () => {
     const scenario = { ...plainRelay, protocol: 'nothing-like-it' };
     const bounds = planFor(plainRelay, 'any').bounds;

@@ -4,25 +4,20 @@ import type { Find, HuntApi, HuntRequest, ShrunkFind } from './messages.ts';
 import { costOf, isCheaper } from './shrink/cost.ts';
 
 /** The progress of a search. */
-export type HuntProgress =
+export type HuntProgress = {
+  readonly runs: number;
+  readonly events: number;
+  readonly finds: number;
+} & (
   | {
       readonly phase: 'searching';
-      readonly runs: number;
-      readonly events: number;
       /** The maximum number of runs. */
       readonly seeds: number;
-      readonly finds: number;
+      /** The smallest find so far, which is the result if the user stops the search now. */
+      readonly best: ShrunkFind | null;
     }
-  | {
-      readonly phase: 'shrinking';
-      readonly runs: number;
-      readonly events: number;
-      readonly finds: number;
-      readonly replays: number;
-      /** The size of the smallest scenario so far. */
-      readonly interventions: number;
-      readonly nodes: number;
-    };
+  | { readonly phase: 'shrinking'; readonly replays: number; readonly best: ShrunkFind }
+);
 
 /** The result of a search. `runs` and `events` exclude shrinking. */
 export type HuntResult = {
@@ -68,6 +63,14 @@ const runLimit = (finds: readonly Find[], seeds: number): number => {
   return Math.min(seeds, first + Math.max(LEAST_RUNS_AFTER, first), runsUntil(MOST_FINDS - 1));
 };
 
+const unshrunk = (find: Find): ShrunkFind => ({ ...find, replays: 0 });
+
+/** Returns the smallest of one or more finds, and the earliest of equally small ones. */
+const smallestOf = <Each extends Find>(finds: readonly Each[]): Each =>
+  finds.reduce((best, each) =>
+    isCheaper(costOf(each.scenario), costOf(best.scenario)) ? each : best,
+  );
+
 const search = async (options: HuntOptions, stopsAtFind = false): Promise<Searched> => {
   const { scenario, target, bounds, seeds, onProgress } = options;
   const finds: Find[] = [];
@@ -90,7 +93,8 @@ const search = async (options: HuntOptions, stopsAtFind = false): Promise<Search
     finds.push(...result.finds);
     finds.sort((one, other) => one.number - other.number);
     limit = stopsAtFind && finds[0] ? finds[0].number + 1 : runLimit(finds, seeds);
-    onProgress?.({ phase: 'searching', runs, events, seeds, finds: finds.length });
+    const best = finds.length === 0 ? null : unshrunk(smallestOf(finds));
+    onProgress?.({ phase: 'searching', runs, events, seeds, finds: finds.length, best });
   });
   // Which batches started beyond the limit depends on the workers' speed, so they do not count.
   const needed = results.filter(({ first }) => first < limit);
@@ -118,21 +122,24 @@ const shrinkAll = async (
   { runs, events, finds }: Searched,
 ): Promise<readonly ShrunkFind[]> => {
   const { scenario, target, bounds, onProgress } = options;
-  const first = finds[0]?.scenario;
-  if (first === undefined || options.signal?.aborted) return [];
-  const shrunk: ShrunkFind[] = [];
-  const replayCounts = finds.map(() => 0);
-  let smallest = { interventions: first.script.length, nodes: first.nodes };
+  const shrunk = finds.map(unshrunk);
+  if (shrunk.length === 0 || options.signal?.aborted) return shrunk;
   const report = (): void => {
-    const replays = replayCounts.reduce((sum, each) => sum + each);
-    onProgress?.({ phase: 'shrinking', runs, events, finds: finds.length, replays, ...smallest });
+    const replays = shrunk.reduce((sum, each) => sum + each.replays, 0);
+    onProgress?.({
+      phase: 'shrinking',
+      runs,
+      events,
+      finds: finds.length,
+      replays,
+      best: smallestOf(shrunk),
+    });
   };
   report();
   await runTasks(options, finds.entries(), async (worker, [index, find]) => {
     const task = { scenario, target, bounds, find };
-    shrunk[index] = await worker.call('shrink', task, ({ replays, ...size }) => {
-      replayCounts[index] = replays;
-      if (size.interventions <= smallest.interventions) smallest = size;
+    shrunk[index] = await worker.call('shrink', task, (smaller) => {
+      shrunk[index] = smaller;
       report();
     });
   });
@@ -141,18 +148,22 @@ const shrinkAll = async (
 
 /**
  * Searches random runs on the given workers, shrinks the first few finds and returns the smallest. The
- * result does not depend on the number or speed of the workers. Rejects if a worker fails.
+ * result does not depend on the number or speed of the workers. A search that is stopped after a find returns
+ * the smallest run so far. Rejects if a worker fails.
  */
 export const hunt = async (options: HuntOptions): Promise<HuntResult> => {
   try {
     const searched = await search(options);
     const shrunk = await shrinkAll(options, searched);
     const { runs, events, coverage } = searched;
-    if (options.signal?.aborted) return { kind: 'cancelled', runs, events, coverage };
-    if (shrunk.length === 0) return { kind: 'nothing found', runs, events, coverage };
-    const found = shrunk.reduce((best, each) =>
-      isCheaper(costOf(each.scenario), costOf(best.scenario)) ? each : best,
-    );
+    if (shrunk.length === 0)
+      return {
+        kind: options.signal?.aborted ? 'cancelled' : 'nothing found',
+        runs,
+        events,
+        coverage,
+      };
+    const found = smallestOf(shrunk);
     return { kind: 'found', found, finds: shrunk.length, runs, events, coverage };
   } finally {
     stopPool(options);

@@ -24,13 +24,6 @@ export interface ShrunkFind extends Find {
   readonly replays: number;
 }
 
-/** The size of the smallest scenario so far, and the replays spent on it. */
-export interface ShrinkProgress {
-  readonly replays: number;
-  readonly interventions: number;
-  readonly nodes: number;
-}
-
 /** The worker handlers of a search. */
 export type HuntApi = {
   /** Makes `count` runs, numbered from `first`. With `stopsAtFind`, a find is the last of them. */
@@ -47,6 +40,6 @@ export type HuntApi = {
   }>;
   readonly shrink: (
     task: HuntRequest & { readonly find: Find; readonly maxReplays?: number },
-    report: (progress: ShrinkProgress) => void,
+    report: (smallestSoFar: ShrunkFind) => void,
   ) => Promise<ShrunkFind>;
 };

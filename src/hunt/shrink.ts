@@ -30,7 +30,7 @@ export interface ShrinkOptions {
   /** No further candidate is tried after this many replays. By default only the events are limited. */
   readonly maxReplays?: number | undefined;
   /** Called with each smaller scenario. */
-  readonly onSmaller?: (sofar: Pick<Shrinker, 'best' | 'replays'>) => void;
+  readonly onSmaller?: (sofar: Pick<Shrinker, 'best' | 'sighting' | 'replays'>) => void;
 }
 
 /** The number of small seeds tried at the end, as they are easier to quote. */

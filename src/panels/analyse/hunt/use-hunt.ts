@@ -57,24 +57,31 @@ const search: Work<Search, Progress, HuntResult> = (
   });
 };
 
-const countTried = ({ input, result }: SearchState): number => {
+/** Returns the result of a search that has ended. A stopped one keeps the smallest violating run that it has found. */
+const resultOf = ({ status, progress, result }: SearchState): HuntResult | undefined => {
+  if (result !== undefined || status === 'running') return result;
+  const { runs = 0, events = 0, finds = 0, best = null } = progress?.progress ?? {};
+  const tried = { runs, events, coverage: NO_COVERAGE };
+  return best === null
+    ? { kind: 'cancelled', ...tried }
+    : { kind: 'found', found: best, finds, ...tried };
+};
+
+const countTried = (job: SearchState): number => {
+  const { input } = job;
   if (input === undefined) return 0;
+  const result = resultOf(job);
   if (result?.kind === 'found') return input.tried + result.found.number + 1;
   return input.tried + (result?.kind === 'nothing found' ? input.form.seeds : 0);
 };
 
-const stateOf = ({ status, input, progress, result, error }: SearchState): HuntState => {
+const stateOf = (job: SearchState): HuntState => {
+  const { input, progress, error } = job;
   if (input === undefined) return { kind: 'idle' };
   if (error !== undefined) return { kind: 'failed', sentence: error };
+  const result = resultOf(job);
   if (result !== undefined) return { kind: 'over', result, target: input.form.target };
-  if (status === 'running')
-    return { kind: 'hunting', progress: null, runsPerSecond: null, ...progress };
-  const { runs = 0, events = 0 } = progress?.progress ?? {};
-  return {
-    kind: 'over',
-    result: { kind: 'cancelled', runs, events, coverage: NO_COVERAGE },
-    target: input.form.target,
-  };
+  return { kind: 'hunting', progress: null, runsPerSecond: null, ...progress };
 };
 
 /** Runs a random search. Unmounting stops it. */
