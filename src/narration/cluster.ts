@@ -1,4 +1,7 @@
-/** Leaders, links, requests and copies at one moment. */
+/**
+ * The entry point for reading a cluster at one moment: its leaders, its links, its requests and the servers' copies of
+ * the data.
+ */
 
 export { broadcastName, dropOutgoing, outgoingMessages, receiversOf } from './cluster/broadcast.ts';
 export {

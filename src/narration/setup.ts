@@ -1,4 +1,4 @@
-/** A run's settings, and the same actions or an experiment in another setup. */
+/** The entry point for a run's settings, and for repeating its actions or an experiment in another setup. */
 
 export { askAgainInSteps, type Replay, withAllActions } from './experiments/ask-again.ts';
 export { findExperiment, loadExperiments, parseActions } from './experiments/experiment.ts';

@@ -4,35 +4,47 @@ import { sentencesOf } from '../../text/prose.ts';
 import type { Evidence } from './evidence.ts';
 import { judge, type RequestResult } from './result.ts';
 
-/** A statement that a caption makes, as data and in words. Logic and tests read the data. */
+/** A claim: one statement that a caption makes, both as data and in words. Logic and tests read the data. */
 export interface Claim
   extends Conclusion,
     Pick<Condition, 'decided' | 'isBeyondRepair' | 'overridesFate'>,
     Pick<Fate, 'cause' | 'mentionsReply'> {
-  /** The protocol words a `step`, `fate`, `condition` or `answer`, and shared code the rest. */
+  /**
+   * Where the claim comes from. The protocol writes the text of a `step`, `fate` (what has become of a request),
+   * `condition` or `answer`. Code shared by all protocols writes the others.
+   */
   readonly source: 'step' | 'fate' | 'condition' | 'answer' | 'state' | 'recovery' | 'plain';
-  /** The request whose fate it gives. */
+  /** The request that the claim is about, if it gives a request's fate. */
   readonly request?: OperationRecord;
   readonly result?: RequestResult;
-  /** In an ending, where an acknowledged request took effect among the run's events. */
+  /**
+   * For an acknowledged request, the position among the run's events at which it took effect. Set only in an ending
+   * (the last stop after an action).
+   */
   readonly position?: number;
-  /** In an ending, set for a request that timed out before any server accepted it. */
+  /** True if the request timed out before any server accepted it. Set only in an ending. */
   readonly isUnaccepted?: true;
-  /** Set for a fate that leaves out the steps that slow disks are still writing. */
+  /** True if the fate was judged from what is already on disk, leaving out steps that slow disks are still writing. */
   readonly isFromDisks?: true;
-  /** Its text without the remark on the client's reply, which the request's row shows. */
+  /**
+   * The claim's text without the remark about the client's reply, for a request's row, which shows the reply
+   * separately.
+   */
   readonly brief?: string;
-  /** Set for a condition that is claimed only “for now”, and so may expire. It is the sentence without those words. */
+  /**
+   * If the text says that a condition holds only “for now”, the same sentence without those words. Such a condition may
+   * expire.
+   */
   readonly unqualifiedText?: string;
-  /** Set for the direct result of the latest action, which a headline always tells. */
+  /** True for the direct result of the latest action, which a shortened caption always includes. */
   readonly isDirect?: boolean;
-  /** The writes whose values its text may quote. */
+  /** The writes whose values the text may quote. Code that splits or rewords the text leaves those values intact. */
   readonly writes?: readonly Written[];
-  /** What a claim about the `state` was worded from. Its caption is withdrawn once that changes. */
+  /** The facts about the cluster's state on which the text is based. The caption is withdrawn once they change. */
   readonly evidence?: Evidence;
 }
 
-/** A request with its result, and the sentence that gives it. */
+/** A claim that gives a request's fate, and therefore always has the request and its result. */
 export interface FateClaim extends Claim {
   readonly request: OperationRecord;
   readonly result: RequestResult;
@@ -47,14 +59,17 @@ export const withClaim = (
   claim: evidence && { source: 'state', kind: evidence.kind, text, evidence },
 });
 
-/** Returns the sentence that states a claim's fact. Any others elaborate. */
+/** Returns the first sentence of a claim's text, which states the fact. Any later sentences only elaborate. */
 export const firstSentenceOf = ({ text, writes = [] }: Claim): string =>
   sentencesOf(text, writes)[0] ?? '';
 
-/** Whether a claim only says that no server is down and no link is cut, which would reassure falsely beside harm. */
+/**
+ * Whether a claim only says that no server is down and no link is cut. Next to bad news, such a claim would falsely
+ * reassure.
+ */
 export const isAllClear = ({ isImplied, kind, source }: Claim): boolean =>
   source === 'plain' && kind === 'faults' && isImplied === true;
 
-/** Whether only a write's reply says that it has taken effect, because no copy of it was found. */
+/** Whether a write counts as applied only because of its reply, although no copy of it was found at any server. */
 export const isUnseen = ({ result, source }: FateClaim): boolean =>
   source === 'plain' && result.holders === null && judge(result).status === 'applied';

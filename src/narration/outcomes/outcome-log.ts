@@ -56,13 +56,19 @@ import { EffectOrder } from './effect-order.ts';
 import { ReplicaWatch } from './replica-watch.ts';
 import * as sentences from './sentences.ts';
 
-/** Waiting times, in message delays: for further losses to merge, for a reply, and for any result after a fault. */
+/**
+ * How long the log waits, in message delays: to merge further lost messages into one outcome, before it reports that a
+ * client has no reply, and before it reports that the cluster is blocked after a fault.
+ */
 const DELAYS_TO_MERGE = 2;
 const DELAYS_TO_BLOCK = 14;
 const DELAYS_TO_STALL = 70;
-/** After an action, further outcomes of one kind are routine beyond this many. */
+/** After each action, at most this many outcomes of one kind count as news. Further ones are marked as routine. */
 const MOST_OF_A_KIND = 4;
-/** A read is judged against this many operations, so that a busy run costs linear time. */
+/**
+ * To decide whether a read is stale, it is compared with only this many recent operations, so that a busy run costs
+ * linear time.
+ */
 const MAX_JUDGED_OPERATIONS = 200;
 
 /** A request that the user or the script made. */
@@ -72,25 +78,31 @@ interface Request {
   id: OperationId | null;
 }
 
-/** A check that runs when its time has passed, unless it is replaced by one of the same name. */
+/** A check that is scheduled for a time. Scheduling another check under the same name replaces it. */
 interface Deadline {
   readonly atMicros: Micros;
   readonly check: () => OutcomeText | null;
 }
 
-/** Turns a run's events into outcomes. The result depends only on the events, so Back retraces what Next found. */
+/**
+ * Turns a run's events into outcomes: things worth a caption, such as an election or a reply. The result depends only
+ * on the events, so the Back button retraces the outcomes that Next found.
+ */
 export class OutcomeLog implements sentences.Situation {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
   readonly world: ClusterModel = new ClusterModel((servers) => cachedLinks(this, servers));
   readonly outcomes: Stop<'action' | 'arrival' | 'outcome'>[] = [];
-  /** The first event that it has read. */
+  /** The index of the first event that this log has read. */
   readonly fromEvent: number;
   eventCount: number;
   nowMicros: Micros = 0;
-  /** The time of the last check that has run. */
+  /** The time at which the most recent scheduled check ran. */
   checkedAtMicros: Micros = 0;
-  /** Before this event and any fault, the replicas are not compared after a write. With null, they never are. */
+  /**
+   * The index of the first event from which a write triggers a comparison of the replicas. An earlier write does so
+   * only if a fault preceded it. Null turns all comparisons off.
+   */
   comparesFromEvent: number | null = 0;
   readonly delayMicros: Micros;
   readonly #hasWorkload: boolean;
@@ -99,31 +111,37 @@ export class OutcomeLog implements sentences.Situation {
   #requests: readonly Request[] = [];
   /** Every operation that the user or the script has requested. */
   readonly requested = new Set<OperationId>();
-  /** The operations of free play's other traffic. */
+  /** The IDs of the background operations in free play, which the user did not request. */
   readonly traffic = new Set<OperationId>();
-  /** The quorums behind decisions, by event. */
+  /** The quorum behind each decision, keyed by the index of the deciding event. */
   readonly proofs = new Map<number, Proof>();
   readonly quorums: QuorumLog;
   readonly effects: EffectOrder;
-  /** The quorums that have answered operations, for the clients' outcomes. */
+  /** The quorum behind each reply that a server has sent, kept until the client's operation completes. */
   readonly #replyProofs = new Map<OperationId, Proof>();
   readonly #deliveries = new Deliveries();
-  /** The labels reported since the last action, by kind. */
+  /** The labels of the outcomes reported since the last action, by kind of outcome. */
   #reported = new Map<Outcome['kind'], readonly string[]>();
   #lost: readonly MessageInFlight[] = [];
   #destroyed: readonly NodeId[] = [];
   #links: readonly DirectedLink[] = [];
-  /** Whether the last action left the servers' connections as they were. */
+  /** True if the last action did not change which servers are on which side of a partition. */
   #keptSides = false;
-  /** Whether the next important step, and the next result of background work, show an action's effect. */
+  /**
+   * `#awaitsStep` is true while the next important step would show the effect of the last action, and so deserves a
+   * caption. `#awaitsCommit` is the same for the next result of background work.
+   */
   #awaitsStep = true;
   #awaitsCommit = false;
   #hasActions = false;
-  /** The last action on each message that is still in flight. */
+  /** For each message in flight that an action has targeted, such as by delaying it, the last such action. */
   readonly #touched = new Map<MessageId, InterventionRecord>();
   readonly #history: OperationsLog;
   readonly #watchStates: ReturnType<StateChanges['watch']> | undefined;
-  /** Whether a changed formula may have decided otherwise than the original, and the blanks that have since the last action. */
+  /**
+   * True if a formula that the user has changed may have decided differently from the original. `#decidingBlanks` has
+   * the IDs of the formulas that have done so since the last action.
+   */
   hasDecidingStep: boolean;
   readonly #decidingBlanks = new Set<string>();
 
@@ -142,7 +160,7 @@ export class OutcomeLog implements sentences.Situation {
     this.#replicas = new ReplicaWatch(this, this.delayMicros);
   }
 
-  /** Runs the checks that are due before a time. */
+  /** Advances the log's clock to `micros`, and runs the scheduled checks that are due before then. */
   passTime(micros: Micros): void {
     for (;;) {
       let name: string | null = null;
@@ -160,7 +178,10 @@ export class OutcomeLog implements sentences.Situation {
     this.nowMicros = Math.max(this.nowMicros, micros);
   }
 
-  /** Gives a stop to the arrival of any message that an action has touched. */
+  /**
+   * Watches the messages that an action has targeted, such as by delaying them, so that each gets an outcome when it
+   * arrives.
+   */
   watchMessages(action: InterventionRecord): void {
     for (const id of touchedBy(action)) this.#touched.set(id, action);
   }
@@ -182,9 +203,10 @@ export class OutcomeLog implements sentences.Situation {
     }
   }
 
-  /** Adds the next event. */
+  /** Reads the run's next event, and adds any outcomes that it causes. */
   take(record: EventRecord): void {
-    // Next stops at a check's instant, so an action at that instant follows the check.
+    // Next pauses at the time of a check, so the user takes an action at that same time after the check. Run such a
+    // check first.
     this.passTime(record.atMicros + Number(record.kind === 'intervention'));
     this.nowMicros = record.atMicros;
     this.eventCount = record.index + 1;
@@ -262,7 +284,10 @@ export class OutcomeLog implements sentences.Situation {
     this.outcomes.push(action ? { ...stop, type: 'action', action } : { ...stop, type: 'outcome' });
   }
 
-  /** A client sends its request in an event of its own, just after the action. */
+  /**
+   * Adds the messages of a client's request to the outcome of the action that made the request. The client sends them
+   * in an event of its own, just after the action.
+   */
   #attachRequest({ atMicros, node, sent }: EventRecord): void {
     const index = this.outcomes.findLastIndex(
       ({ action }) =>
@@ -287,7 +312,10 @@ export class OutcomeLog implements sentences.Situation {
     this.#add(outcome, outcome !== null && isBackground === true && !this.#isNews(outcome));
   }
 
-  /** Returns whether an outcome is neither a repetition nor one of many, and remembers it. */
+  /**
+   * Returns whether an outcome is news, and if so records its label. It is not news if its label, or `MOST_OF_A_KIND`
+   * outcomes of its kind, were already reported since the last action.
+   */
   #isNews({ kind, label }: OutcomeText): boolean {
     const labels = this.#reported.get(kind) ?? [];
     if (labels.includes(label) || labels.length >= MOST_OF_A_KIND) return false;
@@ -316,7 +344,8 @@ export class OutcomeLog implements sentences.Situation {
       return;
     }
     const last = this.outcomes.at(-1);
-    // Heal resets every link and then sets the scenery again, which is no action of the user's.
+    // The Heal button resets every link and then restores the link settings that belong to the setup. Restoring them is
+    // not an action of the user's, so it gets no outcome.
     const isHealing =
       last?.action && last.atMicros === record.atMicros && isLinkReset(last.action.intervention);
     if (isHealing && isScenery(this.scenario, action)) return;
@@ -337,7 +366,8 @@ export class OutcomeLog implements sentences.Situation {
       this.#destroyed = [...(isGroup ? this.#destroyed : []), action.node];
       this.#add(sentences.describeDestroyed(this, action, this.#destroyed));
     } else {
-      // A new client's links were cut only to place its request.
+      // If a new client's links were cut just before its request, only to put the client on one side, the request
+      // replaces the outcome of that cut.
       const lastKind = last?.action?.intervention.kind;
       const cutsClient =
         lastKind === 'cut' &&
@@ -375,7 +405,7 @@ export class OutcomeLog implements sentences.Situation {
     );
   }
 
-  /** Replaces "n1 restarts" by the protocol's account of what the server recovered. */
+  /** Replaces the caption "n1 restarts" with the protocol's description of what the server recovered. */
   #takeRestart(record: EventRecord): void {
     if (record.node !== null && isServerId(record.node)) this.#replicas.restart(record.node);
     const clause = this.protocol.narrate(record)?.text;
@@ -429,14 +459,18 @@ export class OutcomeLog implements sentences.Situation {
         writtenBy(operation).some((write) => containsWrite(note.data, write)),
     );
     const isNews = (isRequested && kind !== 'step') || this.#showsEffect(kind, record);
-    // What a server drops once it has stepped down is told by the comparison of the replicas.
+    // After an abort or a refusal, the next step needs no caption. The comparison of the replicas reports what a server
+    // drops once it has stepped down.
     if (isNews && (kind === 'aborted' || kind === 'refused')) this.#awaitsStep = false;
     // After an election, the first commit shows that the cluster works again.
     if (kind === 'elected') this.#awaitsCommit = this.#hasActions;
     this.#add(outcome, !(isNews && this.#isNews(outcome)));
   }
 
-  /** Returns whether a note that the user did not request is worth a stop. Of background work, only the first after an action is. */
+  /**
+   * Returns whether a note that belongs to none of the user's requests deserves a caption. Of the plain steps, and of
+   * the results of background work, only the first after an action does.
+   */
   #showsEffect(kind: Outcome['kind'], { operation }: EventRecord): boolean {
     if (kind === 'step') {
       const isFirst = this.#awaitsStep && operation === null;
@@ -474,7 +508,7 @@ export class OutcomeLog implements sentences.Situation {
       this.#deadlines.delete(client);
       this.#awaitsCommit = false;
     }
-    // The first failure of background work after an action is news, whichever client has it.
+    // The first background request to fail after an action is news, whichever client sent it.
     const isNews =
       isRequested ||
       (end.outcome !== 'ok' &&

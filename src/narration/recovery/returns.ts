@@ -19,14 +19,20 @@ import { replicatedItemsOf, writesHeldBy } from './holdings.ts';
 
 type Standings = ReadonlyMap<NodeId, ReplicaStanding>;
 
-/** The cluster just after an action, and the servers that are recovering then. */
+/**
+ * The cluster just after an action. `nodes` lists the servers that are recovering then, after a restart, resume or
+ * heal.
+ */
 export interface Recovery {
   readonly nodes: readonly NodeId[];
   /** Those of `nodes` that were down or paused, rather than cut off. */
   readonly restarted: readonly NodeId[];
-  /** Whether the action itself is a repair. */
+  /** True if the action itself restarts, resumes or reconnects a server. */
   readonly isRepair: boolean;
-  /** Set if servers store different shards, so that agreement does not show that one has lost nothing. */
+  /**
+   * True if servers store different shards. Agreement between replicas then does not show that a server has lost
+   * nothing.
+   */
   readonly isSharded: boolean;
   readonly running: readonly NodeView[];
   readonly standings: Standings;
@@ -45,14 +51,20 @@ const restarts = ({ entry: { intervention: action } }: InterventionRecord, id: N
 const reconnects = ({ entry: { intervention: action } }: InterventionRecord): boolean =>
   action.kind === 'mend' ? [action.from, action.to].every(isServerId) : action.kind === 'heal';
 
-/** Finds the servers that lack another's copy, for a protocol whose replicas cannot be compared. */
+/**
+ * Returns the servers that lack a stored item that another server has. Used for protocols without `replicaData`, whose
+ * replicas cannot be compared.
+ */
 const findLacking = (protocol: Protocol, servers: readonly NodeView[]): readonly NodeView[] => {
   const held = servers.map(({ state }) => replicatedItemsOf(protocol, state).map(({ id }) => id));
   const { size } = new Set(held.flat());
   return servers.filter((_, index) => new Set(held[index]).size < size);
 };
 
-/** Finds the servers that the last action has brought back, and those that are still outdated after the action before it. */
+/**
+ * Finds the servers that the last action has brought back, and those that the action before it brought back and that
+ * are still out of date.
+ */
 export const recoveryOf = (
   { interventions, protocol }: Run,
   fromEvent: number,
@@ -138,11 +150,14 @@ const describeLack = (claim: ReplicaClaim, nodes: readonly NodeId[]): string => 
   if (position.kind === 'log') return `${lacks} the log from ${formatPosition(position)} onwards`;
   if (position.kind !== 'decisions') return `${lacks} ${formatList(labels) || unnamed}`;
   const { name, verb } = position;
-  // A server can hold a value without knowing that it was decided.
+  // Say “has not learned” instead of “lacks”, because a server can store a value without knowing that it was decided.
   return name && verb === 'learn' ? `${has} not learned ${name}` : `${lacks} ${name || unnamed}`;
 };
 
-/** Whether a server that kept running now has a shorter log than it had committed at the repair. */
+/**
+ * Whether a server that was not recovering has rolled back: its log is now shorter than its committed log was at the
+ * repair.
+ */
 export const hasRolledBack = (
   { nodes, running }: Recovery,
   protocol: Protocol,
@@ -155,7 +170,9 @@ export const hasRolledBack = (
         descriptionOf(protocol, state).committedLength,
   );
 
-/** Says that some servers reach no replica that is up to date, as the end of a sentence, or returns the empty string. */
+/**
+ * Returns a “because” clause if none of `nodes` can reach an up-to-date replica. Otherwise returns the empty string.
+ */
 const describeIsolation = (
   nodes: readonly NodeId[],
   standings: Standings,
@@ -168,7 +185,10 @@ const describeIsolation = (
     : '';
 };
 
-/** Whether a server that differs from the others has missed anything: a decision that it did not ask for itself, or more than no-ops. */
+/**
+ * Whether a server that differs from the others has really missed data. It has not if it lacks only no-op log entries,
+ * or only a decision on a request that it answered itself.
+ */
 const hasMissedData = (protocol: Protocol, cluster: ClusterView, id: NodeId): boolean => {
   const { state } = cluster.world.node(id);
   const kinds = protocol.replicaData?.(state).map(({ kind }) => kind) ?? [];
@@ -185,7 +205,7 @@ const hasMissedData = (protocol: Protocol, cluster: ClusterView, id: NodeId): bo
   );
 };
 
-/** Says whether the recovering servers have caught up. */
+/** Returns claims (statements for a caption) that say whether the recovering servers have caught up. */
 export const describeReturns = (
   protocol: Protocol,
   recovery: Recovery,
