@@ -18,28 +18,30 @@ import { nameMessage } from '../text/message-name.ts';
 import { timerName } from '../waits/timer-names.ts';
 import { lossesIn } from './messages-shown.ts';
 
-/** All that one move by hand has done. */
+/** Everything that one move in By hand mode, such as delivering a message, has done. */
 export interface MoveFacts {
   readonly protocol: Protocol;
-  /** The actions of its instant, and the events that they set off. */
+  /** The actions that make up the move. `records` are the events that those actions set off. */
   readonly actions: readonly InterventionRecord[];
   readonly records: readonly EventRecord[];
-  /** The outcomes of both. */
+  /** The outcomes of those actions and events. */
   readonly outcomes: readonly Stop[];
-  /** The sentence about the gravest thing that it has done to a request, if any. */
+  /** A sentence about the most serious harm that the move has done to a request, if any. */
   readonly harm: string | undefined;
-  /** Play's sentence about the votes that it has seen refused, if they keep an election undecided. */
+  /**
+   * The sentence that Play uses for the votes that were refused during the move, if they leave an election undecided.
+   */
   readonly refusals: string | undefined;
-  /** Whether time already stood still before it. */
+  /** True if the run was already in By hand mode before this move. */
   readonly wasByHand: boolean;
   readonly waitingCount: number;
-  /** Whether any server has a stopwatch afterwards. */
+  /** True if, after the move, some server has a timer that the user can fire with its stopwatch. */
   readonly hasTimers: boolean;
 }
 
 const MAX_NOTES = 2;
 
-/** The outcomes that Deliver all tells, gravest first. */
+/** The kinds of outcome that the caption of the Deliver all button reports, most serious first. */
 const RESULTS: readonly OutcomeKind[] = [
   'lost',
   'discarded',
@@ -55,7 +57,10 @@ const RESULTS: readonly OutcomeKind[] = [
 const quote = (protocol: Protocol, { message }: MessageInFlight): string =>
   `“${nameMessage(protocol, message)}”`;
 
-/** Says what a server does in its events: what its notes say, or else what changes and what it sends. */
+/**
+ * Returns predicates that say what a server does in its `own` events: the text of its notes, or else what changes in
+ * its state and what it sends.
+ */
 const listPredicates = (protocol: Protocol, own: readonly EventRecord[]): readonly string[] => {
   const notes = own.flatMap(({ effects }) =>
     effects.flatMap((effect) => (effect.kind === 'note' && effect.text) || []),
@@ -68,7 +73,10 @@ const listPredicates = (protocol: Protocol, own: readonly EventRecord[]): readon
   return [ignoring, formatList(changes), sent && `sends ${sent}`].flatMap((each) => each || []);
 };
 
-/** Gives the count of a quorum to which a server's events have added a reply, unless that has completed it. */
+/**
+ * If a server's events have added a reply to a quorum without completing it, returns a predicate that gives the count
+ * so far.
+ */
 const listCounts = (protocol: Protocol, own: readonly EventRecord[]): readonly string[] => {
   const [before = [], after = []] = [own[0]?.before, own.at(-1)?.after].map((state) =>
     state ? descriptionOf(protocol, state).quorums : [],
@@ -86,7 +94,10 @@ const listCounts = (protocol: Protocol, own: readonly EventRecord[]): readonly s
   return [`now has ${have.length} of the ${needed} ${noun ? `${noun} ` : ''}needed`];
 };
 
-/** Tells what the nodes have done, in the order in which they began. `subject` has just been named. */
+/**
+ * Returns sentences about what each node has done, in the order of their first events. `subject` is the node that the
+ * previous sentence named, which can be called “It”.
+ */
 const describeNodes = ({ protocol, records }: MoveFacts, subject?: NodeId): readonly string[] => {
   const nodes = [
     ...new Set(records.flatMap(({ kind, node }) => (kind !== 'operation' && node) || [])),
@@ -104,7 +115,7 @@ const describeNodes = ({ protocol, records }: MoveFacts, subject?: NodeId): read
   });
 };
 
-/** Tells the messages that the network has lost, apart from those that the user has dropped. */
+/** Describes the messages that the network has lost, apart from those that the user has dropped. */
 const describeLosses = ({ actions, protocol, records }: MoveFacts): readonly string[] => {
   const losses = withoutRoutine(protocol, [...actions, ...records].flatMap(lossesIn)).filter(
     ({ lossReason }) => lossReason !== 'dropped',
@@ -175,7 +186,10 @@ const describeTimers = (facts: MoveFacts): readonly string[] => {
     : [`${first.node}’s ${timerName(first)} fires.`, ...describeNodes(facts, first.node)];
 };
 
-/** Returns a move's sentences. The first names the move, and the others may be left out from the end. */
+/**
+ * Returns the sentences about a move. The first names the move itself. The others are in order of importance, so that a
+ * caption can omit the last ones.
+ */
 const listSentences = (facts: MoveFacts, actionText: string): readonly string[] => {
   const { actions, protocol, records } = facts;
   const { entry, skipped, touched } =
@@ -192,7 +206,7 @@ const listSentences = (facts: MoveFacts, actionText: string): readonly string[] 
       return describeTimers(facts);
     case 'deliverNow': {
       if (touched === undefined || records.length === 0) break;
-      // A client's own sentence names the reply.
+      // The sentence about the client already names the reply, so “receives” is not needed.
       if (!isServerId(touched.to) && describeNodes(facts).length > 0) return describeNodes(facts);
       const predicates = facts.refusals ? [facts.refusals] : describeNodes(facts, touched.to);
       return [
@@ -203,7 +217,7 @@ const listSentences = (facts: MoveFacts, actionText: string): readonly string[] 
       ];
     }
     case 'processEvent':
-      // The node's own sentence names the event.
+      // The sentence about the node already names the event, so the action's text is not needed.
       if (describeNodes(facts).length === 0) break;
       return describeNodes(facts);
     case 'kill':
@@ -213,7 +227,10 @@ const listSentences = (facts: MoveFacts, actionText: string): readonly string[] 
   return [actionText, ...describeNodes(facts)];
 };
 
-/** Tells a move by hand and what it has set off, and forecasts nothing. `actionText` is the usual caption of its actions. */
+/**
+ * Returns the caption for a move in By hand mode and what it has set off, without predicting anything. `actionText` is
+ * the usual caption of the move's actions.
+ */
 export const describeMove = (facts: MoveFacts, actionText: string): string => {
   const [opening = '', ...others] = [...listSentences(facts, actionText), ...describeLosses(facts)];
   const told = [opening];

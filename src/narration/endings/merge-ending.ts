@@ -3,7 +3,11 @@ import { MIN_GAP_MICROS, type Stop } from '../model/stop.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import { headlineOf, isFutile } from './headline.ts';
 
-/** A machine's stop does not wait for the disk if an action or the run's end comes first, or if a link names the step's own instant. */
+/**
+ * The stop for a change of state in a user's machine normally waits for the disk write. This moves it back to the time
+ * of the change if an action or the run's end comes first, or if the run stands at that very time, as it can after
+ * opening a link.
+ */
 const withoutWait = ({ nowMicros, scenario: { script, untilMicros } }: Run, stop: Stop): Stop => {
   const { atMicros, changedAtMicros } = stop;
   if (changedAtMicros === undefined) return stop;
@@ -15,9 +19,9 @@ const withoutWait = ({ nowMicros, scenario: { script, untilMicros } }: Run, stop
 };
 
 /**
- * Tells the last step at the ending if nothing happens between them, so that Next does not stop twice at one
- * picture. An action, an arrival, a violation and an experiment's answer keep their own stops, and so do the
- * steps of the user's event in a process, which are its whole result.
+ * Merges the last step into the ending (the final stop after an action) if nothing happens between them, so that Next
+ * does not pause twice on the same view. An action, a message's arrival, a violation and an experiment's answer keep
+ * their own stops. So do the steps of a `processEvent` action, since they are its whole result.
  */
 export const mergeEnding = (run: Run, planned: readonly Stop[]): readonly Stop[] => {
   const { scenario } = run;
@@ -54,9 +58,10 @@ export const mergeEnding = (run: Run, planned: readonly Stop[]): readonly Stop[]
     subject: isFutile(step, ending) ? ending.subject : joinSubjects(step.subject, ending.subject),
     lastStep: step,
   };
-  // An ending's claims say nothing of a machine's states, so a headline without room for the step would hide it.
+  // Only the step mentions the machine's change of state, so do not merge if the shortened caption would leave the step
+  // out.
   const withoutReason = { ...merged, ending: { ...ending.ending, mishap: undefined } };
   if (step.isTransition && !headlineOf(withoutReason).includes(step.text)) return stops;
-  // A link can still name the step's own instant.
+  // Keep the step as a routine stop, because a shared link can still point at its time.
   return stops.toSpliced(index - 1, 2, { ...step, isRoutine: true }, merged);
 };

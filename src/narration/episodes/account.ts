@@ -37,7 +37,7 @@ import { type Clause, listClauses, toClause } from './account-clauses.ts';
 import { findTurningPoint, foldClauses, formatClauses } from './fold-clauses.ts';
 
 const MAX_NAMED_CHANGES = 3;
-/** The last step's replies arrive within this many message delays. */
+/** The replies to the last step are expected within this many message delays, so the final caption waits that long. */
 const DELAYS_TO_SETTLE = 2;
 
 /** Plays a copy of a run through its script and the consequences of its last action. */
@@ -67,7 +67,7 @@ function* replay(shown: Run, phases: Phases<never>) {
   }
 }
 
-/** Returns the first requirement that a run violates. */
+/** Returns a stop (a captioned moment) for the first violation of a safety requirement in a run, if there is one. */
 const findViolation = (run: Run): Stop<'outcome'> | undefined => {
   const failure = findFailure(run);
   if (failure?.kind !== 'unsafe') return undefined;
@@ -91,7 +91,10 @@ const describeOpening = ({ firstEventCount, protocol, scenario }: Run): Stop => 
   return { ...PLAIN_STOP, type: 'outcome', atMicros: 0, event: firstEventCount - 1, text };
 };
 
-/** Makes a stop of some clauses. It waits for their last messages to be on their way, but not beyond `limitMicros`. */
+/**
+ * Creates one stop from a group of clauses. Its time is slightly after the last clause, so that the messages sent are
+ * visibly in flight, but that delay does not pass `limitMicros`.
+ */
 const toStop = (run: Run, clauses: readonly Clause[], limitMicros: Micros): Stop => {
   const { atMicros: lastMicros = 0, subject } = clauses.at(-1) ?? {};
   const turningPoint = findTurningPoint(clauses);
@@ -113,7 +116,10 @@ const toStop = (run: Run, clauses: readonly Clause[], limitMicros: Micros): Stop
   };
 };
 
-/** A read that looks fine alone is wrong if its reply is what violates a requirement. */
+/**
+ * Marks a successful read as inconsistent if its reply is what violates a requirement, even though the read looks
+ * correct by itself.
+ */
 const blameRead = (fate: FateClaim, violation: Stop | undefined): FateClaim => {
   const { completedAtMicros, operation, outcome } = fate.request;
   const isCause =
@@ -127,7 +133,10 @@ const blameRead = (fate: FateClaim, violation: Stop | undefined): FateClaim => {
     : fate;
 };
 
-/** Ends an account at the moment at which `run` stands, with a violation, with `verdicts`, or else with the requests' results. */
+/**
+ * Creates the final stop of a narrated script, at the run's current position. It reports the violation if there is one,
+ * else `verdicts` if they report harm, and else the requests' results followed by `verdicts`.
+ */
 const describeEnding = (
   run: Run,
   phases: Phases<never>,
@@ -175,7 +184,7 @@ const describeEnding = (
 function* computeAccount(shown: Run, phases: Phases<never>): Task<Episode> {
   const { halt, log, pairs, records, run } = yield* replay(shown, phases);
   const { firstEventCount, interventions, operations, protocol, scenario } = run;
-  // The instant at which a run fails cannot be shown whole.
+  // If an error halted the run, stop one microsecond earlier, since the events of that instant are incomplete.
   const limitMicros = Math.max(0, run.nowMicros - Number(halt !== undefined));
   const actedAtMicros = interventions.at(-1)?.atMicros ?? 0;
   const found = findViolation(run);
@@ -204,7 +213,8 @@ function* computeAccount(shown: Run, phases: Phases<never>): Task<Episode> {
     limitMicros,
     isLast ? toldMicros + MIN_GAP_MICROS : halt ? limitMicros : settledMicros,
   );
-  // An action that the user has just taken needs a caption at once.
+  // Clauses are not merged across the start or the last action, because an action that the user has just taken needs a
+  // caption at once.
   const breaksMicros = [0, actedAtMicros];
   const steps = foldClauses(clauses, breaksMicros).map((group, index, all) => {
     const nextMicros = all[index + 1]?.[0]?.atMicros ?? endMicros;
@@ -227,7 +237,7 @@ function* computeAccount(shown: Run, phases: Phases<never>): Task<Episode> {
     text: isLast ? found.text : formatAsEarlier(found, found.text),
   };
   const ending = describeEnding(run, phasesFor(run, phases), recalled, verdicts);
-  // A run may end at the very instant of its last step.
+  // If the run ends at the same instant as its last step, the two share a stop.
   const last = steps.find(({ atMicros }) => atMicros === endMicros);
   const text = `${last?.text} ${ending.text}`;
   const stops = last
@@ -247,7 +257,10 @@ function* computeAccount(shown: Run, phases: Phases<never>): Task<Episode> {
   };
 }
 
-/** Tells the whole script of a changed algorithm as one episode, in which a stop may cover several actions. */
+/**
+ * Creates a source of accounts. An account narrates the whole script of a run with a changed algorithm as one list of
+ * stops, in which a stop may cover several actions.
+ */
 export const createAccountSource = (phases: Phases<never>): Episodes => {
   const cache = new WeakMap<Scenario, Episode>();
   function* prepareEpisode(run: Run): Task<Episode> {

@@ -11,18 +11,24 @@ import { isAskedAtOnce, remainingTurns } from './turns.ts';
 
 export { parseActions };
 
-/** How far a run has got through an experiment. */
+/**
+ * How far a run has got through an experiment. An experiment has setup actions, followed by turns: the actions that it
+ * asks the user to take.
+ */
 export interface ExperimentProgress {
   readonly experiment: FreePlayExperiment;
-  /** The end of the setup, until the user acts. A first turn that is a request or a timeout is asked for there. */
+  /**
+   * The time and caption at the end of the setup, or null once the user has acted. Its `turn` is set if the first turn
+   * is a request or a timeout, which the caption asks for at once.
+   */
   readonly scene: {
     readonly atMicros: Micros;
     readonly text: string;
     readonly turn: UserTurn | undefined;
   } | null;
-  /** The next turn that the user has not taken. */
+  /** The next action that the experiment asks for, and that the user has not yet taken. */
   readonly turn: UserTurn | undefined;
-  /** Set for a case of a table, whose title already asks its question. */
+  /** True for a run from a What if table. Its title already asks the question, so the captions do not. */
   readonly isCase?: true;
 }
 
@@ -30,7 +36,7 @@ export interface ExperimentProgress {
 export const shownQuestionOf = (progress: ExperimentProgress | null): string | null =>
   progress === null || progress.isCase ? null : progress.experiment.question;
 
-/** The experiments of a protocol that has none of its own. */
+/** The experiments for a protocol that defines none. */
 const DEFAULT_EXPERIMENTS: readonly FreePlayExperiment[] = [
   {
     id: 'crash-a-server',
@@ -64,7 +70,8 @@ export const findExperiment = (
 ): (AdaptedExperiment & { readonly written: FreePlayExperiment }) | null => {
   if (scenario.freePlay?.experiment === undefined) return null;
   const named = experiments.filter((each) => beganWith(scenario, each));
-  // An ID that was derived from a reworded title names nothing, but the actions still identify the experiment.
+  // If no experiment has the run's ID, try them all. An ID that was derived from a title stops matching when the title
+  // is reworded, but the setup actions still identify the experiment.
   const candidates = named.length > 0 ? named : experiments;
   const forms = new Set(candidates.flatMap((each) => [withLetteredSetup(protocol, each), each]));
   for (const written of forms) {
@@ -81,7 +88,10 @@ export const findExperiment = (
   return null;
 };
 
-/** Returns the progress of the experiment that a run began with, after `eventCount` events. Null unless its whole setup has happened and its turns still make sense. */
+/**
+ * Returns the progress, after `eventCount` events, of the experiment that a run began with. Returns null if its setup
+ * is not complete, or if the user's actions have made its remaining turns pointless.
+ */
 export const progressOf = (
   run: Run,
   eventCount: number,
@@ -97,7 +107,7 @@ export const progressOf = (
   if (turns === null) return null;
   const [turn] = turns;
   if (own.length > 0) return { experiment, turn, scene: null };
-  // With other traffic, the same actions may not lead to the scene that the text describes.
+  // With background traffic, the setup actions may not lead to the situation that the experiment's text describes.
   const isUndisturbed = run.operations.every(
     ({ invokedAtMicros }, index) =>
       invokedAtMicros >= setup.nowMicros ||

@@ -16,7 +16,7 @@ import type { ClusterModel } from '../cluster/cluster-model.ts';
 import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
 import { type Comparison, ReplicaComparer } from '../cluster/replica-difference.ts';
 
-/** What a client knows of its write. Unknown if the write began before the events that were read. */
+/** What a client knows of its write. The status is `unknown` if the write began before the events that were read. */
 export type WriteStatus = 'acknowledged' | 'waiting' | 'unacknowledged' | 'unknown';
 
 /** A client's write that a replica has dropped. */
@@ -24,7 +24,7 @@ export interface DiscardedWrite {
   readonly id: OperationId | null;
   readonly label: string;
   readonly position: Position;
-  /** The log entry or block that carried it; null for a version. */
+  /** The ID of the log entry or block that carried the write. Null if it was stored as a version of a key. */
   readonly entryId: string | null;
   readonly status: WriteStatus;
 }
@@ -36,7 +36,7 @@ export interface Discard {
   readonly writes: readonly DiscardedWrite[];
   /** The running replicas that still hold one of the writes. */
   readonly holders: readonly NodeId[];
-  /** The concurrent version that has won. */
+  /** The concurrent version that was kept instead, if any. */
   readonly winner: string | null;
 }
 
@@ -44,29 +44,34 @@ export interface Discard {
 export interface Ability {
   readonly nodes: readonly NodeId[];
   readonly phrase: string;
-  /** The action that `phrase` denies, if it is of that form. */
+  /** If `phrase` has the form `cannot elect`, the action: `elect`. Otherwise null. */
   readonly unableTo: string | null;
   readonly isAble: boolean;
   readonly needsPartition: boolean;
 }
 
-/** The part of the cluster's state that a claim rests on. */
+/**
+ * The facts about the cluster's state on which a caption's statement is based. They are checked again later, so that a
+ * caption that has become false can be withdrawn.
+ */
 export type Evidence =
   | {
       readonly kind: 'replicas';
       readonly replicas: ReplicaClaim;
-      /** The key of interest, and its value if equal logs agree on one: `x=7`. */
+      /**
+       * The key that the caption is about. If the logs are equal and agree on its value, `value` has the form `x=7`.
+       */
       readonly key: string | null;
       readonly value: string | null;
     }
-  /** For a protocol without `replicaData`, of which only the values are known. */
+  /** For a protocol without `replicaData`, where only the stored values can be compared. */
   | { readonly kind: 'values'; readonly values: Comparison; readonly key: string | null }
   | Discard
   | { readonly kind: 'ability'; readonly sides: readonly Ability[] }
   | { readonly kind: 'leads'; readonly node: NodeId; readonly epoch: number | null }
   | { readonly kind: 'waiting'; readonly client: NodeId; readonly operation: OperationId };
 
-/** The cluster that a claim is about. */
+/** The cluster from which evidence is gathered. */
 export interface Cluster {
   readonly protocol: Protocol;
   readonly scenario: Scenario;
@@ -94,7 +99,7 @@ export const abilityOf = (
   };
 };
 
-/** Turns a side's status, which is a label and may lack its verb, into a predicate. */
+/** Turns a side's status label, which may lack a verb, into a predicate: `available` becomes `is available`. */
 export const formatPartPhrase = (text: string): string =>
   text.replace(/^no /, 'has no ').replace(/^((un)?available)/, 'is $1');
 
@@ -107,7 +112,9 @@ const sharedValue = ({ protocol, world }: Cluster, nodes: readonly NodeId[], key
   return new Set(values).size === 1 ? (values[0] ?? null) : null;
 };
 
-/** Compares the replicas, with the most interest in `key`. Returns null if there are not two of them. */
+/**
+ * Compares the replicas, giving priority to differences in `key`. Returns null if there are fewer than two replicas.
+ */
 export const observeReplicas = (cluster: Cluster, key: string | null) => {
   const { protocol, world } = cluster;
   if (protocol.replicaData === undefined) {
@@ -122,13 +129,13 @@ export const observeReplicas = (cluster: Cluster, key: string | null) => {
   return { evidence: { kind: 'replicas', replicas, key, value } as const, conflicts };
 };
 
-/** Returns the evidence that a server leads, if it does. */
+/** Returns evidence that a server is the leader, or undefined if it is not. */
 export const observeLeader = ({ protocol, world }: Cluster, node: NodeId): Evidence | undefined => {
   const { epoch, leads } = protocol.describeNode(world.node(node).state);
   return leads ? { kind: 'leads', node, epoch } : undefined;
 };
 
-/** Returns the evidence that a client waits for a reply, if it does. */
+/** Returns evidence that a client is waiting for a reply, or undefined if it is not. */
 export const observeWait = ({ world }: Cluster, client: NodeId): Evidence | undefined => {
   const { open, sequence } = describeClient(world.node(client).state);
   return open === null
@@ -149,12 +156,12 @@ const holds = (evidence: Evidence, cluster: Cluster): boolean => {
     case 'waiting':
       return isSameValue(evidence, observeWait(cluster, evidence.client));
     case 'discarded':
-      // Its sentence is in the past tense.
+      // The caption about a discarded write is in the past tense, so it stays true.
       return true;
   }
 };
 
-/** Returns whether earlier evidence is still true in the world of a run or a forecast. */
+/** Returns whether earlier evidence is still true in the world of a run or of its lookahead. */
 export const holdsIn = (
   evidence: Evidence,
   { protocol, scenario, world }: Omit<Cluster, 'world'> & { readonly world: WorldView },

@@ -7,28 +7,48 @@ import type { RecordedNote } from '../forecast/notes.ts';
 
 const MAX_STOPS = 4;
 const MAX_RECURRING_STOPS = 2;
-/** A phase recurs if it happens this often, the last time in the final third of the forecast. */
+/**
+ * A phase counts as recurring if it happens at least this many times, and the last time is in the final third of the
+ * lookahead.
+ */
 const MIN_RECURRENCES = 3;
-/** A server that takes a step this many gaps after the others needed a retransmission, which is worth a stop. */
+/**
+ * If a server takes a step more than this many gaps (see `gapOf`) after the others, it needed a retransmission, and its
+ * step gets a separate stop.
+ */
 const GAPS_TO_BE_LATE = 2;
 
-/** The notes with which one or more servers take the same step. */
+/**
+ * One occurrence of a phase: the notes that one or more servers emit as they take the same step. It can become a stop,
+ * a moment at which Next pauses.
+ */
 export interface Occurrence {
   readonly id: string;
-  /** Null for a note that has a stop only because it is an outcome. */
+  /**
+   * Null for a note that belongs to no phase, and gets a stop only because it reports an outcome such as an election.
+   */
   readonly phase: Phase<never> | null;
   readonly subject: string | number | null;
   readonly notes: [RecordedNote, ...RecordedNote[]];
   last: RecordedNote;
-  /** When one of its servers takes another step about the same subject, which may undo this one. */
+  /**
+   * The time at which one of these servers takes a different step about the same subject (ballot, entry or
+   * transaction), which may undo this step.
+   */
   readonly overtakenAtMicros?: Micros;
-  /** Set after a lossy or slow network, or in a placed cluster: from this time on, the stage would contradict the step's caption. */
+  /**
+   * The time from which the stage would contradict this step's caption. Set only after a lossy or slow network, or in a
+   * cluster with regions.
+   */
   readonly outdatedAtMicros?: Micros | undefined;
 }
 
 type Classification = Pick<Occurrence, 'id' | 'phase' | 'subject'>;
 
-/** Returns a function that finds the phase and subject of a note. */
+/**
+ * Returns a function that finds a note's phase and subject (its ballot, entry or transaction). That function returns
+ * null for a note that gets no stop.
+ */
 export const createClassifier = ({ skippedNotes = [], stops = {} }: Phases<never>) => {
   const byNote = new Map<string, readonly (readonly [string, Phase<never>])[]>(
     skippedNotes.map((id) => [id, []]),
@@ -51,7 +71,10 @@ export const createClassifier = ({ skippedNotes = [], stops = {} }: Phases<never
 const gapOf = ({ phase }: Classification, { log }: Forecast): Micros =>
   phase?.gapMicros ?? log.delayMicros;
 
-/** Groups notes into occurrences. One ends at a gap, when a server repeats the step, or when its messages start the next phase. */
+/**
+ * Groups notes into occurrences. An occurrence ends after a gap in time, when a server repeats the step, or when the
+ * step's messages start the next phase.
+ */
 const groupNotes = (
   notes: readonly RecordedNote[],
   phases: Phases<never>,
@@ -93,7 +116,7 @@ const groupNotes = (
   return occurrences;
 };
 
-/** Whether a chain of messages, with no timeout in it, leads from one occurrence to another. */
+/** Whether a chain of messages, with no timeout in it, leads from the `earlier` occurrence to the `later` one. */
 const triggers = (earlier: Occurrence, later: Occurrence, forecast: Forecast): boolean => {
   const events = new Set(earlier.notes.map(({ record }) => record.index));
   const link = causesOf(later.notes[0].record.index, forecast).find(
@@ -102,7 +125,10 @@ const triggers = (earlier: Occurrence, later: Occurrence, forecast: Forecast): b
   return link !== undefined && link.kind !== 'timer';
 };
 
-/** Whether an occurrence only repeats an earlier one of its phase, or trails it. */
+/**
+ * Whether an occurrence adds nothing to an earlier one of the same phase and subject: a server repeats its step, or
+ * takes the step only slightly later than the others.
+ */
 const isRepetition = (
   one: Occurrence,
   earlier: readonly Occurrence[],
@@ -116,7 +142,10 @@ const isRepetition = (
         notes.some(({ node }) => one.notes.some((each) => each.node === node))),
   );
 
-/** Chooses the occurrences of one phase that get a stop. `past` are those before the action. */
+/**
+ * Chooses which occurrences of one phase get a stop, and reports whether the phase keeps recurring. `past` has its
+ * occurrences before the action.
+ */
 const selectOfPhase = (
   all: readonly Occurrence[],
   past: readonly Occurrence[],
@@ -128,7 +157,7 @@ const selectOfPhase = (
     all.length < MIN_RECURRENCES ? [] : all.filter(({ last }) => last.atMicros > lateMicros);
   const repeaters = new Set(late.flatMap(({ notes }) => notes.map(({ node }) => node)));
   const recurs = ({ notes }: Occurrence): boolean => notes.every(({ node }) => repeaters.has(node));
-  // What was already recurring before the action is not its consequence.
+  // A phase that was already recurring before the action is not a consequence of the action.
   const isBackground = past.filter(recurs).length >= MAX_RECURRING_STOPS;
   const isRequested = ({ last }: Occurrence): boolean =>
     forecast.requests.some(
@@ -151,7 +180,10 @@ const selectOfPhase = (
   return { selected, recurring: late.slice(0, 1).map(({ id }) => id) };
 };
 
-/** Adds the step that triggered a selected one, if its phase has no earlier stop: the campaign before a vote. */
+/**
+ * Adds the step that triggered each selected step, unless that step's phase already has an earlier stop. For example, a
+ * vote needs the start of its election.
+ */
 const withTriggers = (
   selected: readonly Occurrence[],
   all: readonly Occurrence[],
@@ -171,8 +203,8 @@ const withTriggers = (
   }, selected);
 
 /**
- * Orders occurrences by their last notes, but each after its causes. A cause that other servers take only after
- * the effect's instant is told without them.
+ * Orders occurrences by the time of their last notes, but puts each after its causes. If some servers take the causing
+ * step only after its effect, their notes are removed from the cause.
  */
 const inCausalOrder = (all: readonly Occurrence[], forecast: Forecast): readonly Occurrence[] => {
   const byIndex = (a: RecordedNote, b: RecordedNote): number =>
@@ -211,7 +243,10 @@ const withOvertaking = (one: Occurrence, all: readonly Occurrence[]): Occurrence
   return { ...one, overtakenAtMicros: Math.min(...times) };
 };
 
-/** Leaves out the notes of other traffic. After the user's own event in a process, that includes whatever timers set off. */
+/**
+ * Returns a lookahead's notes without those of background traffic. If the user's last action was a `processEvent`,
+ * whatever timers set off also counts as background.
+ */
 export const narratedNotes = ({
   fromEvent,
   log,
@@ -234,7 +269,10 @@ export const narratedNotes = ({
   );
 };
 
-/** Finds the occurrences from an event on that get a stop, in order, the events that they stand for, and the phases that never cease. */
+/**
+ * Finds the occurrences from `fromEvent` on that get a stop, in order. Also returns the indices of the events that they
+ * cover, and the IDs of the phases that keep recurring.
+ */
 export const findOccurrences = (
   phases: Phases<never>,
   forecast: Forecast,

@@ -21,7 +21,10 @@ const describeRetry = (record: EventRecord, old: OpenOperation, open: OpenOperat
   return `${cause} retries its ${request} at ${target}.`;
 };
 
-/** The event in which a client sends a request again, with the attempts before and after it. */
+/**
+ * A retry: the event in which a client sends a request again, with the state of that request before (`old`) and after
+ * (`open`).
+ */
 interface Retry {
   readonly record: EventRecord;
   readonly old: OpenOperation;
@@ -38,7 +41,7 @@ const retriesOf = ({ client, id }: OperationRecord, { records }: Forecast): read
       : [];
   });
 
-/** Tells a retry together with the attempts that led to it. */
+/** Describes a later retry, together with the number of failed attempts before it. */
 const describeSearch = ({ old, open, record }: Retry): string => {
   const failed = `After ${old.attempts} unsuccessful attempts to ${taskText(open.operation)}, ${open.request.client}`;
   return record.kind === 'deliver'
@@ -69,7 +72,10 @@ const toStop = (retry: Retry, isFirst: boolean): Stop => {
 const changesTarget = ({ old, open }: Retry): boolean =>
   open.asksAll ? !old.asksAll : open.target !== old.target;
 
-/** Returns at most one stop for each request: the retry that finds the server which replies, or the first if none does. */
+/**
+ * Returns at most one stop (a moment at which Next pauses) for each request's retries: the retry that reaches the
+ * server which replies, or the first retry if no server replies.
+ */
 export const findRetryStops = (forecast: Forecast): readonly Stop[] =>
   forecast.requests
     .filter(
@@ -82,7 +88,7 @@ export const findRetryStops = (forecast: Forecast): readonly Stop[] =>
       return told === undefined ? [] : toStop(told, told === all[0]);
     });
 
-/** Whether a stop says that a client is waiting for a request which goes on to succeed. */
+/** Whether a stop says that a client is waiting for a request that later succeeds. */
 export const isPassingWait = ({ claim }: Stop, { requests }: Forecast): boolean => {
   const evidence = claim?.evidence;
   return (
@@ -91,7 +97,9 @@ export const isPassingWait = ({ claim }: Stop, { requests }: Forecast): boolean 
   );
 };
 
-/** Leaves out a retry that leads to no step, if a later stop says why its client is still waiting. */
+/**
+ * Removes the stop for a retry that leads to no further step, if a later stop explains why the client is still waiting.
+ */
 export const withoutFutileRetries = (stops: readonly Stop[]): readonly Stop[] =>
   stops.filter(({ node, retry }, index) => {
     const later = stops.slice(index + 1);

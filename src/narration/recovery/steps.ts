@@ -25,7 +25,7 @@ const DELAYS_TO_CONTACT = 20;
 interface RecoveryStep {
   readonly node: NodeId;
   readonly record: EventRecord;
-  /** The epoch that it has moved to, if any. */
+  /** The epoch (term, view or ballot) that the server moves to in this event, if any. */
   readonly epoch: number | null;
   readonly gained: readonly Holding[];
 }
@@ -69,7 +69,10 @@ const followServer = (
   return steps;
 };
 
-/** Whether a server has already left a step's epoch, as when a decision ends the round that it has just entered. */
+/**
+ * Whether a server has left the epoch of its step again by `atMicros`, as when a decision ends the round that the
+ * server has just entered.
+ */
 const hasLeftEpoch = (
   { epoch, node }: RecoveryStep,
   { log, records }: Forecast,
@@ -82,7 +85,7 @@ const hasLeftEpoch = (
   return state ? (descriptionOf(log.protocol, state).epoch ?? 0) < epoch : false;
 };
 
-/** Words a step from the change of state, for a protocol that emits no note about it. */
+/** Describes a step from the server's change of state, for a protocol that emits no note about it. */
 const describeChange = (
   { epoch, gained }: RecoveryStep,
   { epochWord }: Protocol,
@@ -118,8 +121,9 @@ const describeStep = (step: RecoveryStep, protocol: Protocol): string => {
 };
 
 /**
- * Returns the stops at which recovering servers learn what they had missed, in the words of their own notes.
- * `narrated` are the events that already have a stop.
+ * Returns the stops (moments at which Next pauses) where recovering servers learn what they had missed, worded from the
+ * servers' own notes.
+ * @param narrated the indices of the events that already have a stop
  */
 export const findRecoveryStops = (
   { nodes, running }: Recovery,
@@ -173,7 +177,10 @@ export const findRecoveryStops = (
     .slice(0, MAX_STOPS);
 };
 
-/** Returns when the restarted servers have first heard from a peer, if that is soon. Only then can a loss show. */
+/**
+ * Returns the time by which the restarted servers have each received a first message, ignoring any that wait longer
+ * than `DELAYS_TO_CONTACT`. Lost data cannot show before that contact.
+ */
 export const firstContactMicros = (
   { restarted }: Recovery,
   { fromMicros, log, records }: Forecast,

@@ -34,7 +34,7 @@ import {
 
 /** One setting of a scenario, in words. */
 export interface Setting {
-  /** A parameter's name, a rule's or blank's ID, or a field of the scenario. */
+  /** The name of a parameter, the ID of a rule or of an editable formula, or the name of a scenario's field. */
   readonly id: string;
   readonly kind:
     | 'size'
@@ -47,14 +47,14 @@ export interface Setting {
     | 'other';
   readonly label: string;
   readonly value: string;
-  /** Follows "with": `4 servers`. */
+  /** The setting as a phrase to follow the word "with": `4 servers`. */
   readonly phrase: string;
 }
 
-/** A setting in which a scenario differs from a base. */
+/** A setting in which a scenario differs from a base scenario. */
 export interface Difference extends Setting {
   readonly basePhrase: string;
-  /** Gives this setting, and no other, the base's value. */
+  /** The changes that reset this setting, and no other, to its value in the base scenario. */
   readonly revert: ScenarioChanges;
 }
 
@@ -147,7 +147,7 @@ const otherSettingsOf = (protocol: Protocol, scenario: Scenario): readonly Copya
   ];
 };
 
-/** Names timeouts that fire by themselves: `automatic`, or `7× longer`. */
+/** Formats the scale of timeouts that are not manual: `automatic`, or `7× longer`. */
 export const formatTimeoutScale = (scale: number): string =>
   scale > 1 ? `${scale}× longer` : 'automatic';
 
@@ -231,7 +231,10 @@ const impliedByTimeouts = (protocol: Protocol, scenario: Scenario): readonly str
   ];
 };
 
-/** Lists the settings in which a scenario differs from a base, by default free play. Those that merely follow from another are left out. */
+/**
+ * Lists the settings in which a scenario differs from a base scenario, by default that of free play. Differences that
+ * merely follow from another setting are left out.
+ */
 export const differencesOf = (
   protocol: Protocol,
   scenario: Scenario,

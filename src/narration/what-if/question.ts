@@ -9,7 +9,7 @@ import type { FailureScope } from '../failures/failure.ts';
 import { offersPlacement } from '../setup/change-placement.ts';
 import { SERVER_FAILURES } from '../text/destruction.ts';
 
-/** The faults that a table can ask about, with their wording. */
+/** The faults that a What if table can ask about, each with its wording in the question. */
 export const FAULTS: Readonly<Record<TableFault, string>> = {
   crash: 'crashes',
   restart: 'crashes and restarts',
@@ -22,7 +22,7 @@ export const FAULTS: Readonly<Record<TableFault, string>> = {
   rival: 'meets a rival request',
 };
 
-/** The things that clients can do after the fault, with their wording. */
+/** The follow-ups: what clients can do after the fault, each with its wording in the question. */
 export const SEQUELS = {
   nothing: 'the client does not retry',
   retry: 'the client retries',
@@ -36,25 +36,31 @@ export type Sequel = keyof typeof SEQUELS;
 export const FAULT_IDS = Object.keys(FAULTS) as readonly Fault[];
 export const SEQUEL_IDS = Object.keys(SEQUELS) as readonly Sequel[];
 
-/** The question that a table of cases answers. */
+/** The question that a What if table answers. */
 export interface Question {
-  /** A role with its article: `a follower`. Null is the server that acts first. */
+  /** The role of the faulty server, with its article: `a follower`. Null means the server that acts first. */
   readonly role: string | null;
   readonly fault: Fault;
   readonly sequel: Sequel;
-  /** The ID of a question about failures or of one of the protocol's own, which replaces the three above. */
+  /**
+   * The ID of a question about failures, or of a question that the protocol defines. If set, `role`, `fault` and
+   * `sequel` are ignored.
+   */
   readonly id?: string;
 }
 
-/** The question of a command or a link that names none. */
+/** The question to use if a command or a link specifies none. */
 export const DEFAULT_QUESTION: Question = { role: null, fault: 'crash', sequel: 'nothing' };
 
-/** The IDs of the questions that every store answers with a table of its failures. */
+/**
+ * The IDs of the two questions, “What if a region fails?” and “What if a server fails?”, that every store answers with
+ * a table of failures.
+ */
 export const FAILURE_QUESTIONS = { region: 'region-fails', server: SERVER_FAILURES } as const;
 
 export const FAILURE_SCOPES: readonly FailureScope[] = ['region', 'server'];
 
-/** The description of the cases in a table of failures. */
+/** The text that describes the cases in a table of failures. */
 export const FAILURES_SCENE =
   'Each failure comes at a bad moment. Outage times depend on the simulator’s timeouts, which grow with distance, so a real system’s will differ.';
 
@@ -64,16 +70,19 @@ export const failureQuestion = (scope: FailureScope): Question => ({
   id: FAILURE_QUESTIONS[scope],
 });
 
-/** Returns what fails in a question about failures, and undefined for any other question. */
+/** Returns whether a question is about a failing `region` or `server`, or undefined for any other question. */
 export const failureScopeOf = ({ id }: Question): FailureScope | undefined =>
   FAILURE_SCOPES.find((scope) => FAILURE_QUESTIONS[scope] === id);
 
-/** Whether a cluster answers the questions about failures: it is a store that is placed, or can be. */
+/**
+ * Whether the questions about failures can be asked of a cluster. It must be a key-value store whose servers have
+ * regions, or can be given regions.
+ */
 export const offersFailures = (protocol: Protocol, scenario: Scenario): boolean =>
   protocol.operations.includes('put') &&
   protocol.operations.includes('get') &&
   protocol.readsReturn !== 'beliefs' &&
-  // Transactions span shards, of which the runs of one key would try only one.
+  // Transactions span several shards, but each failure run uses one key and so would test only one shard.
   requestsOf(protocol).request?.kind !== 'transaction' &&
   (isPlaced(scenario) || offersPlacement(protocol, { ...scenario, freePlay: {}, captions: [] }));
 
@@ -86,26 +95,26 @@ export const formatQuestion = (question: Question): string => {
     : `What if ${role ?? 'a server'} ${FAULTS[fault]}${sequel === 'nothing' ? '' : `, and ${SEQUELS[sequel]}`}?`;
 };
 
-/** Formats one of a protocol's own questions. */
+/** Formats a question that the protocol itself defines. */
 export const formatOwnQuestion = ({ words }: TableQuestion): string => `${words.join(' ')}?`;
 
-/** Loads a protocol's own questions and theories. */
+/** Loads the questions that a protocol defines, and the results that its theory predicts. */
 export const loadTables = async ({ freePlay }: Protocol): Promise<Tables> =>
   (await freePlay?.loadTables?.()) ?? { questions: [] };
 
-/** Returns the protocol's own question that is meant, if any. */
+/** Returns the protocol's definition of a question, or undefined if the protocol does not define that question. */
 export const findQuestion = ({ questions }: Tables, { id }: Question): TableQuestion | undefined =>
   questions.find((each) => each.id === id);
 
-/** Returns the question with which a protocol's table opens. */
+/** Returns the question that a protocol's What if tab shows first. */
 export const openingQuestion = ({ freePlay }: Pick<Protocol, 'freePlay'>): Question =>
   decodeQuestion(freePlay?.question ?? '') ?? DEFAULT_QUESTION;
 
-/** Returns the question of which a run is a case, or null. */
+/** Returns the question of the table from which a run was opened, or null if the run is not from a table. */
 export const questionOf = ({ freePlay }: Scenario): Question | null =>
   freePlay?.question === undefined ? null : decodeQuestion(freePlay.question);
 
-/** Returns the toolbar's first request, whose phases are the rows of a table, and its read. */
+/** Returns the toolbar's first request, whose phases become the rows of a table, and the toolbar's read request. */
 export const requestsOf = (
   protocol: Protocol,
 ): Readonly<Record<'request' | 'read', NamedOperation | undefined>> => {
@@ -117,7 +126,7 @@ export const requestsOf = (
   };
 };
 
-/** Returns the sequels that a protocol supports. */
+/** Returns the follow-ups that a protocol supports. A read can follow only if the protocol has reads. */
 export const sequelsOf = (protocol: Protocol): readonly Sequel[] =>
   SEQUEL_IDS.filter((id) => id !== 'read' || requestsOf(protocol).read !== undefined);
 
@@ -127,7 +136,10 @@ const withoutArticle = (role: string): string =>
     .toLowerCase()
     .replace(/^(the|an?|another) /, '');
 
-/** Finds a role by a name, whose article may differ or be missing. The names of unnamed roles fit any protocol. */
+/**
+ * Finds a role by name, ignoring any article. The generic names “first server” and “server” match any protocol's first
+ * and second role.
+ */
 export const findRole = (roles: readonly string[], name: string): string | undefined =>
   roles.find((each) => withoutArticle(each) === withoutArticle(name)) ??
   roles[['first server', 'server'].indexOf(withoutArticle(name))];
@@ -136,7 +148,7 @@ export const findRole = (roles: readonly string[], name: string): string | undef
 export const encodeQuestion = ({ fault, id, role, sequel }: Question): string =>
   id ?? [fault, sequel, ...(role === null ? [] : [role.replaceAll(' ', '_')])].join('.');
 
-/** Reads the string of `encodeQuestion`. Returns null if it is no question. */
+/** Parses a string that `encodeQuestion` wrote. Returns null if it is not a valid question. */
 export const decodeQuestion = (text: string): Question | null => {
   if (/^[a-z][a-z\d-]*$/.test(text)) return { ...DEFAULT_QUESTION, id: text };
   const [first, second, ...role] = text.split('.');
