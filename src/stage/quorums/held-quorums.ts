@@ -1,0 +1,48 @@
+/** Chooses among the quorums of a user's protocol that have neither a term nor a request to order them, such as a lock's. */
+
+import type { PastQuorum, Quorum } from '../../narration/index.ts';
+import { isSameValue } from '../../sim/data/same-value.ts';
+import { stateValueOf } from '../../sim/machine/statechart.ts';
+import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { isComplete, membersOf } from './quorum-text.ts';
+
+const isUnordered = ({ protocol }: Run, { epoch, request }: Quorum): boolean =>
+  isUserProtocol(protocol) && epoch === undefined && request === undefined;
+
+/** Whether a server is still in the state that its complete quorum led to. */
+const isHeld = ({ records, world }: Run, { event, node }: PastQuorum): boolean => {
+  const after = records.at(event)?.after;
+  return !after || isSameValue(stateValueOf(after), stateValueOf(world.node(node).state));
+};
+
+/** Whether a server has emptied the list that a `quorum` guard counted. The quorum's phase is that list's name. */
+const isEmptied = ({ world }: Run, { node, phase }: Quorum): boolean => {
+  const list: { length?: number; size?: number } = Object(
+    Object(world.node(node).state.context)[phase],
+  );
+  return (list.length ?? list.size) === 0;
+};
+
+/**
+ * Leaves out a quorum that its server has given back. While one is held, it also leaves out the attempts that have
+ * no member, which would hide the holder's shape.
+ */
+export const preferHeld = (
+  run: Run,
+  gathering: readonly Quorum[],
+  recent: readonly PastQuorum[],
+): { readonly gathering: readonly Quorum[]; readonly recent: readonly PastQuorum[] } => {
+  const isWon = (quorum: PastQuorum): boolean => isUnordered(run, quorum) && isComplete(quorum);
+  const standing = recent.filter(
+    (each) =>
+      !isWon(each) ||
+      // Only a server's latest quorum can be the one that it holds.
+      (each === recent.findLast(({ node }) => node === each.node) &&
+        (isHeld(run, each) || !isEmptied(run, each))),
+  );
+  const hasHolder = standing.some((each) => isWon(each) && isHeld(run, each));
+  const isShown = (quorum: Quorum): boolean =>
+    !hasHolder || !isUnordered(run, quorum) || membersOf(quorum).length > 0;
+  return { gathering: gathering.filter(isShown), recent: standing.filter(isShown) };
+};

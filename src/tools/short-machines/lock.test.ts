@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import { freePlayOf } from '../../protocols/free-play.ts';
+import { milliseconds } from '../../sim/data/time.ts';
+import { Run } from '../../sim/run/run.ts';
+import { serverIds } from '../../sim/world/nodes.ts';
+import { chooseQuorums } from '../../stage/quorums/choose-quorums.ts';
+import { isComplete, membersOf } from '../../stage/quorums/quorum-text.ts';
+import { StageViewBuilder } from '../../stage/stage-view.ts';
+import { loadSource } from './machines.testing.ts';
+
+/** A lock whose quorum has neither a term nor a request. A server lends its vote until it is released. */
+const LOCK = `
+import { createMachine } from 'xstate';
+import { defineProtocol, quorum, randomDelay, update } from 'quorate';
+const machine = createMachine({
+  context: ({ input }) => ({ node: input.node, grants: [], lentTo: null }),
+  initial: 'idle',
+  states: {
+    idle: {
+      entry: update((my) => { my.grants = []; my.node.broadcast({ type: 'Release' }); }),
+      after: { think: 'waiting' },
+    },
+    waiting: {
+      entry: ({ context }) => context.node.broadcast({ type: 'Acquire' }),
+      on: { Grant: { actions: update((my, { from }) => { my.grants.push(from); }) } },
+      always: { guard: quorum('grants'), target: 'holding' },
+      after: { 100: 'idle' },
+    },
+    holding: { after: { 300: 'idle' } },
+  },
+  on: {
+    Acquire: {
+      guard: ({ context }) => context.lentTo === null,
+      actions: update((my, { from }) => { my.lentTo = from; my.node.send(from, { type: 'Grant' }); }),
+    },
+    Release: {
+      guard: ({ context, event }) => context.lentTo === event.from,
+      actions: update((my) => { my.lentTo = null; }),
+    },
+  },
+}, { delays: { think: randomDelay(100, 900) } });
+export default defineProtocol({ id: 'lock', machine, cluster: { size: 5 } });`;
+
+it.each([1, 2, 3])('draws the quorum of a lock’s holder only, with seed %i', async (seed) => {
+  const protocol = await loadSource(LOCK);
+  const run = Run.start(protocol, { ...freePlayOf(protocol).scenario, seed });
+  let drawnCount = 0;
+  for (let millis = 0; millis < 2000; millis += 25) {
+    run.advanceTo(milliseconds(millis));
+    const holders = serverIds(run.scenario).filter(
+      (id) => run.world.node(id).state.context.stateValue === 'holding',
+    );
+    for (const { quorum } of chooseQuorums(run, new StageViewBuilder().look(run))) {
+      if (isComplete(quorum)) expect(holders, `at ${millis} ms`).toContain(quorum.node);
+      if (holders.length > 0) expect(membersOf(quorum), `at ${millis} ms`).not.toEqual([]);
+      drawnCount += Number(isComplete(quorum));
+    }
+  }
+  expect(drawnCount).toBeGreaterThan(0);
+});
