@@ -106,7 +106,10 @@ export const presentQuorums = (
     const shared = { request, scope: key };
     if (value !== undefined) {
       const copy = `${key}=${value}`;
-      return { ...shared, subject: copy, copy, ...(isLast(wait) && { phase: 'write' }) };
+      // An earlier phase's replies do not carry the new value.
+      return isLast(wait)
+        ? { ...shared, subject: copy, copy, phase: 'write' }
+        : { ...shared, subject: `the write of ${copy}`, copy };
     }
     const phase = isFirst(wait) ? { phase: 'read' } : { isBookkeeping: isComplete };
     return { ...shared, subject: `the read of ${key}`, hasNoWrite: true, ...phase };

@@ -18,6 +18,13 @@ it('gives a caption the fields that a label has no room for', () => {
   });
 });
 
+it('leaves a request’s ID to the caption', () => {
+  expect(describeMessage({ type: 'Query', op: 'c1#2', key: 'x' })).toMatchObject({
+    label: 'Query key=x',
+    sentenceLabel: 'Query op=c1#2 key=x',
+  });
+});
+
 it('never cuts a type or a field', () => {
   const names = ['n', 'term', 'granted', 'lastLogIndex', 'aVeryLongNameForOneSmallField'];
   const values = [7, true, 'tea', 'x'.repeat(40), 123_456_789];
