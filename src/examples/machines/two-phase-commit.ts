@@ -190,18 +190,18 @@ const machine = setup({
       },
     },
 
-    committed: {
-      entry: ['logCommit', 'announceDecision'],
-      on: {
-        ASK: { actions: answer('COMMIT') },
-        request: { guard: 'isRetry', actions: 'announceDecision' },
-      },
-    },
     aborted: {
       entry: ['logAbort', 'announceDecision'],
       on: {
         ASK: { actions: answer('ABORT') },
         PREPARE: { actions: answer('NO') },
+        request: { guard: 'isRetry', actions: 'announceDecision' },
+      },
+    },
+    committed: {
+      entry: ['logCommit', 'announceDecision'],
+      on: {
+        ASK: { actions: answer('COMMIT') },
         request: { guard: 'isRetry', actions: 'announceDecision' },
       },
     },
@@ -261,7 +261,7 @@ export default defineProtocol<typeof machine>({
   id: 'my-two-phase-commit',
   title: 'My two-phase commit',
   machine,
-  cluster: { size: 4 },
+  cluster: { size: 4, needsLeader: false },
   clients: { operations: ['commit()'] },
   freePlay: {
     decidesOnce: true,
