@@ -158,7 +158,8 @@ const highlight = (view: EditorView, lines: readonly number[], className: string
   const { scrollDOM } = view;
   const { clientHeight, scrollTop } = scrollDOM;
   // The rest of the handler follows its first line, so that line belongs in the upper half.
-  if (top < scrollTop || bottom > scrollTop + clientHeight / 2)
+  // The first row does not count, because a pinned line may cover it.
+  if (top < scrollTop + view.defaultLineHeight || bottom > scrollTop + clientHeight / 2)
     scrollDOM.scrollTop = top - clientHeight / 4;
 };
 

@@ -3,7 +3,7 @@ import { type EditorState, type Extension, Facet, RangeSet } from '@codemirror/s
 import { type EditorView, GutterMarker, gutter, keymap, lineNumbers } from '@codemirror/view';
 import { createSpan } from './create-span.ts';
 import styles from './Gutter.module.css';
-import { runField, type StepMark, shownRunOf } from './state.ts';
+import { runField, shownRunOf } from './state.ts';
 
 /** The signs, weakest first. A line shows only its strongest. `idle` is code that did not run in this step. */
 const SIGNS = ['idle', 'ran', 'ignored', 'enclosing', 'false', 'taken'] as const;
@@ -20,17 +20,14 @@ const MEANINGS: Readonly<Record<Sign, string>> = {
   taken: 'The step took this transition',
 };
 
-const signOf = ({ isExact, kind }: StepMark): Sign => {
-  if (!isExact) return 'enclosing';
-  return kind === 'branch' ? 'ran' : kind;
-};
-
 /** Returns the sign of each line that has one, by the offset of the line's start. */
 export const signsOf = (state: EditorState): ReadonlyMap<number, Sign> => {
   const run = shownRunOf(state);
   const signs = [
     ...(run?.program.runnable ?? []).map(({ from }) => [from, 'idle'] as const),
-    ...(run?.marks ?? []).map((mark) => [mark.from, signOf(mark)] as const),
+    ...(run?.marks ?? []).flatMap(({ from, isExact, kind }) =>
+      kind === 'branch' ? [] : [[from, isExact ? kind : 'enclosing'] as const],
+    ),
   ];
   return new Map(
     signs
@@ -79,6 +76,8 @@ const goToRunAt = ({ state }: EditorView, offset: number): boolean => {
 
 const domEventHandlers = {
   click: (view: EditorView, { from }: { readonly from: number }): boolean => goToRunAt(view, from),
+  // Returning true prevents the default action. The focus stays where it is, so a presenter's arrows still step the run.
+  mousedown: (): boolean => true,
 };
 
 /** The extension that draws the signs and handles the gutter's clicks and its key. */

@@ -2,11 +2,12 @@
 import type { Range, Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import { range } from 'es-toolkit/math';
-import styles from './Marks.module.css';
+import styles from './StepMarks.module.css';
 import { overlaps, runField, type StepMark, shownRunOf } from './state.ts';
 
-/** Matches what may share a line with code that is highlighted as whole lines: spaces, a comma and a comment. */
-const ONLY_PUNCTUATION = /^[\s,]*(\/\/.*)?$/;
+/** Match what may share a line with code that is highlighted as whole lines: punctuation and a comment. */
+const AROUND_PROPERTY = /^[\s,]*(\/\/.*)?$/;
+const AROUND_STATEMENT = /^([\s;{}]|else)*(\/\/.*)?$/;
 
 const decorateText = (look: string, from: number, to: number): readonly Range<Decoration>[] =>
   from < to
@@ -30,13 +31,15 @@ const decorate = (
   const [first, last] = [doc.lineAt(from), doc.lineAt(to)];
   if (!isExact) return decorateText('enclosing', from, Math.min(to, first.to));
   if (kind === 'false' || kind === 'ignored') return decorateText(kind, from, to);
-  if (kind === 'branch') return [decorateLine('taken', first.from)];
-  // Where the lines that ran are known, the rest of their handler is paler, so that they stand out.
-  const look = branches.some((each) => overlaps(each, mark)) ? 'ran' : kind;
+  const look = kind === 'ran' ? 'ran' : 'taken';
+  // Where the statements that ran are known, the rest of their handler is paler, so that they stand out.
+  const bodyLook = kind === 'taken' && branches.some((each) => overlaps(each, mark)) ? 'ran' : look;
   const neighbours = doc.sliceString(first.from, from) + doc.sliceString(to, last.to);
-  return ONLY_PUNCTUATION.test(neighbours)
-    ? range(first.number, last.number + 1).map((line) => decorateLine(look, doc.line(line).from))
-    : decorateText(look, from, to);
+  if (!(kind === 'branch' ? AROUND_STATEMENT : AROUND_PROPERTY).test(neighbours))
+    return decorateText(bodyLook, from, to);
+  return range(first.number, last.number + 1).map((line) =>
+    decorateLine(line === first.number ? look : bodyLook, doc.line(line).from),
+  );
 };
 
 /** The extension that draws the marks. */

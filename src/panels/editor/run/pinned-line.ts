@@ -4,10 +4,10 @@ import { EditorView, type PluginValue, ViewPlugin, type ViewUpdate } from '@code
 import { isEqual } from 'es-toolkit/predicate';
 import { createSpan } from './create-span.ts';
 import { drawSign } from './gutter.ts';
-import marks from './Marks.module.css';
 import styles from './PinnedLine.module.css';
 import { reveal, topMarginOf } from './reveal.ts';
-import { type StateRange, shownRunOf } from './state.ts';
+import marks from './StepMarks.module.css';
+import { type Program, type StateRange, shownRunOf } from './state.ts';
 import { drawSeats, type Seating, seatTokens } from './tokens.ts';
 
 /** The content of the pinned line. */
@@ -27,17 +27,24 @@ interface Layout {
   readonly width: number;
 }
 
-/** Returns the innermost state that begins before `topOffset`, the start of the first whole line in view, and contains `offset`. */
+/**
+ * Returns the state to pin: the innermost that has begun above the view, and of which more than closing brackets remain.
+ * @param topOffset the start of the first line that is wholly in view
+ * @param offset the start of the line below the pinned one
+ */
 export const findEnclosingState = (
-  states: readonly StateRange[],
+  { source, states }: Pick<Program, 'source' | 'states'>,
   topOffset: number,
   offset: number,
 ): StateRange | undefined =>
-  states.findLast(({ from, isExact, to }) => isExact && from < topOffset && offset < to);
+  states.findLast(
+    ({ from, isExact, to }) =>
+      isExact && from < topOffset && /[^\s,)\]}]/.test(source.slice(offset, to)),
+  );
 
 const pinnedOf = (state: EditorState, topOffset: number, offset: number): Pinned | null => {
   const run = shownRunOf(state);
-  const enclosing = run && findEnclosingState(run.program.states, topOffset, offset);
+  const enclosing = run && findEnclosingState(run.program, topOffset, offset);
   if (!run || !enclosing) return null;
   const { from, number, text } = state.doc.lineAt(enclosing.from);
   const mark = run.marks.find((each) => each.kind === 'ignored' && each.from === enclosing.from);
@@ -90,6 +97,8 @@ class PinnedLine implements PluginValue {
     this.#dom.addEventListener('wheel', ({ deltaY }) => view.scrollDOM.scrollBy(0, deltaY), {
       passive: true,
     });
+    // A press leaves the focus where it is, as in the gutter.
+    this.#dom.onmousedown = (event) => event.preventDefault();
     view.dom.append(this.#dom);
   }
 

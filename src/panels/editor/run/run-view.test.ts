@@ -1,5 +1,6 @@
 // @vitest-environment happy-dom
 import { undo } from '@codemirror/commands';
+import { Text } from '@codemirror/state';
 import { runScopeHandlers } from '@codemirror/view';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { stopClock } from '../../../runtime/testing/test-clock.ts';
@@ -177,21 +178,24 @@ describe('tokens', () => {
   });
 });
 
-it('pins the innermost state whose first line has scrolled away', () => {
+it('pins the innermost state whose first line has scrolled away, until only its brackets remain', () => {
   const states = [
-    { name: 'a', from: 10, to: 90, isExact: true },
-    { name: 'a.b', from: 20, to: 40, isExact: true },
-    { name: 'a.computed', from: 50, to: 80, isExact: false },
+    stateOf('idle', '\n  }'),
+    { ...stateOf('on', '\n    }'), isExact: false },
+    stateOf('stop', '}'),
   ];
-  const pinnedAt = (top: number) => findEnclosingState(states, top, top + 1)?.name;
-  expect([10, 15, 20, 30, 40, 60, 90].map(pinnedAt)).toEqual([
-    undefined,
-    'a',
-    'a',
-    'a.b',
-    'a',
-    'a',
-    undefined,
+  const lines = Text.of(SOURCE.split('\n'));
+  const pinnedOver = (line: number) =>
+    findEnclosingState({ source: SOURCE, states }, lines.line(line).from, lines.line(line).from)
+      ?.name ?? '';
+  expect([2, 3, 4, 5, 6, 8, 10].map(pinnedOver)).toEqual([
+    '',
+    'idle',
+    'idle',
+    'idle',
+    'stop',
+    '',
+    '',
   ]);
 });
 
@@ -199,7 +203,9 @@ it('goes to the run of the cursor’s line on Alt+Enter, which edits nothing', (
   const { program, view } = openEditor();
   view.dispatch({ selection: { anchor: SOURCE.indexOf("'done'") } });
   runScopeHandlers(view, new KeyboardEvent('keydown', { key: 'Enter', altKey: true }), 'editor');
-  expect(program.onLine.mock.calls.map(([{ number }]) => number)).toEqual([6]);
+  expect(program.onLine.mock.calls.map(([{ from }]) => view.state.doc.lineAt(from).number)).toEqual(
+    [6],
+  );
   expect(view.state.doc.toString()).toBe(SOURCE);
 });
 

@@ -11,7 +11,7 @@ export interface SourceRange {
 
 /** A part of the source, and what one step did there. */
 export interface StepMark extends SourceRange {
-  /** `ran` is an action. `branch` is one line that ran inside an action or a handler. */
+  /** `ran` is an action. `branch` is a statement that ran inside an action or a handler. */
   readonly kind: 'taken' | 'false' | 'ignored' | 'ran' | 'branch';
   /** False if the range only encloses the code that the mark is about. */
   readonly isExact: boolean;
@@ -45,8 +45,8 @@ export interface Program {
   readonly states: readonly StateRange[];
   /** The transitions, handlers and actions, whose lines the gutter can go to. */
   readonly runnable: readonly SourceRange[];
-  /** Goes to the next time that a line runs. `line.number` counts from 1. */
-  readonly onLine: (line: SourceRange & { readonly number: number }) => void;
+  /** Goes to the next time that a line runs. */
+  readonly onLine: (line: SourceRange) => void;
   readonly onServer: (server: string) => void;
 }
 

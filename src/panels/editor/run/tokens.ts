@@ -17,19 +17,25 @@ export interface Seating {
   readonly seats: readonly (Token | null)[];
   /** The servers that are in the state, but have no seat. */
   readonly unseated: readonly string[];
+  /** Whether the cluster has a name such as `n10`, for which every seat is wider. */
+  readonly hasLongNames: boolean;
 }
 
 /** Seats the servers that are in a state. Up to nine servers each have the same seat in every state. */
 export const seatTokens = (state: string, tokens: readonly Token[]): Seating => {
   const isInside = (token: Token): boolean => token.states.includes(state);
-  if (tokens.length <= MAX_SEATS)
-    return { state, seats: tokens.map((each) => (isInside(each) ? each : null)), unseated: [] };
+  const hasLongNames = tokens.some(({ server }) => server.length > 2);
+  if (tokens.length <= MAX_SEATS) {
+    const seats = tokens.map((each) => (isInside(each) ? each : null));
+    return { state, hasLongNames, seats, unseated: [] };
+  }
   const inside = tokens.filter(isInside);
   const seatCount = inside.length > MAX_SEATS ? MAX_SEATS - 1 : MAX_SEATS;
   const chosen = inside.toSorted((a, b) => +b.isActing - +a.isActing).slice(0, seatCount);
   const seated = inside.filter((each) => chosen.includes(each));
   return {
     state,
+    hasLongNames,
     seats: Array.from({ length: seatCount }, (_, index) => seated[index] ?? null),
     unseated: inside.filter((each) => !chosen.includes(each)).map(({ server }) => server),
   };
@@ -57,9 +63,10 @@ const drawToken = (view: EditorView, { colour, isActing, leads, server }: Token)
 
 /** Draws a state's seats. `hasLabel` puts the state's name before them, for a line that does not make it clear. */
 export const drawSeats = (view: EditorView, seating: Seating, hasLabel: boolean): HTMLElement => {
-  const { seats, state, unseated } = seating;
+  const { hasLongNames, seats, state, unseated } = seating;
   const row = createSpan(styles['seats']);
   const description = describeSeating(seating);
+  row.toggleAttribute('data-long-names', hasLongNames);
   row.role = 'img';
   if (description === '') row.setAttribute('aria-hidden', 'true');
   else row.setAttribute('aria-label', description);

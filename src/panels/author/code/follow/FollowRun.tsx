@@ -1,0 +1,35 @@
+import type { EditorView } from '@codemirror/view';
+import { useCallback } from 'react';
+import { codeMapOf } from '../../../editor/places/code-map.ts';
+import { reveal } from '../../../editor/run/reveal.ts';
+import type { SourceRange } from '../../../editor/run/state.ts';
+import { StepStrip } from '../strip/StepStrip.tsx';
+import { useFollowedStep } from '../strip/use-followed-step.ts';
+import { describeMarks } from './describe-marks.ts';
+import { useRunInEditor } from './use-run-in-editor.ts';
+
+interface FollowRunProps {
+  /** An editor with the extension `runView`. */
+  readonly view: EditorView;
+  /** Whether the editor's text differs from the code on the stage. */
+  readonly isEdited: boolean;
+  /** Whether the editor marks the line of an error, which the run must not scroll away. */
+  readonly hasErrorLine: boolean;
+}
+
+/** Marks the run in the editor, and describes the marked step in a strip below it. */
+export const FollowRun = ({ hasErrorLine, isEdited, view }: FollowRunProps) => {
+  const following = useFollowedStep(isEdited);
+  const step = following.status === 'following' ? following : null;
+  const code = step && codeMapOf(step.run.protocol);
+  const shown = useRunInEditor(view, code, step, !hasErrorLine);
+  const revealRange = useCallback((range: SourceRange) => reveal(view, [range]), [view]);
+  return (
+    <>
+      <p className="unseen" data-marks>
+        {shown && describeMarks(shown)}
+      </p>
+      <StepStrip following={following} code={code} onReveal={revealRange} />
+    </>
+  );
+};

@@ -1,0 +1,29 @@
+import { uniqBy } from 'es-toolkit/array';
+import type { ShownRun, StepMark } from '../../../editor/run/state.ts';
+import { describeSeating, seatTokens } from '../../../editor/run/tokens.ts';
+import { lineNumberAt } from './go-to-line.ts';
+
+const MEANINGS: Readonly<Record<StepMark['kind'], string>> = {
+  taken: 'transition taken',
+  false: 'false guard',
+  ignored: 'state that ignored the event',
+  ran: 'action that ran',
+  branch: 'statement that ran',
+};
+
+/**
+ * Returns the marks and tokens as text for a screen reader, such as `Line 40: false guard. n1 is in candidate.`
+ * The editor itself has only the lines that are in view.
+ */
+export const describeMarks = ({ marks, program, tokens }: ShownRun): string =>
+  [
+    ...marks.map(({ from, isExact, kind }) => {
+      const where = isExact ? 'Line' : 'Within the code at line';
+      return `${where} ${lineNumberAt(program.source, from)}: ${MEANINGS[kind]}`;
+    }),
+    ...uniqBy(program.states, ({ name }) => name)
+      .filter(({ isInnermost }) => isInnermost)
+      .map(({ name }) => describeSeating(seatTokens(name, tokens))),
+  ]
+    .flatMap((sentence) => (sentence === '' ? [] : `${sentence}.`))
+    .join(' ');

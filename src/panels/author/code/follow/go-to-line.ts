@@ -1,0 +1,44 @@
+import { goToLineRun } from '../../../../session/follow/walk-code.ts';
+import { session } from '../../../../session/store.ts';
+import type { EventRecord } from '../../../../sim/run/record.ts';
+import type { CodeMap } from '../../../editor/places/types.ts';
+import { overlaps, type SourceRange } from '../../../editor/run/state.ts';
+
+/** Returns the number of the line that contains an offset, counted from 1. */
+export const lineNumberAt = (source: string, offset: number): number =>
+  source.slice(0, offset).split('\n').length;
+
+/** Returns the innermost transitions, actions or handlers on a line. A line such as `[{ … }, { … }]` has several. */
+export const runnableOn = (code: CodeMap, line: SourceRange): readonly SourceRange[] => {
+  const places = [...code.transitions, ...code.actions].filter((each) => overlaps(each, line));
+  const beginning = places.filter(({ from }) => from >= line.from);
+  return beginning.length > 0 ? beginning : places.toSorted((a, b) => b.from - a.from).slice(0, 1);
+};
+
+/** Returns whether a step ran any of these places. A false guard lies inside its transition, and does not count. */
+export const runsAny = (
+  code: CodeMap,
+  places: readonly SourceRange[],
+  record: EventRecord,
+): boolean =>
+  (code.marksOf(record) ?? []).some(
+    ({ kind, place }) =>
+      kind !== 'false' &&
+      place?.isExact &&
+      places.some(({ from, to }) => place.from === from && place.to === to),
+  );
+
+/**
+ * Goes to the next step that runs a line, or else to the last. A line inside a transition, an action or a handler stands
+ * for the whole of it, so the caption names its first line.
+ */
+export const goToLine = (code: CodeMap, line: SourceRange): void => {
+  const places = runnableOn(code, line);
+  const [first] = places;
+  if (first === undefined)
+    session.announce(
+      'Choose a line of a transition, an action or a handler to go to its next run.',
+    );
+  else
+    goToLineRun(lineNumberAt(code.source, first.from), (record) => runsAny(code, places, record));
+};

@@ -1,0 +1,84 @@
+/* Turns a run, and the places of its step in the source, into the plain data that the editor draws. */
+import { activePaths } from '../../../../kit/statechart/state-values.ts';
+import { descriptionOf, membersOf } from '../../../../narration/cluster.ts';
+import type { NodeId } from '../../../../sim/data/identifiers.ts';
+import { stateValueOf } from '../../../../sim/machine/statechart.ts';
+import type { NodeState } from '../../../../sim/run/record.ts';
+import type { Run } from '../../../../sim/run/run.ts';
+import { nodeColour } from '../../../../ui/epoch.ts';
+import type { CodeMap, Mark } from '../../../editor/places/types.ts';
+import {
+  overlaps,
+  type ShownRun,
+  type SourceRange,
+  type StateRange,
+  type StepMark,
+  type Token,
+} from '../../../editor/run/state.ts';
+
+/** Lists the states that the source shows. A state that has a constant to itself, as in `const leader = { … }`, is listed there too. */
+export const stateRangesOf = ({ states }: CodeMap): readonly StateRange[] =>
+  states.flatMap(({ body, isInnermost, name, place }) => {
+    if (place === null) return [];
+    const range = { name, isInnermost, from: place.from, to: place.to, isExact: place.isExact };
+    const hasConstant =
+      body !== null &&
+      !overlaps(body, place) &&
+      states.filter((each) => each.body?.from === body.from).length === 1;
+    return hasConstant ? [range, { ...range, ...body }] : range;
+  });
+
+/** Lists the marks that the source shows. A state that ignored an event is marked only at its name. */
+export const stepMarksOf = (marks: readonly Mark[]): readonly StepMark[] =>
+  marks.flatMap(({ kind, place }) => {
+    if (place === null) return [];
+    const { from, isExact, keyTo, to } = place;
+    return {
+      kind: kind === 'action' ? 'ran' : kind,
+      from,
+      to: kind === 'ignored' && isExact ? keyTo : to,
+      isExact,
+    };
+  });
+
+/** Lists the full names of a server's active states at every depth: `backup` and `backup.trusting`. */
+const activeStatesOf = (state: NodeState): readonly string[] =>
+  activePaths(stateValueOf(state)).flatMap((path) =>
+    path.map((_, depth) => path.slice(0, depth + 1).join('.')),
+  );
+
+/** Returns a token for each server, at the moment shown. `acting` is the server whose step is marked. */
+export const tokensOf = ({ protocol, world }: Run, acting: NodeId | null): readonly Token[] =>
+  membersOf(world).servers.map((server) => {
+    const { state, status } = world.node(server);
+    const description = descriptionOf(protocol, state);
+    return {
+      server,
+      colour: nodeColour(description),
+      leads: description.leads === true,
+      isActing: server === acting,
+      states: status === 'down' ? [] : activeStatesOf(state),
+    };
+  });
+
+/** The kinds of mark, in the order in which they matter to a reader of the step. */
+const PRIORITIES: readonly StepMark['kind'][] = ['taken', 'false', 'ignored', 'branch', 'ran'];
+
+/** Lists the marked ranges, the most important first. Of several transitions that is the last, which decided the result. */
+export const rangesToReveal = (marks: readonly StepMark[]): readonly SourceRange[] =>
+  PRIORITIES.flatMap((kind) => {
+    const ranges = marks
+      .filter((each) => each.kind === kind)
+      .map(({ from, isExact, to }) => ({ from, to: isExact ? to : from }));
+    return kind === 'taken' ? ranges.toReversed() : ranges;
+  });
+
+/** Lists the definitions of the states, beginning with the acting server's and then the other occupied ones. */
+export const statesToReveal = ({ program, tokens }: ShownRun): readonly SourceRange[] => [
+  ...tokens
+    .toSorted((a, b) => +b.isActing - +a.isActing)
+    .flatMap(({ states }) =>
+      program.states.filter(({ isInnermost, name }) => isInnermost && states.includes(name)),
+    ),
+  ...program.states,
+];

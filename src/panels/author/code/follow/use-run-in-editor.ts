@@ -1,0 +1,61 @@
+import type { EditorView } from '@codemirror/view';
+import { useEffect, useEffectEvent, useMemo, useRef } from 'react';
+import type { FollowedStep } from '../../../../session/follow/followed-step.ts';
+import { session } from '../../../../session/store.ts';
+import type { CodeMap } from '../../../editor/places/types.ts';
+import { reveal } from '../../../editor/run/reveal.ts';
+import { type Program, type ShownRun, showRun } from '../../../editor/run/state.ts';
+import { isInUse } from '../../../editor/run/user-activity.ts';
+import { goToLine } from './go-to-line.ts';
+import {
+  rangesToReveal,
+  stateRangesOf,
+  statesToReveal,
+  stepMarksOf,
+  tokensOf,
+} from './shown-run.ts';
+
+const programOf = (code: CodeMap): Program => ({
+  source: code.source,
+  states: stateRangesOf(code),
+  runnable: [...code.transitions, ...code.actions],
+  onLine: (line) => goToLine(code, line),
+  onServer: (id) => session.select({ kind: 'node', id }),
+});
+
+/**
+ * Draws a step and the servers' tokens in the editor, scrolls to the step, and returns what is drawn.
+ * @param step null removes the marks and the tokens
+ * @param mayScroll false keeps the scroll position, as while the editor shows the line of an error
+ */
+export const useRunInEditor = (
+  view: EditorView,
+  code: CodeMap | null,
+  step: FollowedStep | null,
+  mayScroll: boolean,
+): ShownRun | null => {
+  const record = step?.record ?? null;
+  const isRequested = step?.isRequested ?? false;
+  const program = useMemo(() => code && programOf(code), [code]);
+  const marks = useMemo(() => stepMarksOf((record && code?.marksOf(record)) ?? []), [code, record]);
+  // The run changes in place, so the tokens are read at every render. `showRun` ignores those that are equal.
+  const shown = program &&
+    step && { program, marks, tokens: tokensOf(step.run, record?.node ?? null) };
+  useEffect(() => showRun(view, shown));
+  useEffect(() => () => showRun(view, null), [view]);
+
+  /** The last program that has had a step in view. Until then, the editor shows the file's header and imports. */
+  const introduced = useRef<Program | null>(null);
+  const scrollToStep = useEffectEvent(() => {
+    if (!shown || !step) return;
+    const isFirst = introduced.current !== program;
+    introduced.current = program;
+    if (!mayScroll || isInUse(view, isRequested)) return;
+    if (isFirst) reveal(view, [...rangesToReveal(marks), ...statesToReveal(shown)]);
+    else if (isRequested || step.isChange) reveal(view, rangesToReveal(marks));
+  });
+  const isShown = shown !== null;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a pause also reveals the step that Play has left out of view
+  useEffect(() => scrollToStep(), [marks, isRequested, isShown]);
+  return shown;
+};
