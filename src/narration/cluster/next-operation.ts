@@ -22,19 +22,28 @@ export type OperationRun = Pick<
 const USUAL_KEY = 'x';
 const USUAL_KEYS = ['x', 'y'] as const;
 
-/** The number of recent operations searched for values. */
+/** The number of recent operations that are searched for values that have already been written. */
 const OPERATIONS_LOOKED_AT = 500;
 
-/** Manual values start at 100 when clients have a workload, so that no value is written twice. */
+/**
+ * If clients have a workload, the values that the user writes start at a multiple of this, so that no value is written
+ * twice.
+ */
 const FIRST_BY_HAND = 100;
 
-/** Returns the scripted client operations up to the current time. */
+/**
+ * Returns the client operations that the user or the script has requested up to the current time, as opposed to a
+ * workload's.
+ */
 export const byHand = ({ scenario, nowMicros }: OperationRun): readonly Operation[] =>
   scenario.script.flatMap(({ atMicros, intervention }) =>
     atMicros <= nowMicros && intervention.kind === 'operation' ? [intervention.operation] : [],
   );
 
-/** Returns the workloads that suggest keys and kinds. Free play has none, and follows the protocol's first story. */
+/**
+ * Returns the workloads from which default keys and kinds of operation are taken. Free play has no workload, so it uses
+ * those of the protocol's first story.
+ */
 export const usualWorkloads = ({
   protocol,
   scenario,
@@ -75,13 +84,19 @@ const nextValue = (run: OperationRun, key: string): string => {
   return String(Math.ceil((seen + 1) / FIRST_BY_HAND) * FIRST_BY_HAND);
 };
 
-/** Gives a write a new value if the user has already written its own, so that captions can tell the two apart. */
+/**
+ * If the user has already made the same write, returns it with a new value, so that captions can tell the two writes
+ * apart.
+ */
 export const withUnusedValue = (run: OperationRun, operation: Operation): Operation =>
   operation.kind === 'put' && byHand(run).some((each) => isSameValue(each, operation))
     ? { ...operation, value: nextValue(run, operation.key) }
     : operation;
 
-/** In order of preference. A single put would bypass a commit protocol, so transactions come first. */
+/**
+ * The kinds of write, in order of preference for the default write. Transactions come first, because a single put would
+ * bypass a commit protocol.
+ */
 export const writeKinds = [
   'transaction',
   'put',
@@ -93,7 +108,7 @@ export const writeKinds = [
   'sample',
 ] as const satisfies readonly WorkloadKind[];
 
-/** The write that continues an edit of a counter, set or list, for which a put would be the wrong type. */
+/** For each kind of edit to a counter, set or list, the kind of write to use next. A put would have the wrong type. */
 const continuations: Partial<Record<Operation['kind'], WorkloadKind>> = {
   add: 'add',
   insert: 'insert',
@@ -125,7 +140,7 @@ const keysFor = (run: OperationRun, kind: WorkloadKind): readonly string[] => {
   const named = run.protocol.namedOperations?.find((each) => each.kind === kind);
   if (named?.keys && isFreePlay(run.scenario)) {
     const usual = named.keys(run.scenario.nodes);
-    // The user's own keys stay, so that the next transaction meets the locks of the last.
+    // Keep using keys that the user chose, so that the next transaction conflicts with the locks of the last one.
     const last = byHand(run).findLast((each) => each.kind === 'transaction');
     const own = last ? keysOf(last) : [];
     return own.length > 0 && !own.some((key) => usual.includes(key)) ? own : usual;
@@ -137,7 +152,9 @@ const keysFor = (run: OperationRun, kind: WorkloadKind): readonly string[] => {
   );
 };
 
-/** Returns the first unused value among those that the protocol offers for a kind. */
+/**
+ * Returns the first value that the protocol suggests for a kind of operation, and that the user has not yet written.
+ */
 const nextOffered = (run: OperationRun, kind: WorkloadKind): string | undefined =>
   run.protocol.namedOperations
     ?.find((each) => each.kind === kind)
@@ -161,7 +178,7 @@ export const nextOperation = (
       value ?? nextValue(run, isCustomKind(kind) && !parseSignature(kind).hasKey ? '' : each),
     expected: () => null,
     removed: () => lastInserted(run, key) || (value ?? '1'),
-    // Text grows at its end, as when it is typed.
+    // Insert at the end of the text, as typing does.
     index: () =>
       kind === 'insertAt'
         ? byHand(run).filter((each) => each.kind === kind && each.key === key).length

@@ -22,29 +22,41 @@ import { fatesOf, phrasesOf } from './fates.ts';
 import { NOT_DURABLE } from './lost-writes.ts';
 import { MAX_RECENT, RequestSample } from './request-sample.ts';
 
-/** The moment at which a request got a new reply, status or harm, and its fate then. */
+/**
+ * A change in a request's result: the moment at which it got a new reply, status or harm, and its fate (what had become
+ * of it) then.
+ */
 export interface ResultChange {
   readonly event: number;
   readonly atMicros: Micros;
   readonly fate: FateClaim;
 }
 
-/** A change, and the event at which it was noticed. */
+/** A change, with the index of the event at which it was noticed. */
 export interface FoundChange extends ResultChange {
   readonly foundAtEvent: number;
 }
 
-/** All the changes before a position, in the order in which they were found. */
+/** All the changes in the first `eventCount` events, in the order in which they were found. */
 export interface KnownChanges {
   readonly changes: readonly FoundChange[];
   readonly eventCount: number;
 }
 
-/** This many of the latest requests are judged after every decisive event, and the others when there is a reason. */
+/**
+ * The number of latest requests that are judged after every event that can change a result. Other requests are judged
+ * only on an occasion such as a fault.
+ */
 const MAX_WATCHED = 6;
-/** A fault has this many of the latest unsettled requests judged one by one, and older ones by a sample. */
+/**
+ * At a fault, this many of the latest unsettled requests are judged individually. Older requests are represented by a
+ * sample.
+ */
 const MAX_SINGLED_OUT = 20;
-/** A fork replays up to this many events, so a copy that is further behind is replaced. */
+/**
+ * The most events through which the cached fork is stepped forward. Creating a fork replays at most this many, so a
+ * fork that is further behind is replaced.
+ */
 const MAX_STEPPED_EVENTS = 1_000;
 
 const isFaultOrRepair = (record: EventRecord): boolean =>
@@ -71,13 +83,18 @@ export const isUnsettled = ({ result }: FateClaim): boolean => {
   return harm !== null && harm !== 'damage';
 };
 
-/** Keeps what a fresh look can no longer tell: compaction erases the evidence of a loss, and an overwrite needs both writes. */
+/**
+ * Merges a newly judged fate with facts from the `last` one that can no longer be seen. Log compaction erases the
+ * evidence of a loss, and an overwrite shows only if both writes are judged together.
+ * @param sawAll whether all requests were judged together this time
+ */
 export const withMemory = (
   fate: FateClaim,
   last: FateClaim | undefined,
   sawAll: boolean,
 ): FateClaim => {
-  // The Durability verdict has its own memory, and withdraws a loss if the write returns.
+  // Do not remember a loss that came from the Durability verdict. The verdict tracks losses itself, and withdraws one
+  // if the write reappears.
   if (last === undefined || last.kind === NOT_DURABLE) return fate;
   const { result } = last;
   const isForgotten =
@@ -88,31 +105,37 @@ export const withMemory = (
     : fate;
 };
 
-/** Whether a fate has another reply, status or harm than the last one. */
+/** Whether a fate has a different reply, status or harm from the `last` one. */
 export const differs = ({ result }: FateClaim, last: FateClaim | undefined): boolean =>
   last?.result.reply !== result.reply || !hasSameStatus(last.result, result);
 
-/** Reads a run's retained events once, and records each change of a result. */
+/**
+ * Reads the events that a run has retained for its requests, each only once, and records every change in a request's
+ * result.
+ */
 export class ChangeLog {
   readonly events: readonly RetainedEvent[];
   readonly phases: Phases<never>;
   readonly changes = new Map<OperationId, readonly FoundChange[]>();
-  /** The position up to which the changes are complete. */
+  /** The number of the run's events for which `changes` is complete. */
   eventCount = 0;
-  /** The same changes, in the order in which they were found. */
+  /** The entries of `changes`, in the order in which they were found. */
   readonly found: FoundChange[] = [];
   readonly #run: Run;
   readonly #known: KnownChanges | undefined;
   readonly #records: EventRecord[] = [];
   readonly #notes: RecordedNote[] = [];
   readonly #unsettled = new Set<OperationId>();
-  /** The indexes of the followed requests among the run's operations, whose records are replaced as they end. */
+  /**
+   * The indices of the tracked requests in `run.operations`. Indices are stored because a request's record is replaced
+   * when it ends.
+   */
   readonly #followed: number[] = [];
-  /** Each followed request's position in that list. */
+  /** Each tracked request's index in `#followed`. */
   readonly #positions = new Map<OperationId, number>();
   #phrases: readonly Written[] = [];
   readonly #sample = new RequestSample();
-  /** The writes that the Durability verdict listed when all were last judged. */
+  /** The writes that the Durability verdict listed as lost when all requests were last judged. */
   #lost: ReadonlySet<OperationId> = new Set();
   #lastFault = -1;
   #fork: World | null = null;
@@ -130,15 +153,14 @@ export class ChangeLog {
     this.events = events;
   }
 
-  /** The time of the last event taken. */
+  /** The time of the last event that this log has read. */
   get nowMicros(): Micros {
     return this.#records.at(-1)?.atMicros ?? 0;
   }
 
   /**
-   * Takes the next event before a position. Returns false if there is none.
-   *
-   * @param recentEvent before this, a request that goes well is judged only at its start and its end
+   * Reads the next retained event, if its index is below `eventCount`. Returns false if there is none.
+   * @param recentEvent a request that starts before this event and goes well is judged only at its start and its end
    */
   advance(eventCount: number, recentEvent: number): boolean {
     const event = this.events[this.#records.length];
@@ -146,7 +168,7 @@ export class ChangeLog {
     const { effects, index } = event.record;
     const isFault = isFaultOrRepair(event.record);
     const isKnown = index < (this.#known?.eventCount ?? 0);
-    // Whatever has changed unnoticed is not this action's doing.
+    // Judge all requests just before a fault, so that changes which went unnoticed are not attributed to it.
     if (isFault && !isKnown) this.#update(index, index, true);
     this.#take(event);
     for (const effect of effects)
@@ -179,12 +201,18 @@ export class ChangeLog {
     return this.changes.get(id)?.at(-1);
   }
 
-  /** A fault that has reached one earlier request may have reached them all. */
+  /**
+   * Whether a change in this request suggests that others have changed too: the request began before the last fault, or
+   * it is lost.
+   */
   #isShared({ request, result }: FateClaim): boolean {
     return request.invokedByEvent < this.#lastFault || isDropped(result);
   }
 
-  /** Returns the next events, up to the last that can decide a request before another starts. None if there is a fault, repair or election. */
+  /**
+   * Returns the upcoming events, up to the last one that can decide this request before another request starts. Returns
+   * none if they include a fault, repair or election.
+   */
   #listStretch({ completedByEvent, operation }: OperationRecord): readonly RetainedEvent[] {
     const stretch: RetainedEvent[] = [];
     for (let index = this.#records.length; ; index++) {
@@ -197,7 +225,10 @@ export class ChangeLog {
     return stretch.slice(0, stretch.findLastIndex(({ isDecisive }) => isDecisive) + 1);
   }
 
-  /** Judges the request that has just started at the end of its stretch. Unless all is well there, its events are left to be taken one by one. */
+  /**
+   * A shortcut for a request that has just started: skips to the end of its events (see `#listStretch`) and judges it
+   * once. If anything is wrong there, it undoes the skip, and the events are read one by one.
+   */
   #skipRoutine(startEvent: number): void {
     const request = this.#run.operations.findLast((each) => each.invokedByEvent === startEvent);
     if (request?.outcome !== 'ok' || request.completedByEvent === null) return;
@@ -230,7 +261,10 @@ export class ChangeLog {
     [this.#fork, this.#script] = [fork, script];
   }
 
-  /** A protocol no longer reports a write that it has compacted, even if it was lost. */
+  /**
+   * Whether a write may have been lost unnoticed. A protocol stops reporting a write once it has compacted its log,
+   * even if the write was lost.
+   */
   #mayHideLoss({ request, result, source }: FateClaim): boolean {
     return Boolean(this.phases.fate) && isUpdate(request) && source === 'plain' && !result.holders;
   }
@@ -265,7 +299,10 @@ export class ChangeLog {
     return fork;
   }
 
-  /** Returns the latest requests that are unsettled, and the latest that another request can still undo. */
+  /**
+   * Returns the requests to judge after an ordinary event: the latest unsettled ones, and the latest writes that
+   * another request can still overwrite.
+   */
   #listWatched(started: readonly OperationRecord[]): readonly OperationRecord[] {
     const unsettled = [...this.#unsettled].slice(-MAX_WATCHED);
     const recent = started.slice(-MAX_RECENT);
@@ -284,13 +321,19 @@ export class ChangeLog {
     ];
   }
 
-  /** Whether a request's client still waits, or a server holds it. Any other is unsettled only because it was given up. */
+  /**
+   * Whether a request can still make progress, because its client is waiting or a server stores it. Any other request
+   * is unsettled only because its client gave up.
+   */
   #canMove(id: OperationId): boolean {
     const { holders, reply = 'open' } = this.#lastOf(id)?.fate.result ?? {};
     return reply === 'open' || Boolean(holders?.running.length || holders?.crashed.length);
   }
 
-  /** Returns the first event whose notes some requests need: an update none before it, and a read none before the recent requests. */
+  /**
+   * Returns the first event whose notes are needed to judge the `watched` requests. An update needs no notes from
+   * before its start, and a read needs none from before the recent requests.
+   */
   #firstNoteEvent(
     watched: readonly OperationRecord[],
     started: readonly OperationRecord[],
@@ -300,7 +343,10 @@ export class ChangeLog {
     return watched.every(isUpdate) ? firstEvent : Math.min(firstEvent, recentEvent);
   }
 
-  /** Adds to the sample the requests whose results can change one by one: the unsettled, and those that the Durability verdict has begun or ceased to list. */
+  /**
+   * Adds to the sample the requests that must be judged individually: the unsettled ones, and those that the Durability
+   * verdict has started or stopped listing as lost.
+   */
   #singleOut(cluster: JudgedCluster): void {
     const unsettled = [...this.#unsettled].filter((id) => this.#canMove(id));
     const lost = new Set(cluster.lostWrites?.()?.ids);
@@ -309,7 +355,7 @@ export class ChangeLog {
     this.#lost = lost;
   }
 
-  /** Returns the fates that have changed at a position. */
+  /** Judges the requests after `eventCount` events, and returns the fates that have changed. */
   #judge(eventCount: number, judgesAll: boolean): readonly FateClaim[] {
     const run = this.#run;
     const { operations } = run;
@@ -342,7 +388,7 @@ export class ChangeLog {
     return changed;
   }
 
-  /** Records the changes at a position, and returns their fates. */
+  /** Judges the requests after `eventCount` events, records the changes, and returns the changed fates. */
   #update(eventCount: number, foundAtEvent: number, judgesAll: boolean): readonly FateClaim[] {
     const changed = this.#judge(eventCount, judgesAll);
     for (const fate of changed) {
@@ -364,7 +410,10 @@ export class ChangeLog {
   }
 }
 
-/** Dates a change that was noticed late by the last event that is known to precede it. */
+/**
+ * Dates a change that was noticed late. It gets the time of the last event that is known to precede it: the request's
+ * reply or start, its previous change, or the last fault or repair.
+ */
 export const backdate = (
   { events, interventions }: Run,
   eventCount: number,

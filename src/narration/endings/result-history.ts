@@ -23,7 +23,7 @@ import { type Inheritance, selectInherited } from './inherited-changes.ts';
 import { MAX_RECENT } from './request-sample.ts';
 import { settledFatesOf } from './settled-fates.ts';
 
-/** A request's present fate, and the changes that led to it, oldest first. */
+/** A request's present fate (what has become of it), and the changes that led to that fate, oldest first. */
 export interface ResultHistory {
   readonly fate: FateClaim;
   readonly changes: readonly ResultChange[];
@@ -32,19 +32,25 @@ export interface ResultHistory {
 const logs = new WeakMap<Run, ChangeLog>();
 const inheritances = new WeakMap<Run, Inheritance>();
 
-/** Lets a run take over the changes that another run of its protocol has found, as far as the two are the same. */
+/**
+ * Lets `run` reuse the changes of results that were found in `before`, another run of the same protocol, up to the
+ * point where the two runs differ.
+ */
 export const inheritResults = (run: Run, before: Run): void => {
   const [log, older] = [logs.get(before), inheritances.get(before)];
   const hasOwn = log?.events === retainedSoFar(before) && log.eventCount > 0;
   const inheritance = hasOwn
     ? { scenario: before.scenario, changes: [...log.found], beforeMicros: log.nowMicros }
     : older;
-  // Which of a workload's requests are followed depends on the later actions.
+  // A run with a workload inherits nothing, because which of its requests are tracked depends on the later actions.
   if (inheritance && run.protocol === before.protocol && !hasWorkload(run))
     inheritances.set(run, inheritance);
 };
 
-/** Records the changes up to a position, a little at a time. Returns them by request, with any later ones that are known. */
+/**
+ * Records the changes of results in the first `eventCount` events, incrementally. Returns them by request, including
+ * any later changes that are already known.
+ */
 export function* followResults(
   run: Run,
   phases: Phases<never>,
@@ -65,7 +71,7 @@ export function* followResults(
   return log.changes;
 }
 
-/** Returns the position up to which `followResults` has nothing left to do. */
+/** Returns the number of events that `followResults` has already processed. */
 export const countFollowedEvents = (run: Run): number => {
   const log = logs.get(run);
   return log?.events === retainedSoFar(run) ? log.eventCount : 0;
@@ -116,8 +122,8 @@ const latest = new WeakMap<
 >();
 
 /**
- * Returns the result of each request at the moment shown, oldest first. It has every request of the user or the script,
- * and free play's other traffic if that is recent or near an action. Any other request is not followed.
+ * Returns the result of each request at the moment shown, oldest first. It covers every request of the user or the
+ * script, and free play's background requests if they are recent or near an action. Other requests are not tracked.
  */
 export const resultsOf = (
   run: Run,

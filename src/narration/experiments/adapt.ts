@@ -18,18 +18,24 @@ import { describeInterventionIn } from '../text/interventions.ts';
 import { linkGroupText } from '../text/link-group.ts';
 import { openSetup, ownSetupOf, parseActions, performStep, setUpExperiment } from './set-up.ts';
 
-/** An experiment whose scene and turns fit a setup, and a run of that setup at the decisive moment. */
+/**
+ * An experiment whose opening text and requested actions have been adapted to a setup, with a run that has completed
+ * the experiment's setup actions.
+ */
 export interface AdaptedExperiment {
   readonly experiment: FreePlayExperiment;
   readonly run: Run;
 }
 
 const NODE_NAME = /\b[nc]\d+\b/g;
-/** A scene with one of these words may depend on a quorum size or a number of replicas. */
+/**
+ * If an experiment's opening text (its `scene`) has one of these words, it may depend on a quorum size or a number of
+ * replicas.
+ */
 const QUANTITY = /\b(?:two|three|four|five|half|majority|quorum)\b/i;
 const MAX_SCENE_ACTIONS = 4;
 
-/** Whether an experiment declares that it cannot do with another value of a setting. */
+/** Whether an experiment declares that it needs its own value of the setting that differs. */
 export const isRequired = (
   { needs = [], parameters = {}, placement }: FreePlayExperiment,
   { id }: Difference,
@@ -38,7 +44,10 @@ export const isRequired = (
   needs.includes(id) ||
   (placement !== undefined && ['nodes', 'regions'].includes(id));
 
-/** Performs the setup in the original run, and by role in the other. Returns null if a step has no counterpart. */
+/**
+ * Performs an experiment's setup actions in the `original` run, and on the servers with the same roles in `run`.
+ * Returns the mapping between their servers, or null if a step has no counterpart.
+ */
 const performInBoth = (
   { setup }: FreePlayExperiment,
   original: Run,
@@ -62,7 +71,10 @@ const performInBoth = (
   return counterparts;
 };
 
-/** Renames the servers in the turns. Returns null if a turn needs a node that the run lacks. */
+/**
+ * Renames the servers in the turns (the actions that the user is asked to take). Returns null if a turn needs a node
+ * that the run lacks.
+ */
 const adaptTurns = (
   turns: readonly UserTurn[],
   { world }: Run,
@@ -78,7 +90,10 @@ const adaptTurns = (
     : null;
 };
 
-/** Returns what a written scene may refer to: the actions, the servers' steps since then, and their roles and data. */
+/**
+ * Returns the facts that an experiment's opening text may mention: the actions, the servers' steps since the first
+ * action, and their roles and data.
+ */
 const factsOf = ({ eventCount, interventions, protocol, records, world }: Run): unknown => {
   const first = interventions.find(({ atMicros }) => atMicros > 0)?.index ?? eventCount;
   const notes = [...records.between(first, eventCount)].flatMap(notesOf);
@@ -89,7 +104,7 @@ const factsOf = ({ eventCount, interventions, protocol, records, world }: Run): 
   ];
 };
 
-/** Describes a scene by its latest actions, which is true in any setup. */
+/** Returns a generic opening text that lists the latest actions, and is therefore true in any setup. */
 const describeScene = ({ interventions, protocol, scenario, world }: Run): string => {
   const actions = interventions.filter(({ atMicros }) => atMicros > 0);
   const [leader, rival] = rolesOf(protocol, world).filter(({ leads }) => leads);
@@ -149,7 +164,10 @@ const adaptByRole = (
   };
 };
 
-/** Sets an experiment up with a scenario's settings, on the servers with the same roles. Returns null if it cannot run there. */
+/**
+ * Sets up an experiment with a scenario's settings, applying its actions to the servers with the same roles. Returns
+ * null if it cannot run with those settings.
+ */
 export const adaptExperiment = (
   protocol: Protocol,
   experiment: FreePlayExperiment,
@@ -168,7 +186,8 @@ export const adaptExperiment = (
     .map(({ workload, ...client }) => client);
   try {
     const setup = changeSetup(protocol, { ...setupOf(scenario), ...label }, { clients });
-    // A client that was added during the run has a region, but does not make it another placement.
+    // Compare the regions again without the clients that were added during the run. Such a client has a region, but
+    // does not count as a change of placement.
     const isMoved = differencesOf(protocol, setup, own).some(({ id }) => id === 'regions');
     if (
       differences.some((each) => isRequired(experiment, each) && (each.id !== 'regions' || isMoved))

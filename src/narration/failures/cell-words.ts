@@ -10,7 +10,7 @@ import {
   type Witness,
 } from './failure.ts';
 
-/** A cell in two short lines, with its worst run. */
+/** The two short lines of a cell in the table of failures, with the run that shows its worst result. */
 interface CellSummary extends Summary {
   readonly witness: Witness;
 }
@@ -21,7 +21,7 @@ const HARM_LABELS: Readonly<Record<FailureHarm, string>> = {
   stale: 'Stale read',
 };
 
-/** Names what is missing from a service, or returns the empty string. */
+/** Names what a client cannot do, such as `No writes`. Returns the empty string if it can both write and read. */
 const formatGap = ({ readMicros, writeMicros }: Service): string => {
   if (writeMicros === null) return readMicros === null ? 'No service' : 'No writes';
   return readMicros === null ? 'No reads' : '';
@@ -37,7 +37,9 @@ const formatUntil = (kind: Failure['kind'], { awaitsOperator }: Service): string
   return awaitsOperator ? 'until an operator promotes a backup' : '';
 };
 
-/** Words a cell. A failure's cell is compared with the same client's `healthy` one. */
+/**
+ * Returns the text of a cell. Times are compared with `healthy`, the same client's cell in the row without a failure.
+ */
 export const summariseCell = (
   { kind }: Failure,
   { harms, service }: FailureCell,

@@ -1,4 +1,7 @@
-/** Words a harm from the events of its run. The plan says only what was allowed to happen. */
+/**
+ * Describes a lost write or a stale read from the events of its run. The run's plan would not do, because it says only
+ * what was allowed to happen.
+ */
 
 import { formatList, resultText } from '../../kit/presentation/words.ts';
 import { freshnessOf } from '../../protocols/families/stores/fates.ts';
@@ -18,7 +21,7 @@ import { type Caveat, type Failure, formatLatency } from './failure.ts';
 /** Words a failure for the end of a sentence: ` while Dublin is cut off`. */
 export const formatDuring = ({ kind, name, scope }: Failure): string => {
   if (kind !== 'destroyed') return kind === 'none' ? '' : ` while ${name} is cut off`;
-  // A region's users live on.
+  // Say that the region's servers are destroyed, because its clients keep running.
   return scope === 'region'
     ? ` after ${name}’s servers are destroyed`
     : ` after ${name} is destroyed`;
@@ -58,7 +61,7 @@ const listPastHolders = (
   );
 };
 
-/** Says which write a read missed, and under which circumstances. */
+/** Says which write a stale read missed, and under which circumstances. */
 export const describeStaleRead = (
   drill: Drill,
   run: Run,
@@ -85,7 +88,10 @@ export const describeStaleRead = (
   return `${formatPlaced(drill, read.client)} reads ${(read.result && resultText(read.result)) || 'nothing'} at ${read.answeredBy}${when}, although ${reason}.${slow}`;
 };
 
-/** Tells of a cut before a destruction, if the servers noticed it. */
+/**
+ * Returns a sentence saying that the failing servers were cut off before they were destroyed, if the write waited for a
+ * timeout as a result. Otherwise returns the empty string.
+ */
 const describeEarlierCut = (
   drill: Drill,
   run: Run,
@@ -101,7 +107,10 @@ const describeEarlierCut = (
     : '';
 };
 
-/** Words the caveat of a loss that needs an earlier cut. A place is “cut off” only if it reaches no other server. */
+/**
+ * Words the caveat for a loss that happens only if links are cut before the destruction. It says “cut off” only if the
+ * failing region or server reaches no other server.
+ */
 export const describeCutCaveat = (
   drill: Drill,
   run: Run,
@@ -119,7 +128,7 @@ export const describeCutCaveat = (
   };
 };
 
-/** Says when a write was saved, and why it is gone. */
+/** Says when a lost write was acknowledged, and why it is gone. */
 export const describeLoss = (
   drill: Drill,
   run: Run,

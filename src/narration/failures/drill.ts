@@ -21,47 +21,57 @@ import {
 } from '../setup/timeouts.ts';
 import type { Failure } from './failure.ts';
 
-/** A server that takes a client's request without redirecting it, and that request's run while nothing fails. */
+/**
+ * An entry server: one that accepts a client's request without redirecting it. The times are those of that request when
+ * nothing fails.
+ */
 export interface Entry {
   readonly server: NodeId;
   readonly latencyMicros: Micros;
-  /** The part of that time in which it waited for a timer. */
+  /** The part of `latencyMicros` that was spent waiting for a timer. */
   readonly idleMicros: Micros;
 }
 
-/** A placed store, with what all its runs share. */
+/**
+ * A trial setup: a store whose servers have regions, with the values that all the runs that test its failures share.
+ */
 export interface Drill {
   readonly protocol: Protocol;
   readonly phases: Phases<never>;
   readonly setup: Scenario;
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** One key for each list of replicas. */
+  /** The keys to test: one for each distinct list of replicas. */
   readonly keys: readonly string[];
-  /** The moment at which the cluster has started, and its leader then. */
+  /** The time at which the cluster has finished starting. `leader` is its leader then, if any. */
   readonly opensAtMicros: Micros;
   readonly leader: NodeId | undefined;
   /** The longest round trip between any two nodes. */
   readonly tripMicros: Micros;
-  /** The servers' longest timeout or interval, and at least four round trips between them. */
+  /**
+   * The unit for waiting in these runs: the servers' longest timeout or interval, and at least four round trips between
+   * them.
+   */
   readonly stepMicros: Micros;
-  /** The time after which a client counts as having no service. Every server can try to take over in it. */
+  /**
+   * The time after which a client counts as having no service. It is long enough for every server to try to take over.
+   */
   readonly patienceMicros: Micros;
   /** The shortest timeout of any node. */
   readonly timeoutMicros: Micros;
-  /** The results of `listEntries`. */
+  /** A cache of the results of `listEntries`. */
   readonly entryCache: Map<string, readonly Entry[]>;
 }
 
 const VALUES = ['tea', 'milk', 'cocoa', 'juice', 'coffee', 'water', 'soup', 'cider'];
 const LETTERS = [...'xyzabcdefghijklmopqrstuvw'];
-/** Enough keys to hit the narrow arcs of a ring. Shorter ones come first. */
+/** Enough keys to hit even the narrow arcs of a hash ring. Shorter keys come first. */
 const CANDIDATE_KEYS = [
   ...LETTERS,
   ...LETTERS.flatMap((first) => LETTERS.map((second) => first + second)),
 ];
 
-/** Returns the round trip between two nodes of a placed cluster. */
+/** Returns the round-trip time between two nodes, according to their regions. */
 export const tripBetween = ({ regions }: Scenario, one: NodeId, other: NodeId): Micros =>
   2 * ((regions && latencyByRegion(regions, one, other)?.[1]) ?? 0);
 
@@ -69,7 +79,7 @@ export const tripBetween = ({ regions }: Scenario, one: NodeId, other: NodeId): 
 export const longestTrip = (setup: Scenario, nodes: readonly NodeId[]): Micros =>
   Math.max(...nodes.flatMap((one) => nodes.map((other) => tripBetween(setup, one, other))));
 
-/** Returns a scenario's setup without actions, other traffic and manual timeouts. */
+/** Returns a scenario's setup without its actions, background traffic and manual timeouts. */
 export const failureSetupOf = (protocol: Protocol, scenario: Scenario): Scenario => {
   const automatic = withAutomaticTimeouts(protocol, setupOf(scenario));
   const rest = omitFields(automatic, ...STORY_GROUPS);
@@ -81,7 +91,7 @@ export const failureSetupOf = (protocol: Protocol, scenario: Scenario): Scenario
   };
 };
 
-/** Steps a run until a condition holds or some time has passed, and returns whether it holds. */
+/** Steps a run until `isDone` returns true or `forMicros` have passed. Returns whether it is done. */
 export const stepUntil = (run: Run, forMicros: Micros, isDone: () => boolean): boolean => {
   const deadline = run.nowMicros + forMicros;
   while (!isDone()) {
@@ -90,7 +100,7 @@ export const stepUntil = (run: Run, forMicros: Micros, isDone: () => boolean): b
       return isDone();
     }
   }
-  // The next action then follows all events of this instant.
+  // Advance one microsecond, so that the next action comes after all the events of this instant.
   run.advanceTo(run.nowMicros + 1);
   return true;
 };
@@ -104,7 +114,10 @@ const listKeys = ({ protocol, world }: Run): readonly string[] => {
   return [...keys.values()];
 };
 
-/** Prepares the runs of a placed store. Throws a ScenarioError if it cannot run. */
+/**
+ * Creates the trial setup for testing the failures of a store with regions.
+ * @throws ScenarioError if the scenario cannot run
+ */
 export const prepareDrill = (
   protocol: Protocol,
   phases: Phases<never>,
@@ -146,21 +159,21 @@ export const prepareDrill = (
   };
 };
 
-/** Runs a scenario of a drill's protocol up to some time. */
+/** Runs a scenario of the trial setup's protocol up to `untilMicros`. */
 export const replay = ({ protocol }: Drill, scenario: Scenario, untilMicros: Micros): Run => {
   const run = Run.start(protocol, scenario, { monitors: false });
   run.advanceTo(untilMicros);
   return run;
 };
 
-/** Starts a run, and brings it to the opening of the cluster or some time after. */
+/** Starts a run, and advances it until the cluster has finished starting, plus `afterMicros`. */
 export const openRun = (drill: Drill, afterMicros = 0): Run =>
   replay(drill, drill.setup, drill.opensAtMicros + afterMicros);
 
-/** Lets some time pass. */
+/** Advances a run by `micros`. */
 export const wait = (run: Run, micros: Micros): void => run.advanceTo(run.nowMicros + micros);
 
-/** Returns a write of a word that the run has not used. */
+/** Returns a write to `key` whose value is a word that the run has not used yet. */
 export const nextWrite = ({ operations }: Run, key: string): Operation => {
   const count = operations.filter(({ operation }) => !isRead(operation.kind)).length;
   const round = Math.floor(count / VALUES.length);
@@ -171,7 +184,7 @@ export const nextWrite = ({ operations }: Run, key: string): Operation => {
   };
 };
 
-/** Gives an idle client a request, and returns a function that reads its record. */
+/** Makes an idle client send a request. Returns a function that reads the request's current record. */
 export const send = (
   run: Run,
   client: NodeId,
@@ -201,7 +214,10 @@ export const ask = (
   return record()?.outcome === 'ok' ? record() : undefined;
 };
 
-/** Repeats a request whenever its client gives up, until it succeeds or the drill's patience ends. */
+/**
+ * Repeats a request whenever its client gives up, until it succeeds or `patienceMicros` have passed. Returns the
+ * successful request's record, if any.
+ */
 export const insist = (
   { patienceMicros, stepMicros }: Drill,
   run: Run,
@@ -231,7 +247,7 @@ export const listTargets = (
     ({ sent }) => sent.find(({ from }) => from === client)?.to ?? [],
   );
 
-/** Drops all messages from some servers to others. */
+/** Cuts the links from `senders` to `receivers`, in that direction only. */
 export const silence = (
   run: Run,
   senders: readonly NodeId[],

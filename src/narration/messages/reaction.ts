@@ -36,13 +36,19 @@ const clause = (verb: string, copies: readonly Pick<Copy, 'label'>[]): readonly 
 const isSameCopy = (one: Copy, other: Copy): boolean =>
   one.id === other.id && one.version === other.version && isSameValue(one.place, other.place);
 
-/** A pending write is not the server's value of its key, and a note says why another copy is only held. */
+/**
+ * Whether a copy is a pending write: one that a server holds for a key without having applied it, or one in a slot with
+ * a note that says why it is only held.
+ */
 const isPending = ({ isVariable, note, place, state }: Copy): boolean =>
   !isVariable &&
   state !== 'applied' &&
   (place.kind === 'key' || (place.kind === 'slot' && note !== undefined));
 
-/** Words the difference between two states of a server: its epoch, its role and its copies. */
+/**
+ * Returns predicates that describe how two states of a server differ: in epoch (term, view or ballot), role and stored
+ * values.
+ */
 export const describeChanges = (
   protocol: Protocol,
   before: NodeState,
@@ -56,7 +62,8 @@ export const describeChanges = (
       !gained.includes(copy) &&
       !old.some((each) => isSameCopy(each, copy) && each.state === copy.state),
   );
-  // Only the end of a log is listed, so a new entry can push an old one out of view.
+  // Report removed copies only if none was gained. Only the end of a log is listed, so a new entry can push an old one
+  // out of the list.
   const gone =
     gained.length > 0 ? [] : old.filter((copy) => !now.some((each) => isSameCopy(each, copy)));
   return [
@@ -128,7 +135,10 @@ const describeState = (
     : `${to} ${formatList(updates)}${kept ? `, and it ${kept}` : ''}.`;
 };
 
-/** The effects also list the messages that still wait for the disk. */
+/**
+ * Returns the messages that a step sends. It reads the step's effects, because those include messages that are still
+ * waiting for the disk.
+ */
 const sendsOf = ({
   effects,
 }: EventRecord): readonly { readonly to: NodeId; readonly message: WireMessage }[] =>
@@ -163,7 +173,10 @@ const describeSends = (protocol: Protocol, record: Delivery): string => {
   return `It sends ${groups.slice(0, MAX_SENDS).join(', and ')}${groups.length > MAX_SENDS ? ', among other messages' : ''}.`;
 };
 
-/** Says what a receiver does with a message: what its notes say or else what changes, and what it sends. */
+/**
+ * Describes what a receiver does with a message: the text of its notes or else its change of state, and then what it
+ * sends.
+ */
 export const describeReaction = (protocol: Protocol, record: Delivery): string => {
   const { to } = record.message;
   if (!isServerId(to)) {

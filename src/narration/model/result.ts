@@ -2,39 +2,45 @@ import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Harm, RequestEffect } from '../../sim/protocol/phases.ts';
 
-/** What is true of one request in the whole cluster. */
+/** The result of one request, as facts about the whole cluster. */
 export interface RequestResult {
-  /** What its client was told. */
+  /** The reply that the request's client received, or `open` if it is still waiting. */
   readonly reply: OperationRecord['outcome'];
   readonly effect: RequestEffect;
-  /** The paper's word for the effect. It is only for display. */
+  /** The word that the protocol's paper uses for the effect, such as `Chosen`. It is only for display. */
   readonly label: string;
   /** The value that was read, decided or computed. Null for a plain write, and for a read that found none. */
   readonly value: string | null;
-  /** The servers that store it; a paused one counts as running. Null if it leaves nothing to store, or that is unknown. */
+  /**
+   * The servers that store the request. A paused server counts as running. Null if the request leaves nothing to store,
+   * or if its holders are unknown.
+   */
   readonly holders: {
     readonly running: readonly NodeId[];
     readonly crashed: readonly NodeId[];
   } | null;
-  /** The running servers that go on without it although they should have it. */
+  /** The running servers that carry on without the request, although they should have it. */
   readonly missing: readonly NodeId[];
-  /** Set if a server that is down should also have it. */
+  /** True if a server that is down also lacks the request, although it should have it. */
   readonly isIncomplete?: true;
-  /** Set for an open request whose attempts so far are discarded, or bound to be. */
+  /** True for an unanswered request whose attempts so far have been discarded, or are bound to be. */
   readonly needsRetry?: true;
   /** Set for a read that missed a newer value. */
   readonly isStale?: true;
-  /** Set for a write that is done and still in a log, but whose value a later one has replaced. */
+  /** True for a write that is done and still in a log, but whose value a later write has replaced. */
   readonly isOverwritten?: true;
-  /** Set for a lost request whose holders will keep it. */
+  /** True for a lost request whose copies will nevertheless stay at the servers that store it. */
   readonly keepsCopies?: true;
-  /** What a predicted loss depends on, to follow “if”: `n3 takes over`. */
+  /** The condition on which a predicted loss depends, worded to follow “if”: `n3 takes over`. */
   readonly lostIf?: string;
-  /** Set if no running leader is about to bring that about, or if Durability still holds. */
+  /**
+   * True if a predicted loss is uncertain, because no running leader is about to cause it, or because Durability still
+   * holds.
+   */
   readonly isInDoubt?: true;
 }
 
-/** How good a result is. */
+/** How good or bad a result is. */
 export type Tone = 'good' | 'neutral' | 'caution' | 'bad';
 
 /** The tones, worst first. */
@@ -62,21 +68,24 @@ const findHarm = ({ effect, holders, missing, reply }: RequestResult): Harm | nu
   }
 };
 
-/** Returns the tone in which a harm is shown. */
+/** Returns the tone in which a harm is shown: `bad` for damage, such as lost data, and `caution` for any other harm. */
 export const toneOfHarm = (harm: Harm): Tone => (harm === 'damage' ? 'bad' : 'caution');
 
-/** What has become of a request at the servers, in no protocol's words and whatever its client was told. */
+/**
+ * What has become of a request at the servers, in terms that fit every protocol, and regardless of the reply to its
+ * client.
+ */
 export type ResultStatus =
   | Exclude<RequestEffect, 'done' | 'superseded'>
   | 'applied'
   | 'overwritten'
-  /** It has no future, but a running server still holds it, so a client may read it. */
+  /** The request is bound to be lost, but a running server still stores it, so a client may read it. */
   | 'will-be-lost'
   /** Some members have delivered a broadcast, and the others never will. */
   | 'missed'
   | 'not-followed';
 
-/** How a client was misled. An `untold` request took effect without an acknowledgement. */
+/** How a client was misled. `untold` means that its request took effect without being acknowledged. */
 export type Anomaly =
   | 'stale'
   | 'inconsistent'
@@ -115,19 +124,25 @@ const findAnomaly = (result: RequestResult, status: ResultStatus): Anomaly | nul
   return isLoss(status) ? status : null;
 };
 
-/** Judges a result, or the lack of one. Its `tone` only ranks it: a view takes the colour from `reportOf`. */
+/**
+ * Derives the status, anomaly, harm and tone of a result. Undefined stands for a request that is not tracked. The
+ * `tone` is only for ranking: views take their colour from `reportOf`.
+ */
 export const judge = (result: RequestResult | undefined): Judgement => {
   if (result === undefined)
     return { status: 'not-followed', anomaly: 'not-followed', harm: null, tone: 'neutral' };
   const harm = findHarm(result);
   const status = findStatus(result);
-  // A write that has reached neither all its replicas nor an acknowledgement is no success.
+  // A write does not count as a success if it is unacknowledged and has also not reached all its replicas.
   const isSuccess = hasTakenEffect(result) && (result.reply === 'ok' || !result.isIncomplete);
   const tone = harm ? toneOfHarm(harm) : isSuccess ? 'good' : 'neutral';
   return { status, anomaly: findAnomaly(result, status), harm, tone };
 };
 
-/** Whether nothing has happened to a request at the servers between two of its results, except that its holders differ. */
+/**
+ * Whether two results of a request show the same status and harm at the servers. They may differ in which servers store
+ * the request.
+ */
 export const hasSameStatus = (one: RequestResult, other: RequestResult): boolean =>
   findStatus(one) === findStatus(other) &&
   findHarm(one) === findHarm(other) &&

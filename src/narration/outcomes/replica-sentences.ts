@@ -7,7 +7,7 @@ import { withClaim } from '../model/claim.ts';
 import type { Discard, Evidence, WriteStatus } from '../model/evidence.ts';
 import type { OutcomeText } from '../model/outcome.ts';
 
-/** A sentence counts nodes instead of naming more than this many. */
+/** A sentence names at most this many nodes. More are counted instead. */
 const MOST_NAMES = 4;
 const MOST_SIDES = 3;
 
@@ -68,7 +68,7 @@ const lackOf = ({ labels, lacks, position }: Lag): string => {
 const describeLag = (lag: Lag): OutcomeText => {
   const { labels, lacks, nodes, position } = lag;
   const isOne = nodes.length === 1;
-  // An entry that is not committed may never reach them.
+  // Do not say “has yet to receive” of an uncommitted entry, which may never reach these replicas.
   const reason =
     lacks === 'uncommitted item'
       ? `${isOne ? 'it lacks' : 'they lack'} ${labels[0]} at ${formatPosition(position)}, which is not ${position.kind === 'chain' ? 'final' : 'committed'}`
@@ -99,7 +99,10 @@ const describeAgreement = ({ data, labels, nodes, subject }: Agreement, value: s
   } as const;
 };
 
-/** Values alone cannot tell lag from conflict, so these sentences claim neither. */
+/**
+ * Describes a comparison of stored values. Values alone cannot distinguish lag from conflict, so these sentences claim
+ * neither.
+ */
 const describeValues = ({ groups }: Comparison): OutcomeText => {
   const [all] = groups;
   if (groups.length < 2) {
@@ -144,7 +147,7 @@ const describeDiscard = ({ holders, nodes, winner, writes }: Discard): OutcomeTe
         acknowledged.map(({ label }) => label),
         MOST_NAMES,
       );
-  // A server that discards an entry can hold the client's retry of the same write.
+  // A server that discards an entry can still have the same write, from the client's retry.
   const where = holders.some((id) => nodes.includes(id))
     ? ' elsewhere in the log, from another attempt at the same request'
     : '';
@@ -152,7 +155,7 @@ const describeDiscard = ({ holders, nodes, winner, writes }: Discard): OutcomeTe
     holders.length > 0
       ? ` ${namesOf(holders)} still held ${isOne ? 'a copy' : 'copies'}${where}.`
       : '';
-  // A client that still waits will retry, so only this copy of its write is gone.
+  // If the client is still waiting, it will retry, so say that only a copy of its write is gone.
   const prefix = writes.some(({ status }) => status === 'waiting')
     ? `${isOne ? 'copy' : 'copies'} of `
     : '';
@@ -173,7 +176,10 @@ const wordsOf = (evidence: AboutReplicas): OutcomeText => {
   return replicas.kind === 'behind' ? describeLag(replicas) : describeConflict(replicas);
 };
 
-/** Words a claim about the replicas. */
+/**
+ * Returns the caption and label that describe evidence about the replicas: that they agree, lag, conflict or have
+ * discarded writes.
+ */
 export const describeReplicas = (evidence: AboutReplicas): OutcomeText => {
   const words = wordsOf(evidence);
   return { ...words, ...withClaim(words.text, evidence) };

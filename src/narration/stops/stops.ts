@@ -7,7 +7,7 @@ import type { Stop } from '../model/stop.ts';
 import { stopsOf } from './current-stop.ts';
 import { episodeAt, firstActionAt, followsPhases, hasAccount, prepareEpisodeAt } from './guide.ts';
 
-/** A position in a run. Several can have the same time. */
+/** A position in a run. It includes the event count, because several positions can have the same time. */
 export type Position = Pick<Run, 'eventCount' | 'nowMicros'>;
 
 /** Whether the script has an action after the position shown, even at the same instant. */
@@ -24,7 +24,10 @@ const actionTimesAhead = ({
     ...scenario.script.filter(({ atMicros }) => atMicros > nowMicros),
   ].map(({ atMicros }) => atMicros);
 
-/** Returns the time of the next phase, ending or scripted action. Null after the last, or if the run is not stepped by phase. */
+/**
+ * Returns the time of the next stop, where Next pauses: a phase, an ending or a scripted action. Returns null if there
+ * is none, or if the run is not stepped by phase.
+ */
 export const nextStopMicros = (run: Run): Micros | null => {
   const episode = episodeAt(run);
   if (episode === null) return null;
@@ -52,9 +55,9 @@ export const nextStopMicros = (run: Run): Micros | null => {
   return times.length === 0 ? null : Math.min(...times);
 };
 
-/** Returns the stops of the episode at a position, up to that position. */
+/** Returns the stops of the episode (all that follows one action) at a position, up to that position. */
 const stopsUpTo = (run: Run, end: Position): readonly Stop[] => {
-  // An animated run shows no stops until its episode has been computed.
+  // Compute the episode first. In an animated run, `stopsOf` would otherwise return no stops.
   episodeAt(run, end.eventCount);
   return stopsOf(run, end.eventCount).filter((stop) => !stop.isRoutine && hasHappened(stop, end));
 };
@@ -69,12 +72,15 @@ function* episodeEnds(run: Run): Generator<Position, void> {
   }
 }
 
-/** Yields the stops up to the position shown, latest first. Each earlier action costs a forecast. */
+/**
+ * Yields the stops up to the position shown, latest first. Each earlier action that it reaches may need a lookahead
+ * simulation.
+ */
 export function* stopsSoFar(run: Run): Generator<Stop, void> {
   for (const end of episodeEnds(run)) yield* stopsUpTo(run, end).toReversed();
 }
 
-/** Returns the stops that the run has passed since an earlier position, in order, and the last stop up to that position. */
+/** Returns the stops that the run has passed since `start`, in order. `shown` is the last stop at or before `start`. */
 export const stopsSince = (
   run: Run,
   start: Position,
@@ -87,7 +93,10 @@ export const stopsSince = (
   return { passed };
 };
 
-/** Returns the moment that shows a stop. It has an event count if an action was taken there, which it comes before. */
+/**
+ * Returns the moment to seek to in order to show a stop. If the user took an action at that stop, `eventCount` selects
+ * the position just before the action. Otherwise it is null.
+ */
 export const momentOf = (
   run: Run,
   { atMicros, event }: Pick<Outcome, 'atMicros' | 'event'>,
@@ -96,7 +105,7 @@ export const momentOf = (
   return { atMicros, eventCount: action && followsPhases(run) ? action.index : null };
 };
 
-/** Finds the last stop before the position shown, a little at a time. */
+/** Finds the last stop before the position shown, incrementally. */
 export function* findPreviousStop(run: Run): Task<Stop | null> {
   for (const end of episodeEnds(run)) {
     yield* prepareEpisodeAt(run, end.eventCount);
@@ -109,10 +118,10 @@ export function* findPreviousStop(run: Run): Task<Stop | null> {
   return null;
 }
 
-/** Returns the last stop before the position shown, or null. It blocks for any forecast that is missing. */
+/** Returns the last stop before the position shown, or null. It blocks while it computes any missing lookahead. */
 export const previousStop = (run: Run): Stop | null => complete(findPreviousStop(run));
 
-/** Yields a run's stops in order, and forecasts each action only when its turn comes. */
+/** Yields a run's stops in order. Each action's lookahead is computed only when the iteration reaches it. */
 export function* stopsInOrder(run: Run): Generator<Stop, void> {
   for (const end of [...episodeEnds(run)].reverse()) yield* stopsUpTo(run, end);
 }

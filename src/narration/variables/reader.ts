@@ -13,7 +13,7 @@ import { memoizeWeakly } from '../cluster/memoize.ts';
 import { type Declaration, declarationsOf } from './declarations.ts';
 import { isInUse, isSameValue, toValue, type Value } from './values.ts';
 
-/** A declaration with one server's value. */
+/** A variable as declared in the pseudocode, with its value at one server. */
 export interface Variable extends Declaration {
   readonly value: Value;
 }
@@ -21,18 +21,21 @@ export interface Variable extends Declaration {
 /** Reads the variables of one protocol's servers. */
 export interface VariableReader {
   readonly protocol: Protocol;
-  /** Whether the variables are those of a listing, and not the state's raw fields. */
+  /** True if the variables are those that the pseudocode declares. Otherwise they are the raw fields of the state. */
   readonly isDeclared: boolean;
   readonly ticking: readonly string[];
   readonly times: readonly string[];
   readonly timerNames: ReadonlyMap<string, string>;
-  /** Returns the values that follow from a state and its server's clock. */
+  /** Returns the values that are computed from a state and its server's clock, and are not stored. */
   readonly derive: (state: NodeState, localMicros: Micros) => readonly Variable[];
-  /** Returns a state's variables by name, in the listing's order. */
+  /** Returns a state's variables by name, in the order in which the pseudocode declares them. */
   readonly read: (state: NodeState) => ReadonlyMap<string, Variable>;
   /** Lists the states of the machine that the run's mode does not use. */
   readonly unusedStates: (state: NodeState) => readonly string[];
-  /** Returns the state that recovery builds from a server's disk, before any handler runs. Null if the disk is not shown. */
+  /**
+   * Returns the state that a server would recover from its disk, before any handler runs. Returns null if the disk is
+   * not shown for this protocol.
+   */
   readonly recover: (node: NodeView) => NodeState | null;
 }
 
@@ -50,7 +53,7 @@ const readFields = (protocol: Protocol, state: NodeState): readonly Variable[] =
           name,
           value: formatValue(value, MAX_FIELD_ITEMS),
         }));
-  // The state row shows a machine's `stateValue`.
+  // Leave out a machine's `stateValue`, because the server's panel shows it in a separate row.
   return shown
     .filter(({ name }) => name !== 'stateValue')
     .map(({ name, value }) => ({
@@ -84,7 +87,10 @@ const declaredReader = ({ listing, variables }: Declared) => {
   };
 };
 
-/** Recovery can replay a whole log, so its result is kept until the disk changes. */
+/**
+ * Creates the function that recovers a server's state from its disk. Recovery can replay a whole log, so the result is
+ * cached until the disk changes.
+ */
 const diskReader = ({ machine }: Protocol): VariableReader['recover'] => {
   const latest = new Map<
     NodeView['status'],
@@ -109,7 +115,10 @@ const diskReader = ({ machine }: Protocol): VariableReader['recover'] => {
   };
 };
 
-/** Creates a reader of the declared variables. Without any, it reads the protocol's `fields`, or else the context. */
+/**
+ * Creates a reader of the variables that the pseudocode declares. Without `declared`, it reads the `fields` of the
+ * protocol's node description, or else the machine's context.
+ */
 export const createVariableReader = (protocol: Protocol, declared?: Declared): VariableReader => {
   const list = declared
     ? declaredReader(declared)

@@ -36,33 +36,41 @@ const listMonitorHarms = (run: Run): readonly MarkedHarm[] => {
   });
 };
 
-/** In a story about another property, a lemma would announce the harm a step early. */
+/**
+ * Whether to show the violation of a lemma (a step in the proof of another property). It is hidden in a story about
+ * another property, where it would give away the violation a step early.
+ */
 const isLemmaShown = (run: Run, { id, isWorded }: MarkedHarm): boolean =>
   isStoryAbout(run, id) ||
   (isWorded && (run.scenario.expectations ?? []).every(({ holds }) => holds));
 
 interface HarmOptions {
-  /** The property that a caption names. If it is violated, it is chosen. */
+  /** The ID of the property that a caption names. If that property is violated, its violation is chosen. */
   readonly property?: string | undefined;
   /** The checkers' results, if the caller has them. Otherwise the run is checked. */
   readonly results?: CheckResults;
 }
 
-/** Returns the one violation to mark at a run's current moment, or null. Missed deadlines are not marked. */
+/**
+ * Returns the one violation that the stage should mark at a run's current moment, or null. Missed deadlines are not
+ * marked.
+ */
 export const harmAt = (
   run: Run,
   { property, results = checkProperties(run, { budgetSteps: BUDGET_STEPS }) }: HarmOptions = {},
 ): MarkedHarm | null => {
   const all = [...listMonitorHarms(run), ...listClientHarms(run, results, property)];
   const shown = all.filter((harm) => !harm.isLemma || isLemmaShown(run, harm));
-  // Nothing changes on the stage when a write is doomed, so its label would only flash over that of its cause.
+  // Whether a lost write has an earlier violation, its cause, still visible on the stage. Nothing on the stage changes
+  // when a write becomes doomed, so its label would only flash briefly over the label of the cause.
   const hasStandingCause = (harm: MarkedHarm): boolean =>
     harm.id === 'no-lost-writes' &&
     shown.some(
       ({ atMicros, evidence, isExpected }) =>
         atMicros < harm.atMicros && evidence !== null && isExpected === harm.isExpected,
     );
-  // A broken guarantee is told from its start. Of past anomalies, "declared failed" says more than the earlier "suspected".
+  // Break ties by taking the earliest violation, except among expected violations that are over. There the latest says
+  // more, as "declared failed" does after "suspected".
   const order = ({ atMicros, evidence, isExpected }: MarkedHarm): number =>
     isExpected && evidence === null ? -atMicros : atMicros;
   const rank = (harm: MarkedHarm): number =>
@@ -75,7 +83,8 @@ export const harmAt = (
       !harm.isLemma,
       harm.isWorded,
     ].reduce((sum, isTrue) => 2 * sum + Number(isTrue), 0);
-  // `no-lost-writes` repeats a durability monitor's finding, and may also name the write.
+  // If a durability monitor and `no-lost-writes` report the same loss, prefer `no-lost-writes`, which may also name the
+  // write.
   const repeated = (results.lostRequests?.length ? run.broken : [])
     .filter(({ monitor }) => detectsLostWrites(monitor) || monitor.about === 'acknowledged-writes')
     .map(({ monitor }) => monitor.id);

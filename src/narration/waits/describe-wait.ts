@@ -20,13 +20,13 @@ import { type RoundedStep, roundParts, roundSteps } from './round-steps.ts';
 import { timerName } from './timer-names.ts';
 import { formatWait } from './wait-time.ts';
 
-/** A wait in words. */
+/** The text that describes a client's wait for its reply. */
 export interface WaitDescription {
-  /** `c1 waited 300 ms for 4 messages in a row` */
+  /** The heading: `c1 waited 300 ms for 4 messages in a row`. */
   readonly title: string;
-  /** The sentence that divides the wait. Empty while the request is open. */
+  /** A sentence that breaks the wait down into its parts. Empty while the request is unanswered. */
   readonly division: string;
-  /** Sentences about what the reply followed, other than its own messages. */
+  /** Sentences about what else the reply had to wait for, besides the request's own messages. */
   readonly remarks: readonly string[];
 }
 
@@ -36,7 +36,7 @@ const isTimer = (step: RoundedStep): step is TimerStep => step.kind === 'timer';
 
 const QUEUES = { busy: 'queued', paused: 'paused', held: 'held' } as const;
 
-/** Names a step in a word or two: `disk`, `election timeout`. */
+/** Names a step of the wait in a word or two: `disk`, `election timeout`. */
 export const stepName = (step: WaitStep): string => {
   if (step.kind === 'timer') return timerName(step);
   if (step.kind === 'queued') return QUEUES[step.reason];
@@ -64,7 +64,7 @@ const partWords = ({ origin, steps }: RequestWait, kind: WaitKind): string => {
   }
 };
 
-/** Words the parts of a wait that do not round to zero: `128 ms`, `among the servers`. */
+/** Returns a time and a phrase for each part of a wait that does not round to zero: `128 ms`, `among the servers`. */
 export const describeParts = (
   wait: RequestWait,
 ): readonly { readonly kind: WaitKind; readonly time: string; readonly words: string }[] =>
@@ -144,7 +144,10 @@ const describeRedirects = ({
     : (redirects[0] ?? null);
 };
 
-/** A quick reply is not the cost of the protocol, whose work may come before or after it. */
+/**
+ * Returns a remark if the reply needed no message between servers. Such a quick reply does not show the protocol's
+ * cost, since its work may come before or after.
+ */
 const describeLocalReply = ({ request, status, steps }: RequestWait): string | null =>
   status === 'answered' && steps.every(({ kind }) => kind === 'client' || kind === 'disk')
     ? `${request.answeredBy}’s reply followed no message between servers.`
@@ -167,7 +170,7 @@ const titleOf = ({
   return `${client} waited ${time} for ${isDirect ? `${messageDelays} messages in a row` : 'its reply'}`;
 };
 
-/** Says how long a client waited, how that time divides and what the reply followed. */
+/** Says how long a client waited, how that time breaks down, and what the reply had to wait for. */
 export const describeWait = (wait: RequestWait): WaitDescription => {
   const parts = describeParts(wait).map(({ time, words }) => `${time} ${words}`);
   const timers = roundSteps(wait).filter(isTimer);
@@ -193,7 +196,7 @@ export const describeWait = (wait: RequestWait): WaitDescription => {
 export const formatQuorum = ({ counts }: WaitQuorum): string =>
   formatList(counts.map(({ have, total }) => `${have} of ${total}`));
 
-/** Says who completed a quorum, and with whom. */
+/** Says which server completed a quorum, and which servers are in it. */
 export const describeQuorum = (quorum: WaitQuorum): string =>
   `${quorum.node} has ${quorum.counts.every(({ have, total }) => have === total) ? 'every answer' : 'a quorum'} (${formatQuorum(quorum)}): ${formatServers(quorum.members)}`;
 
@@ -230,11 +233,11 @@ const ROLES = {
 } as const;
 const STATUSES = { delivered: '', lost: ', lost', 'in-flight': ', not yet delivered' } as const;
 
-/** Names a message with its ends and what became of it. */
+/** Describes a message by its sender, receiver and label, and says what became of it. */
 export const describeWaitMessage = ({ from, label, role, status, to }: WaitMessage): string =>
   `${from} to ${to}, ${label}${STATUSES[status]}${ROLES[role]}`;
 
-/** Words one step of a critical path: `86 ms: c1 to n3, put x=tea`. */
+/** Formats one step of the critical path, the chain of events that led to the reply: `86 ms: c1 to n3, put x=tea`. */
 export const describeStep = ({ messages, origin }: RequestWait, step: RoundedStep): string => {
   const time =
     step.micros === 0 && step.toMicros > step.fromMicros ? 'under 1 ms' : formatWait(step.micros);
