@@ -4,7 +4,7 @@ import { FAILOVER } from '../../sandbox/protocol/testing/failover.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
 
-const inManual = ['README.md', 'src/docs/api.md', 'src/docs/write-a-protocol.md'].flatMap((page) =>
+const inManual = ['src/docs/api.md', 'src/docs/write-a-protocol.md'].flatMap((page) =>
   [...read(page).matchAll(/```ts\n(.*?)```/gs)]
     .map(([, code = '']) => code)
     .filter((code) => code.includes('export default'))

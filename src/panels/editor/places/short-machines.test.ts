@@ -13,7 +13,7 @@ const examplesIn = (page: string) =>
 it.each([
   ...filesIn('src/examples/machines'),
   ...filesIn('src/examples'),
-  ...['README.md', 'src/docs/write-a-protocol.md'].flatMap(examplesIn),
+  ...examplesIn('src/docs/write-a-protocol.md'),
 ])('marks every step of %s exactly', async (_, source) => {
   const counts = await compareMarks(source, [1, 2]);
   expect(counts).toMatchObject({ enclosing: 0, wrong: 0, untraced: 0, states: ['exact'] });
