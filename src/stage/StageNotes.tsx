@@ -3,6 +3,8 @@ import { formatList } from '../kit/presentation/words.ts';
 import { awaitsCaptions } from '../narration/index.ts';
 import { parseServerNumbers, withTheirClients } from '../session/network/create-partition.ts';
 import { type Session, type SessionState, useOwnSession, useSession } from '../session/store.ts';
+import { formatShortcut } from '../text/shortcut.ts';
+import { CANCEL } from '../text/standard-shortcuts.ts';
 import { useIsScreenLoading } from '../ui/screen.tsx';
 import styles from './Stage.module.css';
 import { stageViewOf } from './use-stage.ts';
@@ -15,11 +17,11 @@ const promptOf = (state: SessionState, own: Session): string | null => {
   const { servers } = view.members;
   const side = parseServerNumbers(typed, servers);
   if (side.length === 0) {
-    return 'Drag a line across the stage, or type the node numbers of one side and press Enter. Esc cancels.';
+    return `Drag a line across the stage, or type the node numbers of one side and press Enter. ${formatShortcut(CANCEL)} cancels.`;
   }
   const all = withTheirClients(new Set(side), own);
   const others = [...servers, ...view.members.clients].filter((id) => !all.has(id));
-  return `Press Enter to partition ${formatList([...all])} from ${formatList(others)}. Esc cancels.`;
+  return `Press Enter to partition ${formatList([...all])} from ${formatList(others)}. ${formatShortcut(CANCEL)} cancels.`;
 };
 
 /** Long enough to notice and read a short sentence. */

@@ -1,18 +1,13 @@
 import type { ComponentProps } from 'react';
+import type { Shortcut } from '../text/shortcut.ts';
+import { formatAriaShortcut, formatShortcut } from '../text/shortcut.ts';
 import styles from './Button.module.css';
 
-/** A control's tooltip and keyboard shortcut (`Space`, `Shift+.`), drawn by `TooltipLayer`. */
+/** A control's tooltip and keyboard shortcut, drawn by `TooltipLayer`. The shortcut is usually a command. */
 export interface Tip {
   readonly tip?: string | undefined;
-  readonly shortcut?: string | undefined;
+  readonly shortcut?: Shortcut | undefined;
 }
-
-/** The names that ARIA uses for keys. */
-const KEY_NAMES: Readonly<Record<string, string>> = {
-  '→': 'ArrowRight',
-  '←': 'ArrowLeft',
-  '+ −': 'Plus -',
-};
 
 /** Returns the attributes that give any element a tooltip, and give screen readers the same text. */
 export const tipAttributes = ({ tip, shortcut }: Tip) => ({
@@ -20,8 +15,8 @@ export const tipAttributes = ({ tip, shortcut }: Tip) => ({
   ...(shortcut === undefined
     ? {}
     : {
-        'data-tip-key': shortcut,
-        'aria-keyshortcuts': KEY_NAMES[shortcut] ?? shortcut.replace('Ctrl', 'Control'),
+        'data-tip-key': formatShortcut(shortcut),
+        'aria-keyshortcuts': formatAriaShortcut(shortcut),
       }),
 });
 

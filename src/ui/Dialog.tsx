@@ -1,5 +1,6 @@
 import { Dialog as Base } from '@base-ui/react/dialog';
 import type { ReactNode, RefObject } from 'react';
+import { CANCEL } from '../text/standard-shortcuts.ts';
 import styles from './Dialog.module.css';
 import { IconButton } from './IconButton.tsx';
 import { CrossIcon } from './icons.tsx';
@@ -41,7 +42,7 @@ export const Dialog = ({
       >
         <div className={styles['head']}>
           <Base.Title className={styles['title']}>{title}</Base.Title>
-          <IconButton label="Close" shortcut="Esc" look="bare" onClick={onClose}>
+          <IconButton label="Close" shortcut={CANCEL} look="bare" onClick={onClose}>
             <CrossIcon />
           </IconButton>
         </div>

@@ -1,5 +1,7 @@
 import { type KeyboardEvent, useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
+import type { Shortcut } from '../text/shortcut.ts';
+import { formatShortcut } from '../text/shortcut.ts';
 import styles from './Menu.module.css';
 import { findButtonByKey, findButtonByText } from './menu-keys.ts';
 import { placeMenu } from './place-menu.ts';
@@ -10,7 +12,7 @@ export interface MenuItem {
   readonly label: string;
   /** A few words that follow the label in softer type. */
   readonly detail?: string | undefined;
-  readonly shortcut?: string | undefined;
+  readonly shortcut?: Shortcut | undefined;
   /** Marks the present place in a list of places. The menu opens with the focus there. */
   readonly isCurrent?: boolean;
   /** Makes a group's first item its heading. */
@@ -59,7 +61,7 @@ const Item = ({ item, close }: { readonly item: MenuItem; readonly close: () => 
       {detail !== undefined && <span className={styles['detail']}> {detail}</span>}
       {shortcut !== undefined && (
         <span className={styles['key']} translate="no" aria-hidden="true">
-          {shortcut}
+          {formatShortcut(shortcut)}
         </span>
       )}
     </button>

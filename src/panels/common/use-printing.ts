@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { latinKeyOf } from '../../session/page/latin-key.ts';
+import { latinKeyOf } from '../../session/keyboard/latin-key.ts';
 
 /** Returns whether every animation in an element has ended, other than those that never do. */
 export const isAtRest = (element: Element): boolean =>

@@ -16,6 +16,7 @@ import {
 } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { editorShortcuts, toCodeMirrorKey } from '../../session/commands/editor.ts';
 
 const colours = HighlightStyle.define([
   { tag: tags.keyword, fontWeight: 'var(--bold)' },
@@ -103,7 +104,7 @@ export const createCodeEditor = (
       }),
       keymap.of([
         {
-          key: 'Mod-Enter',
+          key: toCodeMirrorKey(editorShortcuts.submit),
           run() {
             onSubmit();
             return true;

@@ -24,7 +24,9 @@ const listenToKeys = (): (() => void) => {
   };
   let capture: typeof handle | undefined;
   const loadHandlers = async (): Promise<void> => {
-    ({ handleKey: handle, captureKey: capture } = await import('../../session/page/keys.ts'));
+    ({ handleKey: handle, captureKey: capture } = await import(
+      '../../session/keyboard/handle-key.ts'
+    ));
     for (const event of early.splice(0)) handle(event);
   };
   const onKeyDown = (event: KeyboardEvent): void => handle(event);

@@ -16,6 +16,8 @@ import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { isPlaced } from '../../sim/scenario/regions.ts';
+import { formatShortcut } from '../../text/shortcut.ts';
+import { HEAL } from '../commands/heal-shortcut.ts';
 
 /** No more clients than this are added automatically, because the stage has no room for them. */
 export const MAX_CLIENTS = 8;
@@ -126,12 +128,16 @@ const clientAsks = ({ world }: Run, client: NodeId, server: NodeId | null): Requ
     if (running.length === 0) return nobody(NO_SERVER);
     return running.some((id) => isConnected(world, client, id))
       ? asks
-      : nobody(`${client} cannot reach any running server. Heal its links first (H).`);
+      : nobody(
+          `${client} cannot reach any running server. Heal its links first (${formatShortcut(HEAL)}).`,
+        );
   }
   if (isDown(world, server)) return nobody(downText(server));
   return isConnected(world, client, server)
     ? asks
-    : nobody(`${client} cannot reach ${server}: the link is cut. Heal it first (H).`);
+    : nobody(
+        `${client} cannot reach ${server}: the link is cut. Heal it first (${formatShortcut(HEAL)}).`,
+      );
 };
 
 /** Returns the client whose queue should move first: one whose request has met no obstacle, with the fewest waiting. */
@@ -207,7 +213,7 @@ export const routeRequest = (
     const followsLeader = chosen === null && run.protocol.needsLeader === true;
     return queuing === undefined
       ? nobody(
-          `No client is on the side of ${to}, and there are ${MAX_CLIENTS} already. Heal first (H).`,
+          `No client is on the side of ${to}, and there are ${MAX_CLIENTS} already. Heal first (${formatShortcut(HEAL)}).`,
         )
       : { kind: 'asks', client: queuing, to: followsLeader ? null : to };
   }

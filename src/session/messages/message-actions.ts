@@ -2,25 +2,31 @@ import type { MessageId } from '../../sim/data/identifiers.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import { crossesCut, type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
+import type { Shortcut } from '../../text/shortcut.ts';
 import type { StageAction } from '../actions/stage-menus.ts';
+import { messageCommands } from '../commands/message.ts';
 import type { Session } from '../store.ts';
 
 interface Action {
   readonly label: string;
-  readonly shortcut?: string;
+  readonly shortcut?: Shortcut;
   readonly intervention: (message: MessageId) => Intervention;
 }
 
 const ACTIONS: readonly Action[] = [
   {
     label: 'Deliver now',
-    shortcut: 'N',
+    shortcut: messageCommands.deliver,
     intervention: (message) => ({ kind: 'deliverNow', message }),
   },
-  { label: 'Drop', shortcut: 'X', intervention: (message) => ({ kind: 'drop', message }) },
+  {
+    label: 'Drop',
+    shortcut: messageCommands.drop,
+    intervention: (message) => ({ kind: 'drop', message }),
+  },
   {
     label: 'Duplicate',
-    shortcut: 'D',
+    shortcut: messageCommands.duplicate,
     intervention: (message) => ({ kind: 'duplicate', message }),
   },
   ...[10, 100].map(

@@ -7,7 +7,7 @@ import { step } from './step-key.ts';
 
 it('only restores a blank screen at Next, so that the audience misses no step', () => {
   const next = vi.fn();
-  controls.setState({ view: { commands: { next }, isDialog: false } });
+  controls.setState({ view: { handlers: { next } } });
   onTestFinished(() => controls.setState({ view: null }));
   toggleBlank();
   step('next');

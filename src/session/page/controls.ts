@@ -1,28 +1,33 @@
 import { createGlobalStore } from '../../runtime/stores.ts';
+import type { Session } from '../store.ts';
 import { pageLayout, usePageLayout } from './layout.ts';
 
 /** The two main buttons of a presenter's remote. */
 export type Direction = 'next' | 'back';
 
-/** A shortcut that also has a meaning for several runs at once. */
-export type Command =
-  | Direction
-  | 'toggle'
-  | 'start'
-  | 'end'
-  | 'write'
-  | 'read'
-  | 'crash'
-  | 'restart'
-  | 'heal'
-  | 'undo'
-  | 'redo';
+type Handler = (() => void) | undefined;
 
-/** The commands that a view offers at the moment. */
-export type Commands = { readonly [command in Command]?: (() => void) | undefined } & {
+/** A view's own effects for the commands that have an `inView`. A missing one disables its key. */
+export interface ViewHandlers {
+  readonly next?: Handler;
+  readonly back?: Handler;
+  /** Plays or pauses. */
+  readonly toggle?: Handler;
+  readonly start?: Handler;
+  readonly end?: Handler;
+  readonly undo?: Handler;
+  readonly redo?: Handler;
   /** Takes a number key, as the index of an option. */
   readonly option?: (index: number) => void;
-};
+}
+
+/** A part of the page that takes the keys from the page's run, such as a comparison or a challenge. */
+export interface View {
+  readonly handlers: ViewHandlers;
+  /** The session that commands such as Crash act on. Without one, they are disabled. */
+  readonly cluster?: Session | undefined;
+  readonly isDialog?: boolean;
+}
 
 /** The reveal.js deck that has this page on a slide. */
 export interface Deck {
@@ -32,8 +37,7 @@ export interface Deck {
 }
 
 interface Controls {
-  /** A view that takes the keys from the page's run, such as a pair or a comparison. */
-  readonly view: { readonly commands: Commands; readonly isDialog: boolean } | null;
+  readonly view: View | null;
   readonly deck: Deck | null;
   /** The What if table on screen. Its number of cells is infinite until its rows are known. */
   readonly table: {

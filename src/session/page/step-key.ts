@@ -25,8 +25,8 @@ export const step = (direction: Direction): void => {
   const { compared, isOpeningLink, route, run } = session.store.getState();
   if (isOpeningLink || isSlideRequested()) return;
   if (usePageLayout.getState().isBlack) pageLayout.setBlack(false);
-  // A comparison has no commands until its code has loaded.
+  // A comparison has no handlers until its code has loaded.
   else if (view !== null || compared !== null || route.kind === 'compare')
-    view?.commands[direction]?.();
+    view?.handlers[direction]?.();
   else if (run !== null || !lectureExit() || !scrollPage(direction)) stepRun(direction, viewExit());
 };

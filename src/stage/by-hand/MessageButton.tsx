@@ -2,6 +2,8 @@ import { ArrowRight, X } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { deliveryOf } from '../../narration/by-hand.ts';
 import { useOwnSession } from '../../session/store.ts';
+import { formatAriaShortcut } from '../../text/shortcut.ts';
+import { REMOVE } from '../../text/standard-shortcuts.ts';
 import type { MenuGroups } from '../../ui/Menu.tsx';
 import type { Point } from '../layout/geometry.ts';
 import styles from './ByHand.module.css';
@@ -80,7 +82,7 @@ export const MessageButton = ({ drawn, onMenu, onPoint }: MessageButtonProps) =>
         className={styles['face']}
         // Voice control finds a button by its visible words.
         aria-label={label.includes(visibleText) ? label : `${label}, shown as ${visibleText}`}
-        aria-keyshortcuts={isCrowd ? undefined : 'Delete'}
+        aria-keyshortcuts={isCrowd ? undefined : formatAriaShortcut(REMOVE)}
         aria-haspopup={isCrowd ? 'menu' : undefined}
         data-tip={
           place.text === principal.label && !isCrowd && state !== 'stale' ? undefined : label

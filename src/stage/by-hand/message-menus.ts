@@ -2,6 +2,7 @@ import { deliveryOf, type MessageShown } from '../../narration/by-hand.ts';
 import type { Session } from '../../session/store.ts';
 import { messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { REMOVE } from '../../text/standard-shortcuts.ts';
 import type { MenuGroups, MenuItem } from '../../ui/Menu.tsx';
 
 /** Returns the action that drops a waiting message, or sends a copy of it. */
@@ -27,7 +28,7 @@ export const messageMenu = (session: Session, shown: MessageShown): MenuGroups =
     { label: 'Deliver', onSelect: () => session.intervene(deliveryOf(shown.message)) },
     {
       label: 'Drop',
-      shortcut: 'Delete',
+      shortcut: REMOVE,
       onSelect: () => session.intervene(actionOn('drop', shown)),
     },
     { label: 'Duplicate', onSelect: () => session.intervene(actionOn('duplicate', shown)) },

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { type StoreApi, useStore } from 'zustand';
 import { killOrRestart } from '../../session/actions/node-actions.ts';
+import { crashCommands } from '../../session/commands/crash.ts';
 import { useOwnSession, useSession } from '../../session/store.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -78,7 +79,7 @@ export const CrashButton = ({
       aria-label={`${label} this server`}
       data-kind={kind}
       data-tip-obstacle=""
-      shortcut="K"
+      shortcut={crashCommands.toggleCrash}
       onPointerEnter={() => setIsPointedAt(true)}
       onPointerLeave={() => setIsPointedAt(false)}
       // A double click must not crash and restart it at once.

@@ -1,11 +1,11 @@
+import { cameraCommands } from '../../session/commands/camera.ts';
+import { iconButtonOf } from '../../session/commands/to-controls.ts';
 import { useOwnSession, useSession } from '../../session/store.ts';
 import { MAX_SCALE } from '../../session/view/camera.ts';
 import { FitIcon, MinusIcon, PlusIcon } from '../../ui/control-icons.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import styles from './ZoomButtons.module.css';
 import type { Corner } from './zoom-corner.ts';
-
-const STEP = 1.4;
 
 interface ZoomButtonsProps {
   /** The corner in which the buttons cover the least. */
@@ -28,29 +28,23 @@ export const ZoomButtons = ({ corner, hidesSomething }: ZoomButtonsProps) => {
       aria-label="Zoom"
     >
       <IconButton
-        label="Zoom in"
-        shortcut="Z"
+        {...iconButtonOf(cameraCommands.zoomIn, session)}
         className={styles['button'] ?? ''}
         disabled={scale >= MAX_SCALE}
-        onClick={() => session.zoomBy(STEP)}
       >
         <PlusIcon />
       </IconButton>
       {scale > 1 && (
         <>
           <IconButton
-            label="Zoom out"
-            shortcut="Shift+Z"
+            {...iconButtonOf(cameraCommands.zoomOut, session)}
             className={styles['button'] ?? ''}
-            onClick={() => session.zoomBy(1 / STEP)}
           >
             <MinusIcon />
           </IconButton>
           <IconButton
-            label="Zoom to fit"
-            shortcut="0"
+            {...iconButtonOf(cameraCommands.fit, session)}
             className={styles['button'] ?? ''}
-            onClick={session.fitStage}
           >
             <FitIcon />
           </IconButton>

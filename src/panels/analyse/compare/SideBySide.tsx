@@ -4,7 +4,7 @@ import { storyOf } from '../../../compare/runs/setup.ts';
 import type { ComparisonView as Shown } from '../../../compare/table/address.ts';
 import { TOUR_ADDRESS } from '../../../compare/table/address.ts';
 import { sceneOf } from '../../../compare/table/replication.ts';
-import { toolCommandsOf } from '../../../session/comparison/commands.ts';
+import { historyCommands } from '../../../session/commands/history.ts';
 import { shownSlide, useSlideIndex } from '../../../session/lecture/slides.ts';
 import { usePageLayout } from '../../../session/page/layout.ts';
 import { SessionProvider, useOwnSession } from '../../../session/store.ts';
@@ -13,7 +13,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { Stale } from '../../../ui/Stale.tsx';
 import { ErrorMessage } from '../../common/ErrorMessage.tsx';
 import { useArrangement } from '../../common/use-arrangement.ts';
-import { useCommands } from '../../common/use-commands.ts';
+import { useViewKeys } from '../../common/use-view-keys.ts';
 import { ActionTable } from '../../run/action-table/ActionTable.tsx';
 import { PresentButtons } from '../../run/playback/Presentation.tsx';
 import { ToolRow } from '../../run/tools/ToolRow.tsx';
@@ -45,7 +45,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
   const isInLecture = useSlideIndex() !== null;
   const scene = sceneOf(shown.order);
   const ready = isStale ? undefined : clusters;
-  const { commands, openNextScene, showsResults, toggleResults } = useSlides(
+  const { handlers, openNextScene, showsResults, toggleResults } = useSlides(
     shown,
     ready,
     isPresenting,
@@ -54,10 +54,8 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
     .theRun()
     .scenario.script.some(({ intervention }) => intervention.kind === 'partition');
   const showsRun = clusters !== undefined && !showsResults;
-  useCommands({
-    ...commands,
-    ...(ready && showsRun && { ...toolCommandsOf(ready.main), undo: undo ?? undefined }),
-  });
+  const cluster = showsRun ? ready?.main : undefined;
+  useViewKeys({ handlers: { ...handlers, ...(cluster && undo && { undo }) }, cluster });
   useEffect(() => {
     if (story !== null) document.title = `${story.title}, compared · Quorate`;
   }, [story]);
@@ -65,7 +63,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
     <div className={styles['steps']}>
       <StepButtons
         player={clusters.player}
-        onBack={isInLecture ? commands?.back : undefined}
+        onBack={isInLecture ? handlers?.back : undefined}
         onward={isPresenting ? { label: 'Results', go: toggleResults } : undefined}
       />
     </div>
@@ -136,7 +134,7 @@ const SideBySide = ({ shown, stage }: SideBySideProps) => {
                 <StepControls player={clusters.player} isBrief={isPresenting} hasButtons={false}>
                   <Button
                     look="bare"
-                    shortcut="Ctrl+Z"
+                    shortcut={historyCommands.undo}
                     tip="Undo your last action"
                     aria-disabled={undo === null}
                     onClick={() => undo?.()}

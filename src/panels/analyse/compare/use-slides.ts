@@ -7,11 +7,11 @@ import {
   TOUR_ADDRESS,
 } from '../../../compare/table/address.ts';
 import { replicationTour, sceneOf } from '../../../compare/table/replication.ts';
-import { commandsOf } from '../../../session/comparison/commands.ts';
+import { handlersOf } from '../../../session/comparison/handlers.ts';
 import { isStepAt } from '../../../session/comparison/steps.ts';
 import { useCourseContext } from '../../../session/course/context.ts';
 import { openSlide, shownSlide } from '../../../session/lecture/slides.ts';
-import type { Commands } from '../../../session/page/controls.ts';
+import type { ViewHandlers } from '../../../session/page/controls.ts';
 import { lectureExit } from '../../../session/page/stepping.ts';
 import { replaceAddress } from '../../../session/routing/browser-history.ts';
 import { goTo } from '../../../session/routing/opening.ts';
@@ -76,8 +76,8 @@ export const useSlides = (
     clusters?.player.jumpTo(clusters.player.steps.length);
     toggleResults();
   };
-  const commands: Commands | undefined = showsResults
+  const handlers: ViewHandlers | undefined = showsResults
     ? { next: openNextScene, back: backToLastStep }
-    : clusters && commandsOf(clusters.player, beyond, firstStepOf(clusters));
-  return { commands, openNextScene, showsResults, toggleResults };
+    : clusters && handlersOf(clusters.player, beyond, firstStepOf(clusters));
+  return { handlers, openNextScene, showsResults, toggleResults };
 };

@@ -1,10 +1,13 @@
 import type { EditorView } from '@codemirror/view';
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { editorShortcuts } from '../../../session/commands/editor.ts';
 import { loadDraft } from '../../../session/storage/drafts.ts';
 import { watchStorage } from '../../../session/storage/watch-storage.ts';
 import { setAuthoring } from '../../../session/story/authoring.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import type { StoryProblem } from '../../../story/story.ts';
+import { formatShortcut } from '../../../text/shortcut.ts';
+import { UNDO } from '../../../text/standard-shortcuts.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { fileNameOf, saveFile } from '../../../ui/save-file.ts';
@@ -117,7 +120,7 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
         large
         look="accent"
         tip="Replace the open run with this text"
-        shortcut="Ctrl+Enter"
+        shortcut={editorShortcuts.submit}
         onClick={() => apply(text)}
       >
         Apply
@@ -137,7 +140,7 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
         {Object.entries(examples).map(([name, example]) => (
           <Button
             key={name}
-            tip="Replace the text; Ctrl+Z in the editor restores it"
+            tip={`Replace the text; ${formatShortcut(UNDO)} in the editor restores it`}
             onClick={() => replace(example)}
           >
             {name}
@@ -146,7 +149,11 @@ export const EditorDialog = ({ run }: { readonly run: Run }) => {
         <a href="#/help/story-reference" target="_blank" rel="noopener">
           Help on stories
         </a>
-        <span role="status">{text === original ? 'Ctrl+Space suggests words.' : status}</span>
+        <span role="status">
+          {text === original
+            ? `${formatShortcut(editorShortcuts.complete)} suggests words.`
+            : status}
+        </span>
       </div>
       <div ref={mount} className={styles['editor']} />
     </Dialog>

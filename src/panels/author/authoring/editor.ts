@@ -10,6 +10,7 @@ import {
   ViewPlugin,
   type ViewUpdate,
 } from '@codemirror/view';
+import { editorShortcuts, toCodeMirrorKey } from '../../../session/commands/editor.ts';
 import type { StoryProblem } from '../../../story/story.ts';
 import { completionsAfter } from './completions.ts';
 import { findTextErrors } from './story-text.ts';
@@ -92,7 +93,7 @@ export const createEditor = (
       }),
       keymap.of([
         {
-          key: 'Mod-Enter',
+          key: toCodeMirrorKey(editorShortcuts.submit),
           run({ state }) {
             onSubmit(state.doc.toString());
             return true;

@@ -2,6 +2,7 @@ import { Download, Plus, Redo2, Undo2, Upload } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { currentBranch } from '../../../session/branches/branches.ts';
+import { historyCommands } from '../../../session/commands/history.ts';
 import { isAssignedItem, useCourseContext } from '../../../session/course/context.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { useAuthoring } from '../../../session/story/authoring.ts';
@@ -111,7 +112,7 @@ const Script = ({ run }: { readonly run: Run }) => {
           ref={undoButton}
           look="bare"
           label="Undo"
-          shortcut="Ctrl+Z"
+          shortcut={historyCommands.undo}
           disabled={!canUndo}
           onClick={undo}
         >
@@ -121,7 +122,7 @@ const Script = ({ run }: { readonly run: Run }) => {
           ref={redoButton}
           look="bare"
           label="Redo"
-          shortcut="Ctrl+Shift+Z"
+          shortcut={historyCommands.redo}
           disabled={!canRedo}
           onClick={redo}
         >

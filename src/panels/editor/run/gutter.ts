@@ -1,6 +1,7 @@
 /* The gutter's signs. A click there, or a key in the code, goes to the next time that a line runs. */
 import { type EditorState, type Extension, Facet, RangeSet } from '@codemirror/state';
 import { type EditorView, GutterMarker, gutter, keymap, lineNumbers } from '@codemirror/view';
+import { editorShortcuts, toCodeMirrorKey } from '../../../session/commands/editor.ts';
 import { createSpan } from './create-span.ts';
 import styles from './Gutter.module.css';
 import { runField, shownRunOf } from './state.ts';
@@ -94,5 +95,10 @@ export const runGutter: Extension = [
     markers: ({ state }) => state.facet(markers),
     domEventHandlers,
   }),
-  keymap.of([{ key: 'Alt-Enter', run: (view) => goToRunAt(view, view.state.selection.main.head) }]),
+  keymap.of([
+    {
+      key: toCodeMirrorKey(editorShortcuts.goToLineRun),
+      run: (view) => goToRunAt(view, view.state.selection.main.head),
+    },
+  ]),
 ];

@@ -24,7 +24,7 @@ import { Dialog } from '../../../ui/Dialog.tsx';
 import { Select } from '../../../ui/Select.tsx';
 import { Status } from '../../../ui/Status.tsx';
 import { Prose } from '../../common/Prose.tsx';
-import { useCommands } from '../../common/use-commands.ts';
+import { useViewKeys } from '../../common/use-view-keys.ts';
 import { resultsOf } from './results.ts';
 import { useExplanation } from './use-explanation.ts';
 import styles from './WhyDialog.module.css';
@@ -149,9 +149,8 @@ const Why = ({ run }: { readonly run: Run }) => {
     if (comparison) play({ protocol: run.protocol, ...comparison });
     else if (progress.kind !== 'replaying') session.closeDialog();
   };
-  useCommands(hasRemote && !isComparing ? { next, back: session.closeDialog } : null, {
-    isDialog: true,
-  });
+  const handlers = { next, back: session.closeDialog };
+  useViewKeys(hasRemote && !isComparing ? { handlers, isDialog: true } : null);
   if (isComparing) return null;
   return (
     <Dialog title="Why did this happen?" onClose={session.closeDialog}>

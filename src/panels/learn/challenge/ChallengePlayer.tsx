@@ -4,14 +4,15 @@ import type { LinkedChallenge } from '../../../course/challenges/address.ts';
 import type { Game } from '../../../course/challenges/game.ts';
 import { challengeKey } from '../../../course/work.ts';
 import { awaitsGuide, isForecasting } from '../../../narration/index.ts';
-import { healAll, restartLastCrashed, toggleCrash } from '../../../session/actions/commands.ts';
 import { type Attempt, createAttempt } from '../../../session/challenge/attempt.ts';
 import { captionSince } from '../../../session/challenge/caption.ts';
 import { keepMovesInAddress } from '../../../session/challenge/shared-moves.ts';
 import { type AttemptView, createAttemptView } from '../../../session/challenge/view.ts';
+import { historyCommands } from '../../../session/commands/history.ts';
+import { playbackCommands } from '../../../session/commands/playback.ts';
 import { loadResult, recordChallenge } from '../../../session/course/results.ts';
 import { recordsAnswers } from '../../../session/lecture/slides.ts';
-import type { Commands } from '../../../session/page/controls.ts';
+import type { ViewHandlers } from '../../../session/page/controls.ts';
 import { viewExit } from '../../../session/page/step-key.ts';
 import { SessionProvider, useSession } from '../../../session/store.ts';
 import { useAuthoring } from '../../../session/story/authoring.ts';
@@ -24,7 +25,7 @@ import { TabList, tabId } from '../../../ui/TabList.tsx';
 import { useReducedMotion } from '../../../ui/use-reduced-motion.ts';
 import { ChangedLine } from '../../common/ChangedLine.tsx';
 import { useArrangement } from '../../common/use-arrangement.ts';
-import { useCommands } from '../../common/use-commands.ts';
+import { useViewKeys } from '../../common/use-view-keys.ts';
 import { LinkedText } from '../../run/caption/LinkedText.tsx';
 import { PresentButtons } from '../../run/playback/Presentation.tsx';
 import { Clock, PlayButton } from '../../run/playback/playback-controls.tsx';
@@ -62,15 +63,12 @@ const resumeAttempt = (challenge: LinkedChallenge): Attempt => {
 };
 
 /** In a lecture, a remote's buttons lead to the neighbouring items. */
-const commandsOf = (attempt: Attempt, view: AttemptView): Commands => ({
+const handlersOf = (attempt: Attempt, view: AttemptView): ViewHandlers => ({
   next: () => (viewExit() ?? view.next)('next'),
   back: () => (viewExit() ?? view.undo)('back'),
   toggle: view.toggle,
   undo: view.undo,
   redo: attempt.redo,
-  crash: () => toggleCrash(view),
-  restart: () => restartLastCrashed(view),
-  heal: () => healAll(view),
 });
 
 interface CaptionProps {
@@ -137,7 +135,9 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
   const showsResult = isOver && tab === 'cluster';
   // biome-ignore lint/correctness/useExhaustiveDependencies: the first tab shows the result, and the moves after Undo
   useEffect(() => setTab('cluster'), [isOver]);
-  useCommands(useMemo(() => commandsOf(attempt, view), [attempt, view]));
+  useViewKeys(
+    useMemo(() => ({ handlers: handlersOf(attempt, view), cluster: view }), [attempt, view]),
+  );
   useEffect(() => keepMovesInAddress(attempt), [attempt]);
   // A challenge continues its story's run, so it shows the outcomes.
   useEffect(() => {
@@ -149,7 +149,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
       <Button
         large
         tip="Undo the last move"
-        shortcut="Ctrl+Z"
+        shortcut={historyCommands.undo}
         aria-disabled={position === 0}
         onClick={view.undo}
       >
@@ -159,7 +159,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
         large
         look="accent"
         tip="Go on to the next event"
-        shortcut="→"
+        shortcut={playbackCommands.next}
         data-main-action
         aria-disabled={!hasNext}
         onClick={view.next}
@@ -241,7 +241,7 @@ export const ChallengePlayer = ({ challenge, figure, mode, stage, timeline }: Ch
             <Tool
               look="bare"
               tip="Redo the next move"
-              shortcut="Ctrl+Shift+Z"
+              shortcut={historyCommands.redo}
               disabled={position === moves.length}
               onClick={attempt.redo}
             >

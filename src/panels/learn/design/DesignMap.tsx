@@ -17,6 +17,7 @@ import {
   WORLD_REGIONS,
   type WorldRegion,
 } from '../../../sim/scenario/world-regions.ts';
+import { REMOVE } from '../../../text/standard-shortcuts.ts';
 import { tipAttributes } from '../../../ui/Button.tsx';
 import { PlusIcon } from '../../../ui/control-icons.tsx';
 import type { MenuGroups } from '../../../ui/Menu.tsx';
@@ -92,7 +93,7 @@ export const DesignMap = ({ design, onChange, report, servers, users }: DesignMa
       [
         servers.length > DESIGN_SIZES.minimum && {
           label: 'Remove',
-          shortcut: 'Delete',
+          shortcut: REMOVE,
           onSelect: () => remove(server),
         },
         roles === 'leader' &&

@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
+import { playbackCommands } from '../../../session/commands/playback.ts';
 import type { WatchedRun } from '../../../session/design/workbench.ts';
 import { nextStepOf } from '../../../session/free-play/next-step.ts';
 import { playTrial } from '../../../session/free-play/play-case.ts';
-import type { Commands } from '../../../session/page/controls.ts';
+import type { ViewHandlers } from '../../../session/page/controls.ts';
 import { type SessionState, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { WaitView } from '../../inspect/wait/WaitView.tsx';
@@ -13,10 +14,10 @@ const hasEnded = ({ run }: SessionState): boolean =>
   run !== null && !['phase', 'outcome'].includes(nextStepOf(run).kind);
 
 /** Returns what the keys do to a watched run. A step beyond either end returns to the design. */
-export const watchingCommands = (
+export const watchingHandlers = (
   { session, trial }: WatchedRun,
   onReturn: () => void,
-): Commands => ({
+): ViewHandlers => ({
   toggle: session.toggle,
   back: () =>
     session.playback.theRun().nowMicros <= trial.faultAtMicros
@@ -37,7 +38,7 @@ export const WatchingSteps = ({ onReturn, watched }: WatchingStepsProps) => {
   const isOver = useSession(hasEnded);
   return (
     <>
-      <Button large tip="Back" shortcut="←" onClick={session.previousMoment}>
+      <Button large tip="Back" shortcut={playbackCommands.back} onClick={session.previousMoment}>
         Back
       </Button>
       <Button

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react';
 import { useCourseContext } from '../../../session/course/context.ts';
 import type { Workbench, WorkbenchState } from '../../../session/design/workbench.ts';
 import { viewExit } from '../../../session/page/step-key.ts';
-import { useCommands } from '../../common/use-commands.ts';
-import { watchingCommands } from './WatchedStage.tsx';
+import { useViewKeys } from '../../common/use-view-keys.ts';
+import { watchingHandlers } from './WatchedStage.tsx';
 
 /**
  * Takes the page's keys. Forward plays each design's failure once, before it leaves for a slide that may have the
@@ -33,10 +33,10 @@ export const useRemote = (
     if (pressedAt && !isWaiting) setPressedAt(undefined);
     else if (isWaiting && !isJudging) next();
   });
-  useCommands(
-    watched
-      ? watchingCommands(watched, workbench.stopWatching)
+  useViewKeys({
+    handlers: watched
+      ? watchingHandlers(watched, workbench.stopWatching)
       : { undo: workbench.undo, next, back: () => viewExit()?.('back') },
-  );
+  });
   return isWaiting;
 };

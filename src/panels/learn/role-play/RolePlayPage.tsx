@@ -17,7 +17,7 @@ import { whenIdle } from '../../../ui/when-idle.ts';
 import { Prose } from '../../common/Prose.tsx';
 import { useArrangement } from '../../common/use-arrangement.ts';
 import { useAsync } from '../../common/use-async.ts';
-import { useCommands } from '../../common/use-commands.ts';
+import { useViewKeys } from '../../common/use-view-keys.ts';
 import { LinkedText } from '../../run/caption/LinkedText.tsx';
 import { Events, Recap } from './Account.tsx';
 import { Feedback, Options, ServerKnowledge } from './Decision.tsx';
@@ -74,11 +74,13 @@ export const RolePlayPage = ({ leave, mode, note, player, stage, wayOut }: RoleP
   const maxEvents = arrangement === 'wide' ? MAX_EVENTS[mode] : MAX_EVENTS.small;
   const title = `Be a server: ${player.title}`;
   const step = (direction: Direction) => () => player.step(direction) || viewExit()?.(direction);
-  useCommands({
-    next: step('next'),
-    back: step('back'),
-    end: player.skip,
-    option: player.chooseAt,
+  useViewKeys({
+    handlers: {
+      next: step('next'),
+      back: step('back'),
+      end: player.skip,
+      option: player.chooseAt,
+    },
   });
   usePreparation(player, state);
   useEffect(() => {

@@ -2,6 +2,7 @@ import { CornerDownRight, GitBranch } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { branchOf, inTreeOrder } from '../../../session/branches/branches.ts';
 import { twinBranchOf } from '../../../session/branches/twin-branch.ts';
+import { historyCommands } from '../../../session/commands/history.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { Button, tipAttributes } from '../../../ui/Button.tsx';
 import styles from './BranchBar.module.css';
@@ -52,7 +53,7 @@ const BranchBar = () => {
       <Button
         className={styles['open'] ?? ''}
         tip="All branches: rename, compare, delete"
-        shortcut="B"
+        shortcut={historyCommands.showBranches}
         aria-haspopup="dialog"
         aria-label={`Branches: ${current?.branch.name ?? ''}, one of ${placed.length}`}
         onClick={() => session.openDialog('branches')}

@@ -2,7 +2,9 @@ import { Columns2, Pencil, Trash2 } from 'lucide-react';
 import { type FormEvent, useCallback, useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { branchOf, inTreeOrder, type PlacedBranch } from '../../../session/branches/branches.ts';
-import { keyNameOf } from '../../../session/page/keys.ts';
+import { readCommandContext } from '../../../session/commands/find-command.ts';
+import { historyCommands } from '../../../session/commands/history.ts';
+import { keyNameOf } from '../../../session/keyboard/key-name.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
@@ -18,10 +20,10 @@ const DEEPEST_STEP = 5;
 
 const onUndoKey = (event: KeyboardEvent): void => {
   if (event.target instanceof HTMLInputElement) return;
-  const name = keyNameOf(event);
-  if (name === 'Ctrl+Z') session.undo();
-  else if (name === 'Ctrl+Shift+Z') session.redo();
-  else return;
+  const key = keyNameOf(event, readCommandContext());
+  const command = [historyCommands.undo, historyCommands.redo].find(({ keys }) => keys[0] === key);
+  if (command === undefined) return;
+  command.run(session);
   event.preventDefault();
 };
 
@@ -108,12 +110,18 @@ const BranchesPopover = () => {
         <Button look="accent" onClick={session.forkHere}>
           Fork here
         </Button>
-        <Button ref={undoButton} shortcut="Ctrl+Z" tip="Undo" disabled={!canUndo} onClick={undo}>
+        <Button
+          ref={undoButton}
+          shortcut={historyCommands.undo}
+          tip="Undo"
+          disabled={!canUndo}
+          onClick={undo}
+        >
           Undo
         </Button>
         <Button
           ref={redoButton}
-          shortcut="Ctrl+Shift+Z"
+          shortcut={historyCommands.redo}
           tip="Redo"
           disabled={!canRedo}
           onClick={redo}

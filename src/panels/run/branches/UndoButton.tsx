@@ -1,4 +1,5 @@
 import { useRef } from 'react';
+import { historyCommands } from '../../../session/commands/history.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './UndoButton.module.css';
@@ -22,7 +23,7 @@ export const UndoButton = () => {
         <Button
           {...common}
           tip="Repeat the action that you took back"
-          shortcut="Ctrl+Shift+Z"
+          shortcut={historyCommands.redo}
           aria-disabled={false}
           onClick={redo}
         >
@@ -33,7 +34,7 @@ export const UndoButton = () => {
         {...common}
         ref={undoButton}
         tip="Take back your last action"
-        shortcut="Ctrl+Z"
+        shortcut={historyCommands.undo}
         aria-disabled={!canUndo}
         onClick={session.undo}
       >

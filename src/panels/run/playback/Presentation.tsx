@@ -1,9 +1,11 @@
 import { useLayoutEffect, useState, useSyncExternalStore } from 'react';
 import { createPortal } from 'react-dom';
+import { presentCommands } from '../../../session/commands/present.ts';
 import { enterFullScreen } from '../../../session/page/full-screen.ts';
 import { pageLayout, usePageLayout } from '../../../session/page/layout.ts';
 import { startPresentation } from '../../../session/page/presentation.ts';
 import { standalone } from '../../../standalone/page.ts';
+import { CANCEL } from '../../../text/standard-shortcuts.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy-component.tsx';
 import styles from './Presentation.module.css';
@@ -39,7 +41,7 @@ export const PresentButtons = () => {
         <Button
           aria-pressed={isFull}
           tip="Hide the browser around the presentation"
-          shortcut="F5"
+          shortcut={presentCommands.fullScreen}
           onClick={isFull ? () => void document.exitFullscreen() : enterFullScreen}
         >
           Full screen
@@ -48,7 +50,7 @@ export const PresentButtons = () => {
       <Button
         aria-label="Exit presentation"
         tip="Exit presentation"
-        shortcut="Esc"
+        shortcut={CANCEL}
         onClick={() => pageLayout.present(false)}
       >
         Exit

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { speedCommands } from '../../../session/commands/speed.ts';
 import { SPEED_SCALE, scaleOfSpeed, speedOfScale } from '../../../session/playback/player.ts';
 import { session, useSession } from '../../../session/store.ts';
 import { speedText } from '../../../session/text/format.ts';
@@ -46,7 +47,7 @@ const Speed = () => {
             ? 'Speed is constant. Press to fast-forward through idle periods'
             : 'Idle periods are fast-forwarded. Press for constant speed'
         }
-        shortcut="J"
+        shortcut={speedCommands.toggleConstant}
         onClick={() => session.setConstantSpeed(!hasConstantSpeed)}
       >
         {hasConstantSpeed ? 'constant' : 'slow near key events'}

@@ -8,6 +8,7 @@ import {
   letTimeRun,
   listCrashDrops,
 } from '../../../session/by-hand/commands.ts';
+import { networkCommands } from '../../../session/commands/network.ts';
 import { listMessageChoices } from '../../../session/messages/message-choices.ts';
 import { type Session, useOwnSession, useSession } from '../../../session/store.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -51,7 +52,7 @@ export const ByHandLine = () => {
       <MenuButton data-unspoken disabled={count === 0} groups={() => dropMenu(own)}>
         Drop…
       </MenuButton>
-      <Button data-unspoken shortcut="Shift+H" onClick={() => letTimeRun(own)}>
+      <Button data-unspoken shortcut={networkCommands.toggleByHand} onClick={() => letTimeRun(own)}>
         Let time run
       </Button>
       {hasClients && (

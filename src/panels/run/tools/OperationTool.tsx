@@ -5,6 +5,7 @@ import { defaultRequest } from '../../../session/actions/default-request.ts';
 import { formatRequest } from '../../../session/actions/parse-request.ts';
 import { defaultServerText } from '../../../session/actions/request-routing.ts';
 import { resolveRequest, typedFor } from '../../../session/actions/typed-request.ts';
+import { requestCommands } from '../../../session/commands/requests.ts';
 import type { RequestSide } from '../../../session/network/sides.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import { type NamedOperation, operationText } from '../../../sim/clients/operation.ts';
@@ -49,7 +50,7 @@ export const OperationTool = ({ run, named, sides, hasField }: OperationToolProp
       </span>{' '}
     </>
   );
-  const shortcut = named.kind === 'get' ? 'R' : 'W';
+  const shortcut = named.kind === 'get' ? requestCommands.read : requestCommands.write;
   const route =
     asked.client === null ? `to ${node ?? defaultServerText(run, named.kind)}` : `from ${node}`;
   const asksForSide = node === null && sides.length > 1;

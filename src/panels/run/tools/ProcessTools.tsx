@@ -1,5 +1,6 @@
 import { selected } from '../../../session/actions/commands.ts';
 import { nextLocalEvent, nextSends } from '../../../session/actions/process-events.ts';
+import { requestCommands } from '../../../session/commands/requests.ts';
 import { useOwnSession, useSession } from '../../../session/store.ts';
 import type { Run } from '../../../sim/run/run.ts';
 import { Tool } from './Tool.tsx';
@@ -17,7 +18,7 @@ export const ProcessTools = ({ run }: { readonly run: Run }) => {
   return (
     <>
       <Tool
-        shortcut="W"
+        shortcut={requestCommands.write}
         tip={
           send
             ? `Send a message from ${send.node} to ${send.receivers}. Click a process to choose others`

@@ -1,16 +1,18 @@
-import { type KeyAction, type KeyGroup, keyActions } from '../../../session/page/keys.ts';
-import { setCharacterKeys, useShortcuts } from '../../../session/page/shortcuts.ts';
+import { COMMANDS_BY_HEADING } from '../../../session/commands/all-commands.ts';
+import type { LabelledShortcut } from '../../../session/commands/command.ts';
+import { editorShortcuts } from '../../../session/commands/editor.ts';
+import { setCharacterKeys, useShortcuts } from '../../../session/keyboard/character-keys.ts';
 import { session } from '../../../session/store.ts';
+import { formatShortcut } from '../../../text/shortcut.ts';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { Field } from '../../../ui/Field.tsx';
 import { Switch } from '../../../ui/Switch.tsx';
 import styles from './KeysDialog.module.css';
 
-/** The shortcuts by group, in table order. */
-const groups: ReadonlyMap<KeyGroup, readonly KeyAction[]> = keyActions.reduce(
-  (sofar, action) => sofar.set(action.group, [...(sofar.get(action.group) ?? []), action]),
-  new Map<KeyGroup, readonly KeyAction[]>(),
-);
+const SHORTCUTS_BY_HEADING: Readonly<Record<string, readonly LabelledShortcut[]>> = {
+  ...COMMANDS_BY_HEADING,
+  'Code editor': Object.values(editorShortcuts),
+};
 
 const CharacterKeysSwitch = () => {
   const isOn = useShortcuts((state) => state.hasCharacterKeys);
@@ -33,16 +35,16 @@ const KeysDialog = () => (
   <Dialog title="Keyboard shortcuts" onClose={session.closeDialog}>
     <CharacterKeysSwitch />
     <div className={styles['groups']}>
-      {[...groups].map(([group, actions]) => (
-        <section key={group} className={styles['group']}>
-          <h3 className={styles['heading']}>{group}</h3>
+      {Object.entries(SHORTCUTS_BY_HEADING).map(([heading, shortcuts]) => (
+        <section key={heading} className={styles['group']}>
+          <h3 className={styles['heading']}>{heading}</h3>
           <dl>
-            {actions.map(({ key, label }) => (
-              <div key={key} className={styles['line']}>
-                <dt>{label}</dt>
+            {shortcuts.map((shortcut) => (
+              <div key={shortcut.label} className={styles['line']}>
+                <dt>{shortcut.label}</dt>
                 <dd>
                   <kbd translate="no" className={styles['key']}>
-                    {key}
+                    {formatShortcut(shortcut)}
                   </kbd>
                 </dd>
               </div>

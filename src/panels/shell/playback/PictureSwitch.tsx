@@ -1,3 +1,4 @@
+import { sideViewCommands } from '../../../session/commands/side-view.ts';
 import { PICTURES, type Pictures } from '../../../session/page/layout.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './PlayerBar.module.css';
@@ -17,7 +18,7 @@ export const PictureSwitch = ({ labels, onChange, shown }: PictureSwitchProps) =
         look="bare"
         aria-pressed={each === shown}
         tip={`Show the ${labels.stage.toLowerCase()}, the ${labels.side.toLowerCase()} or both`}
-        shortcut="A"
+        shortcut={sideViewCommands.cycle}
         onClick={() => onChange(each)}
       >
         {labels[each]}

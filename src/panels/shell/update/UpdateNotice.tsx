@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import { type StoreApi, useStore } from 'zustand';
+import { formatShortcut } from '../../../text/shortcut.ts';
+import { CANCEL } from '../../../text/standard-shortcuts.ts';
 import { Button } from '../../../ui/Button.tsx';
 import type { Stall } from './stalls.ts';
 import styles from './UpdateNotice.module.css';
@@ -32,7 +34,9 @@ export const UpdateNotice = ({ stalls, updates }: UpdateNoticeProps) => {
   if (stall !== null)
     return (
       <Note text="Still loading. Your connection may be slow.">
-        <Button onClick={stall.giveUp}>{stall.leadsBack ? 'Go back (Esc)' : 'Close (Esc)'}</Button>
+        <Button
+          onClick={stall.giveUp}
+        >{`${stall.leadsBack ? 'Go back' : 'Close'} (${formatShortcut(CANCEL)})`}</Button>
       </Note>
     );
   if (status === null) return null;

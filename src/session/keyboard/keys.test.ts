@@ -1,8 +1,9 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { raft } from '../../protocols/raft/index.ts';
+import { findCommand, readCommandContext, runCommand } from '../commands/find-command.ts';
+import { usePageLayout } from '../page/layout.ts';
 import { session } from '../store.ts';
-import { actionOfKey, keyActions, keyNameOf, type PressedKey } from './keys.ts';
-import { usePageLayout } from './layout.ts';
+import { keyNameOf, type PressedKey } from './key-name.ts';
 
 const pressed = (key: string, more: Partial<PressedKey> = {}): PressedKey => ({
   key,
@@ -14,9 +15,13 @@ const pressed = (key: string, more: Partial<PressedKey> = {}): PressedKey => ({
   ...more,
 });
 
-const press = (key: string): void => {
-  const event = pressed(key);
-  actionOfKey(event)?.run(keyNameOf(event) ?? '');
+const nameOf = (event: PressedKey) => keyNameOf(event, readCommandContext());
+
+const commandOf = (event: PressedKey) => findCommand(nameOf(event) ?? '', readCommandContext());
+
+const press = (key: string, more: Partial<PressedKey> = {}): void => {
+  const event = pressed(key, more);
+  runCommand(commandOf(event)!, nameOf(event)!, readCommandContext());
 };
 
 const state = () => session.store.getState();
@@ -30,28 +35,21 @@ beforeEach(() => {
   );
 });
 
-describe('the shortcut table', () => {
-  it('gives every key one meaning at a desk, and one on a remote', () => {
-    const names = keyActions.flatMap(({ group, names }) =>
-      names.map((name) => `${name} ${group === 'Presenting'}`),
-    );
-    expect(new Set(names).size).toBe(names.length);
-  });
-
+describe('the name of a key', () => {
   it('leaves keys with a modifier to the browser', () => {
-    expect(actionOfKey(pressed('r', { ctrlKey: true }))).toBeNull();
-    expect(actionOfKey(pressed('l', { metaKey: true }))).toBeNull();
+    expect(nameOf(pressed('r', { ctrlKey: true }))).toBeNull();
+    expect(nameOf(pressed('l', { metaKey: true }))).toBeNull();
   });
 
   it('recognises a key with and without Caps Lock', () => {
-    expect(actionOfKey(pressed('K'))).toBe(actionOfKey(pressed('k')));
+    expect([nameOf(pressed('K')), nameOf(pressed('k'))]).toEqual(['K', 'K']);
   });
 
   it('recognises the key-event shortcuts whatever character Shift produces', () => {
-    const next = actionOfKey(pressed('>', { shiftKey: true, code: 'Period' }));
-    expect(next?.key).toBe('Shift+.');
-    expect(actionOfKey(pressed(':', { shiftKey: true, code: 'Period' }))).toBe(next);
-    expect(actionOfKey(pressed('.', { code: 'Period' }))?.key).toBe('.');
+    const next = commandOf(pressed('>', { shiftKey: true, code: 'Period' }));
+    expect(next?.keys).toEqual(['Shift+.']);
+    expect(commandOf(pressed(':', { shiftKey: true, code: 'Period' }))).toBe(next);
+    expect(commandOf(pressed('.', { code: 'Period' }))?.keys).toEqual(['.']);
   });
 });
 
@@ -129,7 +127,7 @@ describe('by keyboard alone', () => {
 
   it('Shift opens the form for a custom write', () => {
     press('3');
-    actionOfKey(pressed('W', { shiftKey: true }))?.run('Shift+W');
+    press('W', { shiftKey: true });
     expect(state().draft).toEqual({ kind: 'write', asked: { client: null, server: 'n3' } });
     press('Escape');
     expect(state().draft).toBeNull();
@@ -149,9 +147,9 @@ describe('by keyboard alone', () => {
     press('z');
     const { scale, x } = state().camera;
     expect(scale).toBeGreaterThan(1);
-    actionOfKey(pressed('ArrowRight', { shiftKey: true }))?.run('Shift+ArrowRight');
+    press('ArrowRight', { shiftKey: true });
     expect(state().camera.x).toBeGreaterThan(x);
-    expect(actionOfKey(pressed('Z', { shiftKey: true }))?.label).toBe('Zoom out');
+    expect(commandOf(pressed('Z', { shiftKey: true }))?.label).toBe('Zoom out');
     press('0');
     expect(state().camera.scale).toBe(1);
   });
@@ -170,13 +168,13 @@ it.each([
   ['Russian', 'Ц', { code: 'KeyW', shiftKey: true }, 'Shift+W'],
   ['Russian', 'ю', { code: 'Period' }, '.'],
   ['Greek', 'Ζ', { code: 'KeyZ', metaKey: true, shiftKey: true }, 'Ctrl+Shift+Z'],
-  ['Arabic', 'لا', { code: 'KeyB' }, 'b'],
-  ['Hindi', 'ै', { code: 'KeyW' }, 'w'],
-  ['Hebrew', "'", { code: 'KeyW' }, 'w'],
+  ['Arabic', 'لا', { code: 'KeyB' }, 'B'],
+  ['Hindi', 'ै', { code: 'KeyW' }, 'W'],
+  ['Hebrew', "'", { code: 'KeyW' }, 'W'],
   ['French', 'z', { code: 'KeyW', ctrlKey: true }, 'Ctrl+Z'],
   ['French', '.', { code: 'Comma', shiftKey: true }, '.'],
   ['German', 'y', { code: 'KeyZ', ctrlKey: true }, null],
-])('reads the %s key %s', (_, key, more, name) => expect(keyNameOf(pressed(key, more))).toBe(name));
+])('reads the %s key %s', (_, key, more, name) => expect(nameOf(pressed(key, more))).toBe(name));
 
 it.each([
   [':', 'Period'],
@@ -186,5 +184,5 @@ it.each([
 ])('blanks the screen when a remote’s key arrives as %s', (key, code) => {
   onTestFinished(() => usePageLayout.setState({ isPresenting: false }));
   usePageLayout.setState({ isPresenting: true });
-  expect(actionOfKey(pressed(key, { code }))?.label).toBe('Blank the screen');
+  expect(commandOf(pressed(key, { code }))?.label).toBe('Blank the screen');
 });

@@ -1,17 +1,14 @@
-import { healAll, restartLastCrashed, toggleCrash } from '../actions/commands.ts';
-import { readNow, writeNow } from '../actions/instant-requests.ts';
-import type { Commands, Direction } from '../page/controls.ts';
+import type { Direction, ViewHandlers } from '../page/controls.ts';
 import { prefersReducedMotion } from '../page/reduced-motion.ts';
 import { viewExit } from '../page/step-key.ts';
-import type { Session } from '../store.ts';
 import type { ComparisonPlayer } from './player.ts';
 
-/** Returns a player's commands. `beyond` says where Next leads after the last step, and Back before the first. */
-export const commandsOf = (
+/** Returns a player's handlers for the page's keys. `beyond` says where Next leads after the last step, and Back before the first. */
+export const handlersOf = (
   player: ComparisonPlayer,
-  beyond: Pick<Commands, Direction>,
+  beyond: Pick<ViewHandlers, Direction>,
   firstIndex = 0,
-): Commands => {
+): ViewHandlers => {
   const lastIndex = player.steps.length - 1;
   const stepping = (direction: Direction, edge: number, move: () => void) => (): void => {
     const { index, isMoving } = player.store.getState();
@@ -27,12 +24,3 @@ export const commandsOf = (
     end: () => player.jumpTo(Math.max(player.restIndex, player.store.getState().reachedIndex)),
   };
 };
-
-/** Returns the toolbar's shortcuts for a session other than the page's. */
-export const toolCommandsOf = (own: Session): Commands => ({
-  write: () => writeNow(undefined, own),
-  read: () => readNow(undefined, own),
-  crash: () => toggleCrash(own),
-  restart: () => restartLastCrashed(own),
-  heal: () => healAll(own),
-});

@@ -14,6 +14,6 @@ export const setCharacterKeys = (hasCharacterKeys: boolean): void => {
   writeStored(STORAGE_KEY, hasCharacterKeys ? 'on' : 'off');
 };
 
-/** Returns whether a key, by its name in the shortcut table, types a character and such keys are switched off. */
-export const isSwitchedOff = (name: string): boolean =>
-  !useShortcuts.getState().hasCharacterKeys && /^(Shift\+)?.$/.test(name);
+/** Returns whether a key, such as `Shift+K`, types a character and such keys are switched off. */
+export const isSwitchedOff = (key: string): boolean =>
+  !useShortcuts.getState().hasCharacterKeys && /^(Shift\+)?(.|Space)$/.test(key);

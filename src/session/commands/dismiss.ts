@@ -1,0 +1,33 @@
+import { CANCEL } from '../../text/standard-shortcuts.ts';
+import { closeDial } from '../network/open-dial.ts';
+import { pageLayout, usePageLayout } from '../page/layout.ts';
+import { session } from '../store.ts';
+import { showsInspector } from '../view/use-inspector.ts';
+import type { Commands } from './command.ts';
+import { isRunOrViewShown } from './conditions.ts';
+
+/** Closes or cancels the innermost thing that is open, or else clears the selection. */
+const dismiss = (): void => {
+  const { isPresenting, occupant } = usePageLayout.getState();
+  const state = session.store.getState();
+  const { actionError, dial, draft, held, pendingSeek, selection, slicing } = state;
+  if (draft !== null) session.closeDraft();
+  else if (pendingSeek !== null) session.stay();
+  else if (slicing) session.setSlicing(false);
+  else if (held !== null) held.putBack();
+  else if (actionError !== null) session.dismissError();
+  else if (occupant === 'setup' && !showsInspector(state)) pageLayout.closeSetup();
+  else if (dial !== null && selection === null) closeDial();
+  else if (isPresenting && !showsInspector(state)) pageLayout.present(false);
+  else session.select(null);
+};
+
+/** The Escape key. */
+export const dismissCommands = {
+  dismiss: {
+    label: 'Clear the selection, close a panel or exit Present',
+    keys: CANCEL.keys,
+    isEnabled: (context) => isRunOrViewShown(context) || context.isInLecture,
+    run: dismiss,
+  },
+} satisfies Commands;

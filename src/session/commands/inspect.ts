@@ -1,0 +1,27 @@
+import { toggleWholeRun } from '../page/column.ts';
+import { session } from '../store.ts';
+import type { Commands } from './command.ts';
+
+const toggleInspector = (): void => {
+  const { inspectorPlace, isInspecting, selection } = session.store.getState();
+  if (selection === null) toggleWholeRun('events');
+  else if (inspectorPlace === null)
+    session.announce('You can look inside once the question is answered.');
+  else if (isInspecting) session.closeInspector();
+  else session.inspect(selection);
+};
+
+/** Opening the panels that show a run's details. */
+export const inspectCommands = {
+  toggleInspector: {
+    label: 'Look inside the selection, or list the events if there is none',
+    keys: ['\\'],
+    run: toggleInspector,
+  },
+  toggleScript: { label: 'Edit the script', keys: ['Y'], run: () => toggleWholeRun('script') },
+  showProperties: {
+    label: 'Show all properties',
+    keys: ['V'],
+    run: () => session.openDialog('verdicts'),
+  },
+} satisfies Commands;

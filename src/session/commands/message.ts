@@ -1,0 +1,46 @@
+import type { MessageId } from '../../sim/data/identifiers.ts';
+import { milliseconds } from '../../sim/data/time.ts';
+import type { Intervention } from '../../sim/scenario/intervention.ts';
+import { formatShortcut } from '../../text/shortcut.ts';
+import { session } from '../store.ts';
+import type { Commands } from './command.ts';
+import { selectionCommands } from './selection.ts';
+
+const DELAY_MILLIS = 50;
+
+/** Returns an effect on the selected message. Without one, it says "Select a message first to `verb` it". */
+const onSelectedMessage =
+  (verb: string, choose: (message: MessageId) => Intervention) => (): void => {
+    const { selection } = session.store.getState();
+    const key = formatShortcut(selectionCommands.selectNextMessage);
+    if (selection?.kind === 'message') session.intervene(choose(selection.id));
+    else session.announce(`Select a message first (${key}) to ${verb} it.`);
+  };
+
+/** The faults that need a selected message. */
+export const messageCommands = {
+  drop: {
+    label: 'Drop the selected message',
+    keys: ['X'],
+    run: onSelectedMessage('drop', (message) => ({ kind: 'drop', message })),
+  },
+  duplicate: {
+    label: 'Duplicate the selected message',
+    keys: ['D'],
+    run: onSelectedMessage('duplicate', (message) => ({ kind: 'duplicate', message })),
+  },
+  delay: {
+    label: `Delay the selected message by ${DELAY_MILLIS} ms`,
+    keys: ['E'],
+    run: onSelectedMessage('delay', (message) => ({
+      kind: 'delay',
+      message,
+      byMicros: milliseconds(DELAY_MILLIS),
+    })),
+  },
+  deliver: {
+    label: 'Deliver the selected message now',
+    keys: ['N'],
+    run: onSelectedMessage('deliver', (message) => ({ kind: 'deliverNow', message })),
+  },
+} satisfies Commands;

@@ -1,0 +1,47 @@
+import type { NodeId } from '../../sim/data/identifiers.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { formatShortcut } from '../../text/shortcut.ts';
+import { pauseOrResume } from '../actions/node-actions.ts';
+import { isIsolated, isolate } from '../network/isolate.ts';
+import { session } from '../store.ts';
+import type { Commands } from './command.ts';
+import { selectionCommands } from './selection.ts';
+
+/** Returns an effect on the selected node. Without one, it says "Select a node first to `purpose`". */
+const onSelectedNode = (purpose: string, act: (run: Run, node: NodeId) => void) => (): void => {
+  const { selection } = session.store.getState();
+  const keys = formatShortcut(selectionCommands.chooseByNumber).replace('…', 'to');
+  if (selection?.kind === 'node') act(session.playback.theRun(), selection.id);
+  else session.announce(`Select a node first (${keys}) to ${purpose}.`);
+};
+
+/** The faults that need a selected node. */
+export const nodeCommands = {
+  togglePause: {
+    label: 'Pause or resume the selected node',
+    keys: ['Shift+P'],
+    run: onSelectedNode('pause or resume it', ({ world }, node) => {
+      const intervention = pauseOrResume(world, node);
+      if (intervention === null) session.announce(`${node} cannot do that now.`);
+      else session.intervene(intervention);
+    }),
+  },
+  isolate: {
+    label: 'Isolate the selected node from the other servers',
+    keys: ['I'],
+    run: onSelectedNode('isolate it', ({ world }, node) => {
+      if (isIsolated(world, node)) session.announce(`${node} is already isolated.`);
+      else isolate(node, session);
+    }),
+  },
+  fireTimer: {
+    label: 'Fire the selected node’s timer now',
+    keys: ['F'],
+    run: onSelectedNode('fire its timer', ({ protocol: { ringTimer }, world }, node) => {
+      const isRunning = world.node(node).timers.some(({ name }) => name === ringTimer);
+      if (ringTimer === null || !isRunning)
+        session.announce(`${node} has no such timer running now.`);
+      else session.intervene({ kind: 'fireTimer', node, timer: ringTimer });
+    }),
+  },
+} satisfies Commands;

@@ -1,0 +1,34 @@
+import { toggleBlank } from '../page/controls.ts';
+import { step } from '../page/step-key.ts';
+import type { CommandContext, Commands } from './command.ts';
+import { hasRemote, hasSteps } from './conditions.ts';
+
+/** Outside a presentation or an embed, Page Down and Page Up scroll as usual. */
+const takesPageKeys = (context: CommandContext): boolean =>
+  (hasRemote(context) || context.isEmbedded) && hasSteps(context);
+
+/** The buttons of a presenter's remote. */
+export const remoteCommands = {
+  next: {
+    label: 'Next, on a remote',
+    keys: ['PageDown'],
+    isOnRemote: true,
+    isEnabled: takesPageKeys,
+    run: () => step('next'),
+  },
+  back: {
+    label: 'Back, on a remote',
+    keys: ['PageUp'],
+    isOnRemote: true,
+    isEnabled: takesPageKeys,
+    run: () => step('back'),
+  },
+  blank: {
+    label: 'Blank the screen',
+    keys: ['.', 'B'],
+    keysLabel: '. or B',
+    isOnRemote: true,
+    isEnabled: (context) => hasRemote(context) && hasSteps(context),
+    run: toggleBlank,
+  },
+} satisfies Commands;

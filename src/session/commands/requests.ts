@@ -1,0 +1,39 @@
+import { nextRead, nextWrite } from '../../narration/cluster.ts';
+import { draftOperation } from '../actions/commands.ts';
+import { readNow, writeNow } from '../actions/instant-requests.ts';
+import type { CommandContext, Commands } from './command.ts';
+import { isClusterShown } from './conditions.ts';
+
+/** A challenge has `limits`: the user picks its requests from a list. */
+const takesAnyRequest = (context: CommandContext): boolean =>
+  isClusterShown(context) && !context.view?.cluster?.limits;
+
+/** Sending a client's request. */
+export const requestCommands = {
+  write: {
+    label: 'Write the next value to the selected node or the leader',
+    keys: ['W'],
+    isEnabled: takesAnyRequest,
+    run: (cluster) => writeNow(undefined, cluster),
+  },
+  customWrite: {
+    label: 'Write with a chosen client, key and value',
+    shortLabel: 'Custom operation…',
+    keys: ['Shift+W'],
+    isOffered: (cluster) => nextWrite(cluster.playback.theRun()) !== null,
+    run: (cluster) => draftOperation('write', cluster),
+  },
+  read: {
+    label: 'Read from the selected node or the leader',
+    keys: ['R'],
+    isEnabled: takesAnyRequest,
+    run: (cluster) => readNow(undefined, cluster),
+  },
+  customRead: {
+    label: 'Read with a chosen client and key',
+    shortLabel: 'Custom read…',
+    keys: ['Shift+R'],
+    isOffered: (cluster) => nextRead(cluster.playback.theRun()) !== null,
+    run: (cluster) => draftOperation('read', cluster),
+  },
+} satisfies Commands;

@@ -1,0 +1,61 @@
+import { messageIdOf } from '../../sim/run/record.ts';
+import type { Run } from '../../sim/run/run.ts';
+import { openCard } from '../messages/open-card.ts';
+import { type Selection, session } from '../store.ts';
+import { story } from '../story/story.ts';
+import type { Commands } from './command.ts';
+
+/** Answers the open question with a number, or else selects the server that has it. */
+const chooseByNumber = (number: number): void => {
+  if (story.answerShown(number - 1)) return;
+  const { protocol, world } = session.playback.theRun();
+  const id = world.nodeIds.filter((node) => world.node(node).kind === 'server')[number - 1];
+  if (id === undefined) {
+    session.announce(`There is no node number ${number}.`);
+    return;
+  }
+  session.select({ kind: 'node', id });
+  const { state, status } = world.node(id);
+  session.say(`${id} selected: ${status === 'up' ? protocol.describeNode(state).belief : status}.`);
+};
+
+/** Returns the message after the selected one, restricted to the selected node if there is one. */
+const findNextMessage = (run: Run, selection: Selection | null): string | null => {
+  const node = selection?.kind === 'node' ? selection.id : null;
+  const ids = run.world
+    .messages()
+    .filter(({ from, to }) => node === null || from === node || to === node)
+    .map(messageIdOf);
+  const index = selection?.kind === 'message' ? ids.indexOf(selection.id) : -1;
+  return ids[(index + 1) % ids.length] ?? null;
+};
+
+const selectNextMessage = (): void => {
+  const run = session.playback.theRun();
+  const id = findNextMessage(run, session.store.getState().selection);
+  const message = id === null ? null : run.world.message(id);
+  if (id === null || message === null) {
+    session.announce('No message is in flight.');
+    return;
+  }
+  openCard(session, id);
+  const { label } = run.protocol.describeMessage(message.message);
+  session.say(`Message from ${message.from} to ${message.to} selected: ${label}.`);
+};
+
+/** Selecting a server or a message. */
+export const selectionCommands = {
+  chooseByNumber: {
+    label:
+      'Select a server by its number, or answer the question of a role play or story (which also takes its letters)',
+    keys: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
+    keysLabel: '1 … 9',
+    run: (_cluster, key) => chooseByNumber(Number(key)),
+    inView: ({ option }, key) => option && (() => option(Number(key) - 1)),
+  },
+  selectNextMessage: {
+    label: 'Select the next message in flight (of the selected node)',
+    keys: ['M'],
+    run: selectNextMessage,
+  },
+} satisfies Commands;

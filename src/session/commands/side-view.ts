@@ -1,0 +1,27 @@
+import { PICTURES, pageLayout, usePageLayout } from '../page/layout.ts';
+import { toggleLogs } from '../page/side-view.ts';
+import { session } from '../store.ts';
+import type { Commands } from './command.ts';
+
+const showNextArrangement = (): void => {
+  const { pairPictures, pictures } = usePageLayout.getState();
+  const [shown, show] = session.store.getState().companion
+    ? [pairPictures, pageLayout.showPairPictures]
+    : [pictures, pageLayout.showPictures];
+  show(PICTURES[PICTURES.indexOf(shown) + 1] ?? 'both');
+};
+
+/** The view beside the stage. */
+export const sideViewCommands = {
+  cycle: {
+    label: 'Show the cluster alone, the side view alone, or both',
+    keys: ['A'],
+    run: showNextArrangement,
+  },
+  toggleLogs: {
+    label: 'Show the servers’ logs side by side',
+    shortLabel: 'Show all logs and stored data',
+    keys: ['G'],
+    run: toggleLogs,
+  },
+} satisfies Commands;

@@ -1,0 +1,36 @@
+import type { Shortcut } from '../../text/shortcut.ts';
+import { session } from '../store.ts';
+import type { Commands } from './command.ts';
+
+/** Three presses change the speed tenfold. */
+const SPEED_FACTOR = 10 ** (1 / 3);
+
+const multiplySpeed = (factor: number): void =>
+  session.setSpeed(session.store.getState().speed * factor);
+
+/** The speed of Play. */
+export const speedCommands = {
+  faster: {
+    label: 'Play faster',
+    keys: ['+', '='],
+    repeats: true,
+    run: () => multiplySpeed(SPEED_FACTOR),
+  },
+  slower: {
+    label: 'Play slower',
+    keys: ['-'],
+    repeats: true,
+    run: () => multiplySpeed(1 / SPEED_FACTOR),
+  },
+  toggleConstant: {
+    label: 'Switch between constant speed and slowing near key events',
+    keys: ['J'],
+    run: () => session.setConstantSpeed(!session.store.getState().hasConstantSpeed),
+  },
+} satisfies Commands;
+
+/** Both keys that change the speed, for the one button that does. */
+export const SPEED_SHORTCUT: Shortcut = {
+  keys: [speedCommands.faster.keys[0], speedCommands.slower.keys[0]],
+  keysLabel: '+ −',
+};

@@ -1,0 +1,46 @@
+import type { Command, CommandContext } from '../commands/command.ts';
+import { always } from '../commands/conditions.ts';
+
+const BUTTONS = 'button, a, summary, [role="button"], [role="switch"], [role="tab"]';
+
+/** Whether an open dialog keeps a key. Only a dialog that is a view, such as a comparison, passes any on. */
+const isKeptByDialog = (
+  target: Element,
+  key: string,
+  command: Command | undefined,
+  { view }: CommandContext,
+): boolean =>
+  !view?.isDialog ||
+  key === 'Escape' ||
+  // Most commands that work on every page open another dialog.
+  command?.isEnabled === always ||
+  (!command?.isOnRemote && target.closest('input, [role="tab"]') !== null);
+
+/** Whether the focused element needs a key itself, so that the key's command must not run. */
+export const isKeptByFocus = (
+  target: EventTarget | null,
+  key: string,
+  command: Command | undefined,
+  context: CommandContext,
+): boolean => {
+  if (!(target instanceof Element)) return false;
+  if (target.closest('[role="menu"], [role="listbox"]') !== null) return true;
+  const isOnRemote = command?.isOnRemote === true;
+  const isRemoteStep = isOnRemote && key.startsWith('Page');
+  // A remote can blank or fill the screen over any dialog.
+  const isInDialog = target.closest('[role="dialog"]') !== null && (isRemoteStep || !isOnRemote);
+  if (isInDialog && isKeptByDialog(target, key, command, context)) return true;
+  const field = target.closest('input, textarea, select, [contenteditable="true"]');
+  if (field !== null) {
+    // An exercise in a lecture may have taken the focus.
+    if (isRemoteStep && context.isInLecture) return false;
+    const isRange = field instanceof HTMLInputElement && field.type === 'range';
+    return !isRange || key === 'Home' || key === 'End';
+  }
+  // A clicked button keeps the focus, but Space should still toggle playback.
+  return (
+    key === 'Space' &&
+    target.ownerDocument.documentElement.dataset['focusBy'] !== 'pointer' &&
+    target.closest(BUTTONS) !== null
+  );
+};

@@ -1,0 +1,43 @@
+import type { CommandContext } from '../commands/command.ts';
+import { isRunShown } from '../commands/conditions.ts';
+import { findCommand, readCommandContext, runCommand } from '../commands/find-command.ts';
+import { pageLayout, usePageLayout } from '../page/layout.ts';
+import { story } from '../story/story.ts';
+import { isSwitchedOff } from './character-keys.ts';
+import { isKeptByFocus } from './focus.ts';
+import { keyNameOf } from './key-name.ts';
+import { typePartition } from './type-partition.ts';
+
+/** Answers a story's open question if the key is an option's letter. Returns whether it did. */
+const answerByLetter = (key: string, context: CommandContext): boolean =>
+  /^[A-I]$/.test(key) &&
+  isRunShown(context) &&
+  story.answerLettered(key.charCodeAt(0) - 'A'.charCodeAt(0));
+
+/** Handles a key for the whole page. The focused control, the partition tool and an open question precede the commands. */
+export const handleKey = (event: KeyboardEvent): void => {
+  const context = readCommandContext();
+  const key = keyNameOf(event, context);
+  if (key === null || event.defaultPrevented) return;
+  const command = findCommand(key, context);
+  if (event.repeat && !command?.repeats) return;
+  if (isKeptByFocus(event.target, key, command, context)) return;
+  if (typePartition(key)) event.preventDefault();
+  else if (isSwitchedOff(key)) return;
+  else if (!command?.isOnRemote && answerByLetter(key, context)) event.preventDefault();
+  else if (command !== undefined) {
+    event.preventDefault();
+    runCommand(command, key, context);
+  }
+};
+
+/** Handles keys before the focused control can: a slider would take a remote's keys, and a dialog the arrows. */
+export const captureKey = (event: KeyboardEvent): void => {
+  const context = readCommandContext();
+  const command = findCommand(keyNameOf(event, context) ?? '', context);
+  if (event.key === 'Escape' && usePageLayout.getState().isBlack) {
+    event.preventDefault();
+    pageLayout.setBlack(false);
+  } else if (command?.isOnRemote || context.view?.isDialog) handleKey(event);
+  if (event.defaultPrevented) event.stopPropagation();
+};

@@ -1,0 +1,35 @@
+import { membersOf } from '../../narration/cluster.ts';
+import type { Run } from '../../sim/run/run.ts';
+import {
+  parseServerNumbers,
+  partitionNodes,
+  withTheirClients,
+} from '../network/create-partition.ts';
+import { session } from '../store.ts';
+
+/** Partitions the typed servers, such as "4 5", from the rest. */
+const partitionTyped = (run: Run, typed: string): void => {
+  const { servers } = membersOf(run.world);
+  const side = parseServerNumbers(typed, servers);
+  if (side.length === 0 || side.length === servers.length) {
+    session.announce('Type the numbers of the servers on one side first, such as 4 5.');
+    return;
+  }
+  session.setSlicing(false);
+  partitionNodes(withTheirClients(new Set(side), session), session);
+};
+
+/**
+ * Gives a key to the partition tool, if that is open: digits choose one side's servers, and Enter applies the
+ * partition. Returns whether the tool took the key.
+ */
+export const typePartition = (key: string): boolean => {
+  const { run, slicing, sideTyped: typed } = session.store.getState();
+  if (!slicing || run === null) return false;
+  if (/^[\d,]$/.test(key)) session.typeSide(typed + key);
+  else if (key === 'Space') session.typeSide(`${typed} `);
+  else if (key === 'Backspace') session.typeSide(typed.slice(0, -1));
+  else if (key === 'Enter') partitionTyped(run, typed);
+  else return false;
+  return true;
+};
