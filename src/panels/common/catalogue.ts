@@ -2,13 +2,8 @@ import { catalogue as builtIn } from 'virtual:catalogue';
 import type { CatalogueProtocol } from '../../protocols/catalogue-entry.ts';
 import { readCustomSite } from '../../sandbox/native/site.ts';
 
-const custom = readCustomSite()?.catalogue ?? [];
-
-/** The library's entries: this site's custom protocols, then the built-in ones that they do not replace. */
-export const catalogue = [
-  ...custom,
-  ...builtIn.filter(({ id }) => !custom.some((each) => each.id === id)),
-];
+/** The library's entries: this site's custom protocols, then the built-in ones. */
+export const catalogue = [...(readCustomSite()?.catalogue ?? []), ...builtIn];
 
 /** Whether an entry is one of Quorate's, and not the user's own. */
 export const isBuiltIn = (protocol: CatalogueProtocol): boolean => builtIn.includes(protocol);

@@ -9,7 +9,6 @@ import { defineProtocol } from '../../kit/protocol/define-protocol.ts';
 import { withStateChanges } from '../../kit/statechart/state-changes.ts';
 import { TRACED } from '../../kit/statechart/trace/traced-definition.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
-import { isBuiltIn, protocols } from '../../protocols/index.ts';
 import { idProblem } from '../../protocols/registry.ts';
 import { stampedId } from '../../protocols/stamp.ts';
 import { sum } from '../../sim/data/arithmetic.ts';
@@ -135,10 +134,8 @@ const describingErrors =
 export const connectProtocol = (exchange: Exchange, source: string): Protocol => {
   const connection = new Connection(exchange, source);
   const { node, inputEvents, mistakes, monitors = [], ...options } = readDefinition(connection);
-  const problem = idProblem(
-    options.id,
-    protocols.filter(({ id }) => isBuiltIn(id)),
-  );
+  // The stamp that the ID gets below keeps it apart from every built-in protocol.
+  const problem = idProblem(options.id, []);
   if (problem !== null)
     throw new CodeError(problem, connection.locate({ keys: ['defineProtocol', 'id'] }).location);
   const watchAt = createRemoteWatch(connection);

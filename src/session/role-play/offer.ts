@@ -1,10 +1,9 @@
 import { hasRolePlay, ROLE_PLAYS } from '../../protocols/role-plays.ts';
-import { isCustomProtocol } from '../../sandbox/native/site.ts';
 import { hasRolePlayCode } from '../../standalone/page.ts';
 
-/** Returns whether this page links to a protocol's role play. An exported file has only its own, and a user's protocol has none. */
+/** Returns whether this page links to a protocol's role play. An exported file has only its own. */
 export const offersRolePlay = (protocol: string): boolean =>
-  hasRolePlay(protocol) && hasRolePlayCode(protocol) && !isCustomProtocol(protocol);
+  hasRolePlay(protocol) && hasRolePlayCode(protocol);
 
 /** Lists the role plays that this page links to, in their order. */
 export const listRolePlays = (): readonly (typeof ROLE_PLAYS)[number][] =>

@@ -32,19 +32,17 @@ const quorate = async (...args: string[]) => {
 };
 
 describe('the code in a link', () => {
-  it('gets IDs and storage keys of its own, and replaces no protocol', async () => {
+  it.each(['chord', 'raft'])('gets an ID and storage keys apart from those of %s', async (name) => {
     const before = protocols.map(({ id }) => id);
     const [one, other] = await Promise.all(
       ['1', '2'].map((count) =>
-        loadSource(
-          machineFile({ action: `node.state.count = ${count};` }).replace('small', 'chord'),
-        ),
+        loadSource(machineFile({ action: `node.state.count = ${count};` }).replace('small', name)),
       ),
     );
-    expect(new Set([one, other, await loadProtocol('chord')].map(({ id }) => id)).size).toBe(3);
+    expect(new Set([one, other, await loadProtocol(name)].map(({ id }) => id)).size).toBe(3);
     expect(storyName(one.scenarios[0].scenario)).not.toBe(storyName(other.scenarios[0].scenario));
     expect(await loadProtocol(one.id)).toBe(one);
-    expect((await loadProtocol('chord')).builtInId).toBe('chord');
+    expect((await loadProtocol(name)).builtInId).toBe(name);
     expect(protocols.map(({ id }) => id)).toEqual(before);
   });
 

@@ -199,7 +199,7 @@ describe.each(LOADERS)('ordinary JavaScript in %s', (_, load) => {
       /node\.sned is not a function/,
       ACTION,
     ],
-    ['a built-in ID', { members: "id: 'raft'," }, /ID of a built-in protocol/, MEMBERS],
+    ['a reserved ID', { members: "id: 'help'," }, /reserved for links/, MEMBERS],
     ['a bad ID', { members: "id: 'My Protocol'," }, /not a protocol ID/, MEMBERS],
   ])('names %s and its line', async (_, parts, message, line) => {
     const file = machineFile(parts).replace(/id: 'small', (?=.*\bid: ')/s, '');

@@ -11,7 +11,7 @@ import { normalisePhrase } from './normalise.ts';
 
 const custom = indexGlossary(readCustomSite()?.catalogue ?? []);
 
-/** A custom protocol replaces a built-in one with its ID. */
+/** Returns the index that has a protocol's terms. Null stands for the general terms. */
 const indexOf = (id: string | null) =>
   id !== null && Object.hasOwn(custom.buildsOn, id) ? custom : glossaryIndex;
 
