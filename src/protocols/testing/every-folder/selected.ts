@@ -14,13 +14,12 @@ export const isRegistered = ({ id }: Protocol): boolean =>
 /** Whether a protocol has pseudocode. One that has just been copied from the template has none, and needs no witnesses yet. */
 export const isFinished = ({ algorithm }: Protocol): boolean => algorithm !== undefined;
 
-/** Returns the address of a protocol's generated file. One that was added to an earlier release keeps them beside its index. */
+/** Returns the address of a protocol's generated file. */
 export const generatedFileOf = (protocol: Protocol, name: string): URL => {
   const path = isRegistered(protocol)
     ? `../../${protocol.id}/`
     : '../../../tools/protocol-template/';
-  const folder = new URL(path, import.meta.url);
-  return new URL(existsSync(new URL('pins.json', folder)) ? name : `generated/${name}`, folder);
+  return new URL(`${path}generated/${name}`, import.meta.url);
 };
 
 /** The menus do not offer these, but released links compare them. */
