@@ -1,7 +1,8 @@
 import { lazy } from '../../kit/protocol/lazy.ts';
 import { withView } from '../../scenario/links/view.ts';
 import { seekStoppedHere } from '../playback/stopped-seek.ts';
-import { type Place, session } from '../store.ts';
+import type { RunLocation } from '../state.ts';
+import { session } from '../store.ts';
 import type { AddressBar } from './address-bar.ts';
 import { refreshFinalAddress } from './final-address.ts';
 import { isAsShared } from './link-note.ts';
@@ -22,7 +23,7 @@ const TOO_LARGE =
   'This run is too large for the address, so a reload would lose your latest changes. To keep them, save the run from the Script panel.';
 
 /** Returns the place that a reload opens. That is the goal of a long seek, and a note's moment during its replay. */
-const placeForAddress = (): Place | null => {
+const placeForAddress = (): RunLocation | null => {
   const place = session.currentPlace();
   if (place === null) return null;
   const state = session.store.getState();
@@ -47,7 +48,7 @@ export const addressOfPage = (route: Route): string | null => {
  * writes whatever the session holds by then, so no write can be late or out of order.
  */
 export const createAddressWriter = (bar: AddressBar) => {
-  let encode: ((place: Place) => string | null) | undefined;
+  let encode: ((place: RunLocation) => string | null) | undefined;
   let hasChanged = false;
   let timer = 0;
   let promptWrites = 0;
@@ -75,7 +76,8 @@ export const createAddressWriter = (bar: AddressBar) => {
 
   const isBehind = (): boolean => hasChanged || isPlaying();
 
-  const addressOf = (place: Place | null): string | null => (place && encode?.(place)) ?? null;
+  const addressOf = (place: RunLocation | null): string | null =>
+    (place && encode?.(place)) ?? null;
 
   const latest = (): string | null => {
     const { route } = session.store.getState();

@@ -7,7 +7,8 @@ import { withView } from '../../scenario/links/view.ts';
 import { pendingStopsBefore } from '../../scenario/stories/pending-stops.ts';
 import { hasBranchData, partnerOf, toSharedTree } from '../branches/branches.ts';
 import { submissionOf } from '../labs/protocol.ts';
-import { type Place, session } from '../store.ts';
+import type { RunLocation } from '../state.ts';
+import { session } from '../store.ts';
 import { shareUrl } from './public-site.ts';
 import type { Link, LinkContent } from './route.ts';
 
@@ -15,7 +16,7 @@ const linkOf = (hash: string): Link => ({ kind: 'link', hash, url: shareUrl(hash
 
 /** Encodes a location as a link. For a lab's run, that link still lacks the lab and its code. */
 export const encodePlace = (
-  { protocol, tree, view = {}, ...place }: Place,
+  { protocol, tree, view = {}, ...place }: RunLocation,
   content: LinkContent,
 ): Link => {
   // A short story link implies that all awaited actions up to its time were performed.
@@ -46,7 +47,7 @@ export const encodePlace = (
 };
 
 /** Encodes a location for the address, which holds only the current branch if the others do not fit. Null if that is too large too. */
-export const encodeAddress = (place: Place): string | null => {
+export const encodeAddress = (place: RunLocation): string | null => {
   const whole = encodePlace(place, 'all');
   const link = whole.kind === 'problem' ? encodePlace(place, 'branch') : whole;
   return link.kind === 'link' ? link.hash : null;
