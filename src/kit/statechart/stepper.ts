@@ -1,3 +1,4 @@
+import { mapValues } from 'es-toolkit/object';
 import {
   type AnyActorScope,
   type AnyEventObject,
@@ -7,7 +8,6 @@ import {
   createMachine,
   type StateValue,
 } from 'xstate';
-import { mapValues } from '../../sim/data/map-values.ts';
 import { InvariantError } from '../../sim/scenario/errors.ts';
 import type { AnyState, NodeContext, NodeTypes } from '../node/types.ts';
 import { actionExecutor, type Context, schedule, takeDelayedEvent } from './actions.ts';

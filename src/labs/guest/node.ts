@@ -1,3 +1,4 @@
+import { mapValues } from 'es-toolkit/object';
 import type { AnyState, NodeBehaviour, NodeContext, NodeTypes } from '../../kit/node/types.ts';
 import { isSameList } from '../../kit/node/values.ts';
 import { CodeError } from '../../sandbox/errors.ts';
@@ -85,12 +86,6 @@ const handlersOf = (program: Program) => {
     };
   };
 };
-
-const mapValues = <Value, Result>(
-  record: Readonly<Record<string, Value>>,
-  convert: (value: Value, name: string) => Result,
-): Record<string, Result> =>
-  Object.fromEntries(Object.entries(record).map(([name, value]) => [name, convert(value, name)]));
 
 /**
  * Returns the servers that a program defines with `export default defineProtocol`, to be spread into a

@@ -1,16 +1,12 @@
+import { mapValues } from 'es-toolkit/object';
 import { Note } from '../../kit/node/note.ts';
-import type { Conclusion, Phases } from '../../sim/protocol/phases.ts';
+import type { Conclusion, Phase, Phases } from '../../sim/protocol/phases.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Replaces each letter and digit by two others. Different texts stay different, but no word, name or length survives. */
 const garble = (text: string): string =>
   text.replace(/[a-z\d]/gi, (each) => `q${String.fromCharCode(0x400 + each.charCodeAt(0))}`);
-
-const mapValues = <Value>(
-  record: Readonly<Record<string, Value>> | undefined,
-  map: (value: Value) => Value,
-) => Object.fromEntries(Object.entries(record ?? {}).map(([key, value]) => [key, map(value)]));
 
 const DISPLAYED =
   /^(?:title|shortTitle|subtitle|brief|summary|label|longLabel|text|claim|explanation|role|belief|noun|question|answer|scene|prompt|epochWord|contactRole)$/;
@@ -38,10 +34,13 @@ const garblePhases = ({ condition, fate, stops, ...rest }: Phases<never>): Phase
   ...(fate && { fate: concluding(fate) }),
   ...(condition && { condition: concluding(condition) }),
   ...(stops && {
-    stops: mapValues(stops, (phase) => ({
-      ...phase,
-      text: (step) => words({ text: phase.text(step) }).text,
-    })),
+    stops: mapValues(
+      stops,
+      (phase): Phase<never> => ({
+        ...phase,
+        text: (step) => words({ text: phase.text(step) }).text,
+      }),
+    ),
   }),
 });
 
@@ -85,7 +84,7 @@ export const garbleProtocol = (protocol: Protocol): Protocol => {
     parameters: protocol.parameters.map(words),
     rules: protocol.rules.map(words),
     roles: {
-      names: mapValues(roles?.names, garble),
+      names: mapValues(roles?.names ?? {}, garble),
       ordinary: (roles?.ordinary ?? []).map(garble),
     },
     describeNode: (state) => {

@@ -1,6 +1,7 @@
 /* A traced step reports what it does as notes, because these already leave the sandbox in order with its other effects. */
+
+import { mapValues } from 'es-toolkit/object';
 import { formatValue } from '../../../sim/data/format-value.ts';
-import { mapValues } from '../../../sim/data/map-values.ts';
 import type { AnyEffect, NoteData, NoteEffect } from '../../../sim/machine/effect.ts';
 import { createVisit, type Path, type QuorumCount, VISIT_KINDS, type Visit } from '../visits.ts';
 

@@ -1,5 +1,5 @@
 /* A copy of a server's definition that takes the same steps, and reports the parts that run. */
-import { mapValues } from '../../../sim/data/map-values.ts';
+import { mapValues } from 'es-toolkit/object';
 import { compiledChartIn, WITH_MACHINE } from '../../../sim/machine/statechart.ts';
 import { splitEntry } from '../../node/handler-syntax.ts';
 import type { AnyDefinition, Entry, NodeContext, NodeTypes } from '../../node/types.ts';

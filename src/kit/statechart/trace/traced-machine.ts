@@ -1,7 +1,7 @@
 /* A copy of a machine that takes the same steps, and reports its transitions, guards and actions. */
 
+import { mapValues } from 'es-toolkit/object';
 import { type AnyStateMachine, type AnyStateNodeConfig, createMachine } from 'xstate';
-import { mapValues } from '../../../sim/data/map-values.ts';
 import { actionNames, nameOf } from '../references.ts';
 import { createVisit, type Path, pathOfState } from '../visits.ts';
 import { type Report, type Reporter, sendReport } from './reports.ts';

@@ -1,5 +1,6 @@
 /* The entry point of the script that runs inside the sandbox, bundled with the real kit and the real XState. */
 import './globals.ts';
+import { mapValues } from 'es-toolkit/object';
 import * as xstate from 'xstate';
 import { findUnknownMembers } from '../../../kit/diagnosis/members.ts';
 import type { AnyDefinition } from '../../../kit/node/types.ts';
@@ -99,9 +100,6 @@ const outlineMachine = (value: object): object =>
         delays: value.implementations.delays,
       }
     : value;
-
-const mapValues = (record: object, convert: (value: never) => unknown): object =>
-  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, convert(value as never)]));
 
 /** An unknown member is one of the protocol's `mistakes`, and is otherwise ignored. */
 const isForPage = ([name, value]: readonly [string, unknown]): boolean =>
