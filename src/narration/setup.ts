@@ -5,7 +5,6 @@ export { findExperiment, loadExperiments, parseActions } from './experiments/exp
 export { withLetteredSetup } from './experiments/lettered.ts';
 export { loadNamedSetup, type NamedSetup } from './experiments/named-setup.ts';
 export { planExperiment } from './experiments/plan.ts';
-export { setUpExperiment } from './experiments/set-up.ts';
 export { isAskedAtOnce } from './experiments/turns.ts';
 export { readActions } from './replay/actions.ts';
 export { resolve } from './replay/resolve.ts';

@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { createStore } from 'zustand';
-import { createGlobalStore, registerGlobal, resetGlobalStores } from './stores.ts';
+import { createGlobalStore, registerGlobal } from './stores.ts';
+import { resetGlobalStores } from './testing/reset-stores.ts';
 
 it('resets a store to a newly computed initial state, without the fields that were added', () => {
   let stored = 'first';

@@ -7,7 +7,8 @@ interface StoreOwner<State> {
   readonly cancel?: () => void;
 }
 
-const resets: (() => void)[] = [];
+/** For each registered store, the function that gives it its initial state. */
+export const storeResets: (() => void)[] = [];
 
 /**
  * Creates and registers a module-level zustand store, which is also a hook. A reset calls `initialState` again,
@@ -17,20 +18,15 @@ export const createGlobalStore = <State>(
   initialState: () => State,
 ): UseBoundStore<StoreApi<State>> => {
   const store = create(initialState);
-  resets.push(() => store.setState(initialState(), true));
+  storeResets.push(() => store.setState(initialState(), true));
   return store;
 };
 
 /** Registers a module-level session or job, which creates its own store, and returns it. */
 export const registerGlobal = <State, Owner>(owner: Owner & StoreOwner<State>): Owner => {
-  resets.push(() => {
+  storeResets.push(() => {
     owner.cancel?.();
     owner.store.setState(owner.store.getInitialState(), true);
   });
   return owner;
-};
-
-/** Gives every registered store its initial state. */
-export const resetGlobalStores = (): void => {
-  for (const reset of resets) reset();
 };

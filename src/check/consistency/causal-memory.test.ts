@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { HistoryOperation } from '../history.ts';
+import { badPatternOf } from '../testing/bad-pattern.ts';
 import { get, put } from '../testing/histories.ts';
-import { badPatternOf } from './causal.ts';
 import { buildCausalGraph, type CausalGraph, causesOf, closeOrder, INITIAL } from './causality.ts';
 
 interface Step {

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation } from '../history.ts';
+import { badPatternOf } from '../testing/bad-pattern.ts';
 import { append, cas, get, inTurn, put } from '../testing/histories.ts';
-import { badPatternOf, type CausalCriterion, judgeCausal } from './causal.ts';
+import { type CausalCriterion, judgeCausal } from './causal.ts';
 import { addEdge, buildCausalGraph, closeOrder, findCycle } from './causality.ts';
 import { judgeSequential } from './sequential.ts';
 

@@ -207,13 +207,8 @@ const membersOf = (
   }
 };
 
-/** Returns the first bad pattern in a history, or null. Exported for tests. */
-export const badPatternOf = (
-  history: readonly HistoryOperation[],
-  criterion: CausalCriterion,
-): BadPattern | null => findBadPattern(buildCausalGraph(history), criterion)?.pattern ?? null;
-
-const findBadPattern = (graph: CausalGraph, criterion: CausalCriterion): Finding | null => {
+/** Returns the first bad pattern in a history's causal graph, or null. */
+export const findBadPattern = (graph: CausalGraph, criterion: CausalCriterion): Finding | null => {
   const thin = graph.nodes.findIndex((node) => node.readsFrom === THIN_AIR);
   if (thin >= 0) return { pattern: 'ThinAirRead', read: thin, newer: null };
   const order = closeOrder(graph);

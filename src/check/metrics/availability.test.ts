@@ -1,8 +1,18 @@
 import { expect, it } from 'vitest';
 import type { Operation } from '../../sim/clients/operation.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
-import { unavailability } from './availability.ts';
-import { serviceEventsIn } from './service-events.ts';
+import { ServiceLog } from './availability.ts';
+import { type ServiceEvent, serviceEventsIn } from './service-events.ts';
+
+const unavailability = (
+  events: Iterable<ServiceEvent>,
+  untilMicros: number,
+  counts?: (operation: Operation) => boolean,
+) => {
+  const log = new ServiceLog(counts);
+  for (const event of events) log.observe(event);
+  return log.until(untilMicros);
+};
 
 const base = { cause: -1, operation: null, before: null, after: null, sent: [], node: 'c1' };
 

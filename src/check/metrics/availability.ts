@@ -178,14 +178,3 @@ export class ServiceLog {
     };
   }
 }
-
-/** Computes client unavailability up to a time after all the given events. See `ServiceLog`. */
-export const unavailability = (
-  events: Iterable<ServiceEvent>,
-  untilMicros: Micros,
-  counts?: (operation: Operation) => boolean,
-): Unavailability => {
-  const log = new ServiceLog(counts);
-  for (const event of events) log.observe(event);
-  return log.until(untilMicros);
-};

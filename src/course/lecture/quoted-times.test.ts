@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadExperiments, parseActions, setUpExperiment } from '../../narration/setup.ts';
+import { setUpExperiment } from '../../narration/experiments/set-up.ts';
+import { loadExperiments, parseActions } from '../../narration/setup.ts';
 import { loadProtocol } from '../../protocols/index.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';

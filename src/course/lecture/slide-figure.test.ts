@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { loadExperiments, setUpExperiment } from '../../narration/setup.ts';
+import { setUpExperiment } from '../../narration/experiments/set-up.ts';
+import { loadExperiments } from '../../narration/setup.ts';
 import { experimentId } from '../../scenario/experiment-id.ts';
 import { systemSetupOf } from '../../scenario/real-systems.ts';
 import { readCourse } from '../address.ts';

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { paxos } from '../../protocols/paxos/index.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
+import { complete } from '../forecast/task.ts';
 import { setupOf } from '../setup/setup.ts';
-import { askAgain } from './ask-again.ts';
+import { askAgainInSteps } from './ask-again.ts';
 import { findExperiment } from './experiment.ts';
 import { withLetteredSetup } from './lettered.ts';
 import { setUpExperiment } from './set-up.ts';
@@ -20,7 +21,7 @@ it.each([
     expect(findExperiment(run, experiments).experiment.scene).toBe(
       `c1 proposes ${one} through n2, and c2 proposes ${other} through n4.`,
     );
-    const { scenario } = askAgain(run, { ...setupOf(run.scenario), seed: 7 }).run;
+    const { scenario } = complete(askAgainInSteps(run, { ...setupOf(run.scenario), seed: 7 })).run;
     expect(scenario.freePlay.experiment).toBe(race.id);
     expect(scenario.script.map(({ intervention }) => intervention.operation.value)).toEqual([
       one,

@@ -11,6 +11,7 @@ import { isManualWait } from '../../sim/scenario/manual-timeouts.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 import { World } from '../../sim/world/world.ts';
 import { loadGuide } from '../episodes/load-guide.ts';
+import { complete } from '../forecast/task.ts';
 import { differencesOf } from '../setup/differences.ts';
 import { applicableRulesOf, sizesOf, variantsOf } from '../setup/modes.ts';
 import { canChange, changeSetup, setRule, setupOf } from '../setup/setup.ts';
@@ -18,7 +19,7 @@ import { manualValuesOf, setManualTimeouts } from '../setup/timeouts.ts';
 import { episodeAt } from '../stops/guide.ts';
 import { advanceToEnding, sendRequest } from '../what-if/baseline.ts';
 import { requestsOf } from '../what-if/question.ts';
-import { askAgain } from './ask-again.ts';
+import { askAgainInSteps } from './ask-again.ts';
 import { planExperiment } from './plan.ts';
 import { openSetup, parseActions } from './set-up.ts';
 
@@ -121,7 +122,7 @@ export const tests: SharedTests = async (protocol) => {
       for (const seed of seeds) {
         const run = (await walkAtRandom(protocol, seed, () => {})).run();
         const setup = setupOf(run.scenario);
-        const same = askAgain(run, setup);
+        const same = complete(askAgainInSteps(run, setup));
         // A step such as "drop the next multicast" may find its message after the last action.
         same.run.seekTo(same.atMicros);
         const actionsOf = ({ interventions }) =>
@@ -132,9 +133,8 @@ export const tests: SharedTests = async (protocol) => {
           [],
         ]);
         const others = [...neighboursOf(setup, [-1, 2]), { changes: { seed } }].reverse();
-        const other = askAgain(
-          run,
-          changeSetup(protocol, setup, others[seed % others.length].changes),
+        const other = complete(
+          askAgainInSteps(run, changeSetup(protocol, setup, others[seed % others.length].changes)),
         );
         const kindsOf = ({ scenario }) =>
           scenario.script

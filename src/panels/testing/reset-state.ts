@@ -1,7 +1,7 @@
 /* Test files share modules for speed. This setup file keeps a file's state from reaching the next one. */
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
 import { protocols } from '../../protocols/index.ts';
-import { resetGlobalStores } from '../../runtime/stores.ts';
+import { resetGlobalStores } from '../../runtime/testing/reset-stores.ts';
 import { stopClock } from '../../runtime/testing/test-clock.ts';
 import '../../runtime/testing/long-waits.ts';
 import { NO_COURSE, useCourseContext } from '../../session/course/context.ts';

@@ -1,6 +1,10 @@
 /* The page's clock in unit tests. It stands still, so no time budget runs out, unless a test calls one of these. */
 import { onTestFinished, vi } from 'vitest';
-import { readClock, setClock } from '../clock.ts';
+import { type Clock, clockSource, readClock } from '../clock.ts';
+
+const setClock = (clock: Clock): void => {
+  clockSource.read = clock;
+};
 
 /** Stops the clock at a time, by default the one that it shows. */
 export const stopClock = (millis: number = readClock()): void => setClock(() => millis);

@@ -1,8 +1,40 @@
 import { toJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { scenarioEntries, scenarioParts } from './schema.ts';
+import {
+  caption,
+  deed,
+  intervention,
+  linkSettings,
+  message,
+  micros,
+  node,
+  operation,
+  pointer,
+  prediction,
+  range,
+  scenarioEntries,
+  someNode,
+  workload,
+} from './schema.ts';
 import { CURRENT_VERSION } from './versions.ts';
+
+/** The parts that get a named definition in the published JSON Schema. */
+const scenarioParts = {
+  micros,
+  microsRange: range,
+  node,
+  nodeOrSelector: someNode,
+  message,
+  operation,
+  linkSettings,
+  intervention,
+  workload,
+  prediction,
+  pointer,
+  deed,
+  caption,
+};
 
 const descriptions: Readonly<Record<keyof typeof fileEntries, string>> = {
   $schema: 'The address of this JSON Schema, for editors.',

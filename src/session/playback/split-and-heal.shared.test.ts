@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { STORES } from '../../narration/pairs.ts';
 import { regressionSeedsOf } from '../../protocols/testing/every-folder/conformance-of.ts';
 import { randomSearch } from '../../protocols/testing/every-folder/random-search.ts';
 import type { SharedTests } from '../../protocols/testing/every-folder/shared-runs.ts';
+import { STORES } from '../../scenario/pairable.ts';
 import { transcribeSplit } from '../testing/split-transcript.ts';
 import { checkSplitWalk } from '../testing/split-walk.ts';
 

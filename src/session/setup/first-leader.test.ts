@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { STORES } from '../../narration/pairs.ts';
 import {
   firstLeaderOf,
   leaderRegionOf,
@@ -8,6 +7,7 @@ import {
   placeScenario,
   setParameters,
 } from '../../narration/setup.ts';
+import { STORES } from '../../scenario/pairable.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { WORLD_REGIONS } from '../../sim/scenario/world-regions.ts';
 import { serverIds } from '../../sim/world/nodes.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { holdingsAt } from '../../narration/cluster.ts';
-import { type Cell, compareTotals, STORES } from '../../narration/pairs.ts';
+import { type Cell, compareTotals } from '../../narration/pairs.ts';
+import { STORES } from '../../scenario/pairable.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import type { Run } from '../../sim/run/run.ts';

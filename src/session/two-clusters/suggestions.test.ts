@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Design, listDesigns, STORES } from '../../narration/pairs.ts';
+import { type Design, listDesigns } from '../../narration/pairs.ts';
+import { STORES } from '../../scenario/pairable.ts';
 import { partnerOf } from '../branches/branches.ts';
 import { openForPair, type TestPair } from './testing/open-pair.ts';
 

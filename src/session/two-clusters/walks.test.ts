@@ -1,6 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
-import { counterpartOf, loadPair, STORES, toServerMaps } from '../../narration/pairs.ts';
+import { counterpartOf, loadPair, toServerMaps } from '../../narration/pairs.ts';
 import { loadProtocol } from '../../protocols/index.ts';
+import { STORES } from '../../scenario/pairable.ts';
 import { draw, pick, streamKey } from '../../sim/data/random.ts';
 import { Run } from '../../sim/run/run.ts';
 import { clientSettingsOf, serverIds } from '../../sim/world/nodes.ts';

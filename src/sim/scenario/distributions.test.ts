@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { draw } from '../data/random.ts';
-import {
-  type Distribution,
-  quantilesOf,
-  SPREAD_UNIT,
-  sampleDistribution,
-} from './distributions.ts';
+import { type Distribution, QUANTILES, SPREAD_UNIT, sampleDistribution } from './distributions.ts';
 
 const PARTS = 256;
 /** The probability at which tails are truncated. */
@@ -49,11 +44,11 @@ describe.each(spreads)('the %s distribution', (spread) => {
     const made = Array.from({ length: PARTS + 1 }, (_, part) =>
       Math.round(quantileOf(Math.min(1 - EDGE, part / PARTS)) * SPREAD_UNIT),
     );
-    quantilesOf(spread).forEach((quantile, part) => {
+    QUANTILES[spread].forEach((quantile, part) => {
       // Engines may differ in the last bit of a logarithm.
       expect(Math.abs(quantile - (made[part] ?? 0))).toBeLessThanOrEqual(1);
     });
-    expect(quantilesOf(spread)).toHaveLength(PARTS + 1);
+    expect(QUANTILES[spread]).toHaveLength(PARTS + 1);
   });
 
   it('draws integers with the expected frequency below each quantile', () => {
@@ -70,8 +65,8 @@ describe.each(spreads)('the %s distribution', (spread) => {
   });
 
   it('returns integers within its table at the extremes', () => {
-    const last = quantilesOf(spread).at(-1) ?? 0;
-    expect(sampleDistribution(0, spread, 65_536)).toBe(quantilesOf(spread)[0]);
+    const last = QUANTILES[spread].at(-1) ?? 0;
+    expect(sampleDistribution(0, spread, 65_536)).toBe(QUANTILES[spread][0]);
     expect(sampleDistribution(4_294_967_295, spread, 65_536)).toBeLessThanOrEqual(last);
     expect(Number.isSafeInteger(sampleDistribution(4_294_967_295, spread, 21_600_000_000))).toBe(
       true,

@@ -4,7 +4,7 @@ import { describeEvidence } from '../../scenario/real-system-notes.ts';
 import { REAL_SYSTEMS, systemSetupOf } from '../../scenario/real-systems.ts';
 import { EXPERIMENTS, runExperiment, sizeOf } from './experiments.ts';
 import measurements from './generated/outcomes.json' with { type: 'json' };
-import { simulateCluster } from './simulated-cluster.ts';
+import { simulateCluster } from './simulated-cluster.testing.ts';
 
 /** The models' outcomes that differ from the programs'. The systems' notes admit each. */
 const DIFFERENCES = {

@@ -1,6 +1,6 @@
+import type { FailureScope } from '../../../narration/failures/failure.ts';
 import {
   type FailureRow,
-  type FailureScope,
   listFailures,
   prepareDrill,
   testFailure,
