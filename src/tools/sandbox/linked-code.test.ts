@@ -46,6 +46,13 @@ describe('the code in a link', () => {
     expect(protocols.map(({ id }) => id)).toEqual(before);
   });
 
+  it('still runs from a link of 2.0.0 that gives it a built-in ID', async () => {
+    const link =
+      '#/chord-code-61daed3eb8c1/s/2/PXhYQ4mY5AxgttNNBsaBrplhSmJqinFqkgU4UcDiyq0oNVWhAFIMQSLNHB5pxsiRBrQQj89wOhQtxQKzG6bTwdUvxJQ0oHMCQK6xqgYGJbCwMKoFAA?t=0.5&code=1/2XkYTVbBCsIwDL33K3LrBkU8d8yTV8FfGGvFwtzm7EQo_XdfmiKyQ7ssaV5eWPNUeKzLFimR8zeoiWttk6Ewv6FghjkaDHznz16Q4mCMeB_3lbLMf_3cF74qdKfUCKIjJERRJtSLY5Nyexg3lO8v8qVJiqAtAPYTLTUJydAayi31J37lhFaMB94bOAO_pSN8DGLRgBiGyZIObvKaTUUUvSwqYROvZfbyBnTygj8Frf_F0OZBFHuwLjMkQxQnAEDFxnkrSAGFmgVkIt7KY1RuO4XZxESCxmGfyvpHJ5fokHm842JD6soQ4y7BXw';
+    const { output, status } = await quorate('sim', link, '--until', '1s');
+    expect([status, output]).toEqual([0, expect.stringContaining('seed 7, 1 s, 25 events')]);
+  });
+
   it('is in every link that is made of its runs', async () => {
     const protocol = await loadSource(machineFile());
     const scenario = { ...freePlayOf(protocol).scenario, seed: 7 };
