@@ -21,6 +21,8 @@ import type { Claim } from '../model/claim.ts';
 /** The run without faults is cut short after this many events. */
 const MAX_EVENTS = 2_000;
 const EVENTS_PER_STEP = 16;
+/** A state recurs without faults if servers enter it this often in the second half of that run. */
+const MIN_ENTRIES = 3;
 
 /** A state in which a server stays. */
 interface Stay extends ActiveState {
@@ -49,12 +51,17 @@ const listStays = (
 
 const isFault = ({ intervention }: ScriptEntry): boolean => !('operation' in intervention);
 
-/** Lists the states in which servers come to rest if only the clients' requests happen. */
-function* listRests(
-  changes: StateChanges,
+/** Some steps, and the time at which their second half begins. */
+interface Steps {
+  readonly steps: readonly EventRecord[];
+  readonly lateMicros: Micros;
+}
+
+/** Simulates a run in which only the clients' requests happen. */
+function* simulateWithoutFaults(
   { protocol, scenario }: Run,
   { fromMicros, untilMicros }: Forecast,
-): Task<readonly Stay[]> {
+): Task<Steps> {
   const steps: EventRecord[] = [];
   const script = scenario.script.filter((each) => !isFault(each) && each.atMicros <= fromMicros);
   const world = new World(
@@ -70,11 +77,34 @@ function* listRests(
     if (!(error instanceof ScenarioError)) throw error;
   }
   const isCutShort = world.eventCount >= MAX_EVENTS;
-  return listStays(
-    changes,
-    steps,
-    isCutShort ? world.nowMicros / 2 : (fromMicros + untilMicros) / 2,
+  return { steps, lateMicros: isCutShort ? world.nowMicros / 2 : (fromMicros + untilMicros) / 2 };
+}
+
+/** Lists the names of the states that servers enter in the second half of some steps, once for each entry. */
+const listEntries = (changes: StateChanges, { lateMicros, steps }: Steps): readonly string[] =>
+  steps.flatMap((record) => {
+    const { after, atMicros, before } = record;
+    if (atMicros <= lateMicros || !after || !before || !changes.read(record)) return [];
+    const earlier = changes.listActive(before).map(({ id }) => id);
+    return changes.listActive(after).flatMap(({ id, name }) => (earlier.includes(id) ? [] : name));
+  });
+
+/** Returns a claim if the servers keep moving, but never into a state that they keep entering without faults, such as a lock's `holding`. */
+function* findLivelock(
+  changes: StateChanges,
+  run: Run,
+  forecast: Forecast,
+): Task<readonly Claim[]> {
+  const { fromMicros, records: steps, requests, untilMicros } = forecast;
+  const entries = listEntries(changes, { steps, lateMicros: (fromMicros + untilMicros) / 2 });
+  // A request's states are entered only as often as clients ask.
+  if (entries.length === 0 || requests.length > 0) return [];
+  const usual = listEntries(changes, yield* simulateWithoutFaults(run, forecast));
+  const names = groupBy(usual, (name) => name).flatMap(([name = '', ...others]) =>
+    others.length + 1 >= MIN_ENTRIES && !entries.includes(name) ? `“${name}”` : [],
   );
+  const text = `The servers keep changing state, but none reaches ${formatAlternatives(names)} any more.`;
+  return names.length === 0 ? [] : [{ source: 'plain', kind: 'stuck', harm: 'blocked', text }];
 }
 
 /** Lists the states in which servers wait for a message through the second half of the forecast, with no timeout ahead. */
@@ -101,7 +131,7 @@ const listWaits = (changes: StateChanges, forecast: Forecast): readonly Stay[] =
   );
 };
 
-/** Returns a claim about the servers that stay in a state for want of a message, if there are any. */
+/** Returns a claim about the servers that stay in a state for want of a message, or else about a livelock, if there is one. */
 export function* findStuckServers(
   changes: StateChanges,
   run: Run,
@@ -114,11 +144,12 @@ export function* findStuckServers(
   const isUnanswered = requests.at(-1)?.outcome === 'unknown';
   if (halt !== undefined || world.isHolding || !(hasFaults || isUnanswered)) return [];
   const waits = listWaits(changes, forecast);
-  if (waits.length === 0) return [];
+  if (waits.length === 0) return hasFaults ? yield* findLivelock(changes, run, forecast) : [];
   // Without faults, a request that gets no reply is the sign, and the servers rest where they began.
-  const rests = hasFaults
-    ? yield* listRests(changes, run, forecast)
-    : listStays(changes, [...run.records.between(0, run.firstEventCount)], 0);
+  const { lateMicros, steps } = hasFaults
+    ? yield* simulateWithoutFaults(run, forecast)
+    : { steps: [...run.records.between(0, run.firstEventCount)], lateMicros: 0 };
+  const rests = listStays(changes, steps, lateMicros);
   const stuck = waits.filter((wait) => !rests.some((rest) => waitOf(rest) === waitOf(wait)));
   const clauses = groupBy(stuck, ({ id }) => id).flatMap((group) =>
     group.slice(0, 1).map(({ awaited, name }) => {
@@ -128,7 +159,6 @@ export function* findStuckServers(
   );
   const nodes = inNodeOrder([...new Set(stuck.map(({ node }) => node))]);
   const text = `${clauses.join('; ')}.`;
-  return nodes.length === 0
-    ? []
-    : [{ source: 'plain', kind: 'stuck', harm: 'blocked', nodes, text }];
+  if (nodes.length === 0) return hasFaults ? yield* findLivelock(changes, run, forecast) : [];
+  return [{ source: 'plain', kind: 'stuck', harm: 'blocked', nodes, text }];
 }

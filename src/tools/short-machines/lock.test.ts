@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { listRunStops, loadGuide } from '../../narration/index.ts';
+import { headlineOf } from '../../narration/results.ts';
 import { freePlayOf } from '../../protocols/free-play.ts';
 import { milliseconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
@@ -41,15 +43,31 @@ const machine = createMachine({
 }, { delays: { think: randomDelay(100, 900) } });
 export default defineProtocol({ id: 'lock', machine, cluster: { size: 5 } });`;
 
+const holdersOf = (run: Run): readonly string[] =>
+  serverIds(run.scenario).filter((id) => run.world.node(id).state.context.stateValue === 'holding');
+
+it.each([
+  ['its holder', true],
+  ['a server that has no votes', false],
+])('says whether the lock is lost with %s', async (_, isLost) => {
+  const protocol = await loadSource(LOCK);
+  await loadGuide(protocol);
+  const run = Run.start(protocol, freePlayOf(protocol).scenario);
+  run.advanceTo(milliseconds(1));
+  while (isLost && holdersOf(run).length === 0) run.advanceTo(run.nowMicros + milliseconds(5));
+  run.intervene({ kind: 'kill', node: holdersOf(run)[0] ?? 'n1' });
+  run.advanceTo(run.nowMicros + milliseconds(10_000));
+  const ending = listRunStops(run).findLast(({ type }) => type === 'ending');
+  expect(headlineOf(ending).includes('none reaches “holding” any more')).toBe(isLost);
+});
+
 it.each([1, 2, 3])('draws the quorum of a lock’s holder only, with seed %i', async (seed) => {
   const protocol = await loadSource(LOCK);
   const run = Run.start(protocol, { ...freePlayOf(protocol).scenario, seed });
   let drawnCount = 0;
   for (let millis = 0; millis < 2000; millis += 25) {
     run.advanceTo(milliseconds(millis));
-    const holders = serverIds(run.scenario).filter(
-      (id) => run.world.node(id).state.context.stateValue === 'holding',
-    );
+    const holders = holdersOf(run);
     for (const { quorum } of chooseQuorums(run, new StageViewBuilder().look(run))) {
       if (isComplete(quorum)) expect(holders, `at ${millis} ms`).toContain(quorum.node);
       if (holders.length > 0) expect(membersOf(quorum), `at ${millis} ms`).not.toEqual([]);
