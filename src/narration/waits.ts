@@ -1,4 +1,7 @@
-/** What a client waited for: a request's critical path, its parts and their words. */
+/**
+ * The entry point for what a client waited for: a request's critical path, the parts of its wait, and their
+ * descriptions.
+ */
 
 export {
   describeElection,

@@ -21,7 +21,9 @@ import {
 /** The number of operations that fit the toolbar. */
 const MAX_BUTTONS = 3;
 
-/** The letters that fit on a phone beside the buttons for faults: `Write` and `Read`. */
+/**
+ * The total length of the operation labels that fit on a phone beside the fault buttons, enough for `Write` and `Read`.
+ */
 const MAX_NARROW_LETTERS = 10;
 
 const WRITE_LABELS: Readonly<Record<(typeof writeKinds)[number], string>> = {
@@ -56,7 +58,10 @@ const scripted = ({ scenario }: Pick<OperationRun, 'scenario'>): readonly Operat
     intervention.kind === 'operation' ? [intervention.operation] : [],
   );
 
-/** Returns the object of the latest edit, or else of the first to come. Undefined unless the protocol has several. */
+/**
+ * Returns the object (such as a CRDT's counter or set) of the latest edit, or else of the first edit to come. Returns
+ * undefined unless the protocol has several objects.
+ */
 export const objectInUse = (run: OperationRun): string | undefined => {
   const edits = namedOperationsOf(run.protocol).filter(({ object }) => object);
   if (edits.length === 0) return undefined;
@@ -68,7 +73,7 @@ export const objectInUse = (run: OperationRun): string | undefined => {
   return edit?.object;
 };
 
-/** Returns an object's edits, followed by the operations that apply to any object, aimed at this one. */
+/** Returns the operations for one object: its own edits, followed by the operations that apply to any object. */
 export const operationsOn = (protocol: Protocol, object: string): readonly NamedOperation[] => {
   const all = namedOperationsOf(protocol);
   return [
@@ -79,13 +84,14 @@ export const operationsOn = (protocol: Protocol, object: string): readonly Named
 
 type ArrangedRun = Pick<OperationRun, 'protocol' | 'scenario'>;
 
-/** Returns the operations that deserve a button: reads, and the kinds in use. */
+/** Returns the operations that get a toolbar button: reads, and the kinds of write that the run uses. */
 const mainOperations = (
   run: ArrangedRun,
   all: readonly NamedOperation[],
 ): readonly NamedOperation[] => {
   if (all.length <= MAX_BUTTONS) return all;
-  // An experiment may use other operations than the first story, from which free play takes its own.
+  // In an experiment, go by its script alone. It may use different operations from the first story, whose workload free
+  // play normally follows.
   const isExperiment =
     isFreePlay(run.scenario) && isPrepared(run.scenario) && scripted(run).length > 0;
   const generated = isExperiment ? [] : usualWorkloads(run).flatMap(({ operations }) => operations);
@@ -112,7 +118,10 @@ export const arrangeOperations = (
   return { buttons, others: all.filter((each) => !buttons.includes(each)) };
 };
 
-/** The kinds whose key an operation takes, if not only its own. A removal applies to the set inserted into. */
+/**
+ * For some kinds of operation, the kinds of earlier operation whose key they reuse. For example, a removal applies to
+ * the set that was last inserted into. Other kinds reuse their own kind's key.
+ */
 const KEY_SOURCES: Partial<Record<Operation['kind'], readonly Operation['kind'][]>> = {
   remove: ['insert'],
   get: ['get', 'put', 'transaction'],

@@ -1,4 +1,7 @@
-/** What the page asks a worker about a dial's band, and what it gets back. */
+/**
+ * The messages between the page and the worker that computes a dial's band: the strip that shows how the cluster copes
+ * at each strength of network loss or delay.
+ */
 
 import { freePlayOf, isFreePlay } from '../../protocols/free-play.ts';
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
@@ -16,43 +19,51 @@ import { hasManualTimeouts } from '../setup/timeouts.ts';
 /** The number of runs at each strength. */
 export const SEEDS = 5;
 
-/** A dial, and the cluster to try it on. */
+/** A request to compute a band: the dial, and the cluster to try it on. */
 export interface BandRequest {
   readonly dial: Dial;
   readonly setup: Scenario;
   readonly down: readonly NodeId[];
-  /** The changes to links that this dial does not set. */
+  /** The run's other changes to links, which this dial does not set. */
   readonly otherChanges: LinkChanges;
-  /** The server that led when its links, or other single ones, turned bad. Each trial's own leader stands in for it. */
+  /**
+   * The server that was the leader when its links, or other individual links, were made bad. Each trial applies those
+   * changes to its own leader instead.
+   */
   readonly leader?: NodeId | undefined;
 }
 
-/** What became of one request, and of its cluster. */
+/** The result of one run: what became of its request, and of its cluster. */
 export interface Trial {
   /** The request's result in a word or two. Null in a protocol without requests. */
   readonly label: string | null;
   readonly isDone: boolean;
   readonly isRefused: boolean;
-  /** Null unless the client was told of success. */
+  /** How long the client waited. Null unless its request succeeded. */
   readonly waitMicros: Micros | null;
-  /** The time until the last replica had it, if it left data. */
+  /** The time until the last replica had the request's data. Null if it stored none. */
   readonly spreadMicros: Micros | null;
   readonly elections: number;
   readonly suspicions: number;
-  /** Names what is wrong with the cluster at the end. */
+  /** The label of what is wrong with the cluster at the end, if anything. */
   readonly condition: string | undefined;
-  /** The request's result, if its row is red. No guarantee need be broken. */
+  /**
+   * The word for the request's result, if that result is shown in red. This does not imply that a guarantee is broken.
+   */
   readonly harm: string | undefined;
-  /** Names lasting damage that the protocol allows. */
+  /** The label of lasting damage that the protocol allows, if any. */
   readonly anomaly: string | undefined;
-  /** Names a broken guarantee, which `isExpected` after a broken assumption. */
+  /**
+   * The label of a violated guarantee, if any. `isExpected` is true if the run first broke one of the protocol's
+   * assumptions.
+   */
   readonly violation: string | undefined;
   readonly isExpected: boolean;
-  /** Set if a user's code failed, so that nothing else is known. */
+  /** Set if the user's code threw an error. The other fields then mean nothing. */
   readonly error?: { readonly label: string; readonly text: string };
 }
 
-/** By strength, and then by seed. The first strength is 0. */
+/** The trials, indexed by strength and then by seed. The first strength is 0. */
 export type Trials = readonly (readonly Trial[])[];
 
 /** The worker's handler for dials. */
@@ -60,7 +71,7 @@ export type DialApi = {
   readonly fillDial: (request: BandRequest, report: (trials: Trials) => void) => Promise<Trials>;
 };
 
-/** Actions with lasting effects that a trial does not repeat. */
+/** The kinds of action whose lasting effects a trial does not reproduce. A run with any of them gets no band. */
 const UNREPEATED: readonly Intervention['kind'][] = [
   'addNode',
   'removeNode',
@@ -72,7 +83,10 @@ const UNREPEATED: readonly Intervention['kind'][] = [
 
 const leadersBefore = new WeakMap<Run['interventions'][number], NodeId | undefined>();
 
-/** Returns the leader before the first change to the links of a dial's ends. Since then, a bad network may have changed it many times. */
+/**
+ * Returns the leader just before the first change to the links that a dial controls. Since then, the bad network may
+ * have replaced the leader many times.
+ */
 const findFirstLeader = (run: Run, { ends }: Dial): NodeId | undefined => {
   const past = run.interventions.filter(({ index }) => index < run.eventCount);
   const healIndex = past.findLastIndex(
@@ -91,8 +105,8 @@ const findFirstLeader = (run: Run, { ends }: Dial): NodeId | undefined => {
 };
 
 /**
- * Returns the request for a dial's band, or null where a fresh cluster could not stand for the one shown.
- * It depends only on the run and its moment, so that whatever is shared has the band that the screen had.
+ * Returns the request for a dial's band, or null if a fresh cluster could not represent the one shown. It depends only
+ * on the run and its current moment, so a shared run has the same band as the screen had.
  */
 export const bandRequestOf = (run: Run, dial: Dial): BandRequest | null => {
   const { protocol, scenario, world } = run;
@@ -111,7 +125,7 @@ export const bandRequestOf = (run: Run, dial: Dial): BandRequest | null => {
   if (!isRepeatable) return null;
   return {
     dial,
-    // A run's length grows with each action, and means nothing to a trial.
+    // Use the default length. A run's own length grows with each action, and does not matter to a trial.
     setup: { ...setup, untilMicros: freePlayOf(protocol).scenario.untilMicros },
     down: world.nodeIds.filter((id) => isServerId(id) && world.node(id).status !== 'up'),
     otherChanges: withoutDial(run, dial, run.world.linkChanges),

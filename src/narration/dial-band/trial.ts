@@ -1,4 +1,7 @@
-/** The simulations behind a dial's band. Only a worker loads them. */
+/**
+ * Runs the simulations behind a dial's band, the strip that shows how a cluster copes at each strength of loss or
+ * delay. Only a worker loads this file.
+ */
 
 import { slownessOf } from '../../scenario/timeout-notices.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -23,7 +26,10 @@ import { timeoutScaleOf } from '../setup/timeouts.ts';
 import { advanceToEnding, openCluster, sendRequest } from '../what-if/baseline.ts';
 import { type BandRequest, SEEDS, type Trial, type Trials } from './band.ts';
 
-/** The network is bad for this long before the request, which is then followed for this long. */
+/**
+ * How long the network is bad before the request is sent. `AFTER_MICROS` is how long the simulation continues after
+ * that.
+ */
 const BEFORE_MICROS = seconds(1);
 const AFTER_MICROS = seconds(4);
 
@@ -42,14 +48,17 @@ const UNFINISHED: Trial = {
   isExpected: false,
 };
 
-/** Crashes the servers that are down on the page. If one led, its successor takes over before the network turns bad. */
+/**
+ * Crashes the servers that are down in the user's run. If one was the leader, its successor takes over before the
+ * network turns bad.
+ */
 const crashServers = (run: Run, down: readonly NodeId[]): void => {
   const leader = currentLeader(run)?.id;
   for (const node of down) run.intervene({ kind: 'kill', node });
   if (leader && down.includes(leader)) advanceToEnding(run);
 };
 
-/** Gives a fresh cluster the page's bad links, and a strength. */
+/** Gives a fresh cluster the bad links of the user's run, and sets the dial to `strength`. */
 const degradeLinks = (
   run: Run,
   { dial, down, leader, otherChanges }: BandRequest,
@@ -81,7 +90,7 @@ const spreadMicrosOf = (
   return fate && last ? last.atMicros - fate.request.invokedAtMicros : null;
 };
 
-/** Names the damage of a final state in the callout's words. */
+/** Names the damage in a final state, with the labels that the stage uses for violations. */
 const damageOf = (
   run: Run,
   state: FinalState,
@@ -101,7 +110,7 @@ const damageOf = (
   };
 };
 
-/** Sends one request to a fresh cluster on a network of some strength. */
+/** Sends one request to a fresh cluster with the dial set to `strength`, and returns what became of it. */
 export const runTrial = (
   protocol: Protocol,
   phases: Phases<never>,
@@ -119,10 +128,10 @@ export const runTrial = (
   degradeLinks(run, request, strength);
   run.advanceTo(nowMicros + scale * BEFORE_MICROS);
   const [named] = setup.clients.length > 0 ? arrangeOperations(run).buttons : [];
-  // A leader starts no election.
+  // Do not send an election request to the leader, which would not start one.
   const avoided = named?.kind === 'elect()' ? [currentLeader(run)?.id] : [];
   if (named) sendRequest(run, named, 'c1', [...down, ...avoided]);
-  // The final state multiplies its horizon by the timeouts' scale itself.
+  // Divide by the timeouts' scale, because `finalStateOf` multiplies the horizon by it.
   const horizonMicros = Math.round((AFTER_MICROS * scale) / timeoutScale);
   const state = finalStateOf(run, { ...phases, horizonMicros });
   const {
@@ -148,7 +157,7 @@ export const runTrial = (
   };
 };
 
-/** Like `runTrial`, but an error in a user's code is the trial's result. */
+/** Like `runTrial`, but returns an error in the user's code as the trial's result instead of throwing it. */
 const tryTrial = (...input: Parameters<typeof runTrial>): Trial => {
   try {
     return runTrial(...input);
@@ -163,7 +172,7 @@ const tryTrial = (...input: Parameters<typeof runTrial>): Trial => {
   }
 };
 
-/** Tries every strength with one seed after another, and reports after each seed. */
+/** Runs a trial at every strength for one seed after another, and calls `report` after each seed. */
 export const fillDial = async (
   protocol: Protocol,
   request: BandRequest,

@@ -5,7 +5,10 @@ import type { Claim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 import type { Stop } from '../model/stop.ts';
 
-/** Joins the claims' sentences. A request with the same fate as an earlier one is still mentioned. */
+/**
+ * Joins the sentences of some claims, without repeats. If several requests have the same sentence, it says how many
+ * more there are.
+ */
 const join = (claims: readonly Claim[]): string =>
   [...new Set(claims.map(({ text }) => text))]
     .map((text) => {
@@ -16,17 +19,21 @@ const join = (claims: readonly Claim[]): string =>
     })
     .join(' ');
 
-/** Adds the prompt for the user's turn, if there is one. */
+/** Appends an experiment's prompt for the user's next action to a stop's caption, if there is such a prompt. */
 export const withTurn = (stop: Stop<'scene' | 'ending'>, turn: UserTurn | undefined): Stop =>
   turn === undefined ? stop : { ...stop, turn, text: `${stop.text} ${formatTurn(turn)}` };
 
-/** Words an ending: any answer, then damage, the fates of requests, the servers that have returned, and health. */
+/**
+ * Orders and joins the claims of an ending (the last caption after an action): any experiment's answer, then damage,
+ * then the requests' results, the servers that have returned, and the cluster's condition.
+ */
 export const wordEnding = (
   news: readonly Claim[],
 ): { readonly claims: readonly Claim[]; readonly text: string } => {
   const rank = (claim: Claim): number =>
     claim.source === 'answer' ? 0 : harmOf(claim) === 'damage' ? 1 : 2;
-  // A condition that goes without saying is stated only alone, or to close a recovery or a fault.
+  // A condition that goes without saying (`isImplied`) is stated only if it is the only claim, or to conclude a caption
+  // about a recovery or a fault.
   const isBrief =
     news.filter(({ request }) => request).length < 2 &&
     news.some(({ kind, source }) => source === 'recovery' || kind === 'lost-ability');

@@ -59,7 +59,7 @@ const hasEqualWrite = (request: OperationRecord, { requests }: ClusterView): boo
   );
 };
 
-/** Finds the servers that have received a write, but keep one that had finished before it began. */
+/** Finds the servers that have received a write, but still keep an older write that had completed before it began. */
 const findOlderKept = (protocol: Protocol, request: OperationRecord, cluster: ClusterView) => {
   const [written] = operationCopies({ operation: request.operation });
   const older = cluster.requests
@@ -90,7 +90,10 @@ const findOlderKept = (protocol: Protocol, request: OperationRecord, cluster: Cl
   });
 };
 
-/** Reports a request in a changed algorithm, where a reply proves nothing. Returns null if the plain fate is right. */
+/**
+ * Returns a write's fate (what has become of it) under a changed algorithm, judged from the servers' copies because a
+ * reply proves nothing there. Returns null if `plainFate` is already right.
+ */
 export const factualFate = (
   protocol: Protocol,
   request: OperationRecord,
@@ -108,7 +111,8 @@ export const factualFate = (
   if (operation.kind === 'propose' && result?.kind === 'value' && result.value !== operation.value)
     return { ...plain, effect: 'refused', label: 'Other value' };
   if (operation.kind === 'propose' && plain.holders?.length) {
-    // A server that has learned one value may have accepted another, so a row lists only one kind of holder.
+    // List either the learners or the acceptors, but not both, because a server that has learned one value may have
+    // accepted another.
     const learners = plain.holders.filter((id) =>
       holdingsOf(protocol, cluster.world.node(id).state).copies.some(
         ({ state, value }) => state === 'applied' && value === operation.value,
@@ -137,7 +141,8 @@ export const factualFate = (
       text: `${plain.text.slice(0, -1)}, but ${formatServers(nodes)} received it and kept the older ${older}.`,
     };
   }
-  // Applied values name no request, so an equal write by another leaves open whether this one took effect.
+  // Applied values do not name their request, so if another request wrote the same value, it is unknown whether this
+  // one took effect.
   if (
     operation.kind === 'transaction' &&
     plain.effect === 'pending' &&

@@ -4,7 +4,10 @@ import { isManualWait } from '../../sim/scenario/manual-timeouts.ts';
 import type { Claim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 
-/** A protocol explains a lack of progress as if its timeouts had fired. While manual ones are pending, this says so instead. */
+/**
+ * If the cluster is blocked while manual timeouts are pending, replaces its condition with one that tells the user to
+ * fire a timeout. The protocol's own explanation would assume that its timeouts had fired.
+ */
 export const withManualWait = (
   condition: Claim,
   { running, world }: ClusterView<never>,

@@ -15,13 +15,16 @@ import { ownSetupOf, setUpExperiment } from './set-up.ts';
 /** How an experiment can start from the user's setup. */
 interface ExperimentPlan {
   readonly adapted: AdaptedExperiment;
-  /** The user's own settings that have to give way. Their `basePhrase` is what the experiment needs. */
+  /**
+   * The settings that the user chose, and that the experiment must override. Each `basePhrase` describes the value that
+   * the experiment needs.
+   */
   readonly needs: readonly Difference[];
   /** All settings that change, including defaults that the experiment replaces. */
   readonly changed: readonly Difference[];
 }
 
-/** Gives some settings of a scenario the values that they have in a base. */
+/** Resets the settings in `ids` to their values in the `base` scenario. */
 const revertSettings = (
   protocol: Protocol,
   scenario: Scenario,
@@ -33,7 +36,10 @@ const revertSettings = (
     return difference ? changePlacedSetup(protocol, current, difference.revert) : current;
   }, scenario);
 
-/** Returns a setup without the parameters and placement that its experiment brought along. */
+/**
+ * Returns the user's own setup: the scenario's setup without the parameters and regions that its current experiment
+ * introduced.
+ */
 const userSetupOf = (
   protocol: Protocol,
   scenario: Scenario,
@@ -47,7 +53,7 @@ const userSetupOf = (
   return revertSettings(protocol, setupOf(scenario), systemSetupOf(protocol, system), brought);
 };
 
-/** Adapts an experiment to a setup, giving up only the settings that prevent it. */
+/** Adapts an experiment to a setup, overriding only the settings that prevent it from running. */
 const adaptClosely = (
   protocol: Protocol,
   experiment: FreePlayExperiment,
@@ -75,7 +81,7 @@ const adaptClosely = (
   return without(givenUp) ?? { experiment, run: setUpExperiment(protocol, experiment) };
 };
 
-/** Plans an experiment in the setup of a run. Throws if the experiment does not even work in its own. */
+/** Plans an experiment in the setup of a run. Throws if the experiment does not work even in its own setup. */
 export const planExperiment = (
   { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
   experiment: FreePlayExperiment,
@@ -87,14 +93,15 @@ export const planExperiment = (
   const system = setup.freePlay?.system;
   const isChosenIn = (chosen: Scenario, { id }: Difference): boolean =>
     differencesOf(protocol, chosen).some((each) => each.id === id);
-  // A system can depend on a value that is also the protocol's default.
+  // A model of a real system, such as etcd, can depend on a value that is also the protocol's default.
   const definesSystem = (difference: Difference): boolean =>
     difference.id in (findSystem(protocol.id, system)?.settings.parameters ?? {}) ||
     isChosenIn(systemSetupOf(protocol, system), difference);
   const needs = differencesOf(protocol, setup, planned).filter(
     (each) => isChosenIn(setup, each) || definesSystem(each),
   );
-  // Without one of its defining settings, the cluster no longer models the system.
+  // If one of the system's defining settings is overridden, drop the system's label, because the cluster no longer
+  // models it.
   if (needs.some(definesSystem)) adapted.run.annotate(labelExperiment({}, experiment));
   return {
     adapted,

@@ -19,15 +19,15 @@ import {
 } from './drill.ts';
 import type { Failure } from './failure.ts';
 
-/** A write that a failure will follow. */
+/** The write that comes just before a failure. */
 export interface LastWrite {
   readonly client: NodeId;
   readonly key: string;
-  /** How long it is known to take. */
+  /** How long the write is known to take. */
   readonly writeMicros: Micros;
-  /** The server that gets it. */
+  /** The server to which the client sends the write. */
   readonly entry: Entry;
-  /** If set, a reply that waited for a timeout does not count, and is reported here. */
+  /** If set, a run whose reply had to wait for a timeout is discarded, and this is called instead. */
   readonly onTimeout?: () => void;
 }
 
@@ -46,7 +46,10 @@ export const slowDown = (
     }
 };
 
-/** Saves a write while some servers hear nothing from the failing ones, and applies the failure. Returns null if it is not saved. */
+/**
+ * Completes a write while the `deaf` servers hear nothing from the failing ones, and then applies the failure. Returns
+ * null if the write is not acknowledged.
+ */
 const saveAndFail = (
   drill: Drill,
   failure: Failure,
@@ -56,11 +59,13 @@ const saveAndFail = (
   const { leader, servers, setup, stepMicros, tripMicros } = drill;
   const run = openRun(drill);
   const journeyMicros = Math.floor(tripBetween(setup, client, entry.server) / 2);
-  // The servers could notice the silence while a distant client's request is on its way.
+  // For a distant client, cut the links only when its request arrives. Otherwise the servers could notice the silence
+  // while the request is on its way.
   const isDistant = journeyMicros > longestTrip(setup, servers);
   const cut = (): void => {
     silence(run, failure.servers, deaf);
-    // A silence that the servers notice is a failure of its own, and the stage shows a link that is cut both ways.
+    // If the servers are allowed to notice the silence, it is a failure in its own right. Cut both directions then,
+    // which is what the stage shows as a cut link.
     if (!onTimeout) silence(run, deaf, failure.servers);
   };
   if (!isDistant) cut();
@@ -69,7 +74,7 @@ const saveAndFail = (
     wait(run, journeyMicros - 1);
     cut();
   }
-  // After a takeover, the failure would no longer be the first.
+  // Give up if the leader is replaced, because the failure would then no longer be the first one.
   const isDeposed = (): boolean => leader !== undefined && currentLeader(run)?.id !== leader;
   // The servers may first wait for a timeout, as when they shrink a set of replicas.
   const limitMicros = 2 * (stepMicros + writeMicros) + (servers.length + 2) * tripMicros;
@@ -88,8 +93,9 @@ const saveAndFail = (
 };
 
 /**
- * Yields the worst runs in which a failure has just followed the reply to a write. The failing servers' messages reach only the fewest
- * others that the reply needs, in every choice of them. If the leader fails, each server that lacks the write tries to succeed it.
+ * Yields the worst runs in which a failure comes just after the reply to a write. The failing servers' messages reach
+ * only the fewest other servers that the reply needs, for every choice of those servers. If the leader fails, each
+ * server that lacks the write also tries to succeed it.
  */
 export function* listBadMoments(drill: Drill, failure: Failure, write: LastWrite): Generator<Run> {
   const { leader, protocol, servers, stepMicros } = drill;
@@ -126,7 +132,8 @@ export function* listBadMoments(drill: Drill, failure: Failure, write: LastWrite
         run.intervene({ kind: 'fireTimer', node, timer: timer.name });
         yield run;
       }
-      // An early timeout achieves nothing where the others must first agree that the leader is gone.
+      // Firing a timer early achieves nothing if the others must first agree that the leader is gone. So also try
+      // delaying the servers that have the write, until those without it elect a leader.
       const slowed = 2 * lacking.length > servers.length ? save(receivers) : null;
       if (slowed) {
         slowDown(slowed, receivers, lacking, 2 * stepMicros);

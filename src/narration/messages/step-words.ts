@@ -3,7 +3,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { nameMessage } from '../text/message-name.ts';
 
-/** The words that introduce the step taken and the original's. */
+/**
+ * The phrases that introduce the two sides of a contrast: the step that was taken, and the step that the original
+ * algorithm would have taken.
+ */
 export interface Sides {
   readonly taken: string;
   readonly original: string;

@@ -20,11 +20,14 @@ import { type Bulletin, type Topic, topicOf } from '../model/topics.ts';
 import { describeReplicas } from '../outcomes/replica-sentences.ts';
 import { loadedGuide } from '../stops/guide.ts';
 
-/** A shorter conflict, in message delays, is ended by messages that are already in flight. Only its resolution is told. */
+/**
+ * A conflict gets a caption only after this many message delays. A shorter conflict is ended by messages that are
+ * already in flight, so only its resolution is reported.
+ */
 const DELAYS_TO_LAST = 2;
 const MAX_NAMED_SIBLINGS = 4;
 
-/** Replicas that conflict at a position, or else siblings or a split brain. */
+/** A divergence: replicas that conflict at a `position`, or else siblings or a split brain. */
 interface Divergence extends Pick<Bulletin, 'text' | 'implies'> {
   readonly position?: Position;
   readonly sides?: readonly Side[];
@@ -39,7 +42,7 @@ const serversOf = ({ world }: Run): readonly ComparedServer[] =>
 export const findConflicts = (run: Run): readonly Divergence[] =>
   (compareReplicas(run.protocol, serversOf(run))?.conflicts ?? []).map((conflict) => {
     const { position, sides } = conflict;
-    // A server that is only behind soon joins a side, which would make the sentence false.
+    // Do not mention servers that are only behind. They soon join a side, which would make the sentence false.
     const replicas = { ...conflict, behind: [] };
     return {
       position,
@@ -52,7 +55,10 @@ export const findConflicts = (run: Run): readonly Divergence[] =>
     };
   });
 
-/** Returns the labels of which there are more versions than requests, because each attempt at one has made a version. */
+/**
+ * Returns the labels that have more versions than there were requests for them, because each attempt at a retried
+ * request made a version.
+ */
 const findDuplicates = (
   labels: readonly string[],
   { eventCount, operations, protocol }: Run,
@@ -82,7 +88,10 @@ const describeSiblings = (key: string, labels: readonly string[], run: Run): str
   return `the concurrent writes ${formatList(writes)} as siblings, ${rest}`;
 };
 
-/** Finds the keys of which a running replica keeps several versions. It reads copies, since a CRDT has its siblings in one state. */
+/**
+ * Finds the keys for which a running replica keeps several versions. It reads the displayed copies, because a CRDT
+ * keeps its siblings inside one state.
+ */
 const findSiblings = (run: Run): readonly Divergence[] => {
   const { protocol } = run;
   const servers = comparedServers(protocol, serversOf(run));
@@ -121,11 +130,14 @@ const findSplitBrain = (run: Run): readonly Divergence[] => {
 /** A conflict, siblings or a split brain that exist at the moment shown. */
 export interface OpenConflict {
   readonly bulletin: Bulletin;
-  /** The time from which it is news. */
+  /** The time from which Play may show this conflict's caption. */
   readonly dueMicros: Micros;
 }
 
-/** Returns the conflicts and siblings at the moment shown, given those of the previous frame. */
+/**
+ * Returns the conflicts, siblings and split brain at the moment shown. `before` is the previous frame's result, whose
+ * due times are kept.
+ */
 export const openConflictsAt = (
   run: Run,
   before: readonly OpenConflict[],
@@ -152,11 +164,17 @@ export const openConflictsAt = (
     }),
   );
 
-/** Whether the servers that a bulletin names still hold what it says. Others may have joined them. */
+/**
+ * Whether the servers that a Play caption names still store what it says. More servers may have joined their sides
+ * since.
+ */
 export const isStillOpen = ({ holdings = [] }: Bulletin, open: readonly OpenConflict[]): boolean =>
   open.some(({ bulletin }) => holdings.every((each) => bulletin.holdings?.includes(each)));
 
-/** Returns the conflicts that a report of damage tells in other words: those of decisions, and those between the logs of `named`. */
+/**
+ * Returns the topics of the conflicts that a caption about damage already covers: conflicting decisions, and conflicts
+ * between the logs of the `named` servers.
+ */
 export const disagreementsIn = (run: Run, named: readonly NodeId[] = []): readonly Topic[] =>
   findConflicts(run).flatMap(({ position, sides = [], topic }) => {
     const { length } = sides.filter(({ nodes }) => nodes.some((id) => named.includes(id)));

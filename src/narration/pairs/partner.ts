@@ -36,14 +36,20 @@ import {
 } from './counterparts.ts';
 import type { Design } from './designs.ts';
 
-/** With a shorter timeout, a client would retry before a healthy cluster has replied. */
+/**
+ * The shortest timeout for the second cluster's clients. With less, a client would retry before a healthy cluster has
+ * replied.
+ */
 const MIN_TIMEOUT_MICROS = milliseconds(150);
 
-/** Returns the attempts that a protocol gives its clients. It is 1 where a retry would be unsafe. */
+/** Returns the number of attempts that a protocol gives its clients by default. It is 1 if a retry would be unsafe. */
 export const allowedAttempts = ({ protocol, scenario }: Cluster): number =>
   clientSettingsOf(protocol, { ...scenario, clientSettings: {} }).attempts;
 
-/** Gives the second cluster's clients the total wait of the first's. Where retries are forbidden, it is one long attempt. */
+/**
+ * Returns client settings that give the second cluster's clients the same total waiting time as the first's. If its
+ * protocol forbids retries, that is one long attempt.
+ */
 const equalPatience = (first: Cluster, second: Cluster): Partial<ClientSettings> => {
   const {
     attempts: given,
@@ -59,7 +65,10 @@ const equalPatience = (first: Cluster, second: Cluster): Partial<ClientSettings>
   return { attempts, backoffMicros, timeoutMicros: Math.round(totalMicros / attempts) };
 };
 
-/** Returns a design's own settings. The same protocol keeps all of the first cluster's that the design does not name. */
+/**
+ * Returns a cluster with a design's protocol and parameters. If the protocol is the same as the first cluster's, it
+ * keeps all of that cluster's other settings.
+ */
 export const setupOfDesign = (
   first: Cluster,
   protocol: Protocol,
@@ -87,7 +96,10 @@ const translateClient = (
   };
 };
 
-/** Another protocol numbers its servers as it would alone, since a chain or a ring depends on their order. */
+/**
+ * Returns the regions for the second cluster. A different protocol numbers its servers as it would alone, because a
+ * chain or a ring depends on their order.
+ */
 const regionsOfPartner = (
   first: Cluster,
   { protocol, scenario }: Cluster,
@@ -107,7 +119,10 @@ const regionsOfPartner = (
     : regionsFor(adoptPlacement(protocol, scenario, first.scenario));
 };
 
-/** Both leaders share a region. Beside a protocol without a leader, the second keeps its own. */
+/**
+ * Puts the second cluster's leader in the same region as the first's. If the first protocol has no leader, the second
+ * keeps its own leader's region.
+ */
 const withSharedLeader = (
   first: Cluster,
   { protocol, scenario }: Cluster,
@@ -119,7 +134,11 @@ const withSharedLeader = (
   return withLeaderIn(protocol, seated, findLeaderRegion(placementOf(setup), wanted));
 };
 
-/** Gives `second` the size, seed, network, placement, disks and clients of `first`, and no action. Throws a `ScenarioError` if it cannot run so. */
+/**
+ * Returns a setup for `second`, without actions, that has the size, seed, network, placement, disks and clients of
+ * `first`.
+ * @throws ScenarioError if `second` cannot run with those
+ */
 export const partnerSetup = (
   first: Cluster,
   second: Cluster,
@@ -182,7 +201,7 @@ export const createPartner = (first: Cluster, second: Cluster): Partner => {
       source.seekToEvent(index + 1);
       target.advanceTo(atMicros);
       const action = skipped ? null : translateAction(entry.intervention, source, target, map);
-      // The table marks the action as taken in one cluster only.
+      // Skip an action that the second cluster refuses. The table then marks it as taken in one cluster only.
       unlessRefused(() => {
         if (action !== null) target.intervene(action);
       });

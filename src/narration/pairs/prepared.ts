@@ -24,7 +24,7 @@ import { createPartner, setupOfDesign } from './partner.ts';
 interface Plan {
   readonly first: Partial<Scenario>;
   readonly second: Pick<Design, 'parameters'>;
-  /** Each comes when both clusters have shown the result of the one before. */
+  /** The timed actions. Each is timed to come after both clusters have shown the result of the previous one. */
   readonly actions: readonly (readonly [atMillis: number, Intervention])[];
 }
 
@@ -127,7 +127,7 @@ const PLANS: Readonly<Record<PreparedPair['id'], Plan>> = {
 type LoadProtocol = (id: string) => Promise<Protocol | null>;
 type ResolvedRun = Extract<ResolvedLink, { readonly kind: 'scenario' }>;
 
-/** A pair's link with both protocols loaded. */
+/** A link to a pair of clusters, with both protocols loaded. */
 interface LoadedPair extends ResolvedRun {
   readonly partner: Partner;
   readonly position: LinkPosition;
@@ -147,13 +147,13 @@ const setUp = (prepared: PreparedPair, protocol: Protocol, other: Protocol): Par
   return { ...partner, prepared, originals: [partner.basis, partner.scenario] };
 };
 
-/** Sets up two protocols as Compare with… does in a fresh free play. */
+/** Sets up a second cluster as the “Compare with…” button does in free play without any actions. */
 const setUpFresh = (first: ResolvedRun, other: Protocol): Partner => {
   const second = setupOfDesign(first, other, { parameters: usualParametersOf(other.id) });
   return createPartner({ ...first, scenario: findCommonSetup(first, second) }, second);
 };
 
-/** Sets up a second cluster that the link names only by its protocol. */
+/** Sets up the second cluster for a link that gives only its protocol's ID. */
 const prepare = async (
   id: string,
   first: ResolvedRun,
@@ -174,7 +174,10 @@ const prepare = async (
   return { kind: 'partner', partner, notices: [] };
 };
 
-/** A link only names the pair that it began as, so the originals are set up again. */
+/**
+ * Restores the original scenarios of a prepared pair. A link stores only the name of the prepared pair that it began
+ * as, so they are set up again.
+ */
 const withOriginals = (protocol: Protocol, partner: Partner): Partner => {
   const { originals, prepared } = partner;
   return !originals &&
@@ -184,7 +187,7 @@ const withOriginals = (protocol: Protocol, partner: Partner): Partner => {
     : partner;
 };
 
-/** Loads both clusters of a prepared pair's link, or of one that `hasPartner`. */
+/** Loads both clusters of a link to a prepared pair, or of any link for which `hasPartner` is true. */
 export const loadPair = async (
   hash: string,
   loadProtocol: LoadProtocol,

@@ -5,15 +5,20 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { NodeState } from '../../sim/run/record.ts';
 import { holdingsOf } from '../cluster/copies.ts';
 
-/** A copy that a server has, its knowledge that an entry is committed, or a write that it has locked. */
+/**
+ * One thing that a server has: a copy of a write, the knowledge that a log entry is committed, or a lock on a write.
+ */
 export interface Holding {
-  /** Equal at two servers that hold the same. */
+  /** A key that is equal at two servers that have the same thing. */
   readonly id: string;
   readonly kind: 'item' | 'commit' | 'lock';
   readonly label: string;
 }
 
-/** Returns a server's chips, or the copies in its `replicaData` where the chips leave out its log or show only variables. */
+/**
+ * Returns the copies that the stage draws for a server. If those leave out its log or are only variables, returns the
+ * copies in its `replicaData` instead.
+ */
 const recoveredHoldings = (protocol: Protocol, state: NodeState): Holdings => {
   const drawn = holdingsOf(protocol, state);
   if (drawn.logs?.length) return drawn;
@@ -44,7 +49,7 @@ const copiesOf = (protocol: Protocol, state: NodeState): readonly Copy[] => {
   return data;
 };
 
-/** Identifies a server's copies, apart from no-ops. */
+/** Returns a key for each write that a server stores, leaving out no-ops. */
 export const writesHeldBy = (protocol: Protocol, server: NodeState): ReadonlySet<string> =>
   new Set(
     copiesOf(protocol, server).flatMap(({ id, isNoOp, request }) =>
@@ -52,7 +57,7 @@ export const writesHeldBy = (protocol: Protocol, server: NodeState): ReadonlySet
     ),
   );
 
-/** Lists what a server's copies show that it knows. Of a long log, only the end is listed. */
+/** Lists the writes, commits and locks that a server has. For a long log, only the last entries are listed. */
 export const replicatedItemsOf = (protocol: Protocol, server: NodeState): readonly Holding[] =>
   copiesOf(protocol, server).flatMap((copy): Holding | Holding[] => {
     const { place, request, state, version } = copy;

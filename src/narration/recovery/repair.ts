@@ -2,16 +2,21 @@ import { isServerId } from '../../sim/data/identifiers.ts';
 import type { WorldView } from '../../sim/protocol/world-view.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 
-/** Up to this many servers return one by one, so that each recovery can be followed. */
+/**
+ * If at most this many servers are down or paused, they are brought back one by one, so that each recovery can be
+ * followed. More return together.
+ */
 const MAX_SEPARATE = 3;
 
-/** Actions that undo a fault, and their name: `Restart n3`. */
+/** Actions that undo a fault, with the label of their button: `Restart n3`. */
 export interface Repair {
   readonly label: string;
   readonly actions: readonly Intervention[];
 }
 
-/** Returns the repair that brings back a paused server, or else a crashed one, or null. */
+/**
+ * Returns the repair that resumes a paused server, or else restarts a crashed one. Returns null if there is neither.
+ */
 export const nextReturn = (world: WorldView): Repair | null => {
   const bringBack = (status: string, kind: 'resume' | 'restart', verb: string): Repair | null => {
     const away = world.nodeIds.filter(
@@ -24,7 +29,10 @@ export const nextReturn = (world: WorldView): Repair | null => {
   return bringBack('paused', 'resume', 'Resume') ?? bringBack('down', 'restart', 'Restart');
 };
 
-/** Returns the next repair that a cluster needs, or null. The network comes first, so that a returning server is heard. */
+/**
+ * Returns the next repair that a cluster needs, or null. The network is repaired first, so that a returning server can
+ * reach the others.
+ */
 export const nextRepair = (world: WorldView): Repair | null => {
   if (world.isHolding) return { label: 'Release messages', actions: [{ kind: 'release' }] };
   if (world.badNetwork?.canHeal)

@@ -11,25 +11,36 @@ import { type Anchor, actorsAt, readAnchor, stretchAt } from './anchor.ts';
 import { rolesOf } from './roles.ts';
 import { type RoleSteps, readStep } from './step.ts';
 
-/** Everything that the user did at one instant, by phase and role. */
+/**
+ * Everything that the user did at one instant, recorded by the phase that it followed and the roles that it affected,
+ * so that it can be replayed in another setup.
+ */
 export interface Action extends RoleSteps {
   readonly after: Anchor;
 }
 
-/** Finding an action's phase costs a forecast, so actions beyond this many keep only their delays and roles. */
+/**
+ * Only this many actions are matched by phase, because finding an action's phase costs a lookahead simulation. Later
+ * actions keep only their delays and roles.
+ */
 export const MAX_ANCHORED_ACTIONS = 30;
 
 const hasPattern = ({ intervention }: ScriptEntry): boolean =>
   'message' in intervention && parseMessagePattern(intervention.message) !== null;
 
-/** Whether an earlier step, such as "drop the next vote", has found its message. Replaying that step repeats this. */
+/**
+ * Whether a record is the moment at which an earlier action with a pattern, such as "drop the next vote", found its
+ * message. Replaying that earlier action reproduces it.
+ */
 const isMatch = (record: InterventionRecord): boolean =>
   hasPattern(scriptEntryOf(record)) && !hasPattern(record.entry);
 
-/** Reads back the actions that a run has reached. The protocol's guide must be loaded. */
+/**
+ * Returns the actions that a run has taken so far, in replayable form. `loadGuide` must have finished for the protocol.
+ */
 export const readActions = (run: Run): readonly Action[] => complete(readActionsInSteps(run));
 
-/** Like `readActions`, a little at a time, and without the first `skipped` interventions. */
+/** Like `readActions`, but incremental, and without the first `skipped` interventions. */
 export function* readActionsInSteps(run: Run, skipped = 0): Task<readonly Action[]> {
   const records = run.interventions
     .slice(skipped)
@@ -56,14 +67,17 @@ export function* readActionsInSteps(run: Run, skipped = 0): Task<readonly Action
   return actions;
 }
 
-/** Leaves the server of each request to its client. A script does not tell the user's choice from the page's. */
+/**
+ * Removes the target server from each request, so that its client chooses one. A script does not record whether the
+ * user or the page chose the server.
+ */
 export const leaveToClients = (action: Action): Action => ({
   ...action,
   steps: action.steps.map((step) => {
     if (step.intervention.kind !== 'operation') return step;
     const { to: _to, ...intervention } = step.intervention;
     const { operation } = intervention;
-    // A request such as "leave" is about its server.
+    // Keep the server for a request without keys, such as "leave", which is about that server.
     return keysOf(operation).length > 0 || operation.kind === 'propose'
       ? { ...step, intervention }
       : step;

@@ -17,13 +17,19 @@ import { isSetupEntry } from './setup-entry.ts';
 /** A typical one-way latency between continents. */
 export const DEFAULT_FAR_MICROS: Micros = 40_000;
 
-/** Returns a scenario without its actions, and so without a reason for an earlier revision of the engine or for switching rules off late. */
+/**
+ * Returns a scenario without its actions. The fields that matter only for those actions, an earlier revision of the
+ * engine and a late time for switching rules off, are removed too.
+ */
 export const setupOf = (scenario: Scenario): Scenario => ({
   ...omitFields(scenario, 'actions', 'engine'),
   script: scenario.script.filter(isSetupEntry),
 });
 
-/** Returns the change that sets some parameters and keeps the others. Defaults are omitted, and a list with a number for each server sets the size. */
+/**
+ * Returns the change that sets some parameters and keeps the others. Default values are omitted. A parameter with one
+ * number for each server also sets the number of servers.
+ */
 export const setParameters = (
   protocol: Protocol,
   scenario: Scenario,
@@ -51,7 +57,10 @@ export const setRule = (
   rulesOff: [...rulesOff.filter((each) => each !== id), ...(isOn ? [] : [id])],
 });
 
-/** Returns the change that retypes one blank and keeps the others. Null resets it. */
+/**
+ * Returns the change that replaces one editable formula of the pseudocode, and keeps the others. A null `formula`
+ * restores the original.
+ */
 export const setFormula = (
   scenario: Scenario,
   blank: Blank,
@@ -60,7 +69,7 @@ export const setFormula = (
   changes: withChange(scenario, blank, formula).changes ?? {},
 });
 
-/** Gives the clients the first server of each data centre in turn. */
+/** Spreads the clients over the data centres in turn, by making each prefer the first server of one data centre. */
 export const spreadClients = (
   clients: Scenario['clients'],
   nodes: number,
@@ -72,7 +81,10 @@ export const spreadClients = (
       : client,
   );
 
-/** Keeps the regions and the clients' servers in line with a protocol's data centres. */
+/**
+ * Returns the changes that keep the regions and the clients' preferred servers consistent with a protocol's number of
+ * data centres.
+ */
 const followDataCentres = (
   protocol: Protocol,
   before: Scenario,
@@ -93,7 +105,10 @@ const followDataCentres = (
   };
 };
 
-/** Positions fit only the size that they were chosen for. Free play gets back the layout that another size has cost it. */
+/**
+ * Returns the changes that follow from a new number of servers. Custom positions are dropped, because they fit only the
+ * size that they were chosen for. In free play, returning to the usual size restores the usual layout.
+ */
 const followSize = (protocol: Protocol, scenario: Scenario): ScenarioChanges => {
   const base = isFreePlay(scenario) ? freePlayOf(protocol).scenario : undefined;
   return {

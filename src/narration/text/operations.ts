@@ -14,7 +14,10 @@ import {
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 
-/** Queries are named after their result, so each needs words for what is asked and for the start of the answer. */
+/**
+ * The wording of each query. A query's name is not a verb, so it needs words for what is asked and for the start of the
+ * answer.
+ */
 const QUERIES: Readonly<Record<string, { readonly asks: string; readonly answer: string }>> = {
   'balance()': { asks: 'its balance', answer: 'its balance is' },
   'decision()': { asks: 'its decision', answer: 'its decision is' },
@@ -29,7 +32,7 @@ const QUERIES: Readonly<Record<string, { readonly asks: string; readonly answer:
 /** Returns whether an operation asks a server for its own view, such as its decision. */
 export const isQuery = ({ kind }: Pick<Operation, 'kind'>): boolean => kind in QUERIES;
 
-/** The wording of built-in protocols' own operations whose names are not verbs. */
+/** The wording of the custom operations of built-in protocols, whose names do not read as a task. */
 const TASKS: Readonly<Record<string, (...values: string[]) => string>> = {
   'subscribe(key)': (topic) => `subscribe to ${topic}`,
   'unsubscribe(key)': (topic) => `unsubscribe from ${topic}`,

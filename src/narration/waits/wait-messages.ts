@@ -13,7 +13,9 @@ import { type CriticalPath, departureMicrosOf } from './critical-path.ts';
 import type { Delivery, PathQuorum } from './path-quorums.ts';
 import type { WaitMessage } from './request-wait.ts';
 
-/** Messages are followed for this many events after a request's end, or after its start while it is open. */
+/**
+ * A request's messages are traced for at most this many events after it ends, or after it starts if it is unanswered.
+ */
 const FOLLOWED_EVENTS = 3_000;
 
 /** A message, and the event in which it arrived or was lost. */
@@ -42,7 +44,7 @@ const collectFlights = (
   const pending = new Map(given.map((message) => [messageIdOf(message), message]));
   const flights: Flight[] = [];
   const broadcasts = new Map(given.map(({ cause, message }) => [cause, message.type]));
-  /** The questions whose answers wait for a disk write, by the event that began it. */
+  /** The received messages whose answers are waiting for a disk write, keyed by the event that began the write. */
   const unanswered = new Map<number, MessageInFlight>();
   const isDirect = ({ cause, message, operation, to }: MessageInFlight): boolean =>
     cause <= (completedByEvent ?? cause) &&
@@ -68,14 +70,14 @@ const collectFlights = (
       return { flights, finalEventCount: event.index + 1 };
   }
   if (run.eventCount >= limit) return { flights, finalEventCount: limit };
-  // An action may have delayed a message since it was sent.
+  // Prefer the world's current version of a message in flight, because an action may have delayed it since it was sent.
   const present = new Map(run.world.messages().map((message) => [messageIdOf(message), message]));
   for (const [messageId, sent] of pending)
     flights.push({ message: present.get(messageId) ?? sent });
   return { flights, finalEventCount: Number.POSITIVE_INFINITY };
 };
 
-/** Whether a message is an answer that had not arrived when its quorum completed without its sender. */
+/** Whether a message is a late answer: its receiver's quorum was completed without its sender, before it arrived. */
 const isLate = (
   { end, message: { from, message, to } }: Flight,
   quorums: readonly PathQuorum[],
@@ -101,7 +103,8 @@ const timesOf = (
 const describeFlight = (run: Run, flight: Flight, role: WaitMessage['role']): WaitMessage => {
   const { delayed, from, message, to } = flight.message;
   const times = timesOf(flight, run.nowMicros);
-  // A late answer that was held must not seem to arrive before its quorum.
+  // Draw a late answer up to its actual delivery. If it was held on the way, it would otherwise seem to arrive before
+  // its quorum completed.
   const toMicros = role === 'late' ? (flight.end?.atMicros ?? run.nowMicros) : times.toMicros;
   return {
     id: messageIdOf(flight.message),
@@ -115,11 +118,14 @@ const describeFlight = (run: Run, flight: Flight, role: WaitMessage['role']): Wa
   };
 };
 
-/** Describes a delivered message that is on neither the critical path nor a quorum. */
+/** Describes a delivered message that is not on the critical path, and that no quorum counted. */
 export const describeDelivery = (run: Run, end: Delivery): WaitMessage =>
   describeFlight(run, { message: end.message, end }, 'other');
 
-/** Lists the messages of a request's diagram, in the order in which they were sent, the last event that they reach, and the position from which that list is final. */
+/**
+ * Lists the messages of a request's diagram, in the order in which they were sent. Also returns the last event that
+ * they reach, and the event count from which the list no longer changes.
+ */
 export const listWaitMessages = (
   run: Run,
   request: OperationRecord,

@@ -10,26 +10,29 @@ import { nameRow, numberRepeat, type RowName, sentAt } from './row-label.ts';
 import { REACH_IDS, type Reach } from './table.ts';
 
 const MAX_ROWS = 8;
-/** "One server" and "a majority" are tried with this many choices of receivers for the first seed, and one for each other. */
+/**
+ * The columns "one server" and "a majority" are tried with this many choices of receivers for the first seed, and with
+ * one choice for each other seed.
+ */
 const MAX_RECEIVERS = 4;
-/** A larger cluster gets one seed and one choice of receivers. */
+/** A cluster with more servers than this is run with only one seed and one choice of receivers. */
 export const MAX_SMALL_CLUSTER = 9;
 
-/** The server and moment of a fault in one run. */
+/** The plan for one run of a What if table: which server suffers the fault, and when. */
 export interface FaultPlan {
-  /** The run without the fault. */
+  /** The scenario without the fault. */
   readonly scenario: Scenario;
-  /** The servers that do not take requests. */
+  /** The servers that did not accept the request in the run without a fault. */
   readonly refusers: readonly NodeId[];
   readonly node: NodeId;
   readonly atMicros: Micros;
-  /** The row's phase, as a theory knows it. */
+  /** The ID of the row's phase, which is passed to the protocol's theory (its prediction of the result). */
   readonly phase: string;
   /** The other servers that take part in the request. */
   readonly peers: readonly NodeId[];
-  /** The receivers of what it has sent since the previous stop. */
+  /** The receivers of the messages that the faulty server has sent since the previous step. */
   readonly receivers: readonly NodeId[];
-  /** The servers that its messages still reach; null for all. */
+  /** The servers that the faulty server's messages still reach. Null means all of them. */
   readonly reached: readonly NodeId[] | null;
 }
 
@@ -41,9 +44,12 @@ interface PlannedRow extends RowName {
   }[];
 }
 
-/** What a server is doing at a stop. */
+/** What a server is doing at one step of the request. */
 interface Situation extends Omit<FaultPlan, 'reached'>, RowName {
-  /** The number of receivers that make a majority, with the sender if that votes. It is 0 if no step waits for a majority. */
+  /**
+   * The number of receivers that make a majority, counting the sender if it votes. It is 0 if no step waits for a
+   * majority.
+   */
   readonly majorityCount: number;
 }
 
@@ -70,7 +76,10 @@ const situationAt = (baseline: Baseline, stop: Stop, node: NodeId): Situation =>
   };
 };
 
-/** Returns the moment before a timer makes a server send a stop's messages. A pause there falls between a check and its use. */
+/**
+ * If a timer makes a server send a step's messages, returns the situation just before that timer fires. A pause there
+ * falls between a check and the use of its result.
+ */
 const situationBefore = (baseline: Baseline, stop: Stop, node: NodeId): Situation | null => {
   const { run } = baseline;
   const situation = situationAt(baseline, stop, node);
@@ -88,7 +97,7 @@ const situationBefore = (baseline: Baseline, stop: Stop, node: NodeId): Situatio
   };
 };
 
-/** Plans the runs in which `count` neighbouring receivers get the messages. */
+/** Plans the runs in which `count` consecutive receivers get the messages. */
 const planReaching = (
   situation: Situation,
   count: number,
@@ -105,7 +114,7 @@ const planReaching = (
   }));
 };
 
-/** Columns with the same number of receivers share a cell. */
+/** Plans the cells of one row. Columns with the same number of receivers share a cell. */
 const planCells = (
   situations: readonly Situation[],
   columns: readonly Reach[],
@@ -121,7 +130,11 @@ const planCells = (
   }));
 };
 
-/** Lists the cases of a role, by default the first. The first baseline gives the rows. Each other one adds runs, with the role's next server, where it has the same situation. */
+/**
+ * Plans the rows of a table for a fault of one role, by default the first. The first baseline (a run without a fault)
+ * determines the rows. Each further baseline adds runs, with the role's next server, to the rows in which it has the
+ * same situation.
+ */
 export const planRows = (
   baselines: readonly Baseline[],
   role: string | null,
@@ -129,7 +142,8 @@ export const planRows = (
 ): readonly PlannedRow[] => {
   const [first] = baselines;
   if (first === undefined) return [];
-  // A stop adds no case if nothing has happened since the last, or if it is the ending of an answered request with several rows.
+  // A step gets no row if nothing has happened since the previous one. Nor does the final state, if the request was
+  // already answered and has several rows.
   const distinct = first.stops.filter(({ ending, event }, index) => {
     const previous = first.stops[index - 1];
     return (

@@ -38,17 +38,20 @@ import {
 } from './question.ts';
 import { type CaseTable, type Cell, REACHES, SEED_COUNT, type TableRequest } from './table.ts';
 
-/** A cell before it is run. */
+/** A cell of a What if table before its runs have been simulated. */
 export interface PlannedCell extends Omit<Cell, 'results' | 'runCount'> {
   readonly scenario: Scenario;
   readonly attempts: readonly Attempt[];
-  /** Set if the runs search for one harm, so that only the worst counts. */
+  /** True if the runs are a search for one bad result, such as a stale read, so that only the worst result is shown. */
   readonly isSearch?: boolean;
 }
 
 type Layout = Pick<CaseTable<PlannedCell>, 'columns' | 'rows'>;
 
-/** Whether a setup is the usual one, apart from its size, its seed and the parameters that the theories cover. */
+/**
+ * Whether the protocol's theories (its predictions of the results) apply to a setup. It must be that of free play,
+ * apart from its size, its seed and the parameters that the theories cover.
+ */
 const isCovered = (protocol: Protocol, setup: Scenario, { covers = [] }: Tables): boolean => {
   const assumptionsOf = (scenario: Scenario): unknown => [
     Object.entries(parametersOf(protocol, scenario)).filter(([name]) => !covers.includes(name)),
@@ -115,7 +118,10 @@ const headColumns = (labels: readonly string[], group = ''): Layout['columns'] =
 const nameCell = (row: string, heading: string | undefined, column: string): string =>
   [row, heading ? `${heading}: ${column}` : column].filter(Boolean).join(', ');
 
-/** Lays out a fault with a row for each phase, and a column for each reach of the last messages. */
+/**
+ * Lays out the table for a fault, with a row for each phase, and a column for each set of servers that the last
+ * messages reach.
+ */
 const layOutReaches = (
   base: CaseSetup,
   baselines: readonly Baseline[],
@@ -151,11 +157,14 @@ const layOutReaches = (
     reason: reasonFor(theory, base, { phase: 'simultaneous', reached: [], receivers: [] }),
     attempts: planSimultaneous(base, baselines, sequel),
   };
-  // This row comes last, because links reveal cells by index.
+  // The new row comes last, because shared links identify the revealed cells by index.
   return { columns, rows: [...phaseRows, { label: cell.name, cells: [cell] }] };
 };
 
-/** Lays out a fault with a row for each phase that all columns have. A pause loses no message, and any other fault all. */
+/**
+ * Lays out the table for a fault whose columns are settings, with a row for each phase that all columns have. A pause
+ * loses none of the server's last messages, and any other fault loses them all.
+ */
 const layOutPhases = (
   base: CaseSetup,
   { columns, heading, theory }: TableQuestion,
@@ -214,7 +223,7 @@ const planPlot = (
   }
 };
 
-/** Lays out a question whose rows and columns are settings, without those that cannot run. */
+/** Lays out a table whose rows and columns are both settings, leaving out those that cannot run. */
 const layOutSettings = (base: CaseSetup, question: TableQuestion, plot: SettingsPlot): Layout => {
   const { heading, theory } = question;
   const setupAt = (...levels: readonly TableLevel[]): CaseSetup =>
@@ -259,8 +268,9 @@ const layOutOwn = (base: CaseSetup, question: TableQuestion, seedCount: number):
 };
 
 /**
- * Lists a question's cases, with the runs to try for each. If the setup lacks the role, the table's question is about
- * the server that acts first. Throws a ScenarioError if the setup cannot run.
+ * Lists a question's cases, with the runs to try for each. If no server in this setup has the question's role, the
+ * table is about the server that acts first.
+ * @throws ScenarioError if the setup cannot run
  */
 export const planTable = async (
   protocol: Protocol,

@@ -12,7 +12,10 @@ import { harmOf } from '../../model/harm.ts';
 import { lookOf } from '../../model/report.ts';
 import { hasTakenEffect, type RequestResult } from '../../model/result.ts';
 
-/** The ending of a run: as a cell shows it, as a theory predicts it, and in full. */
+/**
+ * How a run ends, in three forms: the summary that a cell shows, the `outcome` to compare with the protocol's
+ * prediction, and the full `text`.
+ */
 export interface Judgement extends Summary {
   readonly outcome: CaseOutcome;
   readonly text: string;
@@ -30,14 +33,14 @@ const outcomeOf = ({ condition, fates, violation }: FinalState): CaseOutcome => 
   return writes[0]?.result.effect === 'refused' ? 'refused' : 'undone';
 };
 
-/** Judges a run by the results of its requests. The servers `absent` are still down or cut off. */
+/** Judges a run by the results of its requests. `absent` lists the servers that are still down or cut off. */
 export const judgeEnding = (state: FinalState, absent: readonly NodeId[] = []): Judgement => ({
   ...summarise(state, absent),
   outcome: outcomeOf(state),
   requests: state.fates.map(({ result }) => result),
 });
 
-/** Returns the claims about a run whose last request has ended, without looking ahead. */
+/** Returns the current state of a run whose last request has ended, without simulating ahead. */
 export const presentStateOf = (run: Run, phases: Phases<never>): FinalState =>
   finalStateOf(run, { ...phases, horizonMicros: 1 });
 

@@ -17,9 +17,9 @@ import {
 import { presentStateOf } from './judge.ts';
 import { applyTiming, SLOW_MICROS, slowLinks, type Timing } from './timing.ts';
 
-/** The most servers that get the write promptly, and the most that get it late. */
+/** The limit on the number of servers that get the write promptly, and also on the number that get it late. */
 const MAX_GROUP = 5;
-/** This delay outlasts a coordinator's patience, so that it turns to other servers. */
+/** The delay for late messages. It is longer than a coordinator waits, so the coordinator turns to other servers. */
 const LATE_MICROS = 4 * SLOW_MICROS;
 
 const STALE = { outcome: 'damage', label: 'Stale read', detail: '', tone: 'bad' } as const;
@@ -32,7 +32,7 @@ const MOOT = {
   isMoot: true,
 } as const;
 
-/** Gives some servers' clocks these errors, and corrects the others. */
+/** Sets each server's clock to be off by its entry in `errors`. Servers without an entry get the correct time. */
 const setClockErrors = (run: Run, errors: Readonly<Record<NodeId, Micros>>): void => {
   for (const node of serversOf(run.scenario)) {
     const byMicros = Math.round(
@@ -43,8 +43,9 @@ const setClockErrors = (run: Run, errors: Readonly<Record<NodeId, Micros>>): voi
 };
 
 /**
- * Plans reads that begin straight after a write's reply. The write reaches a growing group promptly and the rest
- * late, and the read goes to the rest. `replicas` are the servers that a write involves, its coordinator first.
+ * Plans runs in which a read begins straight after a write's reply. From run to run, the write reaches a growing group
+ * of servers promptly and the rest late, and the read goes to one of the rest. `replicas` are the servers that a write
+ * involves, its coordinator first.
  */
 export const planStaleReads = (
   { adversary, phases, protocol, request, scenario, skewMicros }: CaseSetup,
