@@ -5,16 +5,16 @@ import type { Run } from '../../sim/run/run.ts';
 import { unlessRefused } from '../../sim/scenario/errors.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 
-/** A message that waits for the user. */
+/** A message that is waiting for the user to deliver it in By hand mode. */
 export interface Waiting {
   readonly message: MessageInFlight;
-  /** Whether a later epoch has overtaken it, or its receiver would ignore it. */
+  /** True if the message belongs to an outdated epoch (term, view or ballot), or if its receiver would ignore it. */
   readonly isStale: boolean;
-  /** Whether its receiver would send a message to a server. If not, the message only informs it. */
+  /** True if the receiver would respond by sending a message to a server. Otherwise the message only informs it. */
   readonly isAnswered: boolean;
 }
 
-/** Only this many are tried out, oldest first, because each costs a step on a copy of the cluster. */
+/** Only this many messages, the oldest, are delivered on trial, because each costs a step in a copy of the cluster. */
 const MAX_TRIED = 40;
 
 /** Returns the messages in flight that will not be lost, oldest first. */
@@ -30,7 +30,10 @@ export const messagesByAge = (world: WorldView): readonly MessageInFlight[] =>
         one.copy - other.copy,
     );
 
-/** Whether a message's receiver is in a later epoch, or its sender has sent one like it there. An older vote still counts. */
+/**
+ * Whether a message is outdated: its receiver is in a later epoch, or its sender has sent the same type of message to
+ * it in a later epoch. That the sender alone has moved on is not enough, since an older vote still counts.
+ */
 const isOutdated = (
   { protocol, world }: Run,
   { from, message, to }: MessageInFlight,
@@ -76,7 +79,7 @@ export const listWaiting = (run: Run): readonly Waiting[] => {
   if (known) return known;
   const messages = messagesByAge(run.world);
   const tryDelivery = messages.length > 0 ? createTrial(run) : () => undefined;
-  // A refusal changes nothing either, but is often the point of a figure.
+  // A refusal may change nothing, but does not count as ignored, because it is often the point of a textbook figure.
   const isRefusal = ({ message }: MessageInFlight): boolean =>
     run.protocol.describeMessage(message).family === 'refusal';
   const waiting = messages.map((message, index): Waiting => {

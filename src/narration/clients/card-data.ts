@@ -13,15 +13,15 @@ import {
 } from '../../sim/clients/operation.ts';
 import { isQuery, requestLabel } from '../text/operations.ts';
 
-/** The data in a request or a reply. */
+/** The data of a request or a reply, as a client's card shows it. */
 export interface CardData {
-  /** The key, or the request's own word: `x`, `propose`. */
+  /** The key, or else a word for the request: `x`, `propose`. */
   readonly subject: string;
-  /** One value, or several siblings. There is none while a read has no answer. */
+  /** One value, or several siblings. The list is empty while a read has no answer. */
   readonly values: readonly string[];
 }
 
-/** Stands for a key without a value. */
+/** The word that is shown for a key without a value. */
 export const NO_VALUE = 'empty';
 
 /** Whether a request reads stored keys. */

@@ -12,7 +12,10 @@ import { connectedComponents, type LinkKey, linkKey } from './partitions.ts';
 /** What the model knows about a node. */
 export type ModelNode = Pick<NodeView, 'id' | 'kind' | 'status' | 'state' | 'behaviour'>;
 
-/** The nodes and cut links after some event, rebuilt from records so that it does not depend on the moment shown. */
+/**
+ * A model of the nodes and cut links after some event. It is rebuilt from event records, so that it does not depend on
+ * the moment shown.
+ */
 export class ClusterModel {
   readonly #nodes = new Map<NodeId, ModelNode>();
   readonly #cuts = new Set<LinkKey>();
@@ -112,7 +115,10 @@ export class ClusterModel {
         if (!this.isCut(id, intervention.node)) this.#cuts.delete(linkKey(intervention.node, id));
   }
 
-  /** As in the engine, unnamed servers form one more group, and unnamed clients keep their links. */
+  /**
+   * Applies a partition. As in the engine, servers that no group names form one more group, and clients that no group
+   * names keep their links.
+   */
   #partition(groups: readonly (readonly NodeId[])[]): void {
     const groupOf = (id: NodeId): number => groups.findLastIndex((group) => group.includes(id));
     const affected = this.nodeIds.filter((id) => isServerId(id) || groupOf(id) >= 0);

@@ -11,7 +11,7 @@ import { memoizeWeakly } from './memoize.ts';
 /** Replicas that hold the same value. */
 export interface ValueGroup {
   readonly nodes: readonly NodeId[];
-  /** `x=9`, `no x`, or null if the value cannot be shown. */
+  /** What these replicas store: `x=9`, `no x`, or null if the value cannot be shown. */
   readonly holds: string | null;
 }
 
@@ -26,7 +26,7 @@ interface Content {
   readonly values: ReadonlyMap<string, string>;
 }
 
-/** Longer values would swamp a caption. */
+/** The longest value that a caption quotes. */
 const LONGEST_VALUE = 28;
 
 const groupBy = (nodes: readonly ModelNode[], keyOf: (node: ModelNode) => string) => {
@@ -49,7 +49,10 @@ export class ReplicaComparer {
     this.#protocol = protocol;
   }
 
-  /** Returns a difference, preferring one in `key`; or else the agreement. Null if there is nothing to compare. */
+  /**
+   * Returns a comparison that shows a difference, preferably in `key`, or else one that shows agreement. Returns null
+   * if there are fewer than two replicas.
+   */
   compare(servers: readonly ModelNode[], key: string | null): Comparison | null {
     const replicas = this.#replicas(servers);
     if (replicas.length < 2) return null;
@@ -78,7 +81,10 @@ export class ReplicaComparer {
     );
   }
 
-  /** Finds a key that differs in a user's store, for replicas that are too long to quote or of which one is empty. */
+  /**
+   * Finds a key whose values differ in the store of a user's protocol. It is used when the replicas' whole states are
+   * too long to quote, or one of them is empty.
+   */
   #byDeclaredStore(replicas: readonly ModelNode[]): Comparison | undefined {
     const { builtInId, comparedFields } = this.#protocol;
     if (builtInId || comparedFields === undefined) return undefined;
@@ -129,13 +135,13 @@ export class ReplicaComparer {
     };
   }
 
-  /** Quotes only the fields that are compared, if the protocol lists them. */
+  /** Returns a short text for a replica's state. If the protocol lists the fields to compare, it has only those. */
   #summaryOf({ state }: ModelNode): string {
     const { comparedFields, describeNode } = this.#protocol;
     if (comparedFields === undefined) return describeNode(state).value;
     const fields = comparedFields.map((name) => [name, Object(state.context)[name]]);
     const { values, ...others } = Object.fromEntries(fields);
-    // The label of a server with a store named `values` already shows only that.
+    // If the server has a store named `values`, its label already shows only that store.
     return values ? describeNode(state).value : formatFields(others, LONGEST_VALUE);
   }
 

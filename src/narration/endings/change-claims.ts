@@ -4,15 +4,18 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Claim } from '../model/claim.ts';
 import { formatFailure } from '../text/failure.ts';
 
-/** What is known of a changed run at its ending. */
+/** The facts about a run with a changed formula at an ending (the last stop after an action). */
 interface ChangedEnding {
-  /** Its script ends with the last action before the ending. */
+  /** The scenario, with its script cut off after the last action before the ending. */
   readonly scenario: Scenario;
   readonly hasDecidingStep: boolean;
   readonly hasUnansweredRequest: boolean;
 }
 
-/** Says that a change stops the cluster answering, or that it has not mattered yet. */
+/**
+ * Returns a claim saying that the changed formula stops the cluster from answering, or that it has made no difference
+ * yet. Returns none otherwise.
+ */
 export const describeEffectOfChange = (
   protocol: Protocol,
   { hasDecidingStep, hasUnansweredRequest, scenario }: ChangedEnding,

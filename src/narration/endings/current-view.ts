@@ -37,7 +37,10 @@ const recentNotes = (run: Run): readonly RecordedNote[] => {
   return notes;
 };
 
-/** Returns a run's cluster as its protocol sees it, at the position of a world. It has no notes before `fromNoteEvent`. */
+/**
+ * Returns the view of a run's cluster that the protocol's caption functions receive, at the position of `known.world`.
+ * Notes before `fromNoteEvent` are left out.
+ */
 export const viewAt = (
   run: Run,
   known: Pick<Parameters<typeof viewOf>[0], 'eventsBefore' | 'notes' | 'requests' | 'world'> &
@@ -47,7 +50,7 @@ export const viewAt = (
   const { interventions } = run;
   const { eventCount } = known.world;
   const first = interventions.find(({ atMicros, index }) => index < eventCount && atMicros > 0);
-  // Other traffic can begin before the first action.
+  // Background requests can begin before the first action, so their notes are included too.
   const firstEvent = Math.min(first?.index ?? 0, known.requests[0]?.invokedByEvent ?? 0);
   const present = {
     ...known,
@@ -59,7 +62,10 @@ export const viewAt = (
   return viewOf(present, []);
 };
 
-/** Returns the cluster at the moment shown, with the `requested` operations. Null if there are none. */
+/**
+ * Returns a view of the cluster at the moment shown, with only the `requested` operations. Returns null if there are
+ * none.
+ */
 export const currentView = (
   run: Run,
   requested: ReadonlySet<OperationId>,

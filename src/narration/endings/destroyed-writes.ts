@@ -13,7 +13,10 @@ import { isDestruction } from '../../sim/scenario/intervention.ts';
 import { copiesInFlight, holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
 import { isAssignment, isUpdate } from '../cluster/updates.ts';
 
-/** Returns a test of whether some copies include a write. A copy that could be of an equal write counts only if it names its request. */
+/**
+ * Returns a function that tests whether some stored copies include a request's write. If another request wrote the same
+ * thing, only a copy that names its request counts.
+ */
 const findsWrite = (protocol: Protocol, request: OperationRecord, { requests }: ClusterView) => {
   const hasTwin = requests.some(
     ({ id, operation }) => id !== request.id && isSameValue(operation, request.operation),
@@ -23,7 +26,10 @@ const findsWrite = (protocol: Protocol, request: OperationRecord, { requests }: 
     found.some((copy) => isCopyOf({ copies, request }, copy));
 };
 
-/** Whether a write that is now overwritten had reached a survivor, or was replaced there before its holders were destroyed. */
+/**
+ * Whether a write that is now overwritten had reached a surviving server, or had been replaced there before its holders
+ * were destroyed. Its destruction then lost nothing.
+ */
 const wasPassedOn = (
   protocol: Protocol,
   request: OperationRecord,
@@ -60,7 +66,10 @@ const wasPassedOn = (
   );
 };
 
-/** Returns the clause that a protocol's guarantee assumes surviving disks, or null if it does not guarantee to keep writes. */
+/**
+ * Returns a clause saying that the protocol's guarantee assumes surviving disks. Returns null if the protocol does not
+ * guarantee durability.
+ */
 export const describeDiskAssumption = (
   protocol: Protocol,
   { world }: ClusterView,
@@ -75,8 +84,9 @@ export const describeDiskAssumption = (
 };
 
 /**
- * Corrects a fate for destroyed servers, whose last state a protocol takes for a disk. A write that no other server
- * and no message holds is lost, or discarded if it was never acknowledged.
+ * Corrects a request's fate (what has become of it) for destroyed servers, because a protocol treats a server's last
+ * state as still being on its disk. A write that no surviving server and no message has is lost, or discarded if it was
+ * never acknowledged.
  */
 export const withoutDestroyed = (
   protocol: Protocol,

@@ -4,19 +4,20 @@ import { holdsIn } from '../model/evidence.ts';
 import { harmOf } from '../model/harm.ts';
 import type { Stop } from '../model/stop.ts';
 
-/** What an ending knows of its action. */
+/** The facts about an action that its ending (the last stop after it) needs. */
 export interface ActionContext {
-  /** The episode's first stop, which tells its action. */
+  /** The first stop after the action, whose caption describes the action itself. */
   readonly opening: Stop | undefined;
-  /** Whether no step follows that stop. */
+  /** True if no step follows the action's own stop. */
   readonly isQuiet: boolean;
   readonly earlierCondition: Claim | null;
 }
 
 /**
- * Says what a fault has left the cluster, or a side, unable to do. An idle protocol does not notice that it
- * has lost its quorum, so this is needed unless one of the `others` reports new harm. The `earlier` condition
- * can describe a cluster that could still write, and then does not say that writes have stopped.
+ * Returns a claim that says what a fault has left the cluster, or one side, unable to do. An idle protocol does not
+ * notice that it has lost its quorum, so this is needed unless one of the `others` reports new harm. A harm that
+ * repeats the `earlier` condition does not count: it may describe a cluster that could still write, and so does not say
+ * that writes have stopped.
  */
 export const describeLostAbility = (
   { earlierCondition: earlier, isQuiet, opening: fault }: ActionContext,
@@ -31,7 +32,8 @@ export const describeLostAbility = (
   const [side, ...rest] = evidence.sides;
   const isAdvised = others.some(({ advice, nodes }) => advice && nodes);
   const isUneven = isQuiet && !isAdvised && rest.some(({ phrase }) => phrase !== side?.phrase);
-  // While a side is able, the protocol says more if something happens, if it has advice, or if all sides are alike.
+  // If some side can still make progress, leave it to the protocol's own sentences, unless nothing happens, the
+  // protocol has no advice, and the sides differ.
   if (isTold || (evidence.sides.some(({ isAble }) => isAble) && !isUneven)) return [];
   return holdsIn(evidence, { protocol, scenario, world })
     ? [{ source: 'plain', kind: 'lost-ability', text, ...(harms.length > 0 && { isDirect: true }) }]

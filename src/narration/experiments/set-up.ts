@@ -15,7 +15,7 @@ import { vocabularyOf } from '../../story/vocabulary.ts';
 import { changePlacedSetup } from '../setup/change-placement.ts';
 import { openingMicrosOf } from '../setup/timeouts.ts';
 
-/** A setup fails if a message or note takes longer than this to appear. */
+/** An experiment's setup fails if a message or note that it waits for takes longer than this to appear. */
 const LONGEST_WAIT_MICROS = seconds(10);
 
 /** Parses actions in the story language. Throws if they are invalid. */
@@ -37,7 +37,7 @@ const waitFor = (run: Run, step: Exclude<SetupStep, string | { waitMillis: numbe
     const record = run.stepForward();
     if (record === null || record.atMicros > limitMicros)
       throw new InvariantError(`The setup timed out waiting for ${JSON.stringify(step)}.`);
-    // A finished disk write lists again the messages that waited for it.
+    // Skip a finished disk write, whose effects repeat the messages that were waiting for it.
     if (record.kind === 'diskDone') continue;
     missing -= record.effects.filter((effect) =>
       'sent' in step
@@ -59,10 +59,10 @@ export const ownSetupOf = (protocol: Protocol, experiment: FreePlayExperiment): 
   return changePlacedSetup(protocol, setup, { nodes, regions: regionsFor(placement) });
 };
 
-/** Starts a run at the opening of free play. */
+/** Starts a run, and advances it to the time at which free play opens. */
 export const openSetup = (protocol: Protocol, setup: Scenario): Run => {
   const run = Run.start(protocol, setup, runOptions);
-  // An action at time 0 would count as part of the setting.
+  // Advance at least 1 ms, because an action at time 0 would count as part of the setup.
   run.advanceTo(Math.max(openingMicrosOf(protocol, setup), milliseconds(1)));
   return run;
 };
@@ -75,7 +75,10 @@ export const performStep = (run: Run, step: SetupStep): void => {
   run.advanceTo(run.nowMicros);
 };
 
-/** Returns a fresh run of free play at an experiment's decisive moment. Throws if the setup does not reach it. */
+/**
+ * Returns a fresh run of free play in which an experiment's setup steps have been performed. Throws if one of them
+ * fails.
+ */
 export const setUpExperiment = (protocol: Protocol, experiment: FreePlayExperiment): Run => {
   const run = openSetup(protocol, ownSetupOf(protocol, experiment));
   for (const step of experiment.setup) performStep(run, step);

@@ -1,4 +1,7 @@
-/** After a long seek, a run's log begins in mid-run. An older log has the actions, elections and commits before that. */
+/**
+ * After a long seek, a run's outcome log begins in mid-run. This file builds an older log with the actions, elections
+ * and commits before that point.
+ */
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { logBefore } from '../outcomes/log-from.ts';
@@ -7,7 +10,7 @@ import { findUsableLog, MOST_EVENTS_READ } from '../outcomes/run-outcomes.ts';
 import { retainedBefore } from './retained-events.ts';
 import type { Task } from './task.ts';
 
-/** An older log, and the records that it has yet to take, last first. */
+/** An older log, and the records that it has yet to read, in reverse order. */
 interface Reading {
   readonly older: OutcomeLog;
   readonly unread: EventRecord[];
@@ -23,7 +26,10 @@ function* beginReading(run: Run, log: OutcomeLog): Task<Reading> {
   return { older, unread: records.toReversed() };
 }
 
-/** Returns the log of the retained events before `log`, or null if that starts at the beginning. A second call goes on where the first was left. */
+/**
+ * Returns an outcome log of the retained events before `log`, or null if `log` starts at the run's beginning. If an
+ * earlier call was abandoned, this one resumes its work.
+ */
 export function* readOlderLog(run: Run, log: OutcomeLog): Task<OutcomeLog | null> {
   if (log.fromEvent === 0) return null;
   const reading = cache.get(log) ?? (yield* beginReading(run, log));

@@ -10,13 +10,16 @@ import { type Candidate, replaceFault, substitutionOf, swapLosses } from './subs
 import { findDivergence, type Trace, traceRun } from './trace.ts';
 import type { Twin, Viewpoint } from './twin.ts';
 
-/** The budget of a search is a count, so that its result is the same on every machine. */
+/**
+ * The most events that one search simulates. The budget is a count and not a time, so that the result is the same on
+ * every machine.
+ */
 const MAX_SIMULATED_EVENTS = 500_000;
 
 type Simulate = (script: readonly ScriptEntry[]) => Trace | null;
 
 /**
- * Removes a story's captions, an experiment's answer and a What if case's claim, which are true only of the real
+ * Removes a story's captions, an experiment's answer and a What if case's conclusion, which are true only of the real
  * run.
  */
 const withoutConclusions = (scenario: Scenario): Scenario => {
@@ -27,7 +30,7 @@ const withoutConclusions = (scenario: Scenario): Scenario => {
   };
 };
 
-/** Cutting a link in both directions takes two actions at one time, which are one fault. */
+/** Whether two actions are parts of one fault. Cutting a link in both directions takes two actions at the same time. */
 const isSameFault = (one: InterventionRecord, other: InterventionRecord): boolean =>
   one.atMicros === other.atMicros &&
   [one, other].every(({ entry }) => ['cut', 'partition'].includes(entry.intervention.kind));
@@ -61,8 +64,8 @@ function* listCandidates(
 }
 
 /**
- * Searches for a twin: another run in which a node has had the same inputs at the same times. For a participant
- * whose coordinator has crashed, that is a run in which the coordinator is only cut off.
+ * Searches for an indistinguishable run: another run in which a node has had the same inputs at the same times. For a
+ * participant whose coordinator has crashed, that is a run in which the coordinator is only cut off.
  *
  * Each candidate is simulated, and the first one with equal inputs wins. A later one is preferred if it has another
  * decision or leader, because "and c1 has been told 'committed'" shows why the participant cannot abort.

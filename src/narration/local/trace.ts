@@ -28,7 +28,7 @@ interface Decision {
   readonly outcome: 'committed' | 'aborted';
 }
 
-/** A run up to a moment, with one node's inputs and everyone's deliveries. */
+/** A run up to a moment, with the inputs of one node (the `observer`) and the deliveries to all nodes. */
 export interface Trace {
   readonly run: Run;
   readonly observer: NodeId;
@@ -39,7 +39,7 @@ export interface Trace {
   readonly decisions: readonly Decision[];
 }
 
-/** Returns what a node can notice of one of its events, or null for nothing. */
+/** Returns the part of an event that its node can observe, or null if the node cannot notice the event. */
 const contentOf = (record: EventRecord): unknown => {
   switch (record.kind) {
     case 'deliver':
@@ -55,7 +55,10 @@ const contentOf = (record: EventRecord): unknown => {
   }
 };
 
-/** Simulates up to a moment. Returns the error if the script is impossible. */
+/**
+ * Simulates a scenario up to the viewpoint's moment, and returns its trace. Returns the error instead if the script
+ * cannot be run.
+ */
 export const traceRun = (protocol: Protocol, viewpoint: Viewpoint): Trace | ScenarioError => {
   const { observer, scenario } = viewpoint;
   const inputs: Input[] = [];

@@ -13,7 +13,7 @@ const MAX_VALUE_LENGTH = 40;
 export const listNotes = ({ effects }: EventRecord): readonly string[] =>
   effects.flatMap((effect) => (effect.kind === 'note' && effect.text) || []);
 
-/** Lists a step's disk writes and timers: `write its state to disk`. */
+/** Lists a step's disk writes and the timers that it sets, as verb phrases: `write its state to disk`. */
 export const listChores = ({ effects }: EventRecord): readonly string[] =>
   effects.flatMap((effect) => {
     if (effect.kind === 'persist') return 'write its state to disk';
@@ -22,7 +22,10 @@ export const listChores = ({ effects }: EventRecord): readonly string[] =>
 
 const quoted = (text: string): string => (/^(\S+|\(.*\))$/.test(text) ? text : `“${text}”`);
 
-/** Lists the inspector's fields in which the two steps end differently. A loss forgets a value or lowers a number. */
+/**
+ * Lists the fields of the server's panel that the step taken and the original step leave with different values.
+ * `isLoss` is true if the step taken forgets a value or lowers a number.
+ */
 export const listFields = (protocol: Protocol, { original, taken }: StepPair) => {
   const fieldsOf = (state: NodeState | null) =>
     state ? descriptionOf(protocol, state).fields : [];
@@ -44,7 +47,10 @@ export const listFields = (protocol: Protocol, { original, taken }: StepPair) =>
   });
 };
 
-/** Tells what a server does and what the original would do instead. Returns null if the difference has no words. */
+/**
+ * Describes what a server does in a step, and what the original algorithm would do instead. Returns null if the
+ * difference cannot be put into words.
+ */
 export const describeContrast = (
   protocol: Protocol,
   pair: StepPair,
@@ -61,7 +67,8 @@ export const describeContrast = (
   const notes = subtract(listNotes);
   const sends = subtract((record) => listSends(protocol, record));
   const fields = listFields(protocol, pair);
-  // A formula can damage a variable that no note mentions. A rule's author has noted what matters.
+  // Mention damaged variables only for a changed formula, which can damage a variable that no note mentions. For a rule
+  // that is off, the protocol's notes already say what matters.
   const losses = fields
     .filter(({ isLoss }) => isLoss && sides === CHANGE_SIDES)
     .map((each) => each.taken);

@@ -9,10 +9,13 @@ import { deliveredBy } from '../model/subjects.ts';
 import { CHANGE_SIDES, describeTrigger } from './step-words.ts';
 
 const MAX_FIELDS = 2;
-/** A word or a pair. A list would be hard to tell from the sentence around it. */
+/**
+ * Matches a single word, or a tuple in brackets. A longer value, such as a list, would be hard to tell from the
+ * sentence around it.
+ */
 const SIMPLE_VALUE = /^(\S+|\([^()]+\))$/;
 
-/** Lists how a step has changed the simple fields of its server's inspector. */
+/** Lists how a step has changed the simple fields in its server's panel, as `<name> from <old> to <new>`. */
 const listFieldChanges = (
   protocol: Protocol,
   { after, before, kind }: EventRecord,
@@ -26,7 +29,10 @@ const listFieldChanges = (
   });
 };
 
-/** Words a step from its record alone. The listing shows the formulas' values. */
+/**
+ * Describes a step from its event record alone, with the results of the changed and the original formula. Their inputs
+ * are left to the pseudocode listing.
+ */
 const describeEffect = (
   protocol: Protocol,
   record: EventRecord,
@@ -38,7 +44,10 @@ const describeEffect = (
   return `${record.node} ${effect}${describeTrigger(protocol, record)}. ${CHANGE_SIDES.taken}, “${title}” is ${result}; the paper’s result is ${originalResult}.`;
 };
 
-/** Tells a step in which a changed formula decides otherwise than the paper's. */
+/**
+ * Returns a stop (a moment at which Next pauses) for a step in which a changed formula decides differently from the
+ * paper's.
+ */
 export const describeDecidingStep = (
   protocol: Protocol,
   record: EventRecord,

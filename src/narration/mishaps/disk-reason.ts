@@ -1,7 +1,7 @@
 /**
- * Finds out whether a slow disk is an ending's reason. A reply's chain of causes shows the writes that it waited for.
- * A timeout has no chain to what it awaited, so it is put down to the writes that then held back a message to or from
- * its server, or one of its request.
+ * Finds out whether a slow disk is the reason for how an action turned out. For a reply, its chain of causes shows
+ * which disk writes it waited for. A timeout has no such chain, so it is attributed to the writes that were then
+ * holding back a message to or from its server, or a message of its request.
  */
 
 import { formatDuration, formatServers } from '../../kit/presentation/words.ts';
@@ -28,7 +28,7 @@ import { warnOfSlowDisks } from './disk-warning.ts';
 import { hasOtherFault } from './mishaps.ts';
 import { listSlowWrites, type SlowWrite } from './slow-writes.ts';
 
-/** An ending that may need a reason. */
+/** The ending (the last stop after an action) for which a reason is sought. */
 interface DiskReasonInput {
   readonly phases: Phases<never>;
   readonly claims: readonly Claim[];
@@ -45,9 +45,11 @@ interface Timeout {
 interface Expiry extends Timeout {
   readonly node: NodeId;
   readonly writes: readonly SlowWrite[];
-  /** Set if its server then gives up on something, and does not merely keep waiting or send a message again. */
+  /**
+   * True if the server gives up on something at this timeout, and does not merely keep waiting or send a message again.
+   */
   readonly givesUp?: boolean;
-  /** Set if its server then suspects another. */
+  /** True if the server suspects another server at this timeout. */
   readonly suspects?: boolean;
 }
 
@@ -59,14 +61,14 @@ const longestOf = (writes: readonly SlowWrite[]): Micros =>
 const nameDisks = (writes: readonly SlowWrite[]): string =>
   formatServers(inNodeOrder([...new Set(writes.map(({ node }) => node))]));
 
-/** Keeps the writes whose messages cannot have arrived by an event. */
+/** Returns the disk writes that began before an event, and whose waiting messages cannot have arrived by then. */
 const unfinishedAt = (writes: readonly SlowWrite[], { atMicros }: EventRecord, { log }: Forecast) =>
   writes.filter(
     ({ dueMicros, startMicros }) =>
       startMicros < atMicros && atMicros < dueMicros + log.delayMicros,
   );
 
-/** Returns the settings that may be behind a server's timer, because they have its length. */
+/** Returns the timeout settings that may have set a server's timer, because their value equals its duration. */
 const settingsOf = (
   record: EventRecord,
   { log: { protocol }, world: { scenario } }: Forecast,
@@ -81,7 +83,10 @@ const settingsOf = (
   );
 };
 
-/** Lists the servers' timeouts that have a step of their own, up to an event. */
+/**
+ * Lists the servers' timeouts that expired while slow writes were pending, between the action and the ending. Only
+ * timeouts whose step gets a caption are included.
+ */
 const listServerExpiries = (
   forecast: Forecast,
   { eventCount, phases }: DiskReasonInput,
@@ -142,7 +147,10 @@ const listClientExpiries = (
 
 const isOutlasted = ({ micros, writes }: Expiry): boolean => longestOf(writes) >= micros;
 
-/** Names slow writes and their time. A disk that has been made fast again is only finishing one. */
+/**
+ * Returns phrases that name some slow writes and their duration. If the disk has since been made fast again, the write
+ * is called “an earlier” one.
+ */
 const wordWrites = (writes: readonly SlowWrite[], { world }: Forecast) => {
   const isSlow = writes.some(({ node }) => hasSlowDisk(world.node(node)));
   return {
@@ -160,7 +168,7 @@ const describeExpiry = (forecast: Forecast, expiry: Expiry, all: readonly Expiry
     : `${setting}, and includes the wait for ${write}, which ${takes}.`;
 };
 
-/** Returns how long a reply took, if it waited for slow writes. */
+/** Returns a sentence that says how long a reply took, if it waited for slow disk writes. */
 const describeDelay = (
   forecast: Forecast,
   { completedAtMicros, completedByEvent, invokedAtMicros }: OperationRecord,
@@ -174,7 +182,7 @@ const describeDelay = (
   return `The reply took ${time}, because ${write} ${takes}.`;
 };
 
-/** Whether a server gives up on another, or replaces the leader, between the action and an event. */
+/** Whether a server suspects another, or a new leader is elected, between the action and the event `eventCount`. */
 const hasSuspicion = ({ fromEvent, notes }: Forecast, eventCount: number): boolean =>
   notes.some(
     ({ effect: { outcome }, record: { index } }) =>
@@ -183,7 +191,10 @@ const hasSuspicion = ({ fromEvent, notes }: Forecast, eventCount: number): boole
       (outcome === 'suspected' || outcome === 'elected'),
   );
 
-/** Whether a server's side could serve with fast disks. If not, a crash or a cut explains its failures. */
+/**
+ * Whether a server's side of the network could serve requests if its disks were fast. If not, a crash or a cut explains
+ * its failures.
+ */
 const canServe = ({ log, world }: Forecast, cluster: ClusterView<never>, node: NodeId): boolean => {
   const states = cluster.reachableFrom(node).map((id) => world.node(id).state);
   const { length } = cluster.servers;
@@ -191,7 +202,9 @@ const canServe = ({ log, world }: Forecast, cluster: ClusterView<never>, node: N
   return states.length === length || describePart(states.length, length, states).able === true;
 };
 
-/** Returns a sentence that names the slow disks and the timeout that they outlast, or else the reply that they delay. */
+/**
+ * Returns a sentence that names the slow disks, and either the timeout that they exceed or the reply that they delay.
+ */
 const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | undefined => {
   const events = lazy(
     () => new Map([...forecast.eventsBefore(Infinity)].map((each) => [each.index, each])),
@@ -211,7 +224,8 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
     hasFailed || hasSuspicion(forecast, input.eventCount)
       ? listServerExpiries(forecast, input, relevant, eventAt)
       : [];
-  // Beside another fault, a timeout that a write does not outlast may have expired anyway.
+  // If there is another fault too, blame the disk only for a timeout that the write exceeds. Any other timeout might
+  // have expired anyway.
   const expiries = [
     ...ofServers.filter(({ givesUp }) => givesUp),
     ...ofClient,
@@ -220,14 +234,17 @@ const describeDisks = (forecast: Forecast, input: DiskReasonInput): string | und
   const first = expiries.find(isOutlasted) ?? expiries[0];
   if (first === undefined) return request && describeDelay(forecast, request, writes);
   const reason = describeExpiry(forecast, first, expiries);
-  // After a success, nothing else says that a timeout has expired.
+  // If the request succeeded, also say that a timeout expired, since no other sentence does.
   const expiry = first.suspects
     ? `${first.node} suspected another server`
     : `a timeout expired at ${first.node}`;
   return hasFailed ? reason : `Meanwhile, ${expiry}: ${reason}`;
 };
 
-/** Adds the slow disks to the reason that the network gives, if any. A mere count of its mishaps gives way. */
+/**
+ * Adds a sentence about slow disks, if they mattered, to the reason that the network gives for an ending. A network
+ * reason that only counts lost or late messages is replaced.
+ */
 export const withDiskReason = (
   network: NetworkReason | undefined,
   forecast: Forecast,

@@ -6,13 +6,17 @@ import type { RecordedNote } from '../forecast/notes.ts';
 import type { Occurrence } from '../phases/occurrences.ts';
 import { hasMishapStops } from './mishaps.ts';
 
-/** Returns a test for the events in which a server changes its role, repeats a step, or takes another about the same subject. */
+/**
+ * Returns a test for events that may undo a step: a server changes its role, repeats the step, or takes another step
+ * about the same subject (ballot, entry or transaction).
+ */
 const createUndoTest = (
   { last, phase, subject }: Occurrence,
   { stops = {} }: Phases<never>,
   notes: readonly RecordedNote[],
 ): ((record: EventRecord) => boolean) => {
-  // A step counts even if `when` gives it no stop, as when a node gets the payload that it was said to lack.
+  // A step counts even if its phase's `when` gives it no stop, as when a node receives the payload that a caption said
+  // it lacks.
   const related = Object.entries(stops).flatMap(([id, other]) =>
     other.subject && other.subject === phase?.subject ? (other.notes ?? id) : [],
   );
@@ -23,9 +27,10 @@ const createUndoTest = (
 };
 
 /**
- * In a placed cluster, a stop waits long for its messages to be on their way. It must still come before an event that
- * undoes its step, such as the timer that ends a critical section. Latencies are also so even that a message may undo
- * a timer's step in its own microsecond, and that then has no stop.
+ * Limits how late a step's stop (the moment at which Next pauses) may come in a cluster with regions. A stop waits for
+ * its messages to be visibly in flight, which takes long there, but must come before any event that undoes the step,
+ * such as the timer that ends a critical section. Latencies are also so uniform that a message may undo a timer's step
+ * in the same microsecond. That step then gets no stop.
  */
 export const withLongFlights = (
   one: Occurrence,
@@ -55,10 +60,11 @@ export const withLongFlights = (
 };
 
 /**
- * On a bad network, any message can undo a step, so its stop comes before the next one that its servers receive.
- * That is not always possible, because a slow link delivers its backlog at once: if n2 wins and hears of a higher leader
- * in the same microsecond, no moment shows n2 as the winner. So a step is outdated once a message makes one of its
- * servers change its role, repeat the step, or take another about the same subject.
+ * Limits how late a step's stop may come on a lossy or slow network. There any message can undo a step, so the stop
+ * comes before the next message that its servers receive. That is not always possible, because a slow link delivers its
+ * backlog at once: if n2 wins and hears of a higher leader in the same microsecond, no moment shows n2 as the winner.
+ * So a step is marked as outdated once a message makes one of its servers change its role, repeat the step, or take
+ * another step about the same subject.
  */
 export const withLateMessages = (
   one: Occurrence,
@@ -108,7 +114,10 @@ export const withLateMessages = (
   };
 };
 
-/** Whether a forecast follows a lossy or slow network. Other runs keep their stops, whose times are in released links. */
+/**
+ * Whether the network has been made lossy or slow before a lookahead. Only such runs get `withLateMessages`. Other runs
+ * must keep their stops, whose times are in published share links.
+ */
 export const followsBadNetwork = (forecast: Forecast): boolean =>
   hasMishapStops(forecast) ||
   forecast.log.outcomes.some(({ action }) => action && degradationIn(action.intervention));

@@ -12,7 +12,7 @@ import type { World } from '../../sim/world/world.ts';
 import type { Task } from '../forecast/task.ts';
 import { dueMicrosOf, isLost, isMishap, streamOf } from './mishaps.ts';
 
-/** Each suspect costs a short simulation. */
+/** The most groups of suspected messages to test. Each costs a short simulation. */
 const MAX_SUSPECTS = 10;
 /** A search suspects at most this many messages. */
 export const MAX_MESSAGES = 24;
@@ -28,7 +28,10 @@ type Suspect = readonly MessageInFlight[];
 const noteIdsOf = ({ effects }: EventRecord) =>
   effects.flatMap((each) => (each.kind === 'note' ? [each.id] : []));
 
-/** Delivers messages, and those that they set off, as a healthy network would. Returns the events up to a time. */
+/**
+ * Simulates up to `untilMicros`, delivering `messages` and the messages that they cause as a healthy network would.
+ * Returns the events.
+ */
 function* simulateRescue(
   world: World,
   messages: Suspect,
@@ -68,14 +71,14 @@ function* simulateRescue(
   }
 }
 
-/** Groups messages into suspects, in the order of their first. */
+/** Groups messages into suspects: lost or late messages of one type on one link. */
 export const groupSuspects = (messages: readonly MessageInFlight[]): readonly Suspect[] =>
   groupBy(messages, (each) => `${streamOf(each)} ${isLost(each)}`);
 
 /**
- * Returns the messages of a minimal set of suspects whose delivery makes the events up to a time pass a test, or none
- * if delivering them all does not. If the votes of n2 and n4 were lost and either would have made a quorum, the
- * first suspect is cleared and the other is blamed.
+ * Finds a minimal set of suspects whose delivery makes the events up to `untilMicros` pass `isCured`, and returns their
+ * messages. Returns none if even delivering all of them does not. If the votes of n2 and n4 were lost and either would
+ * have made a quorum, the first suspect is cleared and the other is blamed.
  */
 export function* findCulprits(
   { fork }: MishapSearch,
@@ -104,23 +107,26 @@ export function* findCulprits(
     }
     return needed.flat();
   } catch (error) {
-    // A rescued message can overtake others, which a protocol that assumes FIFO links may reject.
+    // A message that is delivered after all can overtake others, which a protocol that assumes FIFO links may reject.
     if (error instanceof ScenarioError) return [];
     throw error;
   }
 }
 
-/** What a search for a cause works on. */
+/** The input of a search for the lost or late messages that caused something. */
 export interface MishapSearch {
-  /** Returns a new world that stands just after the action. */
+  /** Returns a new copy of the world as it was just after the action. */
   readonly fork: () => World;
-  /** The bad links, including those of clients. */
+  /** The lossy or slow links, including those of clients. */
   readonly network: BadNetwork;
   readonly mishaps: readonly MessageInFlight[];
   readonly records: readonly EventRecord[];
 }
 
-/** Returns the lost or late messages without which a timer would not have fired, or not have made this note. */
+/**
+ * Returns the lost or late messages without which a timer would not have fired. If `noteId` is given, it is enough that
+ * the timer would not have emitted that note.
+ */
 export function* findTimeoutCause(
   search: MishapSearch,
   timeout: Timeout,
@@ -163,7 +169,8 @@ export function* findTimeoutCause(
     );
     const blamed = yield* findCulprits(search, suspects, atMicros, isAverted);
     if (blamed.length === 0) continue;
-    // The last of three lost heartbeats would have been enough, but the silence began with the first.
+    // Also blame the earlier losses on the same link. Delivering the last of three lost heartbeats would have been
+    // enough, but the silence began with the first.
     const streams = blamed.filter(isLost).map(streamOf);
     return related.filter(
       (each) =>

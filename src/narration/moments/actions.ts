@@ -10,18 +10,18 @@ import { shortText } from '../text/interventions.ts';
 import { taskIn } from '../text/operations.ts';
 import { describeRegionCut } from '../text/regions.ts';
 
-/** The script entries of one gesture, such as the two directions of a cut. */
+/** One act of the user's, with the script entries that make it up, such as the two directions of a cut. */
 export interface ScriptAction {
-  /** Its index among the run's actions. */
+  /** The action's index among the run's actions. */
   readonly index: number;
   readonly kind: 'request' | 'fault' | 'other';
   readonly atMicros: Micros;
-  /** `crash n1` */
+  /** The action's name: `crash n1`. */
   readonly name: string;
   readonly entries: readonly ScriptEntry[];
 }
 
-/** An action, and the request along which it moves. */
+/** An action that the user can move in time, with the earlier request through whose steps it moves. */
 export interface MovableAction extends ScriptAction {
   readonly request: ScriptAction;
 }
@@ -55,7 +55,7 @@ const nameAction = (
   return describeRegionCut(scenario, main)?.label ?? shortText(main);
 };
 
-/** Lists a script's gestures with their names, in order of time. */
+/** Lists a script's actions with their names, in order of time. */
 export const listActions = (protocol: Protocol, scenario: Scenario): readonly ScriptAction[] =>
   listGestures(scenario, scenario.script, (entry) => entry.intervention).map(
     ({ items: entries, kind, last: { atMicros, intervention }, main }, index) => {
@@ -67,13 +67,19 @@ export const listActions = (protocol: Protocol, scenario: Scenario): readonly Sc
     },
   );
 
-/** Other traffic pushes a request out of an ending's results. */
+/**
+ * Whether a workload sends requests after a time. Such traffic pushes a request out of the few whose results are
+ * reported.
+ */
 const hasTrafficAfter = ({ clients }: Scenario, atMicros: Micros): boolean =>
   clients.some(
     ({ workload }) => workload && (workload.untilMicros ?? Number.POSITIVE_INFINITY) > atMicros,
   );
 
-/** Lists the faults and requests of plain free play that follow a request whose result the ending still has. */
+/**
+ * Lists the actions that can be moved: the faults and requests that follow a request recent enough for its result to be
+ * reported. Only plain free play has any.
+ */
 export const listMovable = (protocol: Protocol, scenario: Scenario): readonly MovableAction[] => {
   if (!isFreePlay(scenario) || isPrepared(scenario) || scenario.challenge) return [];
   const actions = listActions(protocol, scenario);

@@ -6,7 +6,10 @@ import { HEADLINE_CHARACTERS } from '../model/stop.ts';
 import { formatViolated } from '../outcomes/run-outcomes.ts';
 import type { MomentResult } from './ruler.ts';
 
-/** Words an ending for a held action: its requests, then the gravest lasting harm, and as much else as fits. */
+/**
+ * Returns the caption for how a run ends while the user is moving an action. It gives the results of the requests
+ * concerned, then the most serious lasting harm, and then as much else as fits.
+ */
 export const captionAbout = (
   { ending: { allClaims } }: Stop<'ending'>,
   { requests, violation }: MomentResult,
@@ -24,7 +27,7 @@ export const captionAbout = (
     ...[...violated, ...others.filter(isLasting).map(firstSentenceOf)].slice(0, 1),
   ]);
   const parts = [...own.map(wholeOf), violated, ...others.map((each) => [firstSentenceOf(each)])];
-  // The first sentence about a write at risk says only that it was stored.
+  // Keep all the sentences about a write at risk, because the first says only that it was stored.
   for (const claim of own.filter((each) => harmOf(each) === 'at-risk'))
     for (const sentence of wholeOf(claim)) chosen.add(sentence);
   for (const sentences of parts)

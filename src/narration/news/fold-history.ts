@@ -6,7 +6,7 @@ import { descriptionOf, storedValue } from '../cluster/descriptions.ts';
 import { hasTakenEffect, isDropped, type Tone } from '../model/result.ts';
 import type { EventEntry, Placed, RequestEntry } from './history.ts';
 
-/** Consecutive requests with the same result. */
+/** One row that stands for consecutive requests with the same result. */
 export interface FoldEntry extends Placed {
   readonly type: 'fold';
   readonly entries: readonly RequestEntry[];
@@ -14,7 +14,7 @@ export interface FoldEntry extends Placed {
   readonly tone: Tone;
 }
 
-/** One row of What happened. */
+/** One row of the What happened panel. */
 export type HistoryEntry = RequestEntry | EventEntry | FoldEntry;
 
 const NOUNS: Partial<Record<Operation['kind'], string>> = {
@@ -44,7 +44,10 @@ const areAlike = ({ row: one }: RequestEntry, { row: other }: RequestEntry): boo
   one.tone === other.tone &&
   one.label === other.label;
 
-/** Says what the key of some writes is now, if they have one key and the running servers agree on its value. */
+/**
+ * Returns a suffix such as `; x is now 3`, if these writes all have one key and the running servers agree on its value.
+ * Otherwise returns the empty string.
+ */
 const describeKey = (
   { operations, protocol, world }: Run,
   group: readonly RequestEntry[],
@@ -61,7 +64,7 @@ const describeKey = (
       return (status === 'up' && storedValue(descriptionOf(protocol, state), key)) || [];
     }),
   );
-  // A description may list siblings, or shorten the value.
+  // Quote the value only if some request wrote it, since a server's description may list siblings or shorten the value.
   const isWritten = operations.some(
     ({ operation }) => operation.kind === 'put' && operation.value === value,
   );
@@ -88,10 +91,16 @@ const toFold = (
   };
 };
 
-/** Fewer like results keep their own rows, which show their values and holders. */
+/**
+ * The shortest series of similar results that is folded. Shorter ones keep their own rows, which show their values and
+ * holders.
+ */
 const MIN_FOLDED = 3;
 
-/** Folds each series of like results into one row. The last row stays as it is, so that its write is seen to spread. */
+/**
+ * Folds each series of similar results into one row. The very last request keeps its own row, so that the user can
+ * watch its write spread.
+ */
 export const foldHistory = (
   run: Run,
   history: readonly (RequestEntry | EventEntry)[],
@@ -126,7 +135,10 @@ const isDroppedSince = (entry: HistoryEntry, event: number): boolean => {
   return isDropped(result) && (changes?.at(-1)?.event ?? -1) >= event;
 };
 
-/** Shortens a history to its latest rows. Even beyond `count`, it keeps the last row, unresolved requests, and those that the last action has dropped. */
+/**
+ * Shortens a history to its latest `count` rows. It always keeps the last row, unresolved requests, and requests that
+ * the last action made lost or discarded, even if that exceeds `count`.
+ */
 export const shortenHistory = (
   history: readonly HistoryEntry[],
   count: number,

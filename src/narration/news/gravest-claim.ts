@@ -2,11 +2,17 @@ import type { Claim } from '../model/claim.ts';
 import { gravityOf, harmOf, rankClaims } from '../model/harm.ts';
 import type { Stop } from '../model/stop.ts';
 
-/** Ranks a claim for Play. Siblings harm nothing, but they are a conflict that a client has yet to resolve. */
+/**
+ * Returns how serious a claim (a caption's statement) is for Play. Siblings do no harm, but rank as divergence, because
+ * they are a conflict that a client has yet to resolve.
+ */
 const gravityOfClaim = (claim: Claim): number =>
   gravityOf(claim.kind === 'siblings' && !claim.isImplied ? 'divergence' : harmOf(claim));
 
-/** Returns the claim of an ending that Play tells, and its gravity. Other stops have none. */
+/**
+ * Returns the claim that Play reports at an ending (the last stop after an action), and how serious it is. Other stops
+ * have no claim.
+ */
 export const gravestClaimOf = ({
   ending,
 }: Stop): { readonly claim: Claim | undefined; readonly gravity: number } => {
@@ -14,7 +20,8 @@ export const gravestClaimOf = ({
   const gravity = Math.max(0, ...claims.map(gravityOfClaim));
   const gravest = claims.filter((each) => gravityOfClaim(each) === gravity);
   const [first] = gravest;
-  // A condition states the trouble itself, while these report a success first, or give no reason.
+  // Prefer the cluster's condition to these claims. It states the problem directly, while they report a success first
+  // or give no reason.
   const isIndirect =
     first?.kind === 'still-behind' ||
     first?.kind === 'uninformed' ||

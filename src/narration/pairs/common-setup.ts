@@ -33,7 +33,7 @@ const PATIENCE_MICROS = defaultClientSettings.attempts * defaultClientSettings.t
 const MAX_USUAL_SERVERS = 5;
 const USUAL_SEED = 42;
 const MAX_SEEDS = 40;
-/** A leader that this many seeds leave unchanged is taken to be fixed. */
+/** If the leader is the same for this many seeds, it is taken not to depend on the seed. */
 const MIN_SEEDS = 6;
 
 const usualScenario = ({ protocol }: Cluster): Scenario => freePlayOf(protocol).scenario;
@@ -98,7 +98,7 @@ const findSeed = (first: Cluster, second: Cluster): number => {
   return preferred;
 };
 
-/** Puts the first client at the leader and the second across from it. */
+/** Makes the first client prefer the leader, and the second client the server opposite the leader. */
 const seatClients = (first: Cluster, second: Cluster): Scenario['clients'] => {
   const { clients, nodes, seed } = first.scenario;
   const [own, other] = rankBoth(first, second, seed);
@@ -134,14 +134,17 @@ const adaptToPartner = (first: Cluster, second: Cluster, keepsSize = false): Sce
   return (isSeated ? seeded : change(seeded, { clients: seatClients(seeded, second) })).scenario;
 };
 
-/** Returns the setup that a cluster takes when a second one joins it. It depends neither on which came first, nor on when they were placed. */
+/**
+ * Returns the setup that a cluster takes when a second cluster is added for comparison. The result does not depend on
+ * which came first, or on whether regions were chosen before or after.
+ */
 export const findCommonSetup = (first: Cluster, second: Cluster): Scenario => {
   const { protocol, scenario } = first;
   if (!isOnMap(scenario) || protocol.id === second.protocol.id)
     return adaptToPartner(first, second);
   const unplaced = change(first, { regions: NO_REGIONS });
   if (namesServers(unplaced.scenario)) return adaptToPartner(first, second);
-  // A ready placement fits any size, and one made by hand only its own.
+  // A predefined placement fits any number of servers, but a custom one fits only its own.
   const ready = findReadyPlacement(scenario);
   const base = adaptToPartner(unplaced, second, !ready);
   if (!ready && base.nodes !== scenario.nodes) return adaptToPartner(first, second);
@@ -152,7 +155,7 @@ export const findCommonSetup = (first: Cluster, second: Cluster): Scenario => {
   return placeScenario(protocol, base, placement, region);
 };
 
-/** Tells the user which settings of a cluster have changed for the pair, and why. */
+/** Returns sentences that tell the user which of a cluster's settings were changed for the comparison, and why. */
 export const describeCommonSetup = (
   { protocol, scenario }: Cluster,
   setup: Scenario,

@@ -15,16 +15,19 @@ import { rolesOf } from './roles.ts';
 import type { Step } from './step.ts';
 import { type Gap, quoteStep, takeSteps } from './take-steps.ts';
 
-/** Actions, carried out in a setup. */
+/** The result of replaying actions in a setup. */
 interface Resolution {
-  /** Stands at the last action. Its scenario has exact times and servers. */
+  /** The run, positioned at the last action. Its scenario has the exact times and servers that were chosen. */
   readonly run: Run;
   /** The time of each action. */
   readonly timesMicros: readonly Micros[];
   readonly gaps: readonly Gap[];
 }
 
-/** The toolbar's transaction has a key on every participant, and keeps that property in a cluster of another size. */
+/**
+ * Adapts the toolbar's default transaction to a cluster of another size, so that it still has a key on every
+ * participant.
+ */
 const resizeTransaction = (
   { namedOperations }: Protocol,
   step: Step,
@@ -50,8 +53,9 @@ const resizeTransaction = (
 };
 
 /**
- * Carries out actions in a setup, each after the same phase and on the servers with the same roles. They follow any
- * script that the setup has. The protocol's guide must be loaded. Throws a ScenarioError if the setup cannot run.
+ * Replays actions in a setup, each after the same phase and on the servers with the same roles. They come after any
+ * script that the setup has. `loadGuide` must have finished for the protocol.
+ * @throws ScenarioError if the setup cannot run
  */
 export const resolve = (
   protocol: Protocol,
@@ -59,7 +63,7 @@ export const resolve = (
   actions: readonly Action[],
 ): Resolution => complete(resolveInSteps(protocol, setup, actions));
 
-/** Like `resolve`, a little at a time, and with no action before `earliestMicros`. */
+/** Like `resolve`, but incremental, and takes no action before `earliestMicros`. */
 export function* resolveInSteps(
   protocol: Protocol,
   setup: Scenario,
@@ -85,7 +89,7 @@ export function* resolveInSteps(
       actorsAt(stretch, run.nowMicros),
       run.scenario.regions,
     );
-    // The moves of one figure belong together, so by hand no server changes its part.
+    // In By hand mode, keep the mapping of servers fixed, because the moves together reproduce one figure.
     if (!isByHand || counterparts.size !== roles.length)
       counterparts = findCounterparts(action, roles, counterparts);
     const steps = action.steps.map((step) =>

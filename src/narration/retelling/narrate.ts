@@ -18,25 +18,28 @@ export interface NarratedAction {
   readonly interventions: readonly Intervention[];
 }
 
-/** A computed caption, and the step that it tells. */
+/** A computed caption, and the step that it describes. */
 export interface NarratedStep {
   readonly atMicros: Micros;
   readonly text: string;
-  /** Its text as free play addresses the user, which older stories have copied. */
+  /** The text as free play words it for the user, with “your”. Older stories have copied this wording. */
   readonly directText: string;
-  /** Its phase, or else its type and kind. */
+  /** The ID of the step's phase, or else its stop's type and kind. */
   readonly name: string;
   readonly isAction: boolean;
   readonly isEnding: boolean;
-  /** The last action up to it. */
+  /** The last action at or before this step. */
   readonly action: NarratedAction | undefined;
-  /** The stop of free play that it tells, the time of that stop's event, and the first action after it. */
+  /**
+   * The stop of free play that the caption describes. `eventMicros` is the time of that stop's event, and `nextAction`
+   * is the first action after it.
+   */
   readonly stop: Stop;
   readonly eventMicros: Micros;
   readonly nextAction: InterventionRecord | undefined;
 }
 
-/** What free play says about a scenario's run. It is never stored. */
+/** The captions that free play computes for a scenario's run. They are never stored. */
 export interface Narration {
   readonly scenario: Scenario;
   readonly actions: readonly NarratedAction[];
@@ -45,7 +48,10 @@ export interface Narration {
 
 const FREE_PLAY_MICROS = seconds(3_600);
 
-/** Returns a story's run as free play, which has computed captions and time for every ending. */
+/**
+ * Converts a story's scenario to free play, so that its captions are computed and it runs long enough to reach the
+ * result of every action.
+ */
 export const asFreePlay = ({ captions: _, ...scenario }: Scenario): Scenario => ({
   freePlay: {},
   ...scenario,
@@ -74,7 +80,7 @@ const listActions = ({ script }: Scenario): readonly NarratedAction[] =>
     interventions: entries.map(({ intervention }) => intervention),
   }));
 
-/** Plays a scenario as free play, up to the ending of its last action. Call `loadGuide` first. */
+/** Plays a scenario as free play, up to the final stop after its last action. Call `loadGuide` first. */
 export function* playToEnding(protocol: Protocol, scenario: Scenario): Task<Run> {
   const run = Run.start(protocol, asFreePlay(scenario));
   try {
@@ -87,7 +93,7 @@ export function* playToEnding(protocol: Protocol, scenario: Scenario): Task<Run>
       Math.max(run.nowMicros, episodeAt(run)?.stops.at(-1)?.atMicros ?? 0),
     );
   } catch (error) {
-    // A run that a changed formula stops is told as far as it goes.
+    // If a changed formula ends the run with an error, narrate the run as far as it goes.
     if (!(error instanceof ScenarioError && endsRunEarly(error))) throw error;
   }
   return run;

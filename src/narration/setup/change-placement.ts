@@ -18,13 +18,16 @@ import {
   timeoutScaleOf,
 } from './timeouts.ts';
 
-/** The stage has no room to name the regions of more servers. */
+/** The largest cluster that can be given regions. The stage has no room to label the regions of more servers. */
 const MAX_PLACED_SERVERS = 9;
 
-/** The value of `regions` that removes them. */
+/** The value of `regions` for a cluster without regions. */
 export const NO_REGIONS: Regions = { names: [], latencyMicros: [] };
 
-/** Whether the user can place a cluster's nodes. A story's times would not suit other distances. */
+/**
+ * Whether the user can assign a cluster's nodes to regions. It is not possible in a story, whose times would not suit
+ * other distances.
+ */
 export const offersPlacement = (protocol: Protocol, scenario: Scenario): boolean =>
   isFreePlay(scenario) &&
   protocol.scenarios.length > 0 &&
@@ -32,7 +35,10 @@ export const offersPlacement = (protocol: Protocol, scenario: Scenario): boolean
   scenario.nodes > 1 &&
   scenario.nodes <= MAX_PLACED_SERVERS;
 
-/** A ready placement is laid out again for a new size. In any other, the nodes stay where they are. */
+/**
+ * Returns the regions for a cluster whose size has changed. A predefined placement is laid out again. In a custom one,
+ * the nodes stay where they are.
+ */
 const resizePlacement = (protocol: Protocol, before: Scenario, after: Scenario): Regions => {
   if (!offersPlacement(protocol, after)) return NO_REGIONS;
   const ready = findReadyPlacement(before);
@@ -42,7 +48,7 @@ const resizePlacement = (protocol: Protocol, before: Scenario, after: Scenario):
   return regionsFor({ ...placementOf(after), ...Object.fromEntries(servers) });
 };
 
-/** Gives each client its nearest server as its home, or without regions the one that it has in free play. */
+/** Makes each client prefer its nearest server. Without regions, each prefers the server that it does in free play. */
 export const followRegions = (protocol: Protocol, scenario: Scenario): Scenario['clients'] => {
   const { clients, regions } = scenario;
   return clients.map((client, index) => {
@@ -55,7 +61,10 @@ export const followRegions = (protocol: Protocol, scenario: Scenario): Scenario[
   });
 };
 
-/** Scales the timeouts to new distances. Manual ones stay, and so do the user's own for the servers if they are long enough. */
+/**
+ * Scales the timeouts to suit new distances. Manual timeouts are kept, and so are server timeouts that the user has
+ * set, if they are long enough.
+ */
 export const fitTimeouts = (protocol: Protocol, before: Scenario, after: Scenario): Scenario => {
   if (hasManualTimeouts(protocol, after)) return after;
   const [old, fresh] = [timeoutScaleOf(protocol, before), Math.ceil(slownessOf(protocol, after))];
@@ -64,7 +73,8 @@ export const fitTimeouts = (protocol: Protocol, before: Scenario, after: Scenari
     ([name, value]) => values[name] !== value,
   );
   const scaled = scaleTimeouts(protocol, after, fresh);
-  // A pair's clients have a patience of their own, which keeps its proportion.
+  // Scale the clients' present timeout and not the default, because a pair of compared clusters has a client timeout of
+  // its own.
   const timeoutMicros = Math.round(
     (clientSettingsOf(protocol, after).timeoutMicros * clientScaleOf(protocol, after, fresh)) /
       clientScaleOf(protocol, before, old),
@@ -76,7 +86,10 @@ export const fitTimeouts = (protocol: Protocol, before: Scenario, after: Scenari
     : changeSetup(protocol, after, { ...scaled, clientSettings });
 };
 
-/** Like `changeSetup`. In free play, a placement also follows the size, and the clients and timeouts follow the placement. */
+/**
+ * Like `changeSetup`, but in free play it also adapts the regions to a new size, and the clients and timeouts to new
+ * regions.
+ */
 export const changePlacedSetup = (
   protocol: Protocol,
   before: Scenario,

@@ -10,15 +10,15 @@ import { currentLeader } from '../../cluster/leader.ts';
 import type { Judgement } from './judge.ts';
 import { type Timing, waitScaleOf } from './timing.ts';
 
-/** Controls the network in a search for a run that refutes a theory. */
+/** Controls the network in a search for a run that refutes a protocol's predicted result. */
 export interface Adversary {
-  /** Called as soon as the case's heading is true. */
+  /** Called as soon as the situation that the case's heading describes has been set up. */
   readonly begin: (run: Run) => void;
   /** Stops the losses and delays, so that progress can be judged. */
   readonly end: (run: Run) => void;
 }
 
-/** What a plot needs to know about a cell. */
+/** The input for planning the runs of one cell of a What if table. */
 export interface CaseSetup
   extends Pick<TableLevel, 'count' | 'heals' | 'skewMicros' | 'writes'>,
     Pick<Tables, 'collisionNote'> {
@@ -29,18 +29,21 @@ export interface CaseSetup
   readonly adversary?: Adversary | undefined;
 }
 
-/** A finished run of a case, which plays from `faultAtMicros`. */
+/** A finished run of a case. When the user opens it, it plays from `faultAtMicros`. */
 export interface Played extends Judgement {
   readonly scenario: Scenario;
   readonly faultAtMicros: Micros;
-  /** Set if the run never got to the question, as when a server refuses a read. It counts only if no run does. */
+  /**
+   * True if the run never reached the situation in question, as when a server refuses a read. Such a run counts only if
+   * all the cell's runs are like it.
+   */
   readonly isMoot?: boolean;
 }
 
-/** One way to run a case, and the timing that the table tries it with. */
+/** One way to run a case, with the link delays (`timing`) that the table tries it with. */
 export interface Attempt {
   readonly timing: Timing;
-  /** Set if it is tried only when the request has taken effect in all earlier runs. */
+  /** True if this attempt is tried only when the request has taken effect in all earlier runs. */
   readonly isLastResort?: true;
   readonly play: (timing: Timing) => Played;
 }
@@ -55,13 +58,13 @@ const advanceUntil = (run: Run, stepMicros: Micros, isDone: () => boolean): void
     run.advanceTo(run.nowMicros + stepMicros);
 };
 
-/** Advances to just after the end of the latest request, and returns it. */
+/** Advances to just after the latest request ends, and returns that request. */
 export const awaitReply = (run: Run): OperationRecord | undefined => {
   advanceUntil(run, milliseconds(1), () => run.operations.at(-1)?.outcome !== 'open');
   return run.operations.at(-1);
 };
 
-/** Gives some servers the time to elect a leader, if the protocol has one, and returns it. */
+/** Gives the servers `among` time to elect a leader, if the protocol has one, and returns that leader. */
 export const awaitLeader = (
   run: Run,
   among: readonly NodeId[],
