@@ -1,6 +1,7 @@
 import { CANCEL } from '../../text/standard-shortcuts.ts';
 import { closeDial } from '../network/open-dial.ts';
 import { pageLayout, usePageLayout } from '../page/layout.ts';
+import { isCodeOpen } from '../page/open-code.ts';
 import { session } from '../store.ts';
 import { showsInspector } from '../view/use-inspector.ts';
 import type { Commands } from './command.ts';
@@ -11,6 +12,7 @@ const dismiss = (): void => {
   const { isPresenting, occupant } = usePageLayout.getState();
   const state = session.store.getState();
   const { actionError, dial, draft, held, pendingSeek, selection, slicing } = state;
+  const showsSelection = showsInspector(state) || (isCodeOpen(state) && selection !== null);
   if (draft !== null) session.closeDraft();
   else if (pendingSeek !== null) session.stay();
   else if (slicing) session.setSlicing(false);
@@ -18,7 +20,7 @@ const dismiss = (): void => {
   else if (actionError !== null) session.dismissError();
   else if (occupant === 'setup' && !showsInspector(state)) pageLayout.closeSetup();
   else if (dial !== null && selection === null) closeDial();
-  else if (isPresenting && !showsInspector(state)) pageLayout.present(false);
+  else if (isPresenting && !showsSelection) pageLayout.present(false);
   else session.select(null);
 };
 

@@ -32,8 +32,8 @@ export const isKeptByFocus = (
   if (isInDialog && isKeptByDialog(target, key, command, context)) return true;
   const field = target.closest('input, textarea, select, [contenteditable="true"]');
   if (field !== null) {
-    // An exercise in a lecture may have taken the focus.
-    if (isRemoteStep && context.isInLecture) return false;
+    // The code editor, or an exercise in a lecture, may have taken the focus from a presenter.
+    if (isRemoteStep && (context.isInLecture || field.matches('[contenteditable]'))) return false;
     const isRange = field instanceof HTMLInputElement && field.type === 'range';
     return !isRange || key === 'Home' || key === 'End';
   }
