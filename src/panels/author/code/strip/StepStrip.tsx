@@ -58,7 +58,7 @@ const Step = ({
     [run, code, record, unsent.length],
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: each step is read from its first line
-  useEffect(() => region.current?.scrollTo({ top: 0 }), [record]);
+  useEffect(() => void region.current?.scrollTo({ top: 0 }), [record]);
   return (
     <section
       ref={region}
