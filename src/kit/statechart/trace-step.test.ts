@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { assign, setup } from 'xstate';
+import { and, assign, setup } from 'xstate';
+import { draw, streamKey } from '../../sim/data/random.ts';
 import { seconds } from '../../sim/data/time.ts';
 import { Run } from '../../sim/run/run.ts';
 import { defineProtocol } from '../protocol/define-protocol.ts';
@@ -47,4 +48,59 @@ it.each([
   const steps = traceChoices(isHeads, script);
   expect(new Set(steps.map(({ taken }) => taken)).size).toBe(2);
   expect(steps.map(({ traced }) => traced)).toEqual(steps.map(({ taken }) => taken));
+});
+
+/** Returns a machine of random transitions. Its guards read chance, and each guard and action notes its own path. */
+const randomMachine = (seed: number) => {
+  let draws = 0;
+  const below = (count: number) => draw(streamKey(seed, 'machine'), draws++) % count;
+  const tell = ({ node }, kind: string, path: unknown[]) =>
+    node.note('', { id: 'ran', data: { text: `${kind} ${path}` } });
+  const guardAt = (path: unknown[]) =>
+    below(3) === 0
+      ? and([0, 1].map((index) => guardAt([...path, index])))
+      : ({ context }) => context.node.random() % 3 > 0 || (tell(context, 'false', path) ?? false);
+  const transitionsAt = (...list: unknown[]) =>
+    Array.from({ length: below(3) }, (_, index) => ({
+      guard: guardAt([...list, index, 'guard']),
+      target: ['#a', '#b', undefined][below(3)],
+      actions: ({ context }) => tell(context, 'taken', [...list, index]),
+    }));
+  const stateAt = (name: string) => ({
+    id: name,
+    entry: ({ context }) => tell(context, 'ran', ['states', name, 'entry']),
+    on: {
+      ping: transitionsAt('states', name, 'on', 'ping'),
+      '*': transitionsAt('states', name, 'on', '*'),
+    },
+  });
+  const ping = ({ context }) => {
+    tell(context, 'taken', ['after', 20]);
+    context.node.broadcast({ type: 'ping' });
+  };
+  return setup({}).createMachine({
+    context: ({ input }) => ({ node: input.node }),
+    initial: 'a',
+    after: { 20: { target: '.a', reenter: true, actions: ping } },
+    on: { ping: transitionsAt('on', 'ping') },
+    states: { a: stateAt('a'), b: stateAt('b') },
+  });
+};
+
+it('reports the very guards, transitions and actions that ran, in random machines', () => {
+  const kinds = new Set<string>();
+  for (let seed = 1; seed <= 8; seed++) {
+    const protocol = defineProtocol({ id: 'random', machine: randomMachine(seed) });
+    const run = Run.start(protocol, { ...protocol.scenarios[0].scenario, nodes: 2, seed });
+    run.advanceTo(seconds(0.2));
+    for (const record of run.records) {
+      const ran = record.effects.flatMap(({ data, id }) => (id === 'ran' ? data.text : []));
+      const { isIgnored, visits } = createTracer(protocol.machine)(record);
+      const reported = visits.filter(({ kind }) => kind !== 'ignored');
+      expect(reported.map(({ kind, path }) => `${kind} ${path}`)).toEqual(ran);
+      expect(isIgnored).toBe(record.kind !== 'start' && !ran.join().includes('taken'));
+      for (const { kind } of visits) kinds.add(kind);
+    }
+  }
+  expect([...kinds].sort()).toEqual(['false', 'ignored', 'ran', 'taken']);
 });

@@ -56,7 +56,12 @@ class RemoteObserver {
   /** Gives it an event. Many monitors read only the effects, so the rest is attached. */
   observe({ after, before, sent, ...record }: EventRecord): Answer<'observe'> {
     const { objects } = this.#connection;
-    const { message, ...others } = record as typeof record & { message?: MessageInFlight };
+    // A start's input has the whole disk, which only the tracer reads.
+    const {
+      message,
+      input: _,
+      ...others
+    } = record as typeof record & { message?: MessageInFlight; input?: unknown };
     // A message stays one object from its effect to its delivery, as in the command.
     for (const each of [...record.effects, ...sent, message])
       if (each && 'message' in each) objects.adopt(each.message);

@@ -7,6 +7,7 @@ import { LIMITS } from '../limits.ts';
 import { inertNames } from './inert.ts';
 import { applyEdits, editsOf, moduleEdits, type Wrap } from './module-edits.ts';
 import { guardModuleState, NO_GUARDS } from './module-state.ts';
+import { probeStatements } from './statement-probes.ts';
 import { locateSyntaxError } from './syntax/locate.ts';
 import { stripTypesKeepingNamespaces } from './syntax/namespaces.ts';
 import { parseScript, stripTypes } from './syntax/parse.ts';
@@ -173,13 +174,17 @@ export const compile = (
     );
   const guards = undoesGlobals ? NO_GUARDS : limitingDepth(file, () => guardModuleState(tree));
   const writes = hasXState ? limitingDepth(file, () => guardWrites(tree)) : null;
+  const probes = hasXState ? limitingDepth(file, () => probeStatements(tree)) : null;
   const wraps = nodes
     .reverse()
     .flatMap((node) =>
-      wrapsOf(node, traces).concat(
-        guards.wraps.get(node) ?? [],
-        writes ? [...powerWraps(node), ...(writes.get(node) ?? [])] : [],
-      ),
+      [probes?.get(node) ?? []]
+        .flat()
+        .concat(
+          wrapsOf(node, traces),
+          guards.wraps.get(node) ?? [],
+          writes ? [...powerWraps(node), ...(writes.get(node) ?? [])] : [],
+        ),
     );
   // The line break ends a final comment before anything is appended.
   const code = `${script}\n`;

@@ -26,8 +26,8 @@ export interface Report {
   readonly enabled?: Visit;
   /** Set if no transition took an event, which may be a raised one. */
   readonly isUnhandled?: boolean;
-  /** The lines of the user's code on which a statement began. */
-  readonly lines?: readonly number[];
+  /** The keys of the statements that began, in the user's code. */
+  readonly statements?: readonly string[];
 }
 
 /** The part of a handler's node, or of a machine's `context.node`, that takes reports. */
@@ -39,6 +39,13 @@ export interface Reporter {
 const noteOptionsOf = (report: Report) => ({
   id: TRACE_NOTE,
   data: { report: JSON.stringify(report) },
+});
+
+/** Returns a report as an effect, for a step that has ended. */
+export const toNote = (report: Report): NoteEffect => ({
+  kind: 'note',
+  text: '',
+  ...noteOptionsOf(report),
 });
 
 /** Adds a report to the effects of the running step. */
@@ -78,11 +85,11 @@ const toVisit = (given: Visit): Visit =>
  */
 export const readReports = (effects: readonly AnyEffect[]): readonly Report[] =>
   effects.filter(isReport).map(({ data }) => {
-    const { enabled, lines, visit, ...words }: Report = JSON.parse(String(data?.['report']));
+    const { enabled, statements, visit, ...words }: Report = JSON.parse(String(data?.['report']));
     return {
       ...mapValues(words, (value) => (typeof value === 'boolean' ? value : String(value))),
       ...(visit && { visit: toVisit(visit) }),
       ...(enabled && { enabled: toVisit(enabled) }),
-      ...(lines && { lines: lines.map(Number) }),
+      ...(statements && { statements: statements.map(String) }),
     } as Report; // `Trace` only tests the flags, and converts the words again
   });

@@ -51,6 +51,13 @@ const tracedTransitions = (given: unknown, path: Path): readonly object[] =>
     ? given.map((each, index) => tracedTransition(each, [...path, index]))
     : [tracedTransition(given, path)];
 
+/** Under `after`, XState takes undefined for no transition, and a string in a list for one without a target. */
+const tracedAfter = (given: unknown, path: Path): readonly object[] =>
+  tracedTransitions(
+    Array.isArray(given) ? given.map((each) => ({ ...each })) : (given ?? []),
+    path,
+  );
+
 /** The configuration of a state, in which every event has a list of transitions. */
 type TracedState = Record<string, unknown> & { readonly on: Record<string, readonly object[]> };
 
@@ -70,11 +77,7 @@ const tracedState = (state: AnyStateNodeConfig, names: readonly string[]): Trace
         ? { ...initial, actions: tracedGroup(initial.actions, [...path, 'initial']) }
         : initial,
     on: mapValues(on, (each, key) => tracedTransitions(each, [...path, 'on', key])),
-    // Under `on`, undefined is a transition that does nothing. Under `after`, it is no transition.
-    after: mapValues(
-      after,
-      (each, key) => each && tracedTransitions(each, [...path, 'after', key]),
-    ),
+    after: mapValues(after, (each, key) => tracedAfter(each, [...path, 'after', key])),
     always: always && tracedTransitions(always, [...path, 'always']),
     onDone: onDone && tracedTransitions(onDone, [...path, 'onDone']),
     states: states && mapValues(states, (child, key) => tracedState(child, [...names, key])),

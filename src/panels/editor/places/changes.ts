@@ -203,6 +203,9 @@ const intoParent = (holder: Holder, parent: Syntax, file: File): Flow => {
     case 'ReturnStatement':
     case 'ArrowFunction':
       return outOfFunction(holder, file);
+    case 'AssignmentExpression':
+      // The old value of the left side is dropped, except by an operator such as `??=`.
+      return siblingOf(node)?.text === '=' ? [] : null;
     case 'BinaryExpression':
       return childOf(parent, 'LogicOp') ? [{ node: parent, route }] : [];
     case 'ConditionalExpression':

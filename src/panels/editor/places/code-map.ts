@@ -2,11 +2,12 @@
 
 import { uniqBy } from 'es-toolkit/array';
 import { memoize } from 'es-toolkit/function';
-import { createTracer } from '../../../kit/statechart/trace-step.ts';
+import { createTracer, type Trace } from '../../../kit/statechart/trace-step.ts';
 import { type Path, pathOfState, type Visit } from '../../../kit/statechart/visits.ts';
 import { unwrapCode } from '../../../sandbox/source/typed-code.ts';
 import { statechartOf } from '../../../sim/machine/statechart.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
+import { listStatements, readStatementKeys } from './branches.ts';
 import { formatCondition, formatEventTest } from './conditions.ts';
 import { type Found, findDefinition, findPart } from './find-place.ts';
 import { listParts } from './parts.ts';
@@ -24,7 +25,7 @@ const blankMarkdown = (source: string): string => {
     .join('\n');
 };
 
-const byPath = (find: (path: Path) => Found | null): typeof find =>
+const byPath = <Result>(find: (path: Path) => Result): typeof find =>
   memoize(find, { getCacheKey: (path) => JSON.stringify(path) });
 
 const exactPlaces = (found: readonly (Found | null)[]): readonly Place[] =>
@@ -33,11 +34,14 @@ const exactPlaces = (found: readonly (Found | null)[]): readonly Place[] =>
     ({ from }) => from,
   );
 
+const PLAIN_MARK = { name: null, quorums: [], read: {}, condition: null, definition: null };
+
 const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
   const source = text.replace(/\r\n?/g, '\n');
   const nodes = parse(blankMarkdown(source));
   const values = new Values(nodes);
-  const server = findServerSource(nodes, values, statechartOf(machine) !== null);
+  const hasMachine = statechartOf(machine) !== null;
+  const server = findServerSource(nodes, values, hasMachine);
   const partAt = byPath((path) => findPart(values, server, path));
   const definitionAt = byPath((path) => findDefinition(values, server, path));
   const findGuard = (name: string) => definitionAt(['guards', name])?.value ?? null;
@@ -53,8 +57,23 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
     const definition = (visit.definition && definitionAt(visit.definition)?.place) ?? null;
     const place = kind === 'action' ? definition : (partAt(path)?.place ?? null);
     const guard = kind === 'false' && { condition: conditionOf(visit), definition };
-    return { kind, place, name, quorums, read, condition: null, definition: null, ...guard };
+    return { ...PLAIN_MARK, kind, place, name, quorums, read, ...guard };
   };
+
+  // Doubled carriage returns are one line break to the sandbox, and two to the editor.
+  const keys = readStatementKeys(text.includes('\r\r\n') ? [] : nodes, source);
+  const statementsIn = memoize((code: Found | null) =>
+    listStatements(values, keys, code?.value ?? null),
+  );
+  const codeOf = ({ definition, kind, path }: Visit): Found | null => {
+    if (kind === 'action') return definition && definitionAt(definition);
+    if (kind === 'taken' && hasMachine) return partAt([...path, 'actions']);
+    return kind === 'taken' || kind === 'ran' ? partAt(path) : null;
+  };
+  const branchesOf = ({ statements, visits }: Trace): readonly Mark[] =>
+    [...new Map(visits.flatMap((each) => statementsIn(codeOf(each))))]
+      .filter(([key]) => statements.includes(key))
+      .map(([, place]) => ({ ...PLAIN_MARK, kind: 'branch', place }));
 
   const parts = listParts(machine);
   const trace = createTracer(machine);
@@ -71,7 +90,10 @@ const createCodeMap = ({ machine }: Protocol, text: string): CodeMap => {
       ...parts.actions.map((path) => partAt(path)),
       ...parts.actionNames.map((name) => definitionAt(['actions', name])),
     ]),
-    marksOf: (record) => trace(record)?.visits.map(markOf) ?? null,
+    marksOf(record) {
+      const traced = trace(record);
+      return traced && [...traced.visits.map(markOf), ...branchesOf(traced)];
+    },
   };
 };
 

@@ -1,12 +1,13 @@
 /* Runs a file in the sandbox with random faults, and compares the marks of every step with the true places. */
 import { triggerOf } from '../../../kit/algorithm/follow.ts';
+import { defineProtocol } from '../../../kit/protocol/define-protocol.ts';
 import { createTracer } from '../../../kit/statechart/trace-step.ts';
 import { pathOfState, type Visit } from '../../../kit/statechart/visits.ts';
 import { scenarioOf } from '../../../protocols/testing/scenario-runs.ts';
 import { connectProtocol } from '../../../sandbox/protocol/load.ts';
 import { startSandbox } from '../../../sandbox/protocol/sandbox.ts';
 import { randomFaultScript } from '../../../scenario/random-faults.ts';
-import { seconds } from '../../../sim/data/time.ts';
+import { milliseconds, seconds } from '../../../sim/data/time.ts';
 import type { Protocol } from '../../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../../sim/run/record.ts';
 import { Run } from '../../../sim/run/run.ts';
@@ -53,7 +54,9 @@ const judgeMark = ({ definition, kind, place }: Mark, visit: Visit, truth: TrueP
 /** Counts a file's steps by their worst mark. A step with no marks is a start, or an event that the kit has answered. */
 export const compareMarks = async (source: string, seeds: readonly number[]) => {
   const [protocol, map] = await loadMapped(source);
-  const truth = readTruePlaces(map.source);
+  const truth = readTruePlaces(
+    map.source.replace(/^.*```ts|```\s*$/gs, (markdown) => ' '.repeat(markdown.length)),
+  );
   const counts = { exact: 0, ignored: 0, unmarked: 0, enclosing: 0, wrong: 0, untraced: 0 };
   for (const seed of seeds) {
     const script = randomFaultScript(seed, 3, seconds(1));
@@ -73,4 +76,17 @@ export const compareMarks = async (source: string, seeds: readonly number[]) => 
     judgePlace(place, truth.along(pathOfState(path))),
   );
   return { ...counts, states: [...new Set(states)].sort() };
+};
+
+/** Judges the places of all transitions that a file's machine takes. It runs without the sandbox, which is much faster. */
+export const judgeTransitions = (source: string): readonly string[] => {
+  const truth = readTruePlaces(source);
+  const defined = defineProtocol({ id: 'judged', machine: truth.machine } as never) as Protocol;
+  const protocol = { ...defined, code: { declaredId: 'judged', source } };
+  const verdicts = listSteps(protocol, { nodes: 2 }, milliseconds(15)).flatMap((record) => {
+    const marks = codeMapOf(protocol)?.marksOf(record) ?? [];
+    const visits = createTracer(protocol.machine)(record)?.visits ?? [];
+    return visits.flatMap((visit, index) => judgeMark(marks[index] as Mark, visit, truth));
+  });
+  return [...new Set(verdicts)].sort();
 };

@@ -41,7 +41,7 @@ const tagLiterals: ts.TransformerFactory<ts.SourceFile> = (context) => (file) =>
 
 /** Runs a protocol file, and returns the true positions of the objects that it defines. */
 export const readTruePlaces = (source: string) => {
-  const origins = new WeakMap<object, Map<string, Origin>>();
+  const origins = new Map<object, Map<string, Origin>>();
   const everyOrigin: Origin[] = [];
   const $tag = (single: object, from: number, to: number): object => {
     const [[key, value] = ['', null]] = Object.entries(single);
@@ -100,11 +100,19 @@ export const readTruePlaces = (source: string) => {
     return [originOf(object, key), ...follow(Object(object)[key], rest)];
   };
   const { machine } = definition;
+  // `setup` copies the configuration, and adds `schemas`.
+  const isConfig = (each: object): boolean =>
+    Object.entries(machine.config).every(
+      ([key, value]) => key === 'schemas' || Reflect.get(each, key) === value,
+    );
+  const root = machine ? [...origins.keys()].findLast(isConfig) : definition;
   return {
+    /** The file's own machine, if it has one. */
+    machine: machine as xstate.AnyStateMachine,
     /** Lists the position of each key of a path. The last is the part itself, and those before it enclose it. */
     along: (path: Path): readonly (Range | null)[] => [
       originOf(definition, 'machine'),
-      ...follow(machine?.config ?? definition, path),
+      ...follow(root, path),
     ],
     /** Returns the position of a named guard or action, or of an operand in it. */
     definedAt([group = '', name = '', ...rest]: Path): Range | null {

@@ -19,6 +19,7 @@ import { checkConstants, noteInexact, watchMaths } from './inexact-maths.ts';
 import { monitorRequests } from './monitors.ts';
 import { nameCallee } from './name-callee.ts';
 import { keepConstants, objectOf, takeDefinitions } from './objects.ts';
+import { statementHook } from './statements.ts';
 import { createSteps } from './steps.ts';
 import { TEXT_ENCODINGS } from './text-encodings.ts';
 
@@ -67,7 +68,7 @@ const runModule = (exports: object): readonly unknown[] => {
   const module = Reflect.get(globalThis, '$$module');
   const constants = { ...guards, power: noteInexact };
   return load(() =>
-    withBudget(() => module(exports, importName, tick, undefined, guards.second, constants)),
+    withBudget(() => module(exports, importName, tick, statementHook, guards.second, constants)),
   );
 };
 

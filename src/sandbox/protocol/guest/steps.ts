@@ -15,6 +15,7 @@ import { withBudget } from './budget.ts';
 import { requireExact } from './inexact-maths.ts';
 import { LargeCollections } from './large-data.ts';
 import { aliased, describeConstant, idOf, keep, objectOf } from './objects.ts';
+import { withStatements } from './statements.ts';
 
 /** A step's result, and whether it has read neither the time nor the random bits. */
 type Timed = readonly [result: StepResult, isTimeless: boolean];
@@ -96,10 +97,11 @@ export const createSteps = ({ machine }: Protocol) => {
         false,
       ];
     const { chart, start } = isTraced ? traced() : interpreter;
-    if (role === null) return watchTime(event, (each) => start(before, each));
-    const transition = chart.get(role)?.get(type);
-    if (transition === undefined) throw new Error(`"${role}" does not handle "${type}".`);
-    return watchTime(event, (each) => transition.step(before, each, true));
+    const step = role === null ? start : chart.get(role)?.get(type)?.step;
+    if (step === undefined) throw new Error(`"${role}" does not handle "${type}".`);
+    return watchTime(event, (each) =>
+      isTraced ? withStatements(() => step(before, each, true)) : step(before, each, true),
+    );
   };
 
   return {

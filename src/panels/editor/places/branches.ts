@@ -1,0 +1,64 @@
+/* Finds the statements that ran inside an action or handler that has a branch. */
+import { Text } from '@codemirror/state';
+import { keyStatements } from '../../../sandbox/source/statement-keys.ts';
+import { argumentsOf, descendantsOf, isFunction, type Syntax } from './syntax.ts';
+import type { Place } from './types.ts';
+import { partOf, type Value, type Values } from './values.ts';
+
+const BRANCHES = /^(If|Switch|Try|For|While|Do)Statement$/;
+
+/** A function may lie this deep in lists, objects and calls, as in `[assign({ count: () => 1 })]`. */
+const MAX_DEPTH = 3;
+
+const isBlock = (node: Syntax | null): boolean => /^(Block|SwitchBody)$/.test(node?.name ?? '');
+
+/** Whether a node is a statement of a block or `switch`, or the body of a branch without braces. */
+const isStatement = ({ name, parent }: Syntax): boolean => {
+  const isListed = isBlock(parent);
+  return name === 'Block'
+    ? isListed
+    : /(Statement|Declaration)$/.test(name) && (isListed || BRANCHES.test(parent?.name ?? ''));
+};
+
+/** Returns the part of a statement that is sure to have run: all of it up to the first block or statement inside it. */
+const headOf = (statement: Syntax): Place => {
+  const { from, text, to } = statement;
+  const inner = descendantsOf(statement).find((each) => isBlock(each) || isStatement(each));
+  const end = inner ? inner.from + Number(isBlock(inner)) : to;
+  const { length } = text.slice(0, end - from).trimEnd();
+  return { from, to: from + length, keyTo: from, valueFrom: from, isExact: true };
+};
+
+/** Returns the key of each statement in a file, as the sandbox reports it. */
+export const readStatementKeys = (
+  nodes: readonly Syntax[],
+  source: string,
+): ReadonlyMap<Syntax, string> => {
+  // The sandbox's parser also counts Unicode's two separators as line breaks.
+  const text = Text.of(source.split(/[\n\u2028\u2029]/));
+  return keyStatements(nodes.filter(isStatement), ({ from }) => text.lineAt(from).number);
+};
+
+/** Lists the functions in an action, a list of actions or a handler. */
+const functionsIn = (values: Values, given: Value | null, depth = 0): readonly Syntax[] => {
+  const value = depth > MAX_DEPTH ? null : values.resolve(given);
+  if (value === null) return [];
+  const { callee, node } = value;
+  if (isFunction(node)) return [node];
+  if (!callee && !/^(Array|Object)Expression$/.test(node.name)) return [];
+  return (callee ? argumentsOf(node) : node.parts)
+    .map((part) => (part.name === 'Property' && !isFunction(part) ? part.parts.at(-1) : part))
+    .flatMap((part) => functionsIn(values, partOf(value, part), depth + 1));
+};
+
+/** Lists the statements in actions or a handler, with their keys. A function without a branch has none. */
+export const listStatements = (
+  values: Values,
+  keys: ReadonlyMap<Syntax, string>,
+  code: Value | null,
+): readonly (readonly [key: string, place: Place])[] =>
+  [...new Set(functionsIn(values, code))]
+    .map((each) => descendantsOf(each))
+    .filter((inner) => inner.some(({ name }) => BRANCHES.test(name)))
+    .flatMap((inner) => inner.filter(isStatement))
+    .map((each) => [keys.get(each) ?? '', headOf(each)]);
