@@ -131,7 +131,10 @@ export class RemoteSteps {
     if (cached instanceof CodeError) throw cached;
     if (cached) return cached;
     const count = this.#counts.get(kind) ?? 0;
-    const isRepeated = count < FIRST_REPEATED_STEPS || count % STEPS_BETWEEN_REPEATS === 0;
+    // The tracer compares its step with the recorded one anyway.
+    const [, , isTraced] = handler;
+    const isRepeated =
+      !isTraced && (count < FIRST_REPEATED_STEPS || count % STEPS_BETWEEN_REPEATS === 0);
     try {
       // Each request has the whole of every limit, so a repeated step ends as any other does.
       const rehearsed = isRepeated ? this.#take(twin, input, handler) : null;

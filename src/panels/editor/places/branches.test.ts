@@ -5,7 +5,7 @@ import { EXAMPLES } from '../../../tools/slips/examples.testing.ts';
 import { readStatementKeys } from './branches.ts';
 import { parse } from './syntax.ts';
 
-const ODD = `function odd(list: number[]) { // 𝒬\u2028 let a = 1
+const ODD = `function odd(list: number[]) { /* 𝒬\u2028 */ let a = 1
   type Unused = number
   outer: for (const each of list) do { if (each) continue outer; else { break } } while (a--)
   try { throw a } catch { a = 2 } finally { a = 3 }

@@ -48,6 +48,7 @@ const CHANGES = [
   "for (V.after[10] of ['b']);",
   "Object.assign(V.after, { 10: 'b' });",
   "(V.after ??= {})[10] = 'b';",
+  "// A comment.\u2028V.after[10] = 'b';",
   "Reflect.set(V, 'after', { 10: 'b' });",
   "const { after } = V; after[10] = 'b';",
   "const { ...copy } = V; copy.after[10] = 'b';",

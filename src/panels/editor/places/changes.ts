@@ -2,6 +2,7 @@
  * Decides whether other code may change a member of an object or array literal. It follows the literal through every
  * constant, container and function that holds it. Any use that it does not understand counts as a change.
  */
+import { memoize } from 'es-toolkit/function';
 import {
   type Bindings,
   definitionsIn,
@@ -37,8 +38,9 @@ interface Holder {
 /** The next holders, or null if the member may change. */
 type Flow = readonly Holder[] | null;
 
-/** A literal with more holders than this counts as changed, so that no file takes long to read. */
-const MAX_HOLDERS = 2_000;
+/** Beyond these limits a literal counts as changed, so that no file takes long to read. */
+const MAX_HOLDERS = 500;
+const MAX_HOLDERS_IN_FILE = 300_000;
 
 const CHANGING_METHODS =
   /^\.(apply|bind|call|copyWithin|fill|pop|push|reverse|shift|sort|splice|unshift|__\w+__)$/;
@@ -230,6 +232,9 @@ const follow = (holder: Holder, file: File): Flow => {
   return wrappedBy(parent) === node ? [{ node: parent, route }] : intoParent(holder, parent, file);
 };
 
+const idOf = ({ node, route }: Holder): string =>
+  JSON.stringify([node.from, node.to, node.name, route]);
+
 /** Returns the function that tells whether a literal's member may change. For an array, the key is null. */
 export const createChangeTest = (
   nodes: readonly Syntax[],
@@ -242,18 +247,17 @@ export const createChangeTest = (
     bindings,
     usesThis: nodes.some((each) => each.name === 'this' && isInMethod(each)),
   };
-  return (literal, key) => {
-    const holders: Holder[] = [{ node: literal, route: [key === null ? ANY_KEY : `.${key}`] }];
-    const seen = new Set<string>();
-    for (const holder of holders) {
-      const next = follow(holder, file);
-      if (next === null || holders.length > MAX_HOLDERS) return true;
-      for (const each of next) {
-        const id = JSON.stringify([each.node.from, each.node.to, each.node.name, each.route]);
-        if (!seen.has(id)) holders.push(each);
-        seen.add(id);
-      }
+  let budget = MAX_HOLDERS_IN_FILE;
+  const mayChange = (start: Holder): boolean => {
+    const holders = new Map([[idOf(start), start]]);
+    for (const holder of holders.values()) {
+      const next = budget > 0 && holders.size <= MAX_HOLDERS ? follow(holder, file) : null;
+      if (next === null) return true;
+      budget -= 1 + next.length;
+      for (const each of next) holders.set(idOf(each), each);
     }
     return false;
   };
+  const cached = memoize(mayChange, { getCacheKey: idOf });
+  return (node, key) => cached({ node, route: [key === null ? ANY_KEY : `.${key}`] });
 };

@@ -38,7 +38,11 @@ export const parse = (source: string): readonly Syntax[] => {
     },
     leave: () => void open.pop(),
   });
-  return nodes;
+  // JavaScript ends a comment at Unicode's two separators, and Lezer does not. Code that it has not seen could change anything.
+  const hidesCode = nodes.some(
+    ({ name, text }) => name === 'LineComment' && /[\u2028\u2029]/.test(text),
+  );
+  return hidesCode ? parse('') : nodes;
 };
 
 /** Returns whether a node is a comment. */

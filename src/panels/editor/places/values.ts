@@ -12,6 +12,7 @@ import {
   argumentsOf,
   childOf,
   hasError,
+  isComment,
   isFunction,
   keyNodeOf,
   literalKeyOf,
@@ -47,6 +48,8 @@ export type Candidates = readonly (Member | null)[];
 /** Limits on one search, so that recursive or very repetitive code cannot hang the page. */
 const MAX_DEPTH = 100;
 const MAX_STEPS = 2_000;
+/** The properties, items and other nodes that all searches of one file may read. */
+const MAX_NODES_READ = 2_000_000;
 
 /** The calls that return their argument. */
 const IDENTITIES = /^(\.createStateConfig|\.createAction)$/;
@@ -95,6 +98,7 @@ export class Values {
   readonly #mayChange: ReturnType<typeof createChangeTest>;
   #depth = 0;
   #steps = 0;
+  #nodesRead = 0;
 
   constructor(nodes: readonly Syntax[]) {
     this.#bindings = readBindings(nodes);
@@ -135,7 +139,7 @@ export class Values {
         return [null];
       const { children, parts } = list.node;
       // A hole, as in `[a, , b]`, has an index but no node.
-      const marks = children.filter((each) => each.name === ',' || parts.includes(each));
+      const marks = children.filter((each) => !isComment(each) && each.name !== '[');
       if (marks.some(({ name }, index) => name === ',' && (marks[index - 1]?.name ?? ',') === ','))
         return [null];
       return parts.flatMap((item, index) => {
@@ -149,6 +153,7 @@ export class Values {
   #limited<Result>(unknown: Result, search: () => Result): Result {
     if (this.#depth === 0) this.#steps = 0;
     if (this.#depth >= MAX_DEPTH || ++this.#steps > MAX_STEPS) return unknown;
+    if (++this.#nodesRead > MAX_NODES_READ) return unknown;
     this.#depth += 1;
     const result = search();
     this.#depth -= 1;
@@ -156,6 +161,7 @@ export class Values {
   }
 
   #isReliable(literal: Syntax, key: string | null): boolean {
+    this.#nodesRead += literal.parts.length;
     return !hasError(literal) && !this.#mayChange(literal, key);
   }
 
@@ -227,6 +233,7 @@ export class Values {
 
   #resolveResult(callee: Value, call: Value): Value | null {
     const { node } = callee;
+    this.#nodesRead += node.text.length;
     const [result, second] = isFunction(node) && !childOf(node, 'Star') ? resultsOf(node) : [];
     if (result === undefined || second !== undefined) return null;
     const bound = new Map(callee.bound);
