@@ -1,4 +1,7 @@
-/** Read a run in which time stands still: what waits, and what the user can do next. */
+/**
+ * The entry point for By hand mode, in which time stands still: the messages and timers that are waiting, and what the
+ * user can do next.
+ */
 
 export { listMessagesShown, type MessageShown } from './by-hand/messages-shown.ts';
 export { deliveryOf, listTimers, nextMoveOf, stopTime } from './by-hand/moves.ts';

@@ -1,4 +1,4 @@
-/** Tell a run in which a rule is switched off. */
+/** The entry point for narrating a run in which one of the protocol's rules is switched off. */
 
 export { tagReplies } from './clients/reply-tags.ts';
 export {

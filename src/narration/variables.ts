@@ -1,4 +1,4 @@
-/** A server's variables, by the names of its pseudocode. */
+/** The entry point for a server's variables, under the names that the pseudocode gives them. */
 
 export { describeAssignments } from './variables/assignments.ts';
 export { type DrawnChip, drawCopy } from './variables/pieces.ts';

@@ -1,4 +1,4 @@
-/** The one violation that a run shows at a moment, with its plain words and its evidence. */
+/** The entry point for the one violation that the stage marks at a moment, with its label and its evidence. */
 
 export { harmAt } from './violations/choose-harm.ts';
 export { formatHarm, isFresh, isInstantOf, type MarkedHarm } from './violations/marked-harm.ts';

@@ -5,17 +5,20 @@ import type { InterventionKind } from '../../sim/scenario/intervention.ts';
 import { withoutRoutine } from '../cluster/routine-messages.ts';
 import { listWaiting } from './waiting.ts';
 
-/** A message that the stage shows by hand. A `delivered` one has arrived in the last move. */
+/** A message that the stage shows in By hand mode. A `delivered` message arrived in the last move. */
 export interface MessageShown {
   readonly message: MessageInFlight;
   /** The protocol's label, such as `vote denied`. */
   readonly label: string;
   readonly state: 'waiting' | 'stale' | 'lost' | 'delivered';
-  /** Whether it waits, and its receiver would send a message to a server. */
+  /** True if the message is waiting, and its receiver would respond by sending a message to a server. */
   readonly isAnswered: boolean;
 }
 
-/** These begin a new part of a figure, in which the earlier losses would be clutter. */
+/**
+ * The kinds of action that begin a new part of a figure. Messages that were lost before them are no longer shown, to
+ * avoid clutter.
+ */
 const NEW_PARTS: readonly InterventionKind[] = [
   'awaitTimer',
   'fireTimer',
@@ -32,7 +35,10 @@ export const lossesIn = (record: EventRecord): readonly MessageInFlight[] => {
   return record.kind === 'intervention' ? record.destroyed : [];
 };
 
-/** Lists the messages that wait, oldest first, then those that were lost lately, and then those of the last move. */
+/**
+ * Lists the waiting messages, oldest first, then those that were lost recently, and then those that the last move
+ * delivered.
+ */
 export const listMessagesShown = (run: Run): readonly MessageShown[] => {
   const { eventCount, protocol, records } = run;
   const actions = run.interventions.filter(({ index }) => index < eventCount);
@@ -40,13 +46,14 @@ export const listMessagesShown = (run: Run): readonly MessageShown[] => {
   const part = actions.findLast(({ entry }) => NEW_PARTS.includes(entry.intervention.kind));
   const partEvent = Math.max(part?.index ?? 0, findStandstill(run, eventCount)?.index ?? 0);
   const moveEvent = move?.index ?? eventCount;
-  // A crashed server says by itself why nothing reaches it.
+  // Show a message that was lost at a crashed server only for the last move. The crashed server already makes clear why
+  // nothing reaches it.
   const losses = [...records.between(partEvent, eventCount)].flatMap((record) =>
     lossesIn(record).filter(
       ({ lossReason }) => lossReason !== 'receiver-down' || record.index >= moveEvent,
     ),
   );
-  // The user's own drop leaves a cross even on a heartbeat.
+  // Routine messages are not shown as lost, unless the user dropped them. So even a heartbeat leaves a cross then.
   const important = withoutRoutine(protocol, losses);
   const shownLosses = losses.filter(
     (each) => each.lossReason === 'dropped' || important.includes(each),

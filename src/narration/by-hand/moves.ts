@@ -8,16 +8,19 @@ import { withoutRoutine } from '../cluster/routine-messages.ts';
 import { timerName } from '../waits/timer-names.ts';
 import { listWaiting, messagesByAge } from './waiting.ts';
 
-/** Something that the user can do by hand, with its name on a button. */
+/** Something that the user can do in By hand mode, with the label of its button. */
 export interface Move {
   readonly label: string;
   readonly action: Intervention;
 }
 
-/** The main button has two lines, so a longer name of a message keeps only its first word. */
+/** The longest message name that fits the main button's two lines. A longer name is cut to its first word. */
 const MAX_NAME_CHARACTERS = 14;
 
-/** If more timers are due together, as in gossip, their messages would hide each other. */
+/**
+ * If more timers than this are due together, as in gossip, only one is fired, because their messages would hide each
+ * other.
+ */
 const MAX_TIMERS_AT_ONCE = 9;
 
 /** Returns the action that delivers a message. */
@@ -28,7 +31,7 @@ export const deliveryOf = (message: MessageInFlight): Intervention => ({
 
 interface StoppedTimer extends Move {
   readonly node: NodeId;
-  /** `n1’s election timeout`. */
+  /** The timer's name: `n1’s election timeout`. */
   readonly name: string;
   readonly firesAtMicros: Micros;
 }
@@ -47,7 +50,10 @@ export const listTimers = ({ world }: Run): readonly StoppedTimer[] =>
     )
     .sort((one, other) => one.firesAtMicros - other.firesAtMicros);
 
-/** Returns the oldest message that is not stale. A protocol that assumes FIFO links first gets those before it on its link. */
+/**
+ * Returns the message to deliver next: the oldest one that is not stale. If the protocol assumes FIFO links, any
+ * earlier message on the same link comes first.
+ */
 const nextMessageOf = (run: Run): MessageInFlight | undefined => {
   const waiting = listWaiting(run);
   const next = (waiting.find(({ isStale }) => !isStale) ?? waiting[0])?.message;
@@ -75,13 +81,16 @@ export const nextMoveOf = (run: Run): Move | null => {
 
 const STOP_TIME: Intervention = { kind: 'hold', byHand: true };
 
-/** Returns the actions that stop time. Routine messages under way arrive, and without timers there are no new rounds. */
+/**
+ * Returns the actions that enter By hand mode. Routine messages in flight, such as heartbeats, are delivered. No new
+ * ones follow, because timers do not fire.
+ */
 export const stopTime = (run: Run): readonly Intervention[] => {
   const messages = messagesByAge(run.world);
   const important = withoutRoutine(run.protocol, messages);
   const routine = messages.filter((each) => !important.includes(each));
   if (routine.length === 0) return [STOP_TIME];
-  // Their replies arrive too, unless that would take a step that the user may want to see.
+  // Deliver the replies to those messages too, unless that would cause a step that the user may want to see.
   const whole: readonly Intervention[] = [STOP_TIME, { kind: 'deliverAll' }];
   const world = run.forkNow();
   const caused = [...messages];

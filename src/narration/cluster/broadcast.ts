@@ -31,7 +31,7 @@ export const broadcastName = (protocol: Protocol, messages: readonly MessageInFl
   );
 };
 
-/** Drops a server's outgoing messages, except those to the servers `reached`. */
+/** Returns the actions that drop a server's outgoing messages, except those to the servers in `reached`. */
 export const dropOutgoing = (
   world: WorldView,
   sender: NodeId,

@@ -13,18 +13,24 @@ interface Timed {
   readonly atMicros: Micros;
 }
 
-/** One thing that the user did, such as crashing two servers or cutting both directions of a link. */
+/**
+ * A gesture: one thing that the user did, which may take several script entries, such as crashing two servers or
+ * cutting both directions of a link.
+ */
 export interface Gesture<Item> {
-  /** `move` only takes clients to another side of a partition. */
+  /** The kind of the main actions, or `move` if the gesture only moves clients to another side of a partition. */
   readonly kind: Intervention['kind'] | 'move';
   readonly items: readonly Item[];
-  /** The items without those that only accompany them: a crash's drops, a heal's scenery, and the cuts before a request. */
+  /**
+   * The items without those that merely accompany them: a crash's dropped messages, the setup's link settings that a
+   * heal restores, and the cuts before a request.
+   */
   readonly main: readonly Item[];
   /** The last of `main`. */
   readonly last: Item;
 }
 
-/** Divides items into instants, in order of time. Items of equal times keep their order. */
+/** Groups items by their time, in order of time. Items with the same time keep their order. */
 export const listInstants = <Item extends Timed>(
   items: readonly Item[],
 ): readonly (readonly [Item, ...Item[]])[] =>
@@ -38,7 +44,7 @@ interface Entry<Item> extends Timed {
   readonly intervention: Intervention;
 }
 
-/** Returns the clients that join the run for a request, with the index of that request. */
+/** Maps each client that was added to the run for a request to the index of that request in `entries`. */
 const findNewClients = (
   { clients }: Scenario,
   entries: readonly Entry<unknown>[],
@@ -78,8 +84,9 @@ const findClientMoves = (
 };
 
 /**
- * Divides a script, or the records or stops of its entries, into gestures in order of time. A gesture is adjacent
- * entries of one kind and time. Drops join their crash, and the cuts or partition that place a client join its request.
+ * Groups a script, or the records or stops of its entries, into gestures in order of time. A gesture consists of
+ * adjacent entries of the same kind and time. Dropped messages join their crash, and the cuts or partition that put a
+ * client on its side join its request.
  */
 export const listGestures = <Item extends Timed>(
   scenario: Scenario,
@@ -101,7 +108,8 @@ export const listGestures = <Item extends Timed>(
   const keyOf = (entry: Entry<Item>): string => {
     if (moves.has(entry)) return 'operation';
     if (scenery.has(entry)) return 'heal';
-    // Each has its own words, although the script writes it as a crash or as a change of links.
+    // A destruction and a lossy or slow network get keys of their own, because they are worded differently from the
+    // crash or change of links that the script uses for them.
     if (isDestruction(entry.intervention)) return 'destruction';
     const degradation = degradationIn(entry.intervention);
     return degradation ? Object.keys(degradation).join() : entry.intervention.kind;

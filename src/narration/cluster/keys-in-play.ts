@@ -3,7 +3,7 @@ import { keysOf } from '../../sim/clients/operation.ts';
 import { arrangeOperations, objectInUse, operationFor } from './named-operations.ts';
 import type { OperationRun } from './next-operation.ts';
 
-/** Returns the keys that the toolbar's first button offers before anyone has acted. */
+/** Returns the keys that the toolbar's first button would use before any action. */
 const openingKeys = ({ protocol, scenario }: OperationRun): readonly string[] => {
   const opening = {
     protocol,
@@ -16,7 +16,10 @@ const openingKeys = ({ protocol, scenario }: OperationRun): readonly string[] =>
   return first ? keysOf(operationFor(opening, first, null)) : [];
 };
 
-/** Returns the keys whose empty slots are worth showing: those that the scenario uses and, unless an author chose them, the toolbar's. */
+/**
+ * Returns the keys for which the stage shows a slot even while it is empty: those that the scenario uses and, unless an
+ * author has chosen the keys, the toolbar's default keys.
+ */
 export const keysInPlay = (run: OperationRun): readonly string[] => {
   const { script, clients } = run.scenario;
   const used = [

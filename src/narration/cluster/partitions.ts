@@ -116,7 +116,7 @@ export const connectedComponents = (
   }));
 };
 
-/** What is said of a side that has enough servers, but a cut link between two of them. */
+/** The status to show for a side of a partition that has enough servers, but a cut link between two of them. */
 export const PARTLY_CONNECTED = {
   text: 'is only partly connected',
   brief: 'link cut',

@@ -9,8 +9,9 @@ const subsumes = (fault: Intervention, from: NodeId, to: NodeId): boolean =>
     : isDestruction(fault) && fault.node === from;
 
 /**
- * Returns the links that a run of the table of failures cuts early, so that a server's last messages never arrive.
- * They are part of the failure that follows, and are neither drawn nor told by themselves. A link that is cut both ways is not among them.
+ * Returns the links that a run from the table of failures cuts early, so that a server's last messages never arrive.
+ * These cuts count as part of the failure that follows, so they are not drawn and get no caption. A link that is cut in
+ * both directions is not included.
  */
 export const quietCutsOf = ({ freePlay, script }: Scenario): Cuts => {
   const actions = freePlay?.claim === undefined ? [] : script.map((each) => each.intervention);

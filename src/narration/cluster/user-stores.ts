@@ -1,4 +1,4 @@
-/** Reads the store of a user or a student, whose protocol does not say what has become of a write. */
+/** Inspects the store in a user's or a student's protocol, which does not itself report what has become of a write. */
 
 import { keyOf, type OperationRecord } from '../../sim/clients/operation.ts';
 import { findStore } from '../../sim/data/find-store.ts';
@@ -18,7 +18,10 @@ const countCollections = (variables: object): number =>
     ([name, value]) => name !== 'self' && !SNAPSHOT_FIELDS.includes(name) && isObject(value),
   ).length;
 
-/** Whether the copies on the stage come from a table that nothing declares, and another variable may be the real store. */
+/**
+ * Whether it is unclear which variable is the store: the values on the stage come from a variable that was only
+ * guessed, and the server has another that could be the real store.
+ */
 export const isStoreAmbiguous = (
   { colours, holdings, listsVariables, replicaData, replicaFields }: Protocol,
   { servers }: ClusterView,
@@ -31,10 +34,10 @@ export const isStoreAmbiguous = (
     .some((each) => !('values' in each) && findStore(each) !== null && countCollections(each) > 1);
 
 /**
- * Returns the servers at which one step has replaced a write by another of its key, which may be a deletion. A restart
- * replaces nothing: it only forgets. Those that have the write again are left out. A built-in protocol has no such servers, because it reports its own overwrites.
- *
- * @param identify names the request of a server's copy, now or after an event
+ * Returns the servers at which a step has replaced a write with another write of its key, which may be a deletion. A
+ * restart does not count, since it only forgets. Servers that have the write again are left out. The set is empty for a
+ * built-in protocol, which reports its own overwrites.
+ * @param identify returns a server's copy labelled with the request that it comes from, now or after an event
  */
 export const findReplacers = (
   protocol: Protocol,

@@ -6,7 +6,10 @@ import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../sim/world/nodes.ts';
 
-/** To its peers, a paused server is one whose messages are arbitrarily late. */
+/**
+ * The faults that together make a network asynchronous. Pauses are included because, to its peers, a paused server is
+ * one whose messages are arbitrarily late.
+ */
 const ASYNCHRONY: Guarantee['under'] = ['loss', 'cuts', 'pauses'];
 
 const survivesAsynchrony = ({
@@ -22,8 +25,8 @@ const survivesAsynchrony = ({
     : under.some((each) => each !== 'clock-drift' && !ASYNCHRONY.includes(each));
 
 /**
- * Whether a setup's safety depends on neither timing nor delivery. A few runs cannot show that, so it follows from
- * the guarantees of a built-in, unchanged protocol.
+ * Whether a setup stays safe however many messages are lost or delayed. A few runs cannot show that, so it is derived
+ * from the declared guarantees, and only for a built-in, unchanged protocol.
  */
 export const staysSafe = (protocol: Protocol, setup: Scenario): boolean => {
   if (isUserProtocol(protocol) || isChanged(setup) || setup.rulesOff?.length) return false;

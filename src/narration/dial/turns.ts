@@ -1,4 +1,7 @@
-/** Recognises a dial in links and actions, since neither a script nor a link stores it. */
+/**
+ * Works out from actions and link settings which loss or delay dial the user has turned, since neither a script nor a
+ * shared link stores that.
+ */
 
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -8,7 +11,7 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { type LinkChanges, linkConditionOf, sceneryOf } from '../../sim/scenario/link-condition.ts';
 import { type Dial, strengthOf, turnActions } from './strength.ts';
 
-/** A dial at a strength. */
+/** A dial, and the strength to which it is turned. */
 export interface Turn extends Dial {
   readonly strength: number;
 }
@@ -18,13 +21,13 @@ const AXES = ['extraDelayMicros', 'loss'] as const;
 const targetOf = ({ betweenServers, from, settings, to }: LinkChanges[number]): string =>
   [from, to, Object.keys(settings), Object.keys(betweenServers ?? {})].join('/');
 
-/** Returns the changes to links that a turn of this dial would leave in force. */
+/** Returns the link changes that this dial does not control, and that therefore stay in force when it is turned. */
 export const withoutDial = (run: Run, dial: Dial, changes: LinkChanges): LinkChanges => {
   const own = turnActions(run, dial, 0).map(targetOf);
   return changes.filter((each) => !own.includes(targetOf(each)));
 };
 
-/** Returns the last turn among some actions, if all of them turn one dial. */
+/** If all the actions turn one dial, returns that dial with its last strength. */
 export const findTurn = (run: Run, actions: readonly Intervention[]): Turn | undefined => {
   const changes = actions.filter((each) => each.kind === 'setLink');
   const last = changes.at(-1);
@@ -43,7 +46,10 @@ export const findTurn = (run: Run, actions: readonly Intervention[]): Turn | und
     });
 };
 
-/** Lists the dials of servers, and then of other single links, that are turned up at the moment shown. */
+/**
+ * Lists the dials that are above zero at the moment shown: first those of servers, and then those of any other single
+ * links.
+ */
 export const listLocalTurns = (run: Run): readonly Turn[] => {
   const { badNetwork, nodeIds } = run.world;
   const all = badNetwork?.links ?? [];

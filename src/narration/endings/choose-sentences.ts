@@ -1,37 +1,49 @@
-/** Shortens an ending to its result and one reason, and adds further news while that fits. */
+/**
+ * Shortens an ending (the last stop after an action) to a headline: its result and one reason, followed by further news
+ * as long as that fits.
+ */
 
 import { isRead } from '../../sim/clients/operation.ts';
 import type { Claim } from '../model/claim.ts';
 import { harmOf, isLasting, rankClaims } from '../model/harm.ts';
 import { HEADLINE_CHARACTERS, type Stop } from '../model/stop.ts';
 
-/** A headline may grow a little further for a condition that is news, such as siblings. */
+/**
+ * The higher limit on a headline's length, in characters, that applies when it adds a new condition of the cluster,
+ * such as siblings.
+ */
 const MAX_WITH_CONDITION = 190;
 const UNLIMITED = Number.POSITIVE_INFINITY;
 
-/** A headline has one result and one cause. Only the requests' fates, a loss or a condition's reason adds to them. */
+/**
+ * A headline normally has this many sentences: one result and one cause. Only what became of the requests, a loss, or
+ * the reason for a condition may add more.
+ */
 const MAX_SENTENCES = 2;
 
 type Sentences = readonly string[];
 
-/** A claim, split into sentences. */
+/** A claim (one statement of the ending), split into sentences. */
 interface Passage extends Claim {
   /** The first sentence, which states the fact. Any others elaborate. */
   readonly fact: Sentences;
   readonly whole: Sentences;
 }
 
-/** An ending's claims, by their parts in its headline. */
+/** An ending's claims, sorted by the part that each plays in the headline. */
 interface Outline {
-  /** The gravest claim, and the others in order of rank. */
+  /** The highest-ranked claim. `others` has the rest, in order of rank. */
   readonly lead: Passage | undefined;
   readonly others: readonly Passage[];
-  /** The gravest fate, which may be the lead. */
+  /** The highest-ranked claim about a request, which may be the same as `lead`. */
   readonly fate: Passage | undefined;
   readonly cause: Passage | undefined;
 }
 
-/** Sentences that join a headline if it then has at most `limit` characters. A detail joins only one that lacks its result or cause. */
+/**
+ * Optional sentences, which are added to a headline if it then has at most `limit` characters. If `isDetail` is true,
+ * they are added only while the headline stays within `MAX_SENTENCES`.
+ */
 interface Offer {
   readonly sentences: Sentences;
   readonly limit?: number;
@@ -41,10 +53,10 @@ interface Offer {
 /** What an ending can say besides its claims. Each list may be empty. */
 interface Extras {
   readonly violation: Sentences;
-  /** The step just before the ending, and its first sentence. */
+  /** The step just before the ending. `step` is its first sentence. */
   readonly lastStep: Stop | undefined;
   readonly step: Sentences;
-  /** Acknowledged writes that will be lost, and one that was lost earlier. */
+  /** A sentence about acknowledged writes that will be lost. `earlierLoss` is about a write that was lost earlier. */
   readonly comingLoss: Sentences;
   readonly earlierLoss: Sentences;
 }
@@ -52,11 +64,17 @@ interface Extras {
 const factOf = (passage: Passage | undefined): Sentences => passage?.fact ?? [];
 const wholeOf = (passage: Passage | undefined): Sentences => passage?.whole ?? [];
 
-/** The first sentence about a write at risk says only that it was stored. */
+/**
+ * Returns the least that must be said of a passage: its first sentence. A write at risk gets all its sentences, because
+ * the first says only that it was stored.
+ */
 const essenceOf = (passage: Passage | undefined): Sentences =>
   passage && harmOf(passage) === 'at-risk' ? passage.whole : factOf(passage);
 
-/** Whether two writes have ended equally well, which their rows show. */
+/**
+ * Whether two writes have succeeded in the same way. The headline then mentions only one, since the rows of What
+ * happened show both.
+ */
 const isSameSuccess = (one: Claim, other: Claim): boolean =>
   one.kind === other.kind &&
   [one, other].every(
@@ -87,16 +105,20 @@ const outlineOf = (passages: readonly Passage[]): Outline => {
   return { lead, others, cause, fate: passages.find(({ request }) => request) };
 };
 
-/** Returns the first of: a violation, the cause, a request that was served despite the harm, and the step to a lone success. */
+/**
+ * Returns the headline's reason. In order of preference, that is a violation, the cause, a request that was served
+ * despite the harm, or the step that led to a single success.
+ */
 const findReason = (
   { cause, fate, lead, others }: Outline,
   violation: Sentences,
   step: Sentences,
 ): Sentences | undefined => {
-  // An obstacle makes sense only after the request that it blocks.
+  // An obstacle makes sense only after the request that it blocks, so include that request too.
   const stuck = [fate, ...others].find((each) => each?.request && harmOf(each) === 'blocked');
   const blocked = cause?.kind === 'obstacles' ? factOf(stuck ?? fate) : [];
-  // The row shows that a request is blocked, but one that was served despite the harm is news.
+  // A blocked request is left to its row in What happened, but a request that was served despite the harm is worth
+  // saying.
   const isServed = lead && isLasting(lead) && fate && fate !== lead && harmOf(fate) !== 'blocked';
   return [
     violation,
@@ -106,7 +128,10 @@ const findReason = (
   ].find((sentences) => sentences.length > 0);
 };
 
-/** Returns what a headline says at any length: the lead, with a reason or else in full. */
+/**
+ * Returns the sentences that a headline always has, whatever their length: the leading claim's fact with a reason, or
+ * else that claim in full.
+ */
 const stateResult = (outline: Outline, violation: Sentences, step: Sentences): Sentences => {
   const { fate, lead } = outline;
   if (lead?.source === 'answer') return [...violation, ...lead.whole];
@@ -115,7 +140,10 @@ const stateResult = (outline: Outline, violation: Sentences, step: Sentences): S
   return fate && fate !== lead ? essenceOf(lead) : wholeOf(lead);
 };
 
-/** Offers what must not be missed: the request's fate, a new condition and lost writes. */
+/**
+ * Returns the most important optional sentences: what became of the request, a new condition of the cluster, and lost
+ * writes.
+ */
 const offerNews = (
   { fate, lead, others }: Outline,
   comingLoss: Sentences,
@@ -130,16 +158,20 @@ const offerNews = (
   { sentences: earlierLoss, limit: MAX_WITH_CONDITION },
 ];
 
-/** Offers the rest of the lead and the cause, and then the other claims' facts. */
+/**
+ * Returns the next optional sentences: the rest of the leading claim and of the cause, and then the other claims'
+ * facts.
+ */
 const offerFacts = ({ cause, fate, lead, others }: Outline): readonly Offer[] => {
   const news = others.filter(({ isImplied }) => !isImplied);
   return [
-    // A condition's later sentences give its cause, or say what the main button will do.
+    // A condition's later sentences are more than details, because they give its cause or say what the main button will
+    // do.
     ...[lead, cause].map((each) => ({
       sentences: wholeOf(each),
       isDetail: each?.source !== 'condition' && !each?.advice,
     })),
-    // The rows show a second request with the same fate, so anything new comes before it.
+    // A second request with the same result comes last, because the rows of What happened show it.
     ...news
       .filter((each) => !each.request || each.kind !== fate?.kind || isGoodRead(each))
       .map(({ fact, request }) => ({ sentences: fact, isDetail: !request })),
@@ -147,7 +179,10 @@ const offerFacts = ({ cause, fate, lead, others }: Outline): readonly Offer[] =>
   ];
 };
 
-/** Offers the last step, which is all that shows a machine's states, and then whatever is left. */
+/**
+ * Returns the least important optional sentences: the last step, and then whatever is left. A last step that changes
+ * the state of a user's machine is not a mere detail, since nothing else shows those states.
+ */
 const offerDetails = (
   others: readonly Passage[],
   step: Sentences,
@@ -157,7 +192,9 @@ const offerDetails = (
   ...others.map(({ whole }) => ({ sentences: whole, isDetail: true })),
 ];
 
-/** Takes each offer that fits, in order. An experiment's answer has room for any number of details. */
+/**
+ * Adds each group of optional sentences that fits, in order. An experiment's answer is not limited to `MAX_SENTENCES`.
+ */
 const fill = (result: Sentences, offers: readonly Offer[], isAnswer: boolean): Sentences => {
   let chosen = result;
   for (const { isDetail, limit = HEADLINE_CHARACTERS, sentences } of offers) {
@@ -168,7 +205,7 @@ const fill = (result: Sentences, offers: readonly Offer[], isAnswer: boolean): S
   return chosen;
 };
 
-/** Whether a request's fate already says all that a step has discarded. */
+/** Whether a claim about a request already reports everything that a step has discarded. */
 const tellsDiscard = ({ request, result }: Claim, step: Stop | undefined): boolean => {
   const evidence = step?.claim?.evidence;
   return (
@@ -180,7 +217,10 @@ const tellsDiscard = ({ request, result }: Claim, step: Stop | undefined): boole
 
 const startOf = ({ request }: Claim): number => request?.invokedByEvent ?? 0;
 
-/** Puts reads in the order of time, since any other would suggest another history. One before a stale read is left to the rows. */
+/**
+ * Puts successful reads in order of time, since any other order would suggest a different history. A read that came
+ * before a stale read is left out, and shown only in its row.
+ */
 const inReadOrder = (passages: readonly Passage[]): readonly Passage[] => {
   const kept = passages.filter(
     (one) =>
@@ -191,7 +231,10 @@ const inReadOrder = (passages: readonly Passage[]): readonly Passage[] => {
   return kept.map((each) => (isGoodRead(each) && reads.shift()) || each);
 };
 
-/** Orders the chosen sentences. Harm comes first, and otherwise the step that leads to the result. */
+/**
+ * Puts the chosen sentences in reading order. If there is harm, it comes first. Otherwise the step that led to the
+ * result does.
+ */
 const arrange = (chosen: Sentences, passages: readonly Passage[], extras: Extras): Sentences => {
   const { comingLoss, earlierLoss, lastStep, violation } = extras;
   const isStepTold = passages.some(

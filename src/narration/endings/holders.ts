@@ -4,7 +4,10 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { holdingsOf, isCopyOf, requestCopies } from '../cluster/copies.ts';
 import { isQuery } from '../text/operations.ts';
 
-/** Leaves out of a request's holders those that have only a record of it, such as a coordinator, unless a write that is done depends on them. */
+/**
+ * Returns the servers that store a request's data, leaving out those that have only a record of it, such as a
+ * coordinator. Those are kept if the write is done and no other server has it.
+ */
 export const selectDataHolders = (
   protocol: Protocol,
   request: OperationRecord,

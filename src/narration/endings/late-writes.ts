@@ -12,13 +12,19 @@ import type { Forecast } from '../forecast/forecast.ts';
 import type { Claim } from '../model/claim.ts';
 import { hasTakenEffect, type RequestResult } from '../model/result.ts';
 
-/** A request that succeeds within this many message delays at its first attempt was not held up. */
+/** A request that succeeds at its first attempt within this many message delays does not count as delayed. */
 const USUAL_DELAYS = 8;
 
-/** Says of each write that took effect only after a heal whether a retry got it acknowledged. */
+/**
+ * The writes that took effect only after a heal. For each, `isByRetry` says whether it took a retry to get it
+ * acknowledged.
+ */
 export type LateWrites = ReadonlyMap<OperationId, { readonly isByRetry: boolean }>;
 
-/** A client may also retry needlessly, while its first attempt is still under way. */
+/**
+ * Whether a request owes its success to a retry. That a client retried is not enough, since it may retry needlessly
+ * while its first attempt is still under way.
+ */
 const succeedsByRetry = (
   { answeredBy, client, completedByEvent, id, invokedAtMicros }: OperationRecord,
   before: RequestResult | undefined,
@@ -42,7 +48,10 @@ const succeedsByRetry = (
   return (hasFirstFailed ? attempts : causesOf(completedByEvent ?? 0, forecast)).some(isRetry);
 };
 
-/** Returns the requests that a partition has held up until the forecast's heal. `earlier` are their fates before it. */
+/**
+ * Returns the requests that a partition has delayed until the heal at which the lookahead starts. `earlier` are their
+ * results before the heal.
+ */
 export const findLateWrites = (forecast: Forecast, earlier: readonly Claim[]): LateWrites => {
   const { fromEvent, log, requests } = forecast;
   return new Map(
@@ -59,7 +68,10 @@ export const findLateWrites = (forecast: Forecast, earlier: readonly Claim[]): L
   );
 };
 
-/** Returns where a running server keeps more copies of a write than the clients have requested, if one does. */
+/**
+ * If a running server has more copies of a write than the clients have requested, returns the kind of place that has
+ * them, such as `index` for a log.
+ */
 export const findDuplicate = (
   protocol: Protocol,
   { history, requests, running, world }: ClusterView,

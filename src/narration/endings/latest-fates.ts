@@ -9,7 +9,7 @@ import { phasesFor } from './factual-phases.ts';
 import { fatesOf } from './fates.ts';
 import { MAX_RECENT } from './request-sample.ts';
 
-/** More would block the page. */
+/** The most recent events to read. More would block the page. */
 const MAX_READ_EVENTS = 3_000;
 
 const cache = new WeakMap<
@@ -34,7 +34,10 @@ const computeFates = (run: Run, phases: Phases<never>): readonly FateClaim[] => 
   return fatesOf(protocol, phasesFor(run, phases), cluster, latest);
 };
 
-/** Returns the fates of the latest requests from the recent events alone, to show until `resultsOf` is ready. */
+/**
+ * Returns what has become of the latest requests, judged from the recent events alone. It is a quick approximation to
+ * show until `resultsOf` is ready.
+ */
 export const latestFatesOf = (run: Run, phases: Phases<never>): readonly FateClaim[] => {
   const key = [phases, run.eventCount, run.nowMicros, run.records.revision];
   const known = cache.get(run);

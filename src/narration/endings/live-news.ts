@@ -1,4 +1,7 @@
-/** The news that needs a protocol's phases, and so loads with its guide. */
+/**
+ * Finds lost writes and split brains for Play's captions. This needs a protocol's phases, so it is loaded with the
+ * protocol's narrator.
+ */
 
 import { groupBy } from '../../check/replicas/difference.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -16,7 +19,7 @@ import { conditionOf } from './fates.ts';
 import { describeAlike } from './recap.ts';
 import { followResults } from './result-history.ts';
 
-/** The moment at which some writes were dropped, or doomed by a failover. */
+/** The moment at which some writes were dropped, or at which a failover made their loss certain. */
 export interface Loss {
   readonly stop: Stop<'outcome'>;
   readonly fates: readonly FateClaim[];
@@ -24,7 +27,8 @@ export interface Loss {
 
 const isNewLoss = ({ request, result }: FateClaim, before: FateClaim | undefined): boolean => {
   const { status } = judge(result);
-  // A client that still waits will send its write again, and one that no server held has only timed out.
+  // It is no loss if the client is still waiting, since it will send its write again. Nor is it if no server ever had
+  // the write, which has then only timed out.
   if (
     !isUpdate(request) ||
     !isDropped(result) ||
@@ -78,7 +82,8 @@ export const findSplitBrain = (run: Run, phases: Phases<never>): Claim | null =>
   });
   if (leaders.length < 2) return null;
   const cluster = viewAt(run, { world, requests: [], notes: [], eventsBefore: () => [] });
-  // A stale leader that reaches one of its rival's servers is about to step down.
+  // It is not a split brain if two leaders can reach a common server, because the stale leader is then about to step
+  // down.
   const reached = leaders.flatMap((id) => cluster.reachableFrom(id));
   if (new Set(reached).size < reached.length) return null;
   const condition = conditionOf(phasesFor(run, phases), cluster);

@@ -2,11 +2,17 @@ import { type Claim, firstSentenceOf, isAllClear } from '../model/claim.ts';
 import { harmOf, isGrave, selectResult } from '../model/harm.ts';
 import { HEADLINE_CHARACTERS, type Stop } from '../model/stop.ts';
 
-/** The first sentence about a write at risk says only that it was stored. */
+/**
+ * Returns the sentence that states a claim's fact. A write at risk gets its full text, because its first sentence says
+ * only that it was stored.
+ */
 const factOf = (claim: Claim): string =>
   harmOf(claim) === 'at-risk' ? (claim.brief ?? claim.text) : firstSentenceOf(claim);
 
-/** A request may have taken effect although its client has given up, which the first sentence need not say. */
+/**
+ * Describes a request that did not succeed. If its client gave up, that is added, because the first sentence may say
+ * only that the request took effect.
+ */
 const describeFailure = (fate: Claim): string => {
   const { mentionsReply, request, source, text } = fate;
   if (request?.outcome !== 'unknown' || source !== 'fate') return factOf(fate);
@@ -15,12 +21,15 @@ const describeFailure = (fate: Claim): string => {
     : `${factOf(fate)} ${request.client} gave up without learning the outcome.`;
 };
 
-/** Returns the result that comes before a bad network's reason. A failed request is first, and no damage is left out. */
+/**
+ * Returns the sentences that give an action's result on a lossy or slow network, to be followed by the network's
+ * reason. A failed request comes first, and damage is never left out.
+ */
 export const describeNetworkResult = ({ ending, lastStep }: Stop<'ending'>): readonly string[] => {
   const { claims, fate } = selectResult(ending.claims.filter((claim) => !isAllClear(claim)));
   const damage = claims.find((claim) => harmOf(claim) === 'damage');
   const broken = ending.violation ?? (damage && factOf(damage));
-  // An ending's claims say nothing of a machine's states.
+  // Keep a last step that changes the state of a user's machine, because no claim mentions those states.
   const step = lastStep?.isTransition && lastStep.text;
   const choose = () => {
     if (!fate) return [step, broken ?? (claims[0] && factOf(claims[0]))];
@@ -28,14 +37,15 @@ export const describeNetworkResult = ({ ending, lastStep }: Stop<'ending'>): rea
       return [describeFailure(fate), damage === fate ? ending.violation : broken, step];
     if (ending.violation) return [ending.violation, damage && factOf(damage), step];
     if (damage) return [step, factOf(fate), broken];
-    // A success must not hide harm, and a bare acknowledgement does not say what it has achieved.
+    // Also look for a claim about the cluster. A success must not hide harm, and a bare acknowledgement does not say
+    // what the request has achieved.
     const state = claims.find(
       (claim) =>
         !claim.request &&
         (isGrave(claim) ||
           (!harmOf(fate) && claim.source === 'condition' && (harmOf(claim) || !claim.isImplied))),
     );
-    // An older request that has reached a returning server does not say that the server is back.
+    // Also keep the claim about a returning server. That an older request has reached it does not say that it is back.
     const recovery = claims.find(({ source }) => source === 'recovery');
     if (!state) return [step, recovery && factOf(recovery), factOf(fate)];
     const both = [factOf(fate), factOf(state)];

@@ -7,24 +7,30 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import { copiesIn, holdingsOf } from '../cluster/copies.ts';
 
-/** Returns the write from which a server has a copy, now or after one of its events, if the events show it. */
+/**
+ * Returns the request that a server's copy of a value comes from, now or after one of the server's events. Returns
+ * undefined if the events do not show it.
+ */
 export type FindOrigin = (node: NodeId, copy: Copy, event?: number) => OperationRecord | undefined;
 
-/** What one server has learned of equal writes. */
+/** What one server has learned about requests that write the same value. */
 interface Knowledge {
-  /** The origin of each copy, by `keyOf`. */
+  /** The request that each stored copy comes from, keyed by `keyOf`. */
   readonly stored: ReadonlyMap<string, OperationRecord>;
-  /** The latest write that a message has brought, by the ID of its copies. */
+  /** The latest request whose write a message has brought to this server, keyed by the ID of its copies. */
   readonly heard: ReadonlyMap<string, OperationRecord>;
 }
 
 const NOTHING: Knowledge = { stored: new Map(), heard: new Map() };
 
-/** A key can have an applied copy and an equal pending one, but a log entry stays the same when it commits. */
+/**
+ * Returns a key for a stored copy. It includes the copy's state, because a key can have an applied copy and an equal
+ * pending one, except in a log, where an entry stays the same when it commits.
+ */
 const keyOf = ({ id, place, state }: Copy): string =>
   JSON.stringify([id, place, place.kind === 'index' || state]);
 
-/** Names a kind of step by what it receives, sends and replies. */
+/** Returns a key for a kind of step, made of the types of message that it receives, sends and replies with. */
 const kindOf = (record: EventRecord): string => {
   const outputs = record.effects.flatMap((effect) => {
     if (effect.kind === 'send') return effect.message.type;
@@ -37,7 +43,7 @@ const kindOf = (record: EventRecord): string => {
 const laterOf = (one: OperationRecord | undefined, other: OperationRecord): OperationRecord =>
   one && one.invokedByEvent > other.invokedByEvent ? one : other;
 
-/** Returns the requests that write the same value as another, by the ID of their copies. */
+/** Groups the requests that write the same value as another request, keyed by the ID of their copies. */
 const groupEqualWrites = (requests: readonly OperationRecord[]) => {
   const groups = new Map<string, { copy: Copy; writes: readonly OperationRecord[] }>();
   for (const request of requests)
@@ -47,8 +53,8 @@ const groupEqualWrites = (requests: readonly OperationRecord[]) => {
 };
 
 /**
- * Follows equal writes through a run's messages, for copies that name no request. Storing a value again may change no
- * state, so a step counts as storing if one of its kind has been seen to store.
+ * Traces equal writes through a run's messages, to find the origin of copies that name no request. Storing a value
+ * again may change no state, so a step counts as storing if another step of its kind has been seen to store.
  */
 export const traceOrigins = (
   protocol: Protocol,

@@ -1,4 +1,7 @@
-/** After a link, a far seek or an undo, a long run has more results to compute than fit in a frame. */
+/**
+ * Spreads the computation of results over several frames. After opening a link, a far seek or an undo, a long run has
+ * more results to compute than fit in one frame.
+ */
 import type { Phases } from '../../sim/protocol/phases.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { lacksOlderLog, readOlderLog } from '../forecast/older-log.ts';
@@ -6,7 +9,10 @@ import type { Task } from '../forecast/task.ts';
 import { outcomeLogOf } from '../outcomes/run-outcomes.ts';
 import { countFollowedEvents, followResults, resultsOf } from './result-history.ts';
 
-/** Up to this many actions and requests are read at once, so that rows do not flicker in ordinary use. */
+/**
+ * Up to this many unprocessed actions and requests are processed synchronously, so that rows do not flicker in ordinary
+ * use.
+ */
 const MAX_UNREAD = 24;
 
 interface Backlog {
@@ -21,7 +27,7 @@ const isFarBehind = (run: Run): boolean => {
   const fromEvent = lacksOlderLog(run) ? 0 : countFollowedEvents(run);
   const isUnread = (event: number): boolean => event >= fromEvent && event < run.eventCount;
   const actions = run.interventions.filter(({ index }) => isUnread(index));
-  // Other traffic is followed only near an action.
+  // Without an unprocessed action there is little to do, because background requests are tracked only near an action.
   if (actions.length === 0) return false;
   const requests = run.operations.filter(({ invokedByEvent }) => isUnread(invokedByEvent));
   return actions.length + requests.length > MAX_UNREAD;
@@ -38,7 +44,7 @@ function* catchUp(run: Run, phases: Phases<never>, backlog: Backlog): Task<void>
   }
 }
 
-/** Returns the remaining steps to the results at the moment shown, or null if they can be read at once. */
+/** Returns a task that finishes computing the results at the moment shown, or null if they can be read at once. */
 export const pendingResultsOf = (run: Run, phases: Phases<never>): Task<void> | null => {
   const { eventCount } = run;
   const { revision } = run.records;

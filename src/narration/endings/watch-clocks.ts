@@ -1,7 +1,10 @@
 import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
 import type { JudgedCluster } from '../forecast/durability.ts';
 
-/** Returns the same cluster, but calls `onRead` whenever the time or a server's clock is read, or Durability awaits its deadline. */
+/**
+ * Wraps a cluster so that `onRead` is called whenever the time or a server's clock is read. It is also called at once
+ * if the Durability verdict is waiting for its deadline.
+ */
 export const watchClocks = (cluster: JudgedCluster, onRead: () => void): JudgedCluster => {
   const watch = <Node extends Pick<NodeView, 'localMicros'>>(node: Node): Node => ({
     ...node,

@@ -1,4 +1,7 @@
-/** A run of a table can carry the claim that it ends on. A checksum ties the claim to that very run. */
+/**
+ * Lets a run from a What if table carry the table's sentence about it (its `claim`), to show as its last caption. A
+ * checksum ensures that the sentence is shown only for that exact run.
+ */
 
 import { labelFreePlay } from '../../scenario/free-play-label.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -8,7 +11,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { clientSettingsOf, parametersOf, rulesOf } from '../../sim/world/nodes.ts';
 import type { ExperimentProgress } from './experiment.ts';
 
-/** A link does not keep the order of keys. */
+/** A JSON replacer that sorts an object's keys, because a shared link does not preserve their order. */
 const sortKeys = (_: string, value: unknown): unknown =>
   value instanceof Object && !Array.isArray(value)
     ? Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))
@@ -26,7 +29,7 @@ const checksumOf = (protocol: Protocol, scenario: Scenario, untilMicros = Infini
   return hashOf(JSON.stringify(inputs, sortKeys));
 };
 
-/** Labels a scenario as a case of a question, so that the ending after its last action is `claim`. */
+/** Labels a scenario as a case of a table's question, so that the last caption after its last action is `claim`. */
 export const endOnClaim = (
   protocol: Protocol,
   scenario: Scenario,
@@ -36,7 +39,10 @@ export const endOnClaim = (
   ...labelFreePlay(scenario, { ...labels, checksum: checksumOf(protocol, scenario) }),
 });
 
-/** Presents a case as an experiment whose answer is its claim. Returns null unless its actions up to a time are exactly the case's. */
+/**
+ * Presents a table's case as an experiment whose answer is the case's claim. Returns null unless the scenario's
+ * settings, and its actions up to `atMicros`, are exactly those of the case.
+ */
 export const progressOfCase = (
   protocol: Protocol,
   scenario: Scenario,

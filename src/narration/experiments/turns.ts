@@ -7,7 +7,10 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import { parseActions } from './set-up.ts';
 
-/** Whether the user's action is the one asked for. They may choose another value, server or client for a request. */
+/**
+ * Whether the user's action is the one that an experiment asked for. For a request, the user may choose another value,
+ * server or client.
+ */
 const fulfils = (done: Intervention, asked: Intervention | undefined): boolean => {
   if (done.kind !== asked?.kind) return false;
   if ('operation' in done && 'operation' in asked)
@@ -17,7 +20,7 @@ const fulfils = (done: Intervention, asked: Intervention | undefined): boolean =
   return !('node' in done && 'node' in asked) || done.node === asked.node;
 };
 
-/** Whether a request has gone to the other side of a partition from the server that the turn names. */
+/** Whether the user sent a request to the other side of a partition from the server that the experiment asked for. */
 const isOnOtherSide = (
   run: Run,
   { entry, index }: InterventionRecord,
@@ -29,18 +32,26 @@ const isOnOtherSide = (
   return Boolean(one && other && one !== other && run.fork(index).isCut(one, other));
 };
 
-/** Whether an action leaves a later turn nothing to do, or stops the server that it needs. */
+/**
+ * Whether the user's action makes a later requested action pointless: it does the same thing early, or stops the server
+ * that the later action needs.
+ */
 const preempts = (done: Intervention, asked: Intervention): boolean =>
   asked.kind === 'operation'
     ? (done.kind === 'kill' || done.kind === 'pause') && done.node === asked.to
     : isSameValue(done, asked);
 
-/** Whether an experiment asks for its first turn at the end of its setup, since the decisive moment would otherwise pass. */
+/**
+ * Whether an experiment asks for its first turn (an action for the user to take) right at the end of its setup. It does
+ * for a request or a timeout, since the decisive moment would otherwise pass.
+ */
 export const isAskedAtOnce = (run: Run, turn: UserTurn | undefined): boolean =>
   turn !== undefined &&
   ['operation', 'fireTimer'].includes(parseActions(run, turn.action)[0]?.kind ?? '');
 
-/** Returns the turns that the user's actions have not taken, or null if an action has made one pointless. */
+/**
+ * Returns the turns that the user has not yet taken, or null if one of the user's actions has made a turn pointless.
+ */
 export const remainingTurns = (
   run: Run,
   turns: readonly UserTurn[],

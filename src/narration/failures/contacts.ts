@@ -1,4 +1,7 @@
-/** A region has many users, and nothing makes them all ask the same one of its nearest servers. */
+/**
+ * Finds the servers that a client may contact first. A region has many users, and nothing makes them all choose the
+ * same one of its nearest servers.
+ */
 
 import {
   isRead,
@@ -22,7 +25,10 @@ import {
   tripBetween,
 } from './drill.ts';
 
-/** Keeps one of the servers that are interchangeable, because they share a region and none of them is `special`. */
+/**
+ * Keeps one server from each set of interchangeable servers, that is, one for each region. The `special` servers are
+ * always kept.
+ */
 export const selectDistinct = (
   { setup }: Drill,
   servers: readonly NodeId[],
@@ -52,7 +58,7 @@ const selectAble = (
     );
   });
 
-/** Lists the equally near servers that a client may ask first. It prefers those that can serve it. */
+/** Lists the equally near servers that a client may contact first, preferring those that can serve its operation. */
 export const listContacts = (
   { setup }: Drill,
   run: Run,
@@ -71,19 +77,25 @@ const idleMicrosOf = (run: Run, { id }: OperationRecord): Micros =>
     .filter(({ kind }) => kind === 'timer' || kind === 'other')
     .reduce((sum, { micros }) => sum + micros, 0);
 
-/** Whether a request was answered only after some node had noticed a silence. `usual` allows for polling and batching. */
+/**
+ * Whether a request was answered only after some node had timed out. `usual` is the same request without a failure,
+ * whose normal waits for polling or batching are allowed for.
+ */
 export const hasAwaitedTimeout = (
   drill: Drill,
   run: Run,
   request: OperationRecord,
   usual?: Entry,
 ): boolean => {
-  // A timeout runs from the last heartbeat, which came before the request.
+  // Use half the timeout as the limit, because a timeout runs from the last heartbeat, which came before the request.
   const limitMicros = drill.timeoutMicros / 2 + 2 * (usual?.idleMicros ?? 0);
   return latencyOf(request) >= limitMicros && idleMicrosOf(run, request) >= limitMicros;
 };
 
-/** Lists the servers at which a client's write or read of a key can end up while nothing fails, if it asks a nearest server or any. */
+/**
+ * Lists the servers at which a client's write or read of a key can end up when nothing fails. `asked` says whether the
+ * client first contacts one of its nearest servers, or any server.
+ */
 export const listEntries = (
   drill: Drill,
   client: NodeId,
@@ -116,7 +128,7 @@ export const listEntries = (
   return entries;
 };
 
-/** Like `selectDistinct`, for entries. The first leader is always special. */
+/** Like `selectDistinct`, for entries. The first leader is always kept. */
 export const selectDistinctEntries = (
   drill: Drill,
   entries: readonly Entry[],

@@ -13,14 +13,17 @@ import { type Drill, reachableServers } from './drill.ts';
 import type { Failure, Service } from './failure.ts';
 import { clusterOf } from './findings.ts';
 
-/** The cluster as a whole may work, so the protocol is asked about one side of it. */
+/**
+ * Restricts a cluster's running servers to one side of a partition. The cluster as a whole may work, so the protocol
+ * must be asked about the client's side.
+ */
 const viewOfSide = (cluster: ClusterView<never>, side: readonly NodeId[]): ClusterView<never> => ({
   ...cluster,
   running: cluster.running.filter(({ id }) => side.includes(id)),
   where: (test) => cluster.where(test).filter((id) => side.includes(id)),
 });
 
-/** Says what some servers lack, for a protocol that does not call them blocked. */
+/** Says what the servers on a client's side lack, for a protocol that does not itself report them as blocked. */
 const describeLack = (
   { protocol, servers }: Drill,
   { world }: Run,

@@ -1,4 +1,7 @@
-/** Without pre-vote, a cut-off candidate raises its epoch and deposes the leader at the heal, which is thus a bad moment too. */
+/**
+ * Tests for writes that are lost when a partition heals. Without pre-vote, a cut-off candidate keeps raising its term
+ * and deposes the leader at the heal, so the heal is a dangerous moment too.
+ */
 
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { milliseconds } from '../../sim/data/time.ts';
@@ -19,7 +22,10 @@ import {
 } from './drill.ts';
 import type { Failure } from './failure.ts';
 
-/** Returns a partition just before one of some servers stands again, or null unless they keep losing elections while the leader stays. */
+/**
+ * Returns a partitioned run, positioned just before one of the `far` servers starts another election. Returns null
+ * unless those servers keep losing elections while the leader stays in office.
+ */
 const awaitCandidate = (
   drill: Drill,
   failure: Failure,
@@ -41,7 +47,10 @@ const awaitCandidate = (
   return run;
 };
 
-/** Yields a run for each writer whose write a minority around the leader saves, while a returning candidate reaches the others first. */
+/**
+ * Yields, for each writer, a run in which its write at the heal is acknowledged by a minority around the leader, while
+ * a returning candidate reaches the other servers first.
+ */
 export function* listRejoins(
   drill: Drill,
   failure: Failure,

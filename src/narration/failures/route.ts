@@ -23,7 +23,10 @@ const describeRoute = (route: readonly WorldRegion[], { parts }: RequestWait): s
   return `It ${route.length > 1 ? 'travels' : 'stays in'} ${route.map(formatRegion).join(' → ')}${timer}.`;
 };
 
-/** Ends a service's run with its write or its read. If that was answered, the claim says where it had to travel. */
+/**
+ * Returns the run that demonstrates a service, cut off after its write or its read. If that request was answered, the
+ * run's `claim` says where it had to travel.
+ */
 export const explainRequest = (drill: Drill, service: Service, kind: 'write' | 'read'): Witness => {
   const witness = (kind === 'read' && service.readWitness) || service.witness;
   const run = replay(drill, witness.scenario, witness.untilMicros);

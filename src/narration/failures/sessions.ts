@@ -1,4 +1,7 @@
-/** A session protects a client from missing its own write, but not that of another user in its region. */
+/**
+ * Adds a second client to a region. A session protects a client from missing its own write, but not from missing
+ * another client's write in the same region.
+ */
 
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import { regionIndexOf } from '../../sim/scenario/regions.ts';
@@ -6,14 +9,17 @@ import { clientSettingsOf } from '../../sim/world/nodes.ts';
 import type { Drill } from './drill.ts';
 import type { Failure } from './failure.ts';
 
-/** A drill and its failure with one more client. */
+/** A trial setup and its failure, extended with one more client. */
 interface SecondSession {
   readonly drill: Drill;
   readonly failure: Failure;
   readonly writer: NodeId;
 }
 
-/** Adds a writer beside a client. Returns null if clients have no sessions, so that one stands for all. */
+/**
+ * Adds a writing client in the same region as `client`. Returns null if the protocol's clients have no sessions, since
+ * one client then represents all those in its region.
+ */
 export const addSession = (
   drill: Drill,
   failure: Failure,
@@ -38,7 +44,7 @@ export const addSession = (
       entryCache: new Map(),
       setup: {
         ...setup,
-        // A client added by hand gets no column in a table that is opened from this run.
+        // Mark the client as added by hand, so that it gets no column in a table that is opened from this run.
         clients: [...setup.clients, { ...setup.clients[clients.indexOf(client)], byHand: true }],
         regions: { ...regions, names },
       },

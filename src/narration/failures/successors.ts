@@ -1,4 +1,7 @@
-/** Chance or a server's name decides an election, so a design must expect the next leader in any region. */
+/**
+ * Arranges runs in which a failed leader's successor is elected in each region. Chance or a server's name decides an
+ * election, so a design must expect the next leader anywhere.
+ */
 
 import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Micros } from '../../sim/data/time.ts';
@@ -20,10 +23,13 @@ import {
 } from './drill.ts';
 import type { Failure } from './failure.ts';
 
-/** Each heartbeat draws new timeouts, so a later failure is a new chance. */
+/**
+ * The most attempts to get one server elected. Each heartbeat draws new random timeouts, so each later time of failure
+ * is a new chance.
+ */
 const MAX_ATTEMPTS = 16;
 
-/** Longer than the disk writes of a leader and a follower. */
+/** A time that is longer than the disk writes of a leader and a follower together. */
 const DISK_MICROS = 3_000;
 
 interface Election {
@@ -40,7 +46,10 @@ const awaitLeader = ({ drill, survivors }: Election, run: Run): NodeId | undefin
   return currentLeader(run, survivors)?.id;
 };
 
-/** Lets a server time out shortly before its rivals, when they no longer trust the old leader. Returns null if no election would follow. */
+/**
+ * Returns a run in which `node` times out shortly before its rivals, when they no longer trust the old leader. Returns
+ * null if no election would follow.
+ */
 const timeOutFirst = (
   { drill, failure, survivors }: Election,
   node: NodeId,
@@ -52,21 +61,22 @@ const timeOutFirst = (
     run.world.node(id).timers.find(({ name }) => name === timer)?.firesAtMicros ?? Infinity;
   const tripMicros = longestTrip(drill.setup, drill.servers);
   fail(drill, run, failure);
-  // The leader's last heartbeats arrive first.
+  // Let the leader's last heartbeats arrive first.
   wait(run, Math.ceil(tripMicros / 2));
   if (timer === null || dueMicrosOf(node) === Infinity) return null;
-  // A pre-vote takes one more round trip.
+  // Every second attempt gives a longer head start, because a pre-vote takes one more round trip.
   const leadMicros = Math.round((attempt % 2 === 0 ? 0.6 : 1.6) * tripMicros);
   const atMicros = Math.min(...survivors.filter((id) => id !== node).map(dueMicrosOf)) - leadMicros;
   if (dueMicrosOf(node) <= atMicros) return run;
   run.advanceTo(Math.max(run.nowMicros, atMicros));
   run.intervene({ kind: 'fireTimer', node, timer });
   wait(run, 1);
-  // A server that takes over without votes would jump a fixed order.
+  // Reject a server that took over without votes, since firing its timer would have bypassed the protocol's fixed order
+  // of succession.
   return currentLeader(run, survivors) === null ? run : null;
 };
 
-/** Lets the leader's last write reach only one survivor, which then has the longest log. */
+/** Returns a run in which the leader's last write reaches only `node`, which then has the longest log. */
 const getAhead = ({ client, drill, failure, leader, survivors }: Election, node: NodeId): Run => {
   const {
     keys: [key = ''],
@@ -88,7 +98,10 @@ const getAhead = ({ client, drill, failure, leader, survivors }: Election, node:
   return run;
 };
 
-/** Like `getAhead`, and all survivors then time out together, so that no quorum decides before it hears of that log. */
+/**
+ * Like `getAhead`, but all survivors then time out together, so that no quorum decides before it hears of the longest
+ * log.
+ */
 const voteTogether = (election: Election, node: NodeId): Run => {
   const run = getAhead(election, node);
   for (const id of election.survivors) {
@@ -98,7 +111,7 @@ const voteTogether = (election: Election, node: NodeId): Run => {
   return run;
 };
 
-/** The first attempts, plainest first. The later ones are all timeouts. */
+/** The tactics for the first attempts, simplest first. All later attempts use `timeOutFirst`. */
 const TACTICS = [timeOutFirst, timeOutFirst, getAhead, voteTogether];
 
 const elect = (election: Election, node: NodeId): Run | null => {
@@ -118,7 +131,10 @@ const elect = (election: Election, node: NodeId): Run | null => {
   return null;
 };
 
-/** Returns a run for each region in which the leader's successor can be elected. Each stands after the election. */
+/**
+ * Returns a run for each region in which the leader's successor can be elected. Each run is positioned after the
+ * election.
+ */
 export const electSuccessors = (drill: Drill, failure: Failure): readonly Run[] => {
   const { clients, leader, protocol, servers } = drill;
   const client = clients.find((id) => !failure.clients.includes(id));
@@ -130,7 +146,7 @@ export const electSuccessors = (drill: Drill, failure: Failure): readonly Run[] 
   fail(drill, run, failure);
   const usual = awaitLeader(election, run);
   if (usual === undefined) return [];
-  // A client's requests can change the usual winner, so its region is listed too.
+  // Include the usual winner's region too, because a client's requests can change who wins.
   return selectDistinct(drill, [usual, ...survivors], []).flatMap(
     (node) => elect(election, node) ?? [],
   );

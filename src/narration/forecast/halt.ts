@@ -1,4 +1,7 @@
-/** An error that ends a run within its forecast: an exception in a user's code, a limit, or a changed formula's failure. */
+/**
+ * Handles an error that ends a run within its lookahead: an exception in a user's code, an exceeded limit, or the
+ * failure of a changed formula.
+ */
 
 import { isUserProtocol } from '../../sim/protocol/state-changes.ts';
 import type { Monitoring } from '../../sim/run/monitoring.ts';
@@ -7,7 +10,7 @@ import type { Claim } from '../model/claim.ts';
 import type { Stop } from '../model/stop.ts';
 import type { Forecast } from './forecast.ts';
 
-/** Returns the claim that an error ends the run. */
+/** Returns a claim (a caption's statement) that an error ends the run. */
 export const haltClaimOf = (text: string): Claim => ({
   source: 'plain',
   kind: 'halted',
@@ -15,20 +18,24 @@ export const haltClaimOf = (text: string): Claim => ({
   text,
 });
 
-/** Returns the error that comes just after an ending, in words, if there is one. */
+/** If a stop is the last before an error ends the run, returns the error's text. */
 export const haltAfter = (stop: Stop | null | undefined): string | undefined =>
   stop?.ending?.claims.find(({ kind, source }) => source === 'plain' && kind === 'halted')?.text;
 
-/** Returns the error that cuts short a forecast of a user's protocol, in words, if there is one. */
+/** Returns the text of the error that cuts short the lookahead of a user's protocol, if there is one. */
 export const userHaltOf = ({ protocol }: Run, { halt }: Forecast): string | undefined =>
   isUserProtocol(protocol) ? halt : undefined;
 
-/** Throws that error, or one in a property that has watched the forecast, since the forecast's result would otherwise pass for final. */
+/**
+ * Throws the error that halted the lookahead of a user's protocol, or an error in one of its monitors. The lookahead's
+ * result would otherwise be mistaken for final.
+ */
 export const throwIfHalted = (run: Run, forecast: Forecast, { failure }: Monitoring): void => {
   if (failure) throw failure;
   if (userHaltOf(run, forecast) === undefined) return;
   const { fromEvent, untilMicros } = forecast;
-  // A forecast keeps only the error's sentence, and a second copy meets the error itself, with its line.
+  // A lookahead keeps only the error's text, so run another copy into the error to throw the original, with its line
+  // number.
   const world = run.fork(fromEvent);
   world.prolong(Math.max(run.scenario.untilMicros, untilMicros + 1));
   world.advanceTo(untilMicros + 1);

@@ -1,4 +1,7 @@
-/** A long run keeps only its recent events at hand. A result also depends on old ones, which are retained here. */
+/**
+ * Retains the old events that concern requests. A long run keeps only its recent events in memory, but a request's
+ * result also depends on older ones.
+ */
 import { isFreePlay } from '../../protocols/free-play.ts';
 import { isServerId, type NodeId, type OperationId } from '../../sim/data/identifiers.ts';
 import { isSameValue } from '../../sim/data/same-value.ts';
@@ -12,10 +15,13 @@ import { complete, type Task } from './task.ts';
 
 /** The most events that are read before or after an action. More would block the page. */
 export const MAX_PAST_EVENTS = 10_000;
-/** A busy cluster never settles, so only this many events are retained after an action, and some more for each server. */
+/**
+ * The most events to retain after an action, plus `RETAINED_PER_SERVER` for each server. A limit is needed because a
+ * busy cluster never settles.
+ */
 const MAX_RETAINED = 400;
 const RETAINED_PER_SERVER = 10;
-/** An action can undo the other traffic before it, of which this many requests are followed. */
+/** The number of background requests before an action that are tracked, because the action can undo them. */
 const MAX_EARLIER_REQUESTS = 50;
 const EVENTS_PER_STEP = 64;
 
@@ -48,19 +54,22 @@ export const requestedIn = (run: Run): ReadonlySet<OperationId> => {
 export interface RetainedEvent {
   readonly record: EventRecord;
   readonly notes: readonly RecordedNote[];
-  /** Whether a result can change in it. The others only supply their notes. */
+  /** True if a request's result can change in this event. Other events are kept only for their notes. */
   readonly isDecisive: boolean;
 }
 
 interface Reader {
   readonly events: RetainedEvent[];
-  /** In a cluster with a leader, the notes that have a sentence. They include every step of an election. */
+  /**
+   * In a protocol with a leader, the notes of the events that have a note with text. They include every step of an
+   * election.
+   */
   readonly notes: RecordedNote[];
-  /** The events after which reading stopped until the next action. */
+  /** The event indices at which reading stopped until the next action. */
   readonly gaps: number[];
   revision: number;
   eventCount: number;
-  /** The limits that the last action has set. */
+  /** The event at which to stop reading after the last action. Reading also stops when `events` reaches `maxLength`. */
   untilEvent: number;
   maxLength: number;
 }
@@ -92,7 +101,10 @@ const explainsRequest = ({ effects, operation }: EventRecord): boolean =>
       (effect.kind === 'note' && (operation !== null || effect.important)),
   );
 
-/** Returns the events after which results are followed: the actions, and the starts of requests, which may have been queued. */
+/**
+ * Returns the events after which results must be tracked: the actions, and the starts of the requests that they made,
+ * which can be later if a request was queued.
+ */
 const listOpenings = (run: Run, fromEvent: number, untilEvent: number): readonly number[] => {
   const isInRange = (index: number): boolean => index >= fromEvent && index < untilEvent;
   const started = run.operations.filter(({ invokedByEvent }) => isInRange(invokedByEvent));
@@ -103,7 +115,10 @@ const listOpenings = (run: Run, fromEvent: number, untilEvent: number): readonly
   ].sort((one, other) => one - other);
 };
 
-/** Returns where reading resumes for an action: at the action, or at the other traffic before it. */
+/**
+ * Returns the event at which reading resumes for an action: the action itself, or the start of the background requests
+ * just before it.
+ */
 const resumptionOf = (run: Run, opening: number): number => {
   if (!isFreePlay(run.scenario) || !hasWorkload(run)) return opening;
   const earlier = run.operations.filter(
@@ -130,12 +145,12 @@ const isReading = ({ eventCount, events, maxLength, untilEvent }: Reader): boole
 const hasSentence = (effect: EventRecord['effects'][number]): boolean =>
   effect.kind === 'note' && effect.text !== '';
 
-/** Returns the list of `retainEvents` without reading any further. */
+/** Returns the events that `retainEvents` has retained so far, without reading any further. */
 export const retainedSoFar = (run: Run): readonly RetainedEvent[] => readerOf(run).events;
 
 /**
- * Returns the events that concern requests, in order and at least up to a position. The list only grows, and is replaced
- * if the run's past changes. It does not depend on how the run was played.
+ * Returns the events that concern requests, in order and at least up to `eventCount`. The same list keeps growing, and
+ * is replaced only if the run's past changes. Its contents do not depend on how the run was played.
  */
 export function* retainEvents(run: Run, eventCount: number): Task<readonly RetainedEvent[]> {
   const reader = readerOf(run);
@@ -167,7 +182,10 @@ export function* retainEvents(run: Run, eventCount: number): Task<readonly Retai
   return events;
 }
 
-/** Returns the servers' notes after each action up to the moment shown, and the events from which some are missing. */
+/**
+ * Returns the servers' notes after each action, up to the moment shown. `gaps` are the events from which some notes are
+ * missing.
+ */
 export const retainedNotes = (
   run: Run,
 ): { readonly notes: readonly RecordedNote[]; readonly gaps: readonly number[] } => {

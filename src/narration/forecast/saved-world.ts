@@ -1,7 +1,10 @@
 import { withoutUnsavedSteps } from '../../sim/protocol/unsaved-steps.ts';
 import type { NodeView, WorldView } from '../../sim/protocol/world-view.ts';
 
-/** Returns the same world, but its servers lack some steps: by default, those that a crash kept from their disks. */
+/**
+ * Returns a view of the world in which some of the servers' steps are undone. By default these are the steps that a
+ * crash kept from reaching the disk.
+ */
 export const savedWorldOf = (
   world: WorldView,
   revert: (node: NodeView) => NodeView = withoutUnsavedSteps,

@@ -1,10 +1,10 @@
 import type { Micros } from '../../sim/data/time.ts';
 import { eventsPerSlice, type Run } from '../../sim/run/run.ts';
 
-/** A computation that yields wherever a frame may interrupt it. */
+/** A long computation, written as a generator that yields wherever it may be suspended until the next frame. */
 export type Task<Result> = Generator<void, Result>;
 
-/** Runs a computation to its end. */
+/** Runs a task to its end synchronously, and returns its result. */
 export const complete = <Result>(steps: Task<Result>): Result => {
   for (;;) {
     const step = steps.next();
@@ -14,7 +14,7 @@ export const complete = <Result>(steps: Task<Result>): Result => {
 
 const EVENTS_PER_STEP = 50;
 
-/** Advances a run to a time. */
+/** Advances a run to a time, incrementally. */
 export function* advanceInSteps(run: Run, toMicros: Micros): Task<void> {
   while (!run.advanceSome(toMicros, eventsPerSlice(run.protocol, EVENTS_PER_STEP))) yield;
 }

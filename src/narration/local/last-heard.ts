@@ -6,8 +6,8 @@ import type { Run } from '../../sim/run/run.ts';
 import { delayOf } from '../cluster/delay.ts';
 
 /**
- * A peer counts as silent after this many message delays. The minimum keeps its age from being shown as `0.0 s
- * ago`.
+ * A peer counts as silent after this many message delays, and at least `MIN_SILENT_MICROS`. That minimum keeps a
+ * silence from being shown as `0.0 s ago`.
  */
 const SILENT_DELAYS = 7;
 const MIN_SILENT_MICROS = 100_000;
@@ -23,7 +23,7 @@ interface Stopwatch {
   readonly rate: number;
 }
 
-/** Records when each node last heard from each other since its last start, by its own clock. */
+/** Records when each node last heard from each of its peers, by its own clock. A restart clears the node's record. */
 export class HeardLog {
   readonly #heard = new Map<NodeId, Map<NodeId, number>>();
   readonly #stopwatches = new Map<NodeId, Stopwatch>();
@@ -56,9 +56,9 @@ export class HeardLog {
 
 /** How long some peers have been silent. */
 export interface LastHeard {
-  /** By peer: `0.9 s ago`. */
+  /** The time since each peer was last heard from: `0.9 s ago`. */
   readonly ages: ReadonlyMap<NodeId, string>;
-  /** `0.9 s ago from n1; just now from n2 and n4`. */
+  /** The same times in one line: `0.9 s ago from n1; just now from n2 and n4`. */
   readonly summary: string;
 }
 

@@ -8,7 +8,10 @@ import { lossText } from '../text/events.ts';
 import { nameMessage } from '../text/message-name.ts';
 import { describeReaction } from './reaction.ts';
 
-/** Lists the messages whose arrival an action raises as a question. A duplicate's original is one of them. */
+/**
+ * Lists the messages that an action has targeted, and whose arrival therefore deserves a caption. For a duplication,
+ * that is both the copy and the original.
+ */
 export const touchedBy = ({
   entry: { intervention },
   touched,
@@ -17,7 +20,10 @@ export const touchedBy = ({
     ? [...new Set([intervention.message, messageIdOf(touched)])]
     : [];
 
-/** Returns the stop at which a message that was delayed, duplicated or delivered by hand arrives, or is lost after all. */
+/**
+ * Returns the stop (a moment at which Next pauses) for the arrival or loss of a message that was delayed, duplicated or
+ * delivered by hand.
+ */
 export const arrivalStop = (
   protocol: Protocol,
   record: Extract<EventRecord, { readonly kind: 'deliver' | 'lost' }>,
@@ -49,7 +55,10 @@ export const arrivalStop = (
   };
 };
 
-/** Tells an arrival and the step that it completes in one stop. A phase words the reaction, and a mere note adds nothing to it. */
+/**
+ * Merges a message's arrival and the step that it completes into one stop. If the step is a phase, its caption replaces
+ * the description of the receiver's reaction. A step that is only a note adds no text.
+ */
 export const joinArrival = (stop: Stop<'arrival'>, step: Stop): Stop => {
   const { arrival, subject } = stop;
   if (step.type !== 'phase')

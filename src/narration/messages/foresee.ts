@@ -5,12 +5,12 @@ import { ScenarioError } from '../../sim/scenario/errors.ts';
 import { lossText } from '../text/events.ts';
 import { describeReaction } from './reaction.ts';
 
-/** Looking further ahead would block the page. */
+/** The most events to simulate ahead. More would block the page. */
 const MAX_EVENTS = 5_000;
 
 /** What becomes of a message in flight. */
 export interface Foresight {
-  /** The event that delivers or destroys it, if one was found. */
+  /** The event that delivers or destroys the message, if one was found. */
   readonly record: EventRecord | undefined;
   readonly text: string;
 }

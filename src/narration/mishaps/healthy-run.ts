@@ -1,4 +1,4 @@
-/** Sends a request again on a healthy network, to show what the bad one has cost it. */
+/** Repeats a request on a healthy network, to show what the lossy or slow network has cost it. */
 
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import { OperationsLog } from '../../sim/clients/operations-log.ts';
@@ -27,9 +27,9 @@ export interface HealthyRun {
 /** Returns the result of a cluster's only request. */
 export type ResultJudge = (cluster: ClusterView<never>) => RequestResult | undefined;
 
-/** Without losses, the same work can take this many more events. */
+/** The number of extra events that the healthy run may simulate. Without losses, the same work can take more events. */
 const EXTRA_EVENTS = 3_000;
-/** A healed cluster recovers in at most this many rounds, each of this many message delays. */
+/** A healed cluster gets at most `MAX_ROUNDS` rounds to recover, each of `DELAYS_PER_ROUND` message delays. */
 const [MAX_ROUNDS, DELAYS_PER_ROUND] = [8, 20];
 
 /** Steps until a time or until `isOver`, and returns whether it got to that time. */
@@ -41,7 +41,10 @@ function* advance(world: World, untilMicros: Micros, isOver: () => boolean): Tas
   return false;
 }
 
-/** Lets late messages arrive and a leader emerge, since a request would otherwise still wait for them. Returns whether they have. */
+/**
+ * Advances until late messages have arrived and there is a leader, since the request would otherwise still wait for
+ * those. Returns whether the cluster has recovered.
+ */
 function* recover(world: World, { log }: Forecast, isOver: () => boolean): Task<boolean> {
   const { delayMicros, protocol } = log;
   const isLed = (): boolean => !protocol.needsLeader || currentLeader({ protocol, world }) !== null;
@@ -57,7 +60,7 @@ function* recover(world: World, { log }: Forecast, isOver: () => boolean): Task<
   return false;
 }
 
-/** Returns a cluster that knows only the events since a request was sent. */
+/** Returns a view of the cluster that has only this request, and the events since it was sent. */
 const clusterOf = (
   { protocol }: Run,
   forecast: Forecast,
@@ -72,7 +75,10 @@ const clusterOf = (
   return viewOf({ ...rest, notes, requests, history: requests, eventsBefore: () => records }, []);
 };
 
-/** Returns undefined unless the forecast's own action sent the request, and it succeeds on a healthy network. */
+/**
+ * Repeats a request on a healthy network, and returns how it went. Returns undefined unless the lookahead's own action
+ * sent the request, and the repetition succeeds.
+ */
 export function* findHealthyRun(
   run: Run,
   judge: ResultJudge,
@@ -114,7 +120,7 @@ export function* findHealthyRun(
     const result = judge(clusterOf(run, { ...forecast, world }, records, request));
     return { replyMicros: world.nowMicros - nowMicros, result };
   } catch (error) {
-    // A user's protocol may fail in this other run, which is no fault of the one shown.
+    // Ignore an error that a user's protocol throws in this other run, since it does not affect the run shown.
     if (error instanceof ScenarioError) return undefined;
     throw error;
   }

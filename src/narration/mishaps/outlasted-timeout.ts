@@ -8,7 +8,10 @@ import { findSufficientScale } from '../dial/longer-timeouts.ts';
 import type { Forecast } from '../forecast/forecast.ts';
 import { nameBadLinks } from '../text/bad-network.ts';
 
-/** Returns the longest delays there and back on each slow link. The first stands for all that no action singles out. */
+/**
+ * Returns the longest delays in both directions of each slow link. The first entry stands for all the links that no
+ * action has changed individually.
+ */
 const listDelays = (world: World): readonly (readonly [Micros, Micros])[] => {
   const usualMicros =
     slowestRoundTripMicros({ ...world.scenario, diskMicros: [0, 0], diskSettings: {} }, []) / 2;
@@ -25,7 +28,10 @@ const listDelays = (world: World): readonly (readonly [Micros, Micros])[] => {
   ];
 };
 
-/** Names the timeout that slow links can outlast, and the scale of timeouts that would cure that. */
+/**
+ * Returns a sentence that names the timeout which slow links can exceed, and the factor for the timeouts that would fix
+ * that. Returns undefined if there is no such timeout.
+ */
 export const findOutlastedTimeout = ({
   log,
   requests,

@@ -7,11 +7,11 @@ import type { EventRecord, MessageInFlight } from '../../sim/run/record.ts';
 
 /** The quorum that made a decision. */
 export interface Proof {
-  /** The server that collected it. */
+  /** The server that collected the quorum. */
   readonly node: NodeId;
-  /** Its meters, all full. A decision may need several quorums. */
+  /** The quorum's meters (counts of the servers that have answered), all full. A decision may need several quorums. */
   readonly meters: readonly QuorumMeter[];
-  /** The message that completed it, and then the last one that counts from each other member. */
+  /** The message that completed the quorum, and then the last counted message from each other member. */
   readonly messages: readonly MessageInFlight[];
 }
 
@@ -33,7 +33,9 @@ export class Deliveries {
   }
 }
 
-/** Returns the meters that a step has filled, if one of its notes says that its message completes a quorum. */
+/**
+ * Returns the quorum that a step has completed, if one of the step's notes says that its message completes a quorum.
+ */
 export const proofOf = (
   { describeNode }: Pick<Protocol, 'describeNode'>,
   record: EventRecord,
@@ -47,7 +49,8 @@ export const proofOf = (
   const pending = describeNode(record.after).quorums;
   const filled = describeNode(record.before)
     .quorums.filter(({ have, label, noun, quorum }) =>
-      // A meter that is still there, with the same members, belongs to another decision.
+      // Leave out a meter that is still pending after the step with the same members, because it belongs to another
+      // decision.
       pending.every(
         (each) =>
           each.label !== label ||
@@ -63,7 +66,8 @@ export const proofOf = (
         ? meter
         : { ...meter, have: [...meter.have, from] },
     );
-  // A step can also end a meter of other messages, as when READYs make ECHOs unnecessary.
+  // Require that every member has sent a message of these types. A step can also end a meter that counts other
+  // messages, as when READYs make ECHOs unnecessary.
   const hasSent = (id: NodeId): boolean =>
     id === to || deliveries.last(id, to, types) !== undefined;
   const meters = groupBy(filled, ({ label }) => label).find(

@@ -8,14 +8,17 @@ import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import type { Proof } from './proof.ts';
 
-/** A tally and what has become of it. */
+/** A tally (a count of servers towards a quorum), and what has become of it. */
 export interface Quorum extends QuorumProgress {
-  /** The server that counts it, or the last acceptor of one that is `uncounted`. */
+  /**
+   * The server that counts this quorum. For an `uncounted` quorum, which no server has counted, it is the last server
+   * to accept.
+   */
   readonly node: NodeId;
   readonly status: 'gathering' | 'complete' | 'abandoned' | 'uncounted';
 }
 
-/** A quorum that is no longer gathering. */
+/** A quorum that is no longer being gathered. */
 export interface PastQuorum extends Quorum {
   readonly event: number;
   readonly atMicros: Micros;
@@ -41,7 +44,10 @@ const withImplied = ({ implied, ...meter }: QuorumMeter): Count =>
         total: meter.total + 1,
       };
 
-/** Reads the first decision from the meters of a protocol that declares no tallies. */
+/**
+ * Builds the tally of the first pending decision from a server's quorum meters, for a protocol that declares no
+ * tallies.
+ */
 const talliesFrom = (
   meters: readonly QuorumMeter[],
   epoch: number | null,
@@ -82,7 +88,10 @@ export class QuorumLog {
     this.#delayMicros = delayMicros;
   }
 
-  /** Adds what an event shows without a note: an acceptance, or a timeout that ends a count. */
+  /**
+   * Records what an event shows even without a note: that a server has accepted something, or that a timeout has ended
+   * a count.
+   */
   takeStep(record: EventRecord): void {
     const { after, before, kind, node } = record;
     const pairing = this.#protocol.quorumPairing;
@@ -126,9 +135,10 @@ export class QuorumLog {
     const isRepeat =
       first !== undefined &&
       first.node !== quorum.node &&
-      // A client's retry at another server gathers a quorum of its own.
+      // A request's quorum is never a repeat, because a client's retry at another server gathers a quorum of its own.
       quorum.request === undefined &&
-      // A plain meter's label, such as "votes", may recur in a later decision.
+      // Without declared tallies, require the two to be close in time, because a meter's label, such as "votes", may
+      // recur in a later decision.
       (this.#protocol.quorumPairing !== undefined || atMicros - first.atMicros < this.#delayMicros);
     const past = { ...quorum, event: index, atMicros, isRepeat };
     if (quorum.status === 'complete' && !isRepeat) this.#firstCounted.set(decision, past);

@@ -11,7 +11,10 @@ import type { Evidence } from './evidence.ts';
 
 type Part = Partial<Subject> | undefined;
 
-/** Merges parts into one subject, in their order and without repetitions. */
+/**
+ * Merges parts into one subject (the nodes, keys, requests and messages that the stage emphasises), in order and
+ * without repetitions.
+ */
 export const joinSubjects = (...parts: readonly Part[]): Subject => ({
   nodes: [...new Set(parts.flatMap((part) => part?.nodes ?? []))],
   keys: [...new Set(parts.flatMap((part) => part?.keys ?? []))],
@@ -24,7 +27,10 @@ export const joinSubjects = (...parts: readonly Part[]): Subject => ({
 export const deliveredBy = (records: readonly EventRecord[]): readonly MessageInFlight[] =>
   records.flatMap((record) => (record.kind === 'deliver' ? record.message : []));
 
-/** Returns the messages that show a step: those that its events sent, or else those that caused it. Routine ones come last. */
+/**
+ * Returns the messages to emphasise for a step: those that its events sent, or else those that caused it. Routine
+ * messages, such as heartbeats, are used only if there are no others.
+ */
 export const messagesOfStep = (
   protocol: Protocol,
   records: readonly EventRecord[],
@@ -80,7 +86,7 @@ const subjectOfEvidence = (evidence: Evidence): Part => {
   }
 };
 
-/** Returns the nodes, keys and request that a claim is about. */
+/** Returns the nodes, keys and request that a claim (a caption's statement) is about. */
 export const subjectOfClaim = ({ evidence, facts = {}, nodes = [], request }: Claim): Part =>
   evidence
     ? { ...subjectOfEvidence(evidence), requests: request ? [request.id] : [] }

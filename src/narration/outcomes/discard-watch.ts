@@ -15,7 +15,7 @@ import type { ReplicaLog, ReplicaVersions } from '../../sim/protocol/replica-dat
 import type { Cluster, Discard } from '../model/evidence.ts';
 import type { WriteLedger } from './write-ledger.ts';
 
-/** A discard waits this many checks for the other holders of the entry to follow. */
+/** The report of a discarded entry waits up to this many checks for its other holders to drop it too. */
 const CHECKS_TO_MERGE = 10;
 
 /** A write that some servers have dropped from their logs. */
@@ -35,7 +35,7 @@ interface Rival {
   readonly label: string;
   readonly operation: OperationId | undefined;
   readonly nodes: Set<NodeId>;
-  /** The IDs of the versions that are concurrent with it. */
+  /** The IDs of the versions that are concurrent with this one. */
   readonly opponents: Set<string>;
 }
 
@@ -50,7 +50,7 @@ const holdsWrite = (log: ReplicaLog, id: OperationId, upTo = log.length): boolea
   return false;
 };
 
-/** Finds the writes that replicas drop, by comparing each with what it held at the last check. */
+/** Finds the writes that replicas drop, by comparing each replica with what it stored at the last check. */
 export class DiscardWatch {
   #logs: readonly Held<ReplicaLog>[] = [];
   readonly #dropped = new Map<OperationId, Dropped>();
@@ -61,7 +61,10 @@ export class DiscardWatch {
     return this.#dropped.size > 0;
   }
 
-  /** Starts again with a server that has just restarted: what a crash erases is not discarded. */
+  /**
+   * Resets what is known of a server that has just restarted, so that data which its crash erased does not count as
+   * discarded.
+   */
   restart({ protocol, world }: Cluster, node: NodeId): void {
     this.#logs = [
       ...this.#logs.filter(({ id }) => id !== node),
@@ -70,7 +73,10 @@ export class DiscardWatch {
     for (const { nodes } of this.#rivals.values()) nodes.delete(node);
   }
 
-  /** Returns a discard that is ready to be reported. `conflicts` are the present ones. */
+  /**
+   * Compares the replicas with the last check, and returns a discard that is ready to be reported, if any. `conflicts`
+   * are the present conflicts between replicas.
+   */
   check(
     { protocol, world }: Cluster,
     conflicts: readonly Conflict[],
@@ -136,7 +142,8 @@ export class DiscardWatch {
     const first = Math.max(before.compactedLength ?? 0, before.length - COMPARED_ENTRIES) + 1;
     for (let index = first; index <= before.length; index++) {
       if (index <= after.length && before.entryAt(index) === after.entryAt(index)) continue;
-      // A snapshot stands for the entries that are committed elsewhere.
+      // If a snapshot now covers this index, compare with another server's committed entry, which is what the snapshot
+      // stands for.
       const source =
         index > (after.compactedLength ?? 0)
           ? after

@@ -10,31 +10,31 @@ import { WriteLedger } from './write-ledger.ts';
 /** Replicas always differ while a write is on its way. A difference is reported once it outlasts this many message delays. */
 const DELAYS_TO_REPORT = 10;
 
-/** Long after an action, the comparisons are this share of that time apart. */
+/** Long after an action, the interval between comparisons is this fraction of the time since the action. */
 const QUIET_SHARE = 1 / 50;
 
 const DIFFERENCES: readonly OutcomeKind[] = ['behind', 'diverged', 'differ'];
 
-/** Returns the difference that an outcome reports, whichever key was of interest. */
+/** Returns a key for the difference that an outcome reports, ignoring which key the user was interested in. */
 const differenceOf = ({ claim }: OutcomeText): unknown => ({ ...claim?.evidence, key: null });
 
-/** Follows the replicas after an action, until they are equal. */
+/** Compares the replicas repeatedly after an action, until they are equal, and reports what it finds. */
 export class ReplicaWatch {
   readonly ledger = new WriteLedger();
   readonly #cluster: Cluster;
   readonly #delayMicros: Micros;
   readonly #discards = new DiscardWatch();
-  /** The time of the next comparison; null while there is nothing to follow. */
+  /** The time of the next comparison. Null while the replicas are not being watched. */
   dueMicros: Micros | null = null;
   #followedFromMicros: Micros = 0;
   #key: string | null = null;
   /** The present kind of difference, and when it began. */
   #difference: { readonly kind: OutcomeKind; readonly sinceMicros: Micros } | null = null;
-  /** The kinds of difference that would be news, as each is once after an action. */
+  /** The kinds of difference that may still be reported. Each is reported at most once after an action. */
   #newsworthy: readonly OutcomeKind[] = [];
-  /** The last difference reported, until the replicas are equal. */
+  /** The last difference that was reported. It is cleared when the replicas are equal. */
   #reported: OutcomeText | null = null;
-  /** Whether even a short difference ends in a report, as after a write or a repair. */
+  /** True if convergence is reported even after a short difference, as it is after a write or a repair. */
   #reportsCatchingUp = false;
 
   #compared: {
@@ -47,7 +47,7 @@ export class ReplicaWatch {
     this.#delayMicros = delayMicros;
   }
 
-  /** Starts following, or starts again. `key` is the key that the user is most interested in. */
+  /** Starts or restarts watching the replicas. `key` is the key that the user is most interested in. */
   follow(nowMicros: Micros, key: string | null, reportsCatchingUp: boolean): void {
     if (this.dueMicros === null)
       for (const { id } of this.#cluster.world.servers) this.#discards.restart(this.#cluster, id);
@@ -61,12 +61,15 @@ export class ReplicaWatch {
     this.#reportsCatchingUp = reportsCatchingUp;
   }
 
-  /** Notes that a server has restarted with what its disk held. */
+  /** Records that a server has restarted with only the data on its disk. */
   restart(node: NodeId): void {
     this.#discards.restart(this.#cluster, node);
   }
 
-  /** Compares the replicas at `dueMicros`. `isWaiting` says that the user's request has no reply yet. */
+  /**
+   * Compares the replicas, and returns an outcome if there is something to report. Call it at `dueMicros`. `isWaiting`
+   * is true if the user's request has no reply yet.
+   */
   check(nowMicros: Micros, isWaiting: boolean, isPartitioned: boolean): OutcomeText | null {
     const found = this.#compare();
     const quietMicros = Math.floor((nowMicros - this.#followedFromMicros) * QUIET_SHARE);
@@ -97,7 +100,7 @@ export class ReplicaWatch {
     return isNews ? outcome : null;
   }
 
-  /** Compares the replicas again only if a server has changed, which few do in a quiet cluster. */
+  /** Compares the replicas, reusing the last result if no server has changed, as is usual in a quiet cluster. */
   #compare(): ReturnType<typeof observeReplicas> {
     const inputs = [this.#key, ...this.#cluster.world.servers];
     const last = this.#compared;

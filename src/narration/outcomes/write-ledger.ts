@@ -7,7 +7,10 @@ import type { WriteStatus } from '../model/evidence.ts';
 /** Records what the clients know of their writes. */
 export class WriteLedger {
   readonly #statuses = new Map<OperationId, WriteStatus>();
-  /** Null for a text that several operations have written. */
+  /**
+   * The operation that made each write, keyed by its text, such as `x=7`. The value is null if several operations made
+   * the same write.
+   */
   readonly #writers = new Map<string, OperationId | null>();
 
   /** Adds the start or the end of an operation. */
@@ -22,7 +25,7 @@ export class WriteLedger {
     }
   }
 
-  /** Returns the only operation that has written `x=7`, or null. */
+  /** Returns the operation that made a write such as `x=7`. Returns null unless exactly one did. */
   writerOf(text: string): OperationId | null {
     return this.#writers.get(text) ?? null;
   }

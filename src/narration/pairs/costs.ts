@@ -20,7 +20,10 @@ import { traceWait } from '../waits/trace-wait.ts';
 /** A request's messages are counted for this many events after its reply. */
 const MAX_LATER_EVENTS = 5_000;
 
-/** Counts a request's message delays and its messages between servers so far, as the measured tables do. */
+/**
+ * Counts a request's message delays and its messages between servers so far, in the same way as the tables of measured
+ * costs.
+ */
 export const describeCost = (
   run: Run,
   request: OperationRecord,
@@ -43,7 +46,7 @@ const electionCounts = new WeakMap<Outcome, { readonly end: number; readonly cou
 /** Counts the messages between servers from an action to an election, and those that announce the result. Heartbeats and clients' requests are left out. */
 export const countElectionMessages = (run: Run, fromEvent: number, election: Outcome): number => {
   const { eventCount, events, protocol, records, scenario } = run;
-  // An announcement may go round a ring, and wait at a crashed server.
+  // Allow extra time after the election, because its announcement may go round a ring, and wait at a crashed server.
   const end = Math.min(
     eventCount,
     events.countUntil(election.atMicros + 4 * scenario.nodes * delayOf(scenario)),
@@ -55,7 +58,8 @@ export const countElectionMessages = (run: Run, fromEvent: number, election: Out
     count += sent.filter(({ from, message, operation, to }) => {
       if (operation !== null || !isServerId(from) || !isServerId(to)) return false;
       const { family, isRoutine = family === 'heartbeat' } = protocol.describeMessage(message);
-      // A new leader keeps sending its log to a server that it cannot reach.
+      // Do not count retransmissions of data after the election. A new leader keeps sending its log to a server that it
+      // cannot reach.
       return !isRoutine && !(family === 'data' && kind === 'timer' && index > election.event);
     }).length;
   electionCounts.set(election, { end, count });
@@ -88,7 +92,9 @@ const jitterOf = ({ network, regions, script }: Scenario): Micros => {
   );
 };
 
-/** Returns by how much the time of a wait's path can vary through its links and disks. */
+/**
+ * Returns by how much a wait can vary through the random times of the messages and disk writes on its critical path.
+ */
 const marginOf = ({ scenario }: Run, { messageDelays, steps }: RequestWait): Micros =>
   messageDelays * jitterOf(scenario) +
   steps.filter(({ kind }) => kind === 'disk').length *
@@ -109,7 +115,10 @@ const designOf = ({ protocol, scenario }: Run): unknown => [
   scenario.changes,
 ];
 
-/** Returns the part of a healthy wait that another seed might not have: all but the messages and disk writes of the last attempt. */
+/**
+ * Returns the part of a wait without faults that may be due to the seed: everything except the messages and disk writes
+ * of the last attempt.
+ */
 const chanceOf = ({ steps }: RequestWait): Micros => {
   const attempt = steps.findLastIndex(({ kind, node }) => kind === 'client' && isServerId(node));
   return steps
@@ -117,7 +126,7 @@ const chanceOf = ({ steps }: RequestWait): Micros => {
     .reduce((sum, { fromMicros, toMicros }) => sum + toMicros - fromMicros, 0);
 };
 
-/** Two times that are closer than this may be printed alike. */
+/** Two times that are closer than this may be printed as the same value. */
 const RESOLUTION_MICROS = 1_000;
 
 /** Whether two clusters' replies to a request differ in time by more than chance could explain. */
@@ -134,7 +143,8 @@ export const differsInTime = (
     .sort((one, other) => one.wait.micros - other.wait.micros);
   if (fast === undefined || slow === undefined) return false;
   const isHealthy = !hasHadFault(slow.run, slow.wait);
-  // The seed also chooses leaders and coordinators, so one design can take paths of different lengths.
+  // Without a fault, a difference between two clusters of one design is chance. The seed also chooses leaders and
+  // coordinators, so their paths can have different lengths.
   if (isHealthy && isSameValue(designOf(fast.run), designOf(slow.run))) return false;
   const extraMicros = slow.wait.micros - fast.wait.micros - (isHealthy ? chanceOf(slow.wait) : 0);
   return extraMicros > Math.max(marginOf(fast.run, fast.wait), RESOLUTION_MICROS);

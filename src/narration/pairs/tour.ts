@@ -5,14 +5,14 @@ import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { WRITTEN_STOPS } from './written-stops.ts';
 
-/** The written stops of a prepared pair, as far as its runs have their actions. */
+/** The hand-written captions of a prepared pair of clusters, up to the last action that its runs contain. */
 export interface Tour {
   readonly stops: readonly {
     readonly atMicros: Micros;
     readonly text: string;
     readonly side?: 0 | 1;
   }[];
-  /** The repair that is still to be taken at the last stop, which adds the remaining stops. */
+  /** The repair that the user has yet to take at the last caption. Taking it adds the remaining captions. */
   readonly repair?: { readonly label: string; readonly entry: ScriptEntry };
   readonly conclusion: string;
 }
@@ -22,14 +22,17 @@ const withEntries = (scenario: Scenario, entries: readonly ScriptEntry[]): Scena
   script: [...scenario.script, ...entries],
 });
 
-/** Dragging a server and playing for longer change no event. */
+/** Returns a scenario without the fields that affect no event: the servers' positions and the run's length. */
 const eventInputsOf = (scenario: Scenario): Scenario => ({
   ...scenario,
   positions: {},
   untilMicros: 0,
 });
 
-/** Returns the tour of a prepared pair, or null if the user has changed either run other than by its repair. */
+/**
+ * Returns the tour of a prepared pair, or null if the user has changed either run in any way other than by the tour's
+ * repair.
+ */
 export const tourOf = (partner: Partner | undefined): Tour | null => {
   if (!partner?.prepared || !partner.originals) return null;
   const { basis, originals, prepared, scenario } = partner;
@@ -54,7 +57,7 @@ export const tourOf = (partner: Partner | undefined): Tour | null => {
     };
   if (!hasAdded(entry)) return null;
   return {
-    // The stop that asks about the repair must still show the fault.
+    // Move the caption that asks about the repair one microsecond earlier, so that it still shows the fault.
     stops: stops.map((stop) =>
       stop.atMicros === entry.atMicros ? { ...stop, atMicros: stop.atMicros - 1 } : stop,
     ),
@@ -74,11 +77,14 @@ export const withRepair = (partner: Partner): Partner => {
     : partner;
 };
 
-/** Returns whether a tour has shown all that its conclusion claims. */
+/** Returns whether a tour has reached its last caption, and so has shown everything that its conclusion claims. */
 export const isFinished = (tour: Tour | null, nowMicros: Micros): boolean =>
   tour !== null && !tour.repair && tour.stops.every(({ atMicros }) => atMicros <= nowMicros);
 
-/** Returns whether a pair is at, or moving between, stops whose question the stage's judgements would answer. */
+/**
+ * Returns whether the stage should hide its tags and labels, because they would answer the tour's question. That is so
+ * at, or while moving between, the captions that lead up to the question.
+ */
 export const isAskingAt = (
   partner: Partner | undefined,
   nowMicros: Micros,
@@ -90,7 +96,7 @@ export const isAskingAt = (
   return tourOf(partner)?.stops.some(({ atMicros }) => isMoving || atMicros === nowMicros) === true;
 };
 
-/** Returns the latest written stop, if its caption is mainly about one cluster. */
+/** Returns the tour's latest stop, if its caption is mainly about one of the two clusters. */
 export const findOneSidedStop = (
   tour: Tour | null,
   nowMicros: Micros,

@@ -3,19 +3,26 @@ import type { Intervention } from '../../sim/scenario/intervention.ts';
 
 interface WrittenStops {
   /**
-   * A question about a partition comes before it, because the sides' headings would give the answer away.
-   * `side` is the cluster that a caption is mainly about, which a narrow window turns to.
+   * The timed captions. A question about a partition comes before the partition, because the headings of its sides
+   * would give the answer away. `side` is the cluster that a caption is mainly about, which a narrow window switches
+   * to.
    */
   readonly stops: readonly (readonly [atMillis: number, text: string, side?: 0 | 1])[];
-  /** Taken at one of the stops. It is not in the script, since a released address keeps its run. */
+  /**
+   * A repair that the user takes at one of the captions. It is not part of the script, because a published link must
+   * keep giving the same run.
+   */
   readonly repair?: {
     readonly atMillis: number;
     readonly label: string;
     readonly intervention: Intervention;
   };
-  /** From a crash to the question about it, the stage hides the judgements that would answer it. */
+  /**
+   * The interval from a crash to the question about it, during which the stage hides the tags and labels that would
+   * give the answer away.
+   */
   readonly asking?: readonly [fromMillis: number, toMillis: number];
-  /** Stands above the whole table. */
+  /** The summary that is shown above the table once the last caption is reached. */
   readonly conclusion: string;
 }
 

@@ -1,11 +1,14 @@
-/** Finds the steps of an election that decide nothing, which Play and the rows must not give as reasons. */
+/**
+ * Finds the steps of an election that make no difference to its result. Play and the What happened panel must not give
+ * those as reasons.
+ */
 
 import type { Phase } from '../../sim/protocol/phases.ts';
 import { descriptionOf } from '../cluster/descriptions.ts';
 import type { RecordedNote } from '../forecast/notes.ts';
 import type { OutcomeLog } from '../outcomes/outcome-log.ts';
 
-/** Whether a note's server was among too few to elect anyone, however they voted. */
+/** Whether a note's server was in a minority that could not have elected anyone, however it voted. */
 export const isInMinority = (
   { node, record }: RecordedNote,
   { outcomes }: OutcomeLog,
@@ -22,7 +25,7 @@ export const isInMinority = (
   );
 };
 
-/** Whether a note is a refusal without which its election would have ended in the same way. */
+/** Whether a note is a refusal that made no difference: its election would have ended in the same way without it. */
 export const isMootRefusal = (
   note: RecordedNote,
   { election, isForRival }: Phase<never>,

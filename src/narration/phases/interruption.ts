@@ -5,8 +5,9 @@ import type { Run } from '../../sim/run/run.ts';
 import { broadcastName, outgoingMessages, receiversOf } from '../cluster/broadcast.ts';
 
 /**
- * Says whom a broadcast reaches, if the actions from `firstEvent` on drop or deliver copies of it, and may then crash or
- * isolate its sender. Returns null for any other actions. `world` stands just after them.
+ * Describes an interrupted broadcast, by saying which servers it still reaches. This applies if the actions from
+ * `firstEvent` on drop or deliver copies of one broadcast, and perhaps then crash or isolate its sender. Returns null
+ * for any other actions. `world` must be just after the actions.
  */
 export const describeInterruption = (
   run: Run,

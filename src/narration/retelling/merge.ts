@@ -15,21 +15,24 @@ import {
 /** A story's captions after an edit of its run. */
 interface Merge {
   readonly captions: readonly Caption[];
-  /** The author's words that the edit may have made false. */
+  /** The author's own captions and questions that the edit may have made false. */
   readonly toCheck: readonly string[];
 }
 
-/** A caption at the time that it wants. */
+/** A caption at its preferred time, before clashes with other captions are resolved. */
 interface Placed {
   readonly caption: Caption;
-  /** Its time before the edit, unless it is new. */
+  /** The caption's time before the edit. Absent for a new caption. */
   readonly formerMicros?: Micros;
 }
 
 const isCopy = ({ text }: Caption, step: NarratedStep): boolean =>
   text === step.text || text === step.directText;
 
-/** Finds the step whose place each caption takes. An added or moved caption takes none. */
+/**
+ * Pairs each of a story's captions with the computed step that it stands in for. A caption that the author added or
+ * moved gets no step.
+ */
 const findPlaces = (
   captions: readonly Caption[],
   before: Narration,
@@ -41,7 +44,10 @@ const findPlaces = (
     [isNear, (caption, step) => hasBegun(step, caption, before, after)],
   ]);
 
-/** Whether a step's action comes before a caption. Inserting that caption may just have delayed the action, unless another action was inserted. */
+/**
+ * Whether a step's action comes at or before a caption. Inserting the caption may itself have delayed the action
+ * slightly, so the action's new time is used, unless another action was inserted there.
+ */
 const hasBegun = (
   { action }: NarratedStep,
   { atMicros }: Timed,
@@ -58,7 +64,10 @@ const hasBegun = (
   return (delayed && isNear(action, delayed) ? delayed : action).atMicros <= atMicros;
 };
 
-/** Returns the time of a caption that follows a step: as long after it as before, but ahead of the next step. */
+/**
+ * Returns the new time of a caption that followed `step`, now that the step has `moved`. It keeps its distance from the
+ * step, but stays before the next step.
+ */
 const placeAfter = (
   caption: Timed,
   step: NarratedStep,
@@ -70,7 +79,10 @@ const placeAfter = (
     (steps[steps.indexOf(moved) + 1]?.atMicros ?? Number.POSITIVE_INFINITY) - 1,
   );
 
-/** Gives each stop an instant of its own, without moving one past an action. Captions that shared a stop still do. */
+/**
+ * Gives captions distinct times, without moving any past an action. Captions that shared a time before the edit still
+ * do.
+ */
 const separate = (placed: readonly Placed[], { actions }: Narration): readonly Caption[] => {
   const stops: { atMicros: Micros; readonly first: Placed; readonly captions: Caption[] }[] = [];
   for (const each of placed.toSorted((a, b) => a.caption.atMicros - b.caption.atMicros)) {
@@ -91,14 +103,15 @@ const separate = (placed: readonly Placed[], { actions }: Narration): readonly C
   return stops.flatMap(({ atMicros, captions }) => captions.map((each) => ({ ...each, atMicros })));
 };
 
-/** Whether an edit does more than delay actions to make room for a stop. */
+/** Whether an edit has changed the run's steps, and has not merely delayed actions to make room for a caption. */
 const isNoticeable = (before: Narration, after: Narration): boolean =>
   before.steps.length !== after.steps.length ||
   pairUp(before.steps, after.steps, [[hasSameText, isNear]]).size < before.steps.length;
 
 /**
- * Updates a story's captions after an edit of its run, as a three-way merge. A caption that equals the computed one is
- * replaced, a dropped one stays out, and a new step is added. Any other caption keeps its words and moves with its step.
+ * Updates a story's captions after an edit of its run, by a three-way merge with the computed captions `before` and
+ * `after` the edit. A caption that equals the computed one is replaced, a caption that the author deleted stays
+ * deleted, and a new step gets a caption. Any other caption keeps its words and moves with its step.
  */
 export const mergeCaptions = (
   captions: readonly Caption[],
@@ -121,7 +134,7 @@ export const mergeCaptions = (
     const isBehind = (each: NarratedStep): boolean =>
       each === place || hasBegun(each, caption, before, after);
     const step = passed.findLast(isBehind);
-    // A question's answer can depend on any later step.
+    // Always flag a question for checking, because its answer can depend on any later step.
     if (isOwn && isChanged && (caption.ask || (step && successors.get(step)?.text !== step.text)))
       toCheck.push(caption.ask?.question ?? (computed ?? caption).text);
     const anchor = passed.findLast((each) => successors.has(each) && isBehind(each));

@@ -35,7 +35,7 @@ export const tellWait = (run: Run, node: NodeId): string | undefined => {
   return tellShortQuorum(run, node) ?? (wait && `${wait.question} ${wait.answer}`);
 };
 
-/** Lists what one version of a step does, and the other does not. */
+/** Returns what the `own` version of a step does and the `other` version does not. */
 const listOwnActs = (protocol: Protocol, own: EventRecord, other: EventRecord) => {
   const subtract = (list: (record: EventRecord) => readonly string[]): readonly string[] =>
     [...new Set(list(own))].filter((each) => !list(other).includes(each));
@@ -54,7 +54,7 @@ const listHeld = (protocol: Protocol, { after }: EventRecord): readonly Copy[] =
 const listCarried = (protocol: Protocol, { effects }: EventRecord): readonly Copy[] =>
   effects.flatMap((effect) => (effect.kind === 'send' ? copiesIn(protocol, effect.message) : []));
 
-/** Names the copies that each version of a step has, if they differ and are few. */
+/** Names the values that each version of a step stores or sends, if they differ and are few. */
 const contrastCopies = (
   protocol: Protocol,
   { original, taken }: StepPair,
@@ -67,7 +67,7 @@ const contrastCopies = (
         each.flatMap(({ isVariable = false, label }) => (isVariable === ofVariables ? label : [])),
       ),
     ]);
-  // One list of both would mix a queue with a balance: "+$100, A and $1100".
+  // List either the data or the variables. One list of both would mix a queue with a balance: "+$100, A and $1100".
   const data = labelsOf(false);
   const labels = isSameValue(data[0], data[1]) ? labelsOf(true) : data;
   const [kept = '', broken = ''] = labels.map((each) => formatList(each) || 'no data');
@@ -76,7 +76,7 @@ const contrastCopies = (
     : [kept, broken];
 };
 
-/** Tells how a server's state differs after two versions of a step that look alike. */
+/** Describes how a server's state differs after two versions of a step that otherwise look alike. */
 const tellStates = (protocol: Protocol, pair: StepPair): Captions | undefined => {
   const held = contrastCopies(protocol, pair, listHeld);
   if (held) return [`It now holds ${held[0]}.`, `It now holds ${held[1]}.`];
@@ -90,7 +90,9 @@ const tellStates = (protocol: Protocol, pair: StepPair): Captions | undefined =>
 const hasEffect = ({ effects }: EventRecord, kind: 'persist' | 'reply' | 'send'): boolean =>
   effects.some((effect) => effect.kind === kind);
 
-/** Whether a server drops a client's request. Whatever it waits for then has another cause. */
+/**
+ * Whether a server silently drops a client's request. Anything that the server is then waiting for has another cause.
+ */
 const ignoresRequest = (record: EventRecord): boolean =>
   record.kind === 'deliver' &&
   !isServerId(record.message.from) &&
@@ -98,10 +100,9 @@ const ignoresRequest = (record: EventRecord): boolean =>
   listNotes(record).length === 0;
 
 /**
- * Tells a step with its rule and without it, in two captions that answer each other.
- *
- * @param real the run with the rule, which stands just after the step
- * @param claim what the rule requires, for a difference that has no words
+ * Returns two contrasting captions for a step: one with the rule, and one without.
+ * @param real the run with the rule, positioned just after the step
+ * @param claim what the rule requires, which is quoted if the difference cannot be described
  */
 export const tellChoice = (real: Run, pair: StepPair, claim: string): Captions => {
   const { protocol } = real;

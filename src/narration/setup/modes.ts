@@ -7,16 +7,16 @@ import { formatParameter, formatParameterValue } from './parameter-text.ts';
 import type { ScenarioChanges } from './rebase.ts';
 import { canChange, setParameters } from './setup.ts';
 
-/** A setup that differs from another in one mode. */
+/** A setup that differs from another in one mode: a parameter that selects a variant of the protocol. */
 export interface Variant {
   /** The parameter's name. */
   readonly id: string;
-  /** Follows "with": `W = 1`. */
+  /** The mode's value as a phrase to follow the word "with": `W = 1`. */
   readonly phrase: string;
   readonly changes: ScenarioChanges;
 }
 
-/** The number of values of a count, from its minimum up, that are listed as modes. */
+/** For a mode that is a number, how many values are listed, counting up from its minimum. */
 const MAX_LISTED_COUNTS = 5;
 
 const range = (first: number, last: number): readonly number[] =>
@@ -31,7 +31,7 @@ export const sizesOf = (protocol: Protocol, scenario: Scenario): readonly number
 const isMode = ({ kind }: ParameterSpecification): boolean =>
   kind === 'choice' || kind === 'switch';
 
-/** Returns the modes that the stage always shows: those that the protocol names, or else its first. */
+/** Returns the modes that are always shown above the stage: those that the protocol names, or else its first. */
 export const mainModesOf = ({
   freePlay,
   parameters,
@@ -56,7 +56,10 @@ const valuesOf = (mode: ParameterSpecification, nodes: number): readonly Paramet
     : [];
 };
 
-/** Like `valuesOf`, with only one of the values that mean the same in a scenario: its own, or else the last. */
+/**
+ * Like `valuesOf`, but of several values that mean the same in a scenario, keeps only one: the scenario's own, or else
+ * the last.
+ */
 export const distinctValuesOf = (
   protocol: Protocol,
   scenario: Scenario,

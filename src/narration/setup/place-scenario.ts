@@ -12,15 +12,21 @@ import { changeSetup, findSetupProblem } from './setup.ts';
 import { hasManualTimeouts, scaleTimeouts } from './timeouts.ts';
 
 /*
- * No field stores the first leader's region. It follows from the servers' names and the seed, which are chosen here,
- * so links carry it and protocols know nothing of it.
+ * No field of a scenario stores the first leader's region. It follows from the servers' names and the seed, which this
+ * file chooses. So share links preserve it, and protocols need not know about it.
  */
 
-/** Names alone decide nearly every election, so few seeds are ever tried. */
+/**
+ * The most seeds to try for putting the leader in a region. Renaming the servers decides nearly every election, so few
+ * seeds are ever tried.
+ */
 const MAX_SEEDS = 12;
 const SEED_COUNT = 2 ** 32;
 
-/** Manual timeouts elect nobody, so the choice of leader is the one that automatic timeouts would make. */
+/**
+ * Returns a scenario's first leader. Manual timeouts elect nobody, so in that case it is the leader that automatic
+ * timeouts would elect.
+ */
 const chosenLeaderOf = (protocol: Protocol, scenario: Scenario): NodeId | undefined =>
   firstLeaderOf(
     protocol,
@@ -29,11 +35,14 @@ const chosenLeaderOf = (protocol: Protocol, scenario: Scenario): NodeId | undefi
       : scenario,
   )?.id;
 
-/** Returns the region of the first leader, if the cluster is placed and has one. */
+/** Returns the region of the first leader, if the cluster has regions and a leader. */
 export const leaderRegionOf = (protocol: Protocol, scenario: Scenario): WorldRegion | undefined =>
   isPlaced(scenario) ? placementOf(scenario)[chosenLeaderOf(protocol, scenario) ?? ''] : undefined;
 
-/** Lists the ways to shift the servers' names round, so that neighbours stay neighbours and a controller stays. In the first, `leader` begins a region. */
+/**
+ * Lists the scenarios that result from rotating the servers' regions, so that neighbours stay neighbours and a
+ * controller stays in place. In the first, `leader` is the first server of `region`.
+ */
 const listRotations = (
   protocol: Protocol,
   scenario: Scenario,
@@ -64,8 +73,8 @@ const seedsFrom = (scenario: Scenario): readonly Scenario[] =>
   }));
 
 /**
- * Puts the first leader of a placed cluster in a region that has a server. Nothing changes if it already is there.
- * Otherwise the servers' names are rotated, and if that fails, the next seeds are tried.
+ * Puts the first leader in `region`, provided that the region has a server. Nothing changes if the leader is already
+ * there. Otherwise the servers' names are rotated, and if that fails, the next seeds are tried.
  */
 export const withLeaderIn = (
   protocol: Protocol,
@@ -90,8 +99,10 @@ export const withLeaderIn = (
 };
 
 /**
- * Returns free play with a size, clients, regions and timeouts that follow a placement, which names n1… and c1… without gaps.
- * `leaderRegion` may rename the servers, as in `withLeaderIn`. Throws a `ScenarioError` if the protocol cannot run at that size.
+ * Returns a free-play scenario whose size, clients, regions and timeouts follow a placement (the region of each node).
+ * The placement must name n1… and c1… without gaps. Passing `leaderRegion` may rename the servers, as in
+ * `withLeaderIn`.
+ * @throws ScenarioError if the protocol cannot run at that size
  */
 export const placeScenario = (
   protocol: Protocol,
@@ -112,7 +123,10 @@ export const placeScenario = (
   return withLeaderIn(protocol, changePlacedSetup(protocol, sized, { regions }), leaderRegion);
 };
 
-/** Moves one node. The first leader stays in its region unless it is that node, and the servers keep their names if a seed allows it. */
+/**
+ * Moves one node to a region. The first leader stays in its region unless it is the node being moved, and the servers
+ * keep their names if some seed allows that.
+ */
 export const moveNode = (
   protocol: Protocol,
   scenario: Scenario,
@@ -129,7 +143,10 @@ export const moveNode = (
   );
 };
 
-/** Like `changePlacedSetup`, and the first leader stays in its region. A change that names the regions has chosen its leader already. */
+/**
+ * Like `changePlacedSetup`, but also keeps the first leader in its region. It does not if `changes` sets the regions,
+ * since such a change has already chosen its leader.
+ */
 export const changeKeepingLeader = (
   protocol: Protocol,
   before: Scenario,
@@ -141,7 +158,8 @@ export const changeKeepingLeader = (
   const region = leaderRegionOf(protocol, before);
   if (region === undefined || serverRegionsOf(after).includes(region))
     return withLeaderIn(protocol, after, region);
-  // A smaller cluster gives up another region instead.
+  // Shrinking the cluster has removed the leader's region, so move the last server there and give up another region
+  // instead.
   const placement = { ...placementOf(after), [`n${after.nodes}`]: region };
   return placeScenario(protocol, after, placement, region);
 };

@@ -10,14 +10,14 @@ import {
 } from '../../sim/scenario/world-regions.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
 
-/** A placement that one click chooses. */
+/** A predefined placement (an assignment of nodes to regions) that the user chooses with one click. */
 interface ReadyPlacement {
   readonly label: string;
   /** The regions that the servers fill, in order. */
   readonly servers: readonly WorldRegion[];
   /** The region of every second client. The others are in Virginia. */
   readonly abroad: WorldRegion;
-  /** A further region for a controller, which would otherwise leave one region without a replica. */
+  /** An extra region for a controller, which would otherwise take a region that then has no replica. */
   readonly controller?: WorldRegion;
 }
 
@@ -32,7 +32,7 @@ const WORLD_TOUR: readonly WorldRegion[] = [
   'sydney',
 ];
 
-/** The placement that is meant to survive any one region. */
+/** The placement that is meant to survive the loss of any one region. */
 export const THREE_REGIONS: ReadyPlacement = {
   label: 'Three regions',
   servers: ['virginia', 'dublin', 'california'],
@@ -66,8 +66,9 @@ const spreadServers = (ready: ReadyPlacement, scenario: Scenario): readonly Worl
 };
 
 /**
- * Servers that share a region get adjacent numbers, so that they are neighbours on the stage.
- * Where neighbours store the same keys, the regions take turns instead, so that no key is in one region alone.
+ * Decides which server gets which of the `grouped` regions. Servers that share a region normally get adjacent numbers,
+ * so that they are neighbours on the stage. If neighbours store the same keys, the regions alternate instead, so that
+ * no key is in only one region.
  */
 const arrange = (
   { replicasOfKey }: Protocol,
@@ -84,7 +85,7 @@ export const withServersIn = (regions: readonly WorldRegion[], scenario: Scenari
   ...Object.fromEntries(Object.entries(placementOf(scenario)).filter(([id]) => !isServerId(id))),
 });
 
-/** Spreads a scenario's nodes evenly over the regions of a ready placement. */
+/** Returns a placement that spreads a scenario's nodes evenly over the regions of a predefined placement. */
 export const layOut = (
   protocol: Protocol,
   ready: ReadyPlacement,
@@ -96,7 +97,7 @@ export const layOut = (
   ),
 });
 
-/** Places some servers and one client, c1, as a ready placement does. n1 and c1 are in Virginia. */
+/** Returns a predefined placement for `nodes` servers and one client, c1. n1 and c1 are in Virginia. */
 export const placeReady = (ready: ReadyPlacement, nodes: number): Placement => ({
   ...Object.fromEntries(
     spreadEvenly(ready, nodes).map((region, index) => [`n${index + 1}`, region]),
@@ -104,7 +105,9 @@ export const placeReady = (ready: ReadyPlacement, nodes: number): Placement => (
   c1: 'virginia',
 });
 
-/** Returns the region of each initial server and client. It is empty unless the cluster is placed. */
+/**
+ * Returns the region of each initial server and client. It is empty unless the cluster is placed in the map's regions.
+ */
 export const placementOf = (scenario: Scenario): Placement =>
   Object.fromEntries(
     [...serverIds(scenario), ...clientIds(scenario)].flatMap((id) => {
@@ -125,16 +128,22 @@ export const isOnMap = (scenario: Scenario): boolean =>
 const hasServersIn = (scenario: Scenario, regions: readonly WorldRegion[]): boolean =>
   isSameValue(serverRegionsOf(scenario).toSorted(), regions.toSorted());
 
-/** Whether two scenarios have equally many servers in each region, and each client in the same one. */
+/**
+ * Whether two placements differ at most in the servers' names: they have equally many servers in each region, and each
+ * client in the same region.
+ */
 export const isRenamedPlacement = (one: Scenario, other: Scenario): boolean =>
   hasServersIn(one, serverRegionsOf(other)) &&
   isSameValue(withServersIn([], one), withServersIn([], other));
 
-/** Returns the ready placement that has as many servers in each region as a scenario, if any. */
+/** Returns the predefined placement that has as many servers in each region as a scenario, if any. */
 export const findReadyPlacement = (scenario: Scenario): ReadyPlacement | undefined =>
   READY_PLACEMENTS.find((ready) => hasServersIn(scenario, spreadServers(ready, scenario)));
 
-/** Gives a protocol the placement of another's scenario. Its servers keep the regions that they have in `own`, if the numbers match. */
+/**
+ * Returns the placement of the `other` scenario, adapted to `protocol`. If `own` already has as many servers in each
+ * region, its servers keep their regions.
+ */
 export const adoptPlacement = (protocol: Protocol, own: Scenario, other: Scenario): Placement => {
   const regions = serverRegionsOf(other);
   if (hasServersIn(own, regions)) return withServersIn(serverRegionsOf(own), other);
@@ -143,7 +152,10 @@ export const adoptPlacement = (protocol: Protocol, own: Scenario, other: Scenari
   return withServersIn(arrange(protocol, grouped), other);
 };
 
-/** Returns the region for the first leader: the wanted one if it has a server, or else the first of the map's order, which is usually Virginia. */
+/**
+ * Returns the region for the first leader: `wanted` if that has a server, or else the first region of `WORLD_TOUR` that
+ * has one, which is usually Virginia.
+ */
 export const findLeaderRegion = (
   placement: Placement,
   wanted?: WorldRegion,
@@ -161,7 +173,10 @@ export const describePlacement = (scenario: Scenario): string => {
   return few && ready !== READY_PLACEMENTS.at(-1) ? `in ${few}` : 'around the world';
 };
 
-/** Names the region of the only node that is elsewhere in another scenario: `n2 in Tokyo`. */
+/**
+ * If exactly one node is in a different region in the `other` scenario, names it with its region in `scenario`: `n2 in
+ * Tokyo`.
+ */
 export const describeMove = (scenario: Scenario, other: Scenario): string | undefined => {
   if (!isPlaced(other) || scenario.nodes !== other.nodes) return undefined;
   const there = placementOf(other);

@@ -70,7 +70,9 @@ const withoutEmpty = ({
   ...(rulesOff === undefined || rulesOff.length === 0 ? {} : { rulesOff }),
 });
 
-/** Serialises the settings that affect a run from its start. */
+/**
+ * Serialises the network, disk and client settings, which affect a run from its start, so that they can be compared.
+ */
 const surroundingsOf = ({
   clientSettings,
   costs,
@@ -93,13 +95,15 @@ const surroundingsOf = ({
   ]);
 
 /**
- * Applies new settings. Drops script entries for missing nodes and, if the run changes, entries for
- * specific messages and timers, along with the story and expectations. Rules are then off from the start.
+ * Applies new settings to a scenario. Removes its captions and expectations, and the script entries for nodes that no
+ * longer exist. If the run changes from its start, it also removes the entries for specific messages and timers. Rules
+ * that are off are then off from the start.
  */
 export const rebaseScenario = (scenario: Scenario, changes: ScenarioChanges): Scenario => {
   const rest = omitFields(scenario, 'actions', 'narration', 'expectations');
   const next = withoutEmpty({ ...rest, ...changes });
-  // A rule or a parameter changes a run only from where it matters; these change it from the start.
+  // These settings change a run from its start, whereas a rule or a parameter changes it only from the point where it
+  // first matters.
   const isAnotherRun =
     next.seed !== scenario.seed ||
     next.nodes !== scenario.nodes ||

@@ -1,10 +1,13 @@
 import type { Failure } from '../../check/changed/failure.ts';
 import { capitalised } from '../../scenario/wording.ts';
 
-/** The start of the sentence of an invariant that has no `explain`. */
+/** Matches the start of the default sentence for a violated invariant that has no `explain`. */
 const UNEXPLAINED = /^The invariant ".*?"(?= is violated after )/;
 
-/** Names a violated property, and says how. A checker's sentence may begin in lower case, but a name or a key must stay so. */
+/**
+ * Returns text that names a violated property and says how it was violated. A checker's sentence may begin in lower
+ * case. It is capitalised only if it begins with “no” or “one”, because a node's name or a key must stay as it is.
+ */
 export const formatViolation = (title: string, sentence: string): string =>
   UNEXPLAINED.test(sentence)
     ? sentence.replace(UNEXPLAINED, () => `“${title}”`)

@@ -8,21 +8,21 @@ export interface MarkedHarm {
   /** The property's ID and title, as in its verdict. */
   readonly id: string;
   readonly title: string;
-  /** A few plain words: "Two leaders in one term". */
+  /** The violation in a few plain words: "Two leaders in one term". */
   readonly label: string;
   readonly sentence: string;
   readonly atMicros: Micros;
   /** Set if the protocol allows the anomaly, or the run has broken an assumption. */
   readonly isExpected: boolean;
-  /** Set if it is amber instead of red. */
+  /** True if the violation is shown in amber instead of red. */
   readonly isMild: boolean;
-  /** Set for a step in the proof of another property. */
+  /** True if the property is a lemma: a step in the proof of another property. */
   readonly isLemma: boolean;
-  /** False if the label only quotes the title. */
+  /** True if the violation has a label of its own. False if `label` only quotes the property's title. */
   readonly isWorded: boolean;
-  /** The facts that show it, the newest last. Null once the cluster has moved on. */
+  /** The places on the stage that show the violation, the newest last. Null once the cluster has moved on. */
   readonly evidence: readonly EvidencePlace[] | null;
-  /** Set once its label may no longer be true, which can be before the evidence goes. */
+  /** True once the label may no longer be true, which can be before `evidence` becomes null. */
   readonly isOver: boolean;
 }
 
@@ -30,7 +30,10 @@ export interface MarkedHarm {
 export const isFresh = (run: Run, atMicros: Micros): boolean =>
   run.nowMicros <= atMicros + delayOf(run.scenario);
 
-/** Returns whether a run stands at the violation itself. Divergence is a state, and has no instant. */
+/**
+ * Returns whether a run is at the very instant of a violation. A failure to converge is a lasting state, and has no
+ * instant.
+ */
 export const isInstantOf = (run: Run, { atMicros, id }: MarkedHarm): boolean =>
   id !== 'convergence' && run.nowMicros <= atMicros + 1;
 
@@ -38,6 +41,8 @@ export const isInstantOf = (run: Run, { atMicros, id }: MarkedHarm): boolean =>
 export const isStoryAbout = ({ scenario }: Run, id: string): boolean =>
   scenario.expectations?.some(({ holds, verdict }) => verdict === id && !holds) === true;
 
-/** Returns a violation's label. Red alone would suggest a bug, so it says if a broken assumption is the cause. */
+/**
+ * Returns a violation's label, adding “(expected)” if a broken assumption is the cause. Red alone would suggest a bug.
+ */
 export const formatHarm = ({ isExpected, isMild, label }: MarkedHarm): string =>
   isExpected && !isMild ? `${label} (expected)` : label;

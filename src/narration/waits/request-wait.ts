@@ -8,7 +8,10 @@ export const WAIT_KINDS = ['client', 'servers', 'disk', 'queued', 'timer', 'othe
 
 export type WaitKind = (typeof WAIT_KINDS)[number];
 
-/** What happened during a step. `other` is the time before the path joins an event that the request did not cause. */
+/**
+ * What happened during one step of a wait. `other` is the time spent waiting for an event that the request did not
+ * cause.
+ */
 export type WaitActivity =
   | { readonly kind: 'client' | 'servers'; readonly message: MessageId }
   | { readonly kind: 'disk' | 'other' }
@@ -20,7 +23,9 @@ export type WaitActivity =
       readonly asked: readonly NodeId[];
     };
 
-/** One interval of a critical path. A message's `node` is its receiver. */
+/**
+ * One interval of a critical path: the chain of events that led to the reply. For a message, `node` is its receiver.
+ */
 export type WaitStep = WaitActivity & {
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
@@ -30,7 +35,7 @@ export type WaitStep = WaitActivity & {
 /** Where a critical path begins, if not at its own request. */
 export type WaitOrigin = {
   readonly node: NodeId;
-  /** The other request that the path leads to. */
+  /** The other request to which the path leads back, if any. */
   readonly request: Pick<OperationRecord, 'id' | 'client' | 'operation'> | null;
 } & (
   | { readonly kind: 'request' | 'message' | 'disk' | 'start' }
@@ -47,15 +52,18 @@ export interface WaitMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly label: string;
-  /** `counted` is another answer that a quorum counted, or its question. `late` is an answer after the quorum. */
+  /**
+   * The message's part in the wait. `critical` is on the critical path. `counted` is another answer that a quorum
+   * counted, or the message that it answered. `late` is an answer that came after the quorum was complete.
+   */
   readonly role: 'critical' | 'counted' | 'late' | 'other';
   readonly status: 'delivered' | 'lost' | 'in-flight';
   readonly fromMicros: Micros;
-  /** When it arrived or was lost, or the present time. */
+  /** When the message arrived or was lost, or the present time if it is still in flight. */
   readonly toMicros: Micros;
-  /** The fraction of its link that it had travelled by then. */
+  /** The fraction of its link that the message had travelled by `toMicros`. */
   readonly progress: number;
-  /** Whether an action has delayed it. */
+  /** True if an action has delayed the message. */
   readonly isDelayed: boolean;
 }
 
@@ -64,16 +72,16 @@ export interface WaitQuorum {
   readonly node: NodeId;
   readonly atMicros: Micros;
   readonly members: readonly NodeId[];
-  /** A joint configuration has two. */
+  /** The number of servers in the quorum, and the total. A joint configuration has two such counts. */
   readonly counts: readonly { readonly have: number; readonly total: number }[];
 }
 
-/** A time in which a node did not run. It may have begun before the request. */
+/** An interval in which a node was down or paused. It may have begun before the request. */
 export interface WaitOutage {
   readonly node: NodeId;
   readonly status: 'down' | 'paused';
   readonly fromMicros: Micros;
-  /** Null if it outlasts the diagram. */
+  /** The end of the outage, or null if it lasts beyond the diagram. */
   readonly toMicros: Micros | null;
 }
 
@@ -83,18 +91,18 @@ export interface WaitElection {
   readonly atMicros: Micros;
   /** The protocol's name for its leader. */
   readonly role: string;
-  /** False if it took over or was appointed. */
+  /** True if the leader was elected by votes. False if it took over or was appointed. */
   readonly hasVotes: boolean;
 }
 
-/** The moment after its reply at which a write first reached a second region. */
+/** The moment, after a write's reply, at which the write first reached a second region. */
 export interface WaitSpread {
   readonly node: NodeId;
   readonly atMicros: Micros;
   readonly region: string;
   /** The region that had the only copies until then. */
   readonly firstRegion: string;
-  /** The message that brought it, which may belong to no request. */
+  /** The message that brought the write there. It may belong to no request. */
   readonly message: WaitMessage | null;
 }
 
@@ -103,7 +111,10 @@ export interface RequestWait {
   readonly request: OperationRecord;
   readonly status: 'answered' | 'gave-up' | 'waiting' | 'crashed';
   readonly micros: Micros;
-  /** The critical path, without gaps from the request to its end. An open request has none. */
+  /**
+   * The critical path, covering the time from the request to its end without gaps. It is empty for an unanswered
+   * request.
+   */
   readonly steps: readonly WaitStep[];
   /** The steps' total time by kind. */
   readonly parts: readonly { readonly kind: WaitKind; readonly micros: Micros }[];
@@ -114,7 +125,7 @@ export interface RequestWait {
   readonly quorums: readonly WaitQuorum[];
   readonly outages: readonly WaitOutage[];
   readonly elections: readonly WaitElection[];
-  /** The servers that a placed client did not ask, which saved it a timeout. */
+  /** The servers that a client in a cluster with regions skipped, which saved it a timeout. */
   readonly skips: readonly Skip[];
   readonly spread: WaitSpread | null;
   /** The client, and then the other nodes in the order in which they took part. */

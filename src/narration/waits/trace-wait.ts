@@ -66,14 +66,17 @@ const trace = (run: Run, request: OperationRecord): Traced => {
   return { wait, finalEventCount, revision: run.records.revision };
 };
 
-/** A wait, which stays the same from `finalEventCount` on. */
+/** A cached wait. It no longer changes once the run has `finalEventCount` events. */
 interface Traced {
   readonly wait: RequestWait;
   readonly finalEventCount: number;
   readonly revision: number;
 }
 
-/** Views ask again after every event, and a long run would have to replay the request each time. */
+/**
+ * Caches each request's wait. Views ask for it after every event, and a long run would otherwise have to replay the
+ * request each time.
+ */
 const cache = new WeakMap<OperationRecord, Traced>();
 
 /** Returns what a request's client waited for, as of the run's position. Null if the request has not been sent by then. */

@@ -10,7 +10,10 @@ import { advanceToEnding } from './baseline.ts';
 import { presentStateOf } from './plots/judge.ts';
 import type { StepRequest } from './table.ts';
 
-/** Returns the last stop of the first of some phases that occurs. A `fault` is the first of its kind. */
+/**
+ * Finds the first phase in `steps` that occurs, and returns its last stop (captioned moment). For the name `fault`, it
+ * returns the first fault instead.
+ */
 const findNamed = (stops: readonly Stop[], steps: readonly string[]): Stop | undefined =>
   steps.flatMap(
     (id) =>
@@ -18,7 +21,10 @@ const findNamed = (stops: readonly Stop[], steps: readonly string[]): Stop | und
       [],
   )[0];
 
-/** Returns the violation, the first decision by a quorum, the last phase, or the fault. A read is explained by the ending. */
+/**
+ * Chooses the deciding step when the protocol names none: the violation, the first decision by a quorum, the last
+ * phase, or the fault. A run with a read gets only a violation, since its final caption explains the read.
+ */
 const findUnnamed = (run: Run, stops: readonly Stop[]): Stop | undefined => {
   const violation = stops.find(({ kind }) => kind === 'violated');
   if (violation || run.operations.some(({ operation }) => isRead(operation.kind))) return violation;
@@ -29,7 +35,10 @@ const findUnnamed = (run: Run, stops: readonly Stop[]): Stop | undefined => {
   );
 };
 
-/** An election decides a write's fate only through the servers that hold it then. */
+/**
+ * For an election, returns a sentence that says which servers have the write at that moment. The election affects the
+ * write only through those servers.
+ */
 const describeHolders = (run: Run, phases: Phases<never>, { atMicros, kind }: Stop): string => {
   if (kind !== 'elected') return '';
   run.seekTo(atMicros);
@@ -38,7 +47,10 @@ const describeHolders = (run: Run, phases: Phases<never>, { atMicros, kind }: St
   return ` At that moment, ${holders.length === 0 ? 'no running server has' : formatServers(holders, 'has', 'have')} the write.`;
 };
 
-/** Returns the caption of the step that decided a run, preferably one after the fault. Null if only the ending tells it. */
+/**
+ * Returns the caption of the step that decided a run, preferably one after the fault. Returns null if only the final
+ * caption explains the result.
+ */
 export const findDecidingStep = async (
   protocol: Protocol,
   { steps, trial }: StepRequest,

@@ -1,4 +1,4 @@
-/** Lays out the failures of a placed store as a table of cases. */
+/** Builds the What if table that shows how a store with regions copes with each failure. */
 
 import { formatAlternatives } from '../../kit/presentation/words.ts';
 import { systemNotesOf } from '../../scenario/real-system-notes.ts';
@@ -26,7 +26,10 @@ import { trialOfFailure } from './failure-trial.ts';
 import { FAILURES_SCENE, formatQuestion } from './question.ts';
 import { type CaseResult, type CaseTable, formatSummary, type TableRequest } from './table.ts';
 
-/** Failures with the same results. Once it has been run, each client has a result and perhaps a caveat. */
+/**
+ * A row that stands for one or more failures with the same results. Once the row has been run, each client has a result
+ * and perhaps a caveat.
+ */
 interface FoldedRow {
   readonly names: readonly string[];
   readonly kind: Failure['kind'] | 'either';
@@ -41,7 +44,10 @@ const KINDS = {
   either: 'destroyed or cut off',
 } as const;
 
-/** Returns the colour that a harm has in the run that its cell opens. */
+/**
+ * Returns the style of a harm, such as a lost write. It is judged in the run that the cell opens, so that the two
+ * agree.
+ */
 const lookOfHarm = (
   protocol: Protocol,
   kind: FailureHarm,
@@ -83,7 +89,10 @@ const resultsOf = (
     ];
   });
 
-/** Joins each row to the first earlier one that has the same results and passes a test. Earlier rows keep their places. */
+/**
+ * Merges each row into the first earlier row that has the same results and passes `mayJoin`. Earlier rows keep their
+ * positions.
+ */
 const fold = (
   rows: readonly FoldedRow[],
   mayJoin: (one: FoldedRow, other: FoldedRow) => boolean,
@@ -112,14 +121,20 @@ const fold = (
   return folded;
 };
 
-/** Folds the two failures of one region or server, and then the like failures of several. */
+/**
+ * Merges rows with the same results: first the two failures of one region or server, and then the failures of the same
+ * kind in different ones.
+ */
 const foldRows = (rows: readonly FoldedRow[]): readonly FoldedRow[] =>
   fold(
     fold(rows, (one, other) => one.names[0] === other.names[0]),
     (one, other) => one.kind === other.kind,
   );
 
-/** Runs every failure of a placed store, and reports the table before each row. Throws a ScenarioError if the setup cannot run. */
+/**
+ * Runs every failure of a store with regions, and calls `report` with the partial table before each row.
+ * @throws ScenarioError if the setup cannot run
+ */
 export const fillFailureTable = async (
   protocol: Protocol,
   request: TableRequest,
@@ -128,7 +143,8 @@ export const fillFailureTable = async (
 ): Promise<CaseTable> => {
   const { isOutline, question, setup } = request;
   const listed = listFailures(setup, scope);
-  // A place's failures are neighbours, so that folding them moves no cell that a link has revealed.
+  // Put the failures of one region or server next to each other, so that merging them does not move a cell that a
+  // shared link has revealed by index.
   const failures = [...new Set(listed.map(({ name }) => name))].flatMap((name) =>
     listed.filter((each) => each.name === name),
   );
@@ -161,7 +177,7 @@ export const fillFailureTable = async (
         span: 1,
         reaches: [],
         reason: null,
-        // A row's runs serve all its cells.
+        // All of a row's cells come from the same runs, so count them only in the first.
         runCount: index === 0 ? runCount : 0,
         results: results[index] ?? [],
       }));

@@ -3,7 +3,7 @@ import { encodeLink } from '../../scenario/links/encode-link.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { type CaseTable, scenarioOf, type Trial } from './table.ts';
 
-/** Returns the hash that opens a run at its fault, or null if the run does not fit in a link. */
+/** Returns the URL hash that opens a What if run at its fault, or null if the run does not fit in a link. */
 export const linkToTrial = (
   protocol: Protocol,
   table: Pick<CaseTable, 'question' | 'title'>,

@@ -12,7 +12,7 @@ export interface RowName {
   readonly label: string;
 }
 
-/** Matches whatever follows the verb and object of a note: `applies x=1 from n1`. */
+/** Matches whatever follows the verb and object of a note, such as ` from n1` in `applies x=1 from n1`. */
 const NOTE_TAIL = /(?:[,:;] | \(| (?:and|as|because|for|from|in|of|to|with) ).*/;
 /** Matches a condition that comes before a note's step: `is the tail, so it`. */
 const NOTE_PREMISE = /^(?:is|has|already) .*?(?:so it|and) /;
@@ -20,7 +20,10 @@ const NOTE_PREMISE = /^(?:is|has|already) .*?(?:so it|and) /;
 const previousMicros = ({ fromMicros, stops }: Baseline, stop: Stop): number =>
   stops[stops.indexOf(stop) - 1]?.atMicros ?? fromMicros;
 
-/** Returns the messages that a server has sent since the previous stop and that are in flight. The run must stand at the stop. */
+/**
+ * Returns the messages in flight that a server has sent since the previous stop (step of the request). The baseline's
+ * run must be at `stop`.
+ */
 export const sentAt = (
   baseline: Baseline,
   stop: Stop,
@@ -32,7 +35,10 @@ export const sentAt = (
         ({ sentAtMicros }) => sentAtMicros > previousMicros(baseline, stop),
       );
 
-/** Names a step that is no message from or to `node` by the role that took it: `After a replica applies x=1`. */
+/**
+ * Labels a step in which `node` neither sends nor receives a message, by the role that took the step: `After a replica
+ * applies x=1`.
+ */
 const describeStep = (baseline: Baseline, stop: Stop, node: NodeId): string => {
   const { roles, run, stops } = baseline;
   const actor = stop.node ?? node;
@@ -44,14 +50,14 @@ const describeStep = (baseline: Baseline, stop: Stop, node: NodeId): string => {
   if (message !== '' && subject !== 'it') return `While ${subject} sends ${message}`;
   if (stop.phase === undefined)
     return stop.ending ? 'At the end' : `After step ${stops.indexOf(stop) + 1}`;
-  const [note] = (stop.phase.step.notes as readonly RecordedNote[]).slice(-1); // episodes keep the whole notes
+  const [note] = (stop.phase.step.notes as readonly RecordedNote[]).slice(-1); // The cast above is safe because a phase's stop keeps the whole recorded notes.
   const step = (note?.effect.text ?? '').replace(NOTE_PREMISE, '').replace(NOTE_TAIL, '');
   return step === ''
     ? `After the ${stop.phase.id.replaceAll('-', ' ')} step`
     : `After ${subject} ${step}`;
 };
 
-/** Names what a server is doing at a stop, where the run must stand. */
+/** Returns the row name for what a server is doing at a stop. The baseline's run must be at that stop. */
 export const nameRow = (baseline: Baseline, stop: Stop, node: NodeId): RowName => {
   const { replyMicros, run } = baseline;
   const named = (label: string): RowName => ({ key: label, label });
@@ -69,7 +75,7 @@ export const nameRow = (baseline: Baseline, stop: Stop, node: NodeId): RowName =
   };
 };
 
-/** Tells a label from the equal ones before it: `Sending LOCK, 2nd time`. */
+/** Numbers a label if it has occurred among the `earlier` ones: `Sending LOCK, 2nd time`. */
 export const numberRepeat = (label: string, earlier: readonly string[]): string => {
   const count = earlier.filter((each) => each === label).length + 1;
   return count === 1 ? label : `${label}, ${count}${['nd', 'rd'][count - 2] ?? 'th'} time`;

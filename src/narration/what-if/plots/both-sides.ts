@@ -26,7 +26,10 @@ const judgeSides = (state: FinalState): Judgement => {
   return { ...ending, ...summariseFate(first), detail: `other side: ${other}`, look: undefined };
 };
 
-/** Replicas must converge once they are connected. A merge rule may do that by discarding a write. */
+/**
+ * Adjusts the judgement of reads after a heal, when replicas must converge. Still differing is bad, while a lost update
+ * is expected if all rules are on, since a merge may converge by discarding a write.
+ */
 const judgeHealed = (reads: Judgement, hasAllRules: boolean): Judgement => {
   if (reads.outcome === 'diverged') return { ...reads, label: 'Still diverged', tone: 'bad' };
   return reads.outcome === 'damage' && hasAllRules
@@ -40,7 +43,8 @@ export const planBothSides = (setup: CaseSetup, reads: boolean): readonly Attemp
   const { count = Math.floor(scenario.nodes / 2) } = setup;
   const play = (timing: Timing): Played => {
     const run = openCluster(protocol, scenario);
-    // Without a leader, the second client's server may be the only other one that takes writes.
+    // Put the second client's preferred server on the far side. Without a leader, it may be the only other server that
+    // accepts writes.
     const preferred = reads ? scenario.clients[1]?.prefers : undefined;
     const [near = 'n1', ...others] = leaderFirst(run);
     const order = others.toSorted((a, b) => Number(a === preferred) - Number(b === preferred));
@@ -61,7 +65,7 @@ export const planBothSides = (setup: CaseSetup, reads: boolean): readonly Attemp
     applyTiming(run, timing);
     run.advanceTo(run.nowMicros + APART_MICROS);
     call(run, 'c1', near, writes?.[0] ?? operationFor(run, request, near));
-    // The client does not retry, so only a stable leader owes it a commit.
+    // Stop the adversary here. The client does not retry, so a commit can be expected only from a stable leader.
     if (!reads) adversary?.end(run);
     const far = awaitLeader(run, farSide) ?? farSide.at(-1) ?? near;
     call(run, 'c2', far, writes?.[1] ?? operationFor(run, request, far));

@@ -5,7 +5,10 @@ import { type Attempt, awaitLeader, type CaseSetup, leaderFirst } from './attemp
 import { judgeEnding } from './judge.ts';
 import { applyTiming } from './timing.ts';
 
-/** Plans a request after `count` crashes, with the leader among them and without. */
+/**
+ * Plans two runs with a request after `count` crashes: one in which the leader is among the crashed servers, and one in
+ * which it is not.
+ */
 export const planCrashes = ({
   adversary,
   count = 1,
@@ -24,7 +27,8 @@ export const planCrashes = ({
       for (const node of crashed) run.intervene({ kind: 'kill', node });
       adversary?.begin(run);
       applyTiming(run, timing);
-      // A client gives up if it finds no leader, so there the losses stop before its request.
+      // In a protocol with a leader, stop the adversary's losses before the request, because a client gives up if it
+      // finds no leader.
       if (protocol.needsLeader !== false) adversary?.end(run);
       awaitLeader(run, servers);
       sendRequest(run, request, 'c1', crashed);
@@ -32,7 +36,7 @@ export const planCrashes = ({
       const state = finalStateOf(run, phases);
       const played = { ...judgeEnding(state, crashed), faultAtMicros, scenario: run.scenario };
       if (played.outcome === 'damage') return played;
-      // Deciding a rival value serves a proposal too, even if its client has stopped waiting.
+      // A proposal also counts as served if a rival value is decided, even if its client has stopped waiting.
       const isAvailable = state.fates.some(
         ({ result }) => result.reply === 'ok' || hasTakenEffect(result) || result.value !== null,
       );

@@ -34,20 +34,26 @@ import {
   waitScaleOf,
 } from './timing.ts';
 
-/** A cell of a fault's table. In a race, a second request comes during the fault, and a read at the end. */
+/**
+ * The input for one cell of a fault's table. If `isRace` is true, a second request comes during the fault, and a read
+ * at the end.
+ */
 interface FaultCase extends CaseSetup, Pick<Question, 'fault' | 'sequel'> {
   readonly isRace: boolean;
-  /** Set if the table's columns say whom the last messages have reached. */
+  /** True if the table's columns say which servers the faulty server's last messages have reached. */
   readonly hasReaches: boolean;
 }
 
-/** The number of plans that are also run with the holders slowed. */
+/** The number of plans that are also run with slow links from the servers that have the write. */
 const MAX_SLOWED = 3;
 
-/** A message that is delayed for this long waits until the plot delivers it. */
+/** The delay that holds a message back until the case delivers it explicitly. */
 const WITHHELD_MICROS = seconds(10);
 
-/** Whether the fault itself decides what becomes of the messages that a server is sending. */
+/**
+ * Whether to leave the faulty server's outgoing messages in flight, so that the fault itself decides what becomes of
+ * them.
+ */
 const leavesInFlight = ({ fault, hasReaches }: FaultCase, plan: FaultPlan): boolean =>
   fault === 'isolate' || fault === 'heal'
     ? plan.reached?.length === 0
@@ -64,7 +70,10 @@ const startFault = (setup: FaultCase, plan: FaultPlan, timing: Timing) => {
   return { absent, run };
 };
 
-/** Runs a case in which each action waits for the ending of the one before. Only a rival does not wait. With `isLate`, the last messages arrive only when the fault ends. */
+/**
+ * Runs a case in which each action waits until the previous one has had its result. Only a rival request does not wait.
+ * If `isLate` is true, the faulty server's last messages arrive only when the fault ends.
+ */
 const playInTurn = (setup: FaultCase, plan: FaultPlan, timing: Timing, isLate = false): Played => {
   const { fault, heals, isRace, phases, protocol, request, sequel } = setup;
   const { node, reached, refusers, scenario } = plan;
@@ -134,7 +143,10 @@ const playEarlyRead = (
   };
 };
 
-/** Runs a case in which a new leader gets a request at once, which can take the place of one that it hears of too late. */
+/**
+ * Runs a case in which a new leader gets a second request at once. That request can displace the first one, if the
+ * leader hears of the first too late.
+ */
 const playOvertaken = (setup: FaultCase, plan: FaultPlan, timing: Timing): Played => {
   const { absent, run } = startFault(setup, plan, timing);
   awaitLeader(run, plan.peers, milliseconds(10));
@@ -162,7 +174,10 @@ const sidesOf = ({ peers, reached, receivers }: FaultPlan) => {
   return { holding, lacking: peers.filter((id) => !holding.includes(id)) };
 };
 
-/** Reads at a server that lacks the write, one that holds it, the faulty one and one that takes no part. */
+/**
+ * Plans runs with a read straight after the reply: at a server that lacks the write, one that has it, the faulty
+ * server, and one that takes no part.
+ */
 const planEarlyReads = (
   setup: FaultCase,
   plan: FaultPlan,
@@ -185,7 +200,10 @@ const planEarlyReads = (
   return [lacking.at(-1), holding[0], node, bystander].flatMap(readAt);
 };
 
-/** Plans a cell's runs: each plan as it is, then with the servers slowed that hold the write, then those that lack it. */
+/**
+ * Plans a cell's runs: each plan unchanged, then with the servers that have the write slowed, and then with those that
+ * lack it slowed.
+ */
 export const planFault = (setup: FaultCase, plans: readonly FaultPlan[]): readonly Attempt[] => {
   const [first] = plans;
   if (first === undefined) return [];

@@ -32,7 +32,10 @@ const endsWell = (state: FinalState): boolean =>
       'value' in operation && result.value === operation.value,
   );
 
-/** Plans a request among `count` liars with each behaviour, with the sender among them and without. */
+/**
+ * Plans runs of a request with `count` Byzantine servers: for each behaviour, one run in which the sender is Byzantine,
+ * and one in which it is not.
+ */
 export const planLiars = (
   { adversary, count = 1, phases, protocol, request, scenario }: CaseSetup,
   { behaviours, isService, needsTwoCorrect }: Extract<Plot, { kind: 'liars' }>,

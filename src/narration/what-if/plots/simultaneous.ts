@@ -10,7 +10,10 @@ import { applyTiming, slowLinks, slowServers, type Timing } from './timing.ts';
 const isMulticast = ({ run }: Baseline): boolean =>
   [...run.records].some(({ kind, sent }) => kind === 'operation' && sent.length > 1);
 
-/** Plans two requests that leave at the same instant: as a close race, and with either client slow. Multicast requests reach the halves of the cluster in opposite orders. */
+/**
+ * Plans runs with two requests that are sent at the same instant: as a close race, and with either client slowed. If
+ * requests are multicast, they reach the two halves of the cluster in opposite orders.
+ */
 export const planSimultaneous = (
   { adversary, collisionNote, phases, protocol, request, scenario }: CaseSetup,
   baselines: readonly Baseline[],

@@ -9,18 +9,20 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { parametersOf } from '../../../sim/world/nodes.ts';
 import { timeoutScaleOf } from '../../setup/timeouts.ts';
 
-/** The links that are slower than usual. Without `to`, all links from a server are. */
+/** The links to slow down in a run. An entry without `to` slows all links from its node. */
 export type Timing = readonly {
   readonly from: NodeId;
   readonly to?: NodeId;
-  /** The delay in free play's own network. It grows with the distances of a placement. */
+  /** The extra delay, for the default network of free play. It is scaled up for the distances between regions. */
   readonly byMicros: Micros;
 }[];
 
-/** Long enough to lose any race against a usual message, but shorter than the usual timeouts. */
+/**
+ * The usual extra delay: long enough to lose any race against a normal message, but shorter than the usual timeouts.
+ */
 export const SLOW_MICROS: Micros = milliseconds(66);
 
-/** Actions this far apart have separate stops. */
+/** The gap between actions that gives each its own caption. */
 export const APART_MICROS: Micros = 10;
 
 /** Slows everything that some servers send. */
@@ -42,7 +44,10 @@ export const waitScaleOf = ({ protocol, scenario }: Run): number =>
     isPlaced(scenario) ? Math.ceil(clientSlownessOf(protocol, scenario)) : 1,
   );
 
-/** Scales a delay like the servers' timeouts. It must also outlast a reply and a read from the furthest client. */
+/**
+ * Scales a delay for a cluster with regions, by the same factor as the servers' timeouts. The result must also be
+ * longer than a reply to the furthest client plus that client's read.
+ */
 const scaleDelay = ({ protocol, scenario }: Run, micros: Micros): Micros => {
   if (!isPlaced(scenario)) return micros;
   const latencies = (scenario.regions?.latencyMicros ?? []).flat(2);
@@ -52,7 +57,7 @@ const scaleDelay = ({ protocol, scenario }: Run, micros: Micros): Micros => {
   );
 };
 
-/** Slows a run's links, at an instant of their own. */
+/** Slows a run's links, at an instant that no other action shares. */
 export const applyTiming = (run: Run, timing: Timing): void => {
   if (timing.length === 0) return;
   run.advanceTo(run.nowMicros + APART_MICROS);
