@@ -20,13 +20,20 @@ import type { FollowedStep } from './followed-step.ts';
 const narrate = ({ protocol }: Run, record: EventRecord): string =>
   narrateStep(createVariableReader(protocol), record);
 
+/** Returns whether the run can stop right after a step. The servers' first starts all happen before its first position. */
+const isPosition = ({ firstEventCount }: Run, { index }: EventRecord): boolean =>
+  index + 1 >= firstEventCount;
+
 /** Goes to the step before the followed one, even if that is routine or ignored. */
-export const goToStepBefore = ({ record, run, server }: FollowedStep): void =>
+export const goToStepBefore = ({ record, run, server }: FollowedStep): void => {
+  const isStep = isStepOf(server);
+  const matches: StepTest = (each) => isStep(each) && (server !== null || isPosition(run, each));
   goToStep(
     session,
-    (each) => findPreviousStep(each, isStepOf(server), record?.index ?? each.eventCount),
+    (each) => findPreviousStep(each, matches, record?.index ?? each.eventCount),
     (found) => (found ? narrate(run, found) : `${server ?? 'The cluster'} has no earlier step.`),
   );
+};
 
 /** Goes to the step after the followed one. That can lie in the past, because a caption may describe an earlier step. */
 export const goToStepAfter = ({ record, run, server }: FollowedStep): void => {
@@ -74,6 +81,9 @@ export const goToLineRun = (line: number, runsLine: StepTest): void => {
   };
   session.select(null);
   goToStep(session, find, (record) => {
+    // Only a selection can single out one of the first starts.
+    if (record?.node && !isPosition(session.playback.theRun(), record))
+      session.select({ kind: 'node', id: record.node });
     const caption = captionOf(record);
     dismissAtEdit(caption);
     return caption;

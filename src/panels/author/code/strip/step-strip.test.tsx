@@ -126,6 +126,8 @@ it('visits every step with its arrows, in both directions, and the caption tells
   };
   const indexes = steps.map(({ index }) => index).slice(2);
   expect(indexes.slice(1).map(() => visit('Previous step'))).toEqual(indexes.toReversed().slice(1));
+  press('Previous step');
+  expect(aside()).toBe('The cluster has no earlier step.');
   expect(indexes.slice(1).map(() => visit('Next step'))).toEqual(indexes.slice(1));
   press('Next step');
   expect(aside()).toBe('No server takes a step in the next 5 s.');
@@ -152,6 +154,13 @@ it('follows nothing after an edit, and removes a caption that names a line', () 
   expect(strip().textContent).toMatch(/^The stage still runs the code from before your edit/);
   rerender(<Strip />);
   expect(strip().textContent).toContain('Received Ask');
+});
+
+it('shows the one server that ran a line at the very start', () => {
+  open(20_000);
+  perform(() => goToLineRun(5, ({ kind, node }) => kind === 'start' && node === 'n1'));
+  expect(aside()).toMatch(/n1 ran it last, at 0\.000\ss\.$/);
+  expect(strip().textContent).toContain('n1 Event start');
 });
 
 it('names an unhandled message in the strip, or in a notice if the code is closed', () => {
