@@ -1,4 +1,7 @@
-/** An edited run: find the steps that its captions tell and, after a correction, repeat its later actions and update them. */
+/**
+ * The entry point for editing a recorded run: finding the steps that its captions describe and, after a correction,
+ * repeating its later actions and updating the captions.
+ */
 
 export { divideAtAction, divideAtEdit, repeatLaterInSteps } from './replay/repeat-later.ts';
 export { mergeCaptions } from './retelling/merge.ts';

@@ -1,3 +1,3 @@
-/** The search for a twin, which only the worker loads. */
+/** The entry point for the search for an indistinguishable run. Only the worker loads it. */
 
 export { findTwin } from './local/find-twin.ts';

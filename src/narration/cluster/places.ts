@@ -1,12 +1,12 @@
 import type { Copy, HeldLog, Holdings, Place } from '../../sim/protocol/copies.ts';
 
-/** Names a place: `index 3`, `key x`. Equal places have equal names. */
+/** Names a place where a server can store a value: `index 3`, `key x`. Equal places have equal names. */
 export const placeName = (place: Place): string => {
   if (place.kind === 'index') return `${place.log ?? ''} index ${place.index}`.trimStart();
   return place.kind === 'key' ? `key ${place.key}` : place.name;
 };
 
-/** Returns a server's log of that name, or its only one. */
+/** Returns a server's log with this name. Without a name, returns its unnamed log. */
 export const logOf = ({ logs }: Holdings, name = ''): HeldLog | undefined =>
   logs?.find((log) => (log.name ?? '') === name);
 
@@ -24,7 +24,10 @@ const byPlace = (holdings: Holdings): ReadonlyMap<string, readonly Copy[]> => {
   return index;
 };
 
-/** Returns a server's copies in a place, or undefined if it has no slot for it. */
+/**
+ * Returns the copies of values that a server stores in a place. Returns an empty list if the place is empty, and
+ * undefined if the server has no such place.
+ */
 export const copiesAt = (holdings: Holdings, place: Place): readonly Copy[] | undefined => {
   const listed = byPlace(holdings).get(placeName(place));
   if (listed || place.kind === 'slot') return listed;

@@ -1,7 +1,10 @@
 import { isServerId, type NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 
-/** Returns a server and those that would pass an update of a key on to it, down a chain or a broadcast tree. `canRelay` selects among them. */
+/**
+ * Returns `server` and the servers that would pass an update of `key` on to it, down a chain or a broadcast tree. Only
+ * servers that pass `canRelay` count as relays.
+ */
 export const upstreamOf = (
   { protocol, world }: Run,
   server: NodeId,

@@ -24,7 +24,7 @@ export const stateOnDisk = (
       initialServers: scenario.nodes,
     });
   } catch {
-    // The run reports a user's faulty recovery when the server really restarts.
+    // Ignore an error in a user's recovery code. The run reports it when the server really restarts.
     return null;
   }
 };

@@ -49,7 +49,9 @@ const linksByScenario = new WeakMap<
   { readonly key: string; readonly links: readonly ServerLink[] | null }
 >();
 
-/** Returns `existingLinks`, which takes quadratic time and changes only with the scenario or the servers. */
+/**
+ * A cached version of `existingLinks`, which takes quadratic time and changes only with the scenario or the servers.
+ */
 export const cachedLinks = (
   run: { readonly protocol: Protocol; readonly scenario: Scenario },
   servers: readonly NodeId[],

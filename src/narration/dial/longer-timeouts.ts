@@ -6,8 +6,9 @@ import { hasManualTimeouts, scaleTimeouts, timeoutScaleOf } from '../setup/timeo
 import { delayLimitOf } from './limit.ts';
 
 /**
- * Returns the least multiple of free play's timeouts that is longer than now, and enough for a round trip. There is
- * none if the timeout that matters is fixed or reaches its maximum, or if the run is not ordinary free play.
+ * Returns the smallest multiple of free play's timeouts that is larger than the present one, and long enough for a
+ * round trip of `tripMicros`. Returns undefined if the relevant timeout is fixed or would exceed its maximum, or if the
+ * run is not free play with automatic timeouts.
  */
 export const findSufficientScale = (
   protocol: Protocol,

@@ -1,4 +1,4 @@
-/** The words along a dial. */
+/** The labels along a dial for network loss or delay. */
 
 import { formatDuration } from '../../kit/presentation/words.ts';
 import { uncapitalised } from '../../scenario/wording.ts';
@@ -8,25 +8,25 @@ import { formatLoss } from '../text/degradation.ts';
 import { delayLimitOf } from './limit.ts';
 import { type Dial, strengthOf, strengthsOf } from './strength.ts';
 
-/** Formats a strength: `+150 ms`, `30%`. A brief one has no `+` or `ms`. */
+/** Formats a dial's strength: `+150 ms`, `30%`. With `isBrief`, a delay has no `+` or `ms`. */
 export const formatStrength = (axis: Dial['axis'], strength: number, isBrief = false): string => {
   if (axis === 'loss') return formatLoss(strength);
   if (isBrief && strength < 1_000_000) return `${Math.round(strength / 1_000)}`;
   return strength === 0 ? '+0 ms' : `${isBrief ? '' : '+'}${formatDuration(strength)}`;
 };
 
-/** The place on a dial from which delay can outlast a timeout. */
+/** The marker on a delay dial at the point from which the delay can exceed a timeout. */
 interface Mark {
-  /** The first notch beyond it. */
+  /** The index of the first snap point beyond the marker. */
   readonly notch: number;
-  /** Whether its words stand before it, for lack of room. */
+  /** True if the marker's text is shown before it, because there is no room after it. */
   readonly isBefore: boolean;
   readonly isAssumed: boolean;
   readonly text: string;
   readonly brief: string;
 }
 
-/** Returns a dial's mark, or null if no notch outlasts a timeout. */
+/** Returns a dial's timeout marker, or null if no snap point exceeds a timeout. */
 export const markOf = (run: Run, { axis, ends }: Dial): Mark | null => {
   const limit = delayLimitOf(run.protocol, run.scenario);
   if (!limit || axis === 'loss' || !ends.every(isServerId)) return null;

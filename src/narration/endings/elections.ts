@@ -1,4 +1,7 @@
-/** Says how an election has ended, where the cluster's condition and the requests' fates would leave that out. */
+/**
+ * Adds sentences about how an election has ended, which the sentences about the cluster and its requests would
+ * otherwise leave out.
+ */
 
 import { groupBy } from '../../check/replicas/difference.ts';
 import { formatServers } from '../../kit/presentation/words.ts';
@@ -11,7 +14,10 @@ import type { Claim } from '../model/claim.ts';
 import type { Stop } from '../model/stop.ts';
 import { createClassifier } from '../phases/occurrences.ts';
 
-/** Says why an election that the user has started by firing a timer fails. Returns null if anyone wins one afterwards. */
+/**
+ * Returns a claim that says why an election fails, if the user started it by firing a timer. Returns null if any server
+ * wins an election afterwards.
+ */
 export const describeFailedElection = (
   opening: Stop | undefined,
   phases: Phases<never>,
@@ -34,7 +40,7 @@ export const describeFailedElection = (
       part === 'refusal' && record.kind === 'deliver' && record.message.from === action.node,
   );
   const [title, reason] = (groupBy(refusals, ({ id }) => id)[0]?.[0] ?? start).words;
-  // A changed formula can falsify any reason.
+  // Omit the reason if the user has changed a formula, which could make any reason false.
   const text = isChanged(log.scenario) ? `${title}.` : `${title}: ${reason}.`;
   return { source: 'plain', kind: 'failed-election', isDirect: true, nodes: [action.node], text };
 };
@@ -42,11 +48,14 @@ export const describeFailedElection = (
 interface Episode {
   readonly opening: Stop | undefined;
   readonly forecast: Forecast;
-  /** The fates just before the action. */
+  /** The requests' fates (what had become of each) just before the action. */
   readonly earlier: readonly Claim[];
 }
 
-/** Names a new leader beside the requests' fates, if the user has fired its timeout or it has cost an undecided write a copy. */
+/**
+ * Returns a claim that names a new leader, to go with the requests' results. It does so if the user fired a timeout, or
+ * if the new leader has overwritten a copy of an undecided write.
+ */
 export const describeTakeover = (
   fates: readonly Claim[],
   { earlier, forecast: { fromEvent, log, notes, world }, opening }: Episode,

@@ -9,7 +9,10 @@ import type { RecordedNote } from '../forecast/notes.ts';
 import { formatFacts } from '../text/facts.ts';
 import { factualFate } from './factual-fate.ts';
 
-/** The phase keeps its notes and its ID, by which a replay finds the same moment in the original. */
+/**
+ * Rewords a phase from its notes alone. It keeps its notes and its ID, by which a replay finds the same moment in the
+ * original algorithm.
+ */
 const toFactualPhase = ({
   isResult: _isResult,
   sentence: _sentence,
@@ -58,7 +61,10 @@ const describeLocks = (protocol: Protocol, { running, world }: ClusterView): Con
     : { kind: 'locked', label: 'Blocked', harm: 'blocked', overridesFate: true, nodes, text };
 };
 
-/** Returns the phases by which a run is told. Those of a changed algorithm say only what the servers do and hold. */
+/**
+ * Returns the phases with which to narrate a run. For a changed algorithm, their captions say only what the servers do
+ * and store, since the protocol's explanations may no longer be true.
+ */
 export const phasesFor = (
   { protocol, scenario }: Pick<Run, 'protocol' | 'scenario'>,
   phases: Phases<never>,

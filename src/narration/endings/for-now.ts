@@ -1,4 +1,7 @@
-/** On a lossy or slow network the next attempt may succeed, so some conditions are claimed only “for now”. */
+/**
+ * Qualifies some statements about the cluster with “for now”, because on a lossy or slow network the next attempt may
+ * succeed.
+ */
 
 import { uncapitalised } from '../../scenario/wording.ts';
 import type { ClusterView } from '../../sim/protocol/phases.ts';
@@ -7,7 +10,10 @@ import type { Forecast } from '../forecast/forecast.ts';
 import type { Claim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 
-/** Marks a condition as one that may expire. A name such as G3 or NACK keeps its capital. */
+/**
+ * Prefixes a condition's sentence with “For now”. A sentence that begins with a name such as G3 or NACK keeps its
+ * capital.
+ */
 export const qualify = (condition: Claim): Claim => {
   const { text } = condition;
   return {
@@ -18,8 +24,9 @@ export const qualify = (condition: Claim): Claim => {
 };
 
 /**
- * Whether luck alone could end a block that lasts until the forecast's end. The servers must still be trying, and no
- * other fault may explain it, unless they lack only a leader. With two of three Raft servers down, it is permanent.
+ * Whether luck alone could unblock a cluster that is still blocked at the end of the lookahead. The servers must still
+ * be trying, and no other fault may explain the block, unless all that they lack is a leader. With two of three Raft
+ * servers down, for example, the block is permanent.
  */
 export const mayUnblock = (
   condition: Claim,

@@ -1,11 +1,14 @@
-/** Undo and a change of branch make another run with the same beginning, whose requests need not be judged again. */
+/**
+ * Lets a new run reuse the judged results of an earlier one. Undo and a change of branch create another run with the
+ * same beginning, whose requests need not be judged again.
+ */
 import { isSameValue } from '../../sim/data/same-value.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import type { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { FoundChange, KnownChanges } from './change-log.ts';
 
-/** Every change that was found in a scenario before a time. */
+/** Every change of a request's result that was found in a scenario before `beforeMicros`. */
 export interface Inheritance {
   readonly scenario: Scenario;
   readonly changes: readonly FoundChange[];

@@ -1,4 +1,7 @@
-/** Finds the claims of an ending that its action has not changed, so that the caption does not present them as its effect. */
+/**
+ * Finds the claims (statements) of an ending that were already true before its action, so that the caption does not
+ * present them as the action's effect.
+ */
 
 import type { ClusterView, Phases } from '../../sim/protocol/phases.ts';
 import type { Claim } from '../model/claim.ts';
@@ -13,8 +16,9 @@ const hasFault = ({ running, servers, world }: ClusterView<never>): boolean =>
   world.badNetwork?.canHeal === true;
 
 /**
- * Returns the condition before the action that opens some `stops`. A healthy cluster's does not count, since the first fault's
- * ending says why it is tolerated. Nor does one that the steps after a fault or repair may have established again.
+ * Returns the cluster's condition before the action, if it counts as already known. It does not if the cluster was
+ * healthy, since the caption after the first fault should say why that fault is tolerated. Nor does it if steps follow
+ * a fault or repair, since they may have brought the condition about anew.
  */
 export const earlierConditionOf = (
   phases: Phases<never>,
@@ -22,14 +26,18 @@ export const earlierConditionOf = (
   [opening, step]: readonly Stop[],
 ): Claim | null => {
   if (!hasFault(before) || (step && opening?.kind !== 'request')) return null;
-  // Some conditions, such as Casper's, are stated only once there has been progress since the action.
+  // Some conditions, such as Casper's, are reported only once there has been progress since the last action. So try
+  // again, counting from the first action.
   return (
     conditionOf(phases, before) ??
     conditionOf(phases, { ...before, actedAtMicros: before.firstActedAtMicros })
   );
 };
 
-/** A fate is the same if only its holders differ. */
+/**
+ * Returns a key for comparing claims. Two claims about a request get the same key if they differ only in which servers
+ * store it.
+ */
 const identify = (claim: Claim): string => {
   const { request, result, text } = claim;
   return request
@@ -37,7 +45,7 @@ const identify = (claim: Claim): string => {
     : text;
 };
 
-/** Returns the claims that are the same as one of the earlier fates, or as the earlier condition. */
+/** Returns the claims that repeat one of the `fates` or the `condition` from before the action. */
 export const findKnown = (
   claims: readonly Claim[],
   fates: readonly Claim[],
@@ -48,8 +56,9 @@ export const findKnown = (
 };
 
 /**
- * Leaves out a known fate where a returning server is the news, and a known condition beside a refusal, unless it
- * blocks or advises. Any other repetition stays: a split brain that still holds beside a success is the lesson.
+ * Removes `known` claims that would distract: a request's old result when a returning server is the news, and an old
+ * condition next to a refused request, unless that condition reports a block or gives advice. Other repetitions stay,
+ * since a split brain that persists alongside a success is the lesson.
  */
 export const withoutKnown = (
   claims: readonly Claim[],

@@ -1,4 +1,7 @@
-/** A deposed leader's write is lost only if a newer leader prevails, so a prediction says what it depends on. */
+/**
+ * Adds to a predicted loss the condition on which it depends. A deposed leader's write is lost only if a newer leader
+ * prevails.
+ */
 
 import { formatServers } from '../../kit/presentation/words.ts';
 import { formatUserWrite } from '../../protocols/families/stores/fates.ts';
@@ -11,7 +14,7 @@ import type { FateClaim } from '../model/claim.ts';
 import { formatOutlook } from '../model/report.ts';
 import { judge } from '../model/result.ts';
 
-/** Lists the servers of the newest epoch that lack a write. */
+/** Among the servers that lack a write, lists those in the newest epoch (term, view or ballot). */
 const listSuccessors = (
   protocol: Protocol,
   { servers, world }: JudgedCluster,
@@ -24,7 +27,10 @@ const listSuccessors = (
   return lacking.filter(({ epoch }) => epoch === newest);
 };
 
-/** Rewords a loss that lies ahead with its condition. Any other fate is returned as it is. */
+/**
+ * Rewords the fate of a write that will be lost, to include the condition for that loss, such as “if n3 takes over”.
+ * Any other fate is returned unchanged.
+ */
 export const withLossCondition = (
   protocol: Protocol,
   cluster: JudgedCluster,

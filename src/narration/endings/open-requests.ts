@@ -4,8 +4,9 @@ import type { FateClaim } from '../model/claim.ts';
 import { isDropped } from '../model/result.ts';
 
 /**
- * Withholds “discarded” or “lost” from a request whose client still waits. A protocol says that of one attempt, such
- * as a log entry, but the client can send the request again, and it may then commit.
+ * If a request's client is still waiting, replaces a result of “discarded” or “lost” with “Needs a retry”. The
+ * protocol's word applies to one attempt, such as a log entry, but the client can send the request again, and it may
+ * then commit.
  */
 export const keepOpen = (fate: FateClaim): FateClaim => {
   const { cause, request, result } = fate;

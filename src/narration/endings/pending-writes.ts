@@ -1,4 +1,7 @@
-/** A protocol reads a request's fate from its servers' memory. Behind a slow disk, that is ahead of what they store. */
+/**
+ * Corrects a request's fate (what has become of it) for slow disks. A protocol reads the fate from its servers' memory,
+ * which is then ahead of what they have stored.
+ */
 
 import { formatServers } from '../../kit/presentation/words.ts';
 import { formatUserWrite } from '../../protocols/families/stores/fates.ts';
@@ -38,7 +41,10 @@ const withoutHolders = (result: RequestResult, ids: readonly NodeId[]): RequestR
 const describeWriters = (writers: readonly NodeId[]): string =>
   `${formatServers(writers, 'is', 'are')} still writing it to disk`;
 
-/** Words an unanswered request that the protocol would take for discarded without the copies in memory. */
+/**
+ * Returns the fate “Being written” for an unanswered request. Judged from the disks alone, without the copies in
+ * memory, the protocol would call it discarded.
+ */
 const toBeingWritten = (fate: FateClaim, writers: readonly NodeId[]): FateClaim => {
   const { request, result, writes } = fate;
   const label = 'Being written';
@@ -60,9 +66,9 @@ const toBeingWritten = (fate: FateClaim, writers: readonly NodeId[]): FateClaim 
 };
 
 /**
- * Corrects a fate so that only disks count as holders, and only what they have as done. A dropped request keeps its
- * holders, which serve it from memory until they learn that.
- *
+ * Corrects a fate so that a server counts as a holder only once the write is on its disk, and the write counts as done
+ * only if the disks show that. A lost or discarded request keeps its holders, which serve it from memory until they
+ * learn of the loss.
  * @param stored the same request's fate in `viewOfDisks`
  */
 export const withoutPendingWrites = (fate: FateClaim, stored: FateClaim): FateClaim => {
@@ -71,7 +77,7 @@ export const withoutPendingWrites = (fate: FateClaim, stored: FateClaim): FateCl
   const writers = holdersOf(fate).filter((id) => !holdersOf(stored).includes(id));
   const isUnanswered = request.outcome === 'open' || request.outcome === 'unknown';
   const isSame = stored.result.effect === result.effect;
-  // An acknowledgement is final, whatever a lagging disk says.
+  // Only an unanswered request can be undecided. An acknowledgement is final, whatever a lagging disk says.
   const isUndecided = !isSame && isUnanswered && stored.result.effect === 'pending';
   if (writers.length === 0) return isUndecided ? { ...stored, isFromDisks: true } : fate;
   if ((isSame || isUndecided) && holdersOf(stored).length > 0)

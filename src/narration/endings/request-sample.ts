@@ -1,28 +1,34 @@
-/** A fault can change the result of any earlier request, but it does the same to those that have had the same fate. */
+/**
+ * Avoids judging every request of a long run after each fault. A fault can change the result of any earlier request,
+ * but it affects requests with the same result and holders in the same way.
+ */
 import type { OperationRecord } from '../../sim/clients/operation.ts';
 import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { FateClaim } from '../model/claim.ts';
 import { hasTakenEffect, judge } from '../model/result.ts';
 import { assignedKey } from './overwrites.ts';
 
-/** This many requests are judged again at the moment shown, which keeps their holders and sentences up to date. A run with no more needs no sample. */
+/**
+ * This many of the latest requests are judged again at the moment shown, which keeps their holders and sentences up to
+ * date. A run with no more requests than this needs no sample.
+ */
 export const MAX_RECENT = 50;
 /** This many of the latest requests are in every sample. */
 const LATEST_COUNT = 10;
 
-/** What was last found of a request. */
+/** The result of the last judgement of a request. */
 interface Finding {
-  /** Equal for requests of one group. */
+  /** A key that is equal for requests with the same result and holders. */
   readonly group: string;
   readonly status: string;
-  /** Whether it is a write whose value no other has replaced. */
+  /** True for a write whose value no other write has replaced. */
   readonly isCurrent: boolean;
 }
 
 const toFinding = ({ kind, request, result, source }: FateClaim): Finding => {
   const { holders, isIncomplete, missing, reply } = result;
   const { harm, status } = judge(result);
-  // A crash alone moves no request to another group.
+  // Merge the running and crashed holders, so that a crash alone does not move a request to another group.
   const servers = holders && [...holders.running, ...holders.crashed].sort();
   const state = `${reply} ${status} ${harm} ${isIncomplete}`;
   return {
@@ -33,8 +39,8 @@ const toFinding = ({ kind, request, result, source }: FateClaim): Finding => {
 };
 
 /**
- * Judges a long run's requests by a sample: the latest, and the oldest and newest of each group with the same result
- * and holders. If either has a new status, or the two no longer agree, their whole group is judged.
+ * Judges a long run's requests by a sample: the latest requests, and the oldest and newest of each group with the same
+ * result and holders. If either of those two has a new status, or they no longer agree, their whole group is judged.
  */
 export class RequestSample {
   readonly #findings = new Map<OperationId, Finding>();
@@ -44,12 +50,15 @@ export class RequestSample {
     this.#findings.delete(id);
   }
 
-  /** Makes the next sample complete. */
+  /** Puts every request into the next sample. */
   includeAll(): void {
     this.#findings.clear();
   }
 
-  /** Returns the fates of the requests that may have changed, in their order. `judgeTogether` finds overwrites among those that it is given. */
+  /**
+   * Returns the fates of the requests that may have changed, in order.
+   * @param judgeTogether judges some requests. It detects overwrites only among the requests that it is given
+   */
   judge(
     requests: readonly OperationRecord[],
     judgeTogether: (requests: readonly OperationRecord[]) => readonly FateClaim[],
@@ -83,7 +92,10 @@ export class RequestSample {
     return fates;
   }
 
-  /** Takes what holds for both ends of a group as true of all its requests. Returns them if they must be judged instead. */
+  /**
+   * If the oldest and newest request of a group still agree and keep their status, applies their finding to the whole
+   * group. Otherwise returns the group's requests, which must all be judged.
+   */
   #extend(
     group: readonly OperationRecord[],
     found: ReadonlyMap<OperationId, Finding>,
@@ -95,7 +107,10 @@ export class RequestSample {
     return [];
   }
 
-  /** Adds the current write of each key that the chosen requests assign, since it overwrites them or they it. */
+  /**
+   * Adds the current write of each key that the chosen requests assign, since it may overwrite them or be overwritten
+   * by them.
+   */
   #withCurrentWrites(
     requests: readonly OperationRecord[],
     chosen: ReadonlySet<OperationRecord>,

@@ -14,7 +14,10 @@ interface Cached {
 
 const cache = new WeakMap<Run, Cached>();
 
-/** Returns everything that can unsettle a request: an action, another request or its reply, and a change to a server's data. */
+/**
+ * Returns a cache key that changes whenever a settled request's result may change: at an action, another request or its
+ * reply, or a change to a server's data.
+ */
 const basisOf = (
   { eventCount, interventions, protocol, world }: Run,
   cluster: ClusterView,
@@ -27,7 +30,10 @@ const basisOf = (
   ]),
 ];
 
-/** Returns the fates of settled requests that still hold at the moment shown, for `fatesOf` to use and extend. */
+/**
+ * Returns the cache of settled requests' fates (results) for `fatesOf` to use and extend. It is emptied if the fates
+ * may no longer be true at the moment shown.
+ */
 export const settledFatesOf = (run: Run, cluster: ClusterView): Map<OperationId, FateClaim> => {
   const { eventCount, records } = run;
   const last = cache.get(run);

@@ -3,7 +3,10 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Claim } from '../model/claim.ts';
 import { needsScaling } from '../setup/timeouts.ts';
 
-/** Names a timeout that is too short for a run's setup. It advises scaling only if no fault could be to blame instead. */
+/**
+ * Returns a claim that names a timeout which is too short for a run's setup, if there is one. It advises scaling the
+ * timeouts only if no fault could be to blame instead.
+ */
 export const describeShortTimeout = (
   { protocol, scenario }: Run,
   hasFault: boolean,

@@ -4,17 +4,20 @@ import type { Stop } from '../model/stop.ts';
 import { omittedFrom } from './headline.ts';
 import { fatesAt } from './rows.ts';
 
-/** What a screen reader is told after a headline. */
+/** What a screen reader reads out after a shortened caption. */
 export interface SpokenRest {
   readonly sentences: readonly string[];
-  /** The requests whose rows follow those sentences. */
+  /** The requests whose rows are read out after `sentences`. */
   readonly fates: readonly FateClaim[];
 }
 
 const isAboutWrite = ({ request }: Claim): boolean =>
   request !== undefined && !isRead(request.operation.kind);
 
-/** Returns what a stop's headline leaves out, with each request's result once. A recap has told every write. */
+/**
+ * Returns what a stop's shortened caption leaves out, giving each request's result only once. If the caption is a recap
+ * after a heal, it already covers every write.
+ */
 export const spokenRestOf = (stop: Stop): SpokenRest => {
   const { claims = [], recap } = stop.ending ?? {};
   const recapped = recap ? [stop.lastStep ?? [], claims.filter(isAboutWrite)].flat() : [];

@@ -7,20 +7,26 @@ import type { Forecast } from '../forecast/forecast.ts';
 import type { Episode } from '../model/stop.ts';
 import type { TransitionFinder } from '../phases/transitions.ts';
 
-/** What an episode needs to know about the actions that lead to it. */
+/** What an episode (the stops that follow one action) needs to know about the actions that led to it. */
 export interface EpisodeContext extends Pick<Episode, 'firstAction'> {
-  /** The open experiment, and whether the user has done more than it asks. */
+  /**
+   * The progress of the current experiment, if any. `isDisturbed` is true if the user has done more than the experiment
+   * asks.
+   */
   readonly progress: ExperimentProgress | null;
   readonly isDisturbed: boolean;
-  /** The end of the setup of the experiment that the run began with, or 0. */
+  /** The time at which the setup of the run's experiment ends, or 0 if there is no experiment. */
   readonly sceneMicros: Micros;
   /** The actions so far, without those that set up an experiment. */
   readonly ownActions: readonly InterventionRecord[];
-  /** Set for a user's machine that declares no phases. */
+  /** Finds the changes of state to narrate. Set only for a user's machine that declares no phases. */
   readonly findTransitions?: TransitionFinder | undefined;
 }
 
-/** What every step of computing an episode reads. The forecast's world moves on as stops are worded. */
+/**
+ * The lookahead context, which every stage of computing an episode reads. The lookahead's world advances as the stops
+ * are worded.
+ */
 export interface Outlook {
   readonly run: Run;
   readonly phases: Phases<never>;

@@ -34,7 +34,10 @@ const toStep = (notes: readonly RecordedNote[], last: RecordedNote) => ({
   nodes: inNodeOrder([...new Set(notes.map((each) => each.node))]),
 });
 
-/** Words a phase's occurrence as a stop, at the moment of the cluster. Null if the phase has nothing to say. */
+/**
+ * Creates the stop, with its caption, for one occurrence of a phase, at the current moment of `cluster`. Returns null
+ * if the phase has no text for it.
+ */
 export const describeOccurrence = (
   one: Occurrence,
   phases: Phases<never>,

@@ -5,7 +5,10 @@ import { isMootRefusal } from '../phases/election-steps.ts';
 import { createClassifier, type Occurrence } from '../phases/occurrences.ts';
 import { describeOccurrence } from './describe-occurrence.ts';
 
-/** Returns the cluster as a phase's sentence sees it. Held messages cut nobody off, because the user can deliver them. */
+/**
+ * Returns the view of the cluster for a phase's caption in By hand mode. Held messages do not make a server unreachable
+ * there, because the user can deliver them.
+ */
 const viewByHand = (forecast: Forecast): ClusterView<never> => {
   const { world } = forecast;
   const cluster = viewOf(forecast, []);

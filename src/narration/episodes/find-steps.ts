@@ -11,7 +11,7 @@ import type { TransitionFinder } from '../phases/transitions.ts';
 
 import type { EpisodeContext, Outlook } from './context.ts';
 
-/** The phases in a forecast. */
+/** The occurrences of the protocol's phases in a lookahead. */
 export interface Steps {
   readonly occurrences: readonly Occurrence[];
   readonly fold: ElectionFold;
@@ -19,7 +19,7 @@ export interface Steps {
   readonly recurring: ReturnType<typeof findOccurrences>['recurring'];
 }
 
-/** Returns the occurrences of phases from an event on, with repeated elections folded. */
+/** Returns the occurrences of phases from `firstEvent` on. Repeated elections are taken out, to be counted instead. */
 export const findSteps = ({ forecast, phases, run }: Outlook, firstEvent: number): Steps => {
   const {
     events: narrated,
@@ -35,20 +35,22 @@ export const findSteps = ({ forecast, phases, run }: Outlook, firstEvent: number
   return { fold, narrated, occurrences, recurring };
 };
 
-/** What happens in a forecast besides its phases. */
+/** What happens in a lookahead besides the protocol's phases. */
 export interface Incidents {
   readonly retries: readonly Stop[];
   readonly transitions:
     | (ReturnType<TransitionFinder> extends Task<infer Found> ? Found : never)
     | undefined;
   readonly search: ReturnType<typeof beginMishapSearch>;
-  /** The stop of a bad network's first mishap, if it gets one. */
+  /**
+   * The stop for the first message fault on a lossy or slow network. The list is empty if it gets no stop of its own.
+   */
   readonly mishaps: readonly Stop[];
-  /** That mishap, even if it gets no stop. */
+  /** The same first message fault, even if it gets no stop of its own. */
   readonly cause: Stop | null | undefined;
 }
 
-/** Finds the clients' retries, a user's machine's transitions, and what a bad network has done. */
+/** Finds the clients' retries, the changes of state in a user's machine, and the effects of lost or late messages. */
 export function* findIncidents(
   { forecast, run }: Outlook,
   occurrences: readonly Occurrence[],

@@ -14,18 +14,22 @@ import { describeBriefCut } from '../phases/net-actions.ts';
 
 import type { EpisodeContext } from './context.ts';
 
-/** Returns the one stop of the actions from an event on, if there are any. `world` stands just after them. */
+/**
+ * Returns a list with the one stop (captioned moment) for the actions from `firstEvent` on, or an empty list if there
+ * are none. `world` must be just after those actions.
+ */
 export const actionStops = (
   run: Run,
   firstEvent: number,
   log: OutcomeLog,
   world: WorldView,
 ): readonly Stop[] => {
-  // A forecast's log also has the later moment at which a scripted action finds its message.
+  // Filter by time, because a lookahead's log also has the later moment at which a scripted action finds its message.
   const actions = log.outcomes.filter(
     ({ action, atMicros, event }) => action && event >= firstEvent && atMicros <= world.nowMicros,
   );
-  // A comparison's script suits every size, so some of its selectors find no server.
+  // Leave out actions whose selectors found no server. A comparison's script is written for every cluster size, so it
+  // has some.
   const done = actions.filter(
     ({ event }) =>
       run.interventions.find(({ index }) => index === event)?.selected?.isDone !== false,
@@ -33,7 +37,7 @@ export const actionStops = (
   const joined = joinActions(done.length > 0 ? done : actions);
   if (joined === undefined) return [];
   const reach = describeInterruption(run, firstEvent, world);
-  // An action on one message is about that message, and an interrupted broadcast about its other copies.
+  // Emphasise the message that an action targets or, for an interrupted broadcast, its remaining copies.
   const touched = actions.flatMap(({ action }) =>
     action && 'message' in action.intervention ? action.intervention.message : [],
   );
@@ -60,7 +64,10 @@ export const actionStops = (
   ];
 };
 
-/** Returns the stop that opens an episode: an experiment's scene, or the actions. */
+/**
+ * Returns the first stops of an episode: the stop for its actions and, for an experiment, the stop that describes its
+ * starting situation.
+ */
 export const openingOf = (
   run: Run,
   forecast: Forecast,

@@ -18,10 +18,16 @@ import type { Outlook } from './context.ts';
 import { describeOccurrence } from './describe-occurrence.ts';
 import type { Incidents, Steps } from './find-steps.ts';
 
-/** Leaves room for several stops before the next step. */
+/**
+ * The least time between a stop (a moment at which Next pauses) and the next step, which leaves room for several more
+ * stops.
+ */
 const MARGIN_MICROS = 4 * MIN_GAP_MICROS;
 const COMMON_STOPS: readonly CommonStop[] = ['waiting', 'lost', 'diverged', 'discarded'];
-/** Without phases, the comparison of the replicas is all that shows a protocol at work. */
+/**
+ * The kinds of shared stop for a protocol that declares no phases. It gets more, because only the comparison of its
+ * replicas shows it at work.
+ */
 const UNDECLARED_STOPS: readonly string[] = [
   ...COMMON_STOPS,
   'behind',
@@ -30,7 +36,7 @@ const UNDECLARED_STOPS: readonly string[] = [
   'agree',
 ];
 
-/** An occurrence, and the time of its stop. */
+/** An occurrence of a phase, and the time of its stop. */
 interface Scheduled {
   readonly one: Occurrence;
   readonly atMicros: Micros;
@@ -40,7 +46,10 @@ interface Scheduled {
 export const nextActionOf = ({ records }: Forecast) =>
   records.find(({ kind }) => kind === 'intervention');
 
-/** Returns when a step is on disk and its messages are visibly on their way, unless the next step comes first. */
+/**
+ * Returns the time for a step's stop: when the step is on disk and its messages are visibly in flight, or earlier if
+ * the next step comes first.
+ */
 const stopTimeOf = (one: Occurrence, next: Occurrence | undefined, forecast: Forecast): Micros => {
   const { record } = one.last;
   const { atMicros, sent } =
@@ -70,7 +79,8 @@ const scheduleStops = (
     const earliestMicros = planned.at(-1)?.atMicros ?? 0;
     planned.push({ one, atMicros: Math.max(earliestMicros, stopTimeOf(one, next, forecast)) });
   }
-  // A scripted action that waits for a message happens as that is sent, before its phase would have its stop.
+  // A scripted action that waits for a message happens as that message is sent, which is before the phase's usual stop.
+  // Move such a stop ahead of the action.
   const nextAction = nextActionOf(forecast);
   return planned.map(({ atMicros, one }) => ({
     one,
@@ -81,7 +91,10 @@ const scheduleStops = (
   }));
 };
 
-/** A phase's stop waits for its messages to leave, and a later step must not overtake it. */
+/**
+ * Delays a stop until after the stops of the phases before it. A phase's stop waits for its messages to leave, so a
+ * later step could otherwise be shown first.
+ */
 const afterItsCauses = (stop: Stop, scheduled: readonly Scheduled[], forecast: Forecast): Stop => {
   const chain = causesOf(stop.event, forecast);
   const before = scheduled.filter(
@@ -94,7 +107,10 @@ const afterItsCauses = (stop: Stop, scheduled: readonly Scheduled[], forecast: F
   };
 };
 
-/** Returns the stops that shared code finds: a waiting client, lost messages and differences between replicas. */
+/**
+ * Returns the stops that are found in the same way for every protocol: a waiting client, lost messages and differences
+ * between replicas.
+ */
 const commonStopsOf = (
   phases: Phases<never>,
   { log }: Forecast,
@@ -111,7 +127,10 @@ const commonStopsOf = (
   );
 };
 
-/** Where the planned stops begin, and what the caption has yet to say about the actions before them. */
+/**
+ * The event and time after which stops are planned, with the earlier actions whose messages and recovering servers
+ * still need captions.
+ */
 interface PlanStart {
   readonly firstEvent: number;
   readonly afterMicros: Micros;
@@ -119,7 +138,7 @@ interface PlanStart {
   readonly recovery: ReturnType<typeof recoveryOf>;
 }
 
-/** Lists everything that could be a stop, by its time. */
+/** Lists every candidate for a stop, in order of time. */
 export const planStops = (
   { forecast, phases }: Outlook,
   { narrated, occurrences }: Pick<Steps, 'narrated' | 'occurrences'>,
@@ -141,12 +160,13 @@ export const planStops = (
     ...derived.filter(
       (each) => !each.recovery || !arrivals.some(({ event }) => event === each.event),
     ),
-    // These come last, because a claim that another stop pushes from its own instant is dropped.
+    // These come last, so that they sort after other stops with the same time. A stop with a claim is dropped if
+    // another stop pushes it to a later time.
     ...(transitions?.stops ?? []),
   ].sort((a, b) => a.atMicros - b.atMicros);
 };
 
-/** Returns what a stop says, as data. An episode says nothing twice. */
+/** Returns a key for what a stop says, so that no two stops after one action say the same thing. */
 const contentOf = ({
   claim,
   decidingEvent,
@@ -165,13 +185,16 @@ const contentOf = ({
         (decidingEvent || isTransition) && text,
       ]);
 
-/** Whether a planned stop would be false if another had pushed it to a later time. A claim is known to hold only at its own. */
+/**
+ * Whether a planned stop would be false if another stop pushed it to `atMicros`. A stop with a claim is known to be
+ * true only at its own time.
+ */
 const isOutdatedAt = (each: Scheduled | Stop, atMicros: Micros): boolean =>
   'one' in each
     ? atMicros >= (each.one.outdatedAtMicros ?? Number.POSITIVE_INFINITY)
     : 'claim' in each && atMicros > each.atMicros;
 
-/** Moves the forecast's world to a time, but not past a scripted action of that instant. */
+/** Advances the lookahead's world to a time, but not past a scripted action at that time. */
 const advanceTo = (forecast: Forecast, atMicros: Micros): void => {
   const [{ world }, action] = [forecast, nextActionOf(forecast)];
   if (action?.atMicros === atMicros)
@@ -192,7 +215,10 @@ const withStop = (
     : [...stops, stop];
 };
 
-/** Words the planned stops before a time, each with the world at its moment, and returns them after the opening ones. */
+/**
+ * Words the planned stops before `untilMicros`, advancing the world to each stop's moment. Returns them appended to the
+ * `opening` stops.
+ */
 export function* wordStops(
   { forecast, phases }: Outlook,
   opening: readonly Stop[],

@@ -8,8 +8,8 @@ import type { Claim } from '../model/claim.ts';
 import { harmOf } from '../model/harm.ts';
 
 /**
- * Follows a request along all messages. Returns the nodes that its client has heard from by the last event, directly or
- * not, since they could know of the request.
+ * Returns the nodes that a request's client has heard from by the last event, directly or indirectly, after those nodes
+ * could have learned of the request. It follows causality along all messages.
  */
 const listHeardFrom = ({ client }: OperationRecord, records: readonly EventRecord[]) => {
   const heardBy = new Map<NodeId | null, readonly NodeId[]>([[client, [client]]]);
@@ -41,8 +41,8 @@ const listAnswerers = ({ client, id }: OperationRecord, records: readonly EventR
 };
 
 /**
- * Says who acknowledged a write, and which of its holders the client did not wait for. Returns undefined unless the
- * ending is that write's success.
+ * Says which servers acknowledged a write, and which of the servers that store it the client did not wait for. Returns
+ * undefined unless the `claims` report just that write's success.
  */
 export const describeReply = (
   claims: readonly Claim[],
@@ -51,7 +51,7 @@ export const describeReply = (
   const [fate, other] = claims.filter(({ request }) => request);
   if (other || fate?.source !== 'fate' || claims.some(harmOf)) return undefined;
   const { request, result } = fate;
-  // A general's order is also sent as a write, but is not stored data.
+  // In the generals' problems an order is also sent as a write, but it is not stored data.
   if (request?.result?.kind !== 'done' || log.protocol.readsReturn === 'beliefs') return undefined;
   if (!isUpdate(request) && request.operation.kind !== 'transaction') return undefined;
   const { client, completedByEvent, invokedByEvent } = request;

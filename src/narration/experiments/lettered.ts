@@ -4,8 +4,9 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 const letterOf = (digit: string): string => 'ABCDEFGHI'.charAt(Number(digit) - 1);
 
 /**
- * Returns an experiment whose setup sends A and B for 1 and 2, if its protocol asks for letters, or else the same object.
- * The written numbers remain for its address, which must keep its run.
+ * If the protocol asks for letters, returns a copy of an experiment that sends A and B in place of 1 and 2. Otherwise
+ * returns the same object. The experiment as written keeps its numbers, because links that name it must keep giving the
+ * same run.
  */
 export const withLetteredSetup = (
   { freePlay }: Protocol,

@@ -39,7 +39,10 @@ const loadExperiment = async (protocol: Protocol, typed: string): Promise<NamedS
   }
 };
 
-/** Loads the real system or experiment that a link to free play names. Returns null if it names none, or else an error message. */
+/**
+ * Loads the real system or experiment that a link to free play names. Returns null if the link names none, and an error
+ * message if it cannot be loaded.
+ */
 export const loadNamedSetup = async (
   protocol: Protocol,
   link: string,

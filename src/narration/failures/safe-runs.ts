@@ -1,4 +1,7 @@
-/** Runs that show a guarantee being kept. They illustrate a tick, and decide no verdict. */
+/**
+ * Builds runs that show a guarantee being kept. They only illustrate a requirement that is ticked as met, and do not
+ * affect any verdict.
+ */
 
 import { formatList, resultText } from '../../kit/presentation/words.ts';
 import type { OperationRecord } from '../../sim/clients/operation.ts';
@@ -26,7 +29,10 @@ const listHolders = (
   });
 };
 
-/** Returns a run in which the failure follows a saved write at once, and the write survives. Null if it does not. */
+/**
+ * Returns a run in which the failure comes straight after an acknowledged write, and the write survives. Returns null
+ * if it does not survive.
+ */
 export const showKeptWrite = (drill: Drill, { cells, failure }: FailureRow): Witness | null => {
   const [key = 'x'] = drill.keys;
   const writer = failure.clients[0] ?? drill.clients[0] ?? '';
@@ -53,7 +59,10 @@ export const showKeptWrite = (drill: Drill, { cells, failure }: FailureRow): Wit
   return witnessOf(run, [write], claim);
 };
 
-/** Returns a run in which one user replaces a value during the failure, and another does not read the old one. Null if that fails. */
+/**
+ * Returns a run in which one client replaces a value during the failure, and another client then does not read the old
+ * value. Returns null if the run does not go that way.
+ */
 export const showFreshRead = (drill: Drill, { cells, failure }: FailureRow): Witness | null => {
   const { clients, patienceMicros, stepMicros } = drill;
   const [key = 'x'] = drill.keys;
@@ -67,7 +76,7 @@ export const showFreshRead = (drill: Drill, { cells, failure }: FailureRow): Wit
   if (writers.length > 0) fail(drill, run, failure);
   const write = insist(drill, run, writer, () => nextWrite(run, key));
   if (!old || !write) return null;
-  // If nobody can write during the failure, it comes between the write and the read.
+  // If no client can write during the failure, apply the failure between the write and the read instead.
   if (writers.length === 0) fail(drill, run, failure);
   ask(run, reader, { kind: 'get', key }, patienceMicros);
   const read = run.operations.at(-1);

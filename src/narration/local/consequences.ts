@@ -6,10 +6,10 @@ import { descriptionOf } from '../cluster/descriptions.ts';
 import { membersOf } from '../cluster/partitions.ts';
 import type { Trace } from './trace.ts';
 
-/** How much a twin teaches by what else differs in it. */
+/** How instructive an indistinguishable run is, according to what else differs in it. A higher weight is preferred. */
 export const WEIGHTS = { none: 0, leader: 1, decision: 2, success: 3 } as const;
 
-/** Describes a success that a client has been told of only in the twin, if there is one. */
+/** Describes a success that a client has been told of in the indistinguishable run, but not in the real one. */
 const describeSuccess = (real: Run, twin: Run): string | undefined => {
   const listSuccesses = ({ eventCount, operations }: Run) =>
     operationsAfter(operations, eventCount).filter(({ outcome }) => outcome === 'ok');
@@ -23,7 +23,7 @@ const describeSuccess = (real: Run, twin: Run): string | undefined => {
     : undefined;
 };
 
-/** Describes an abort that only the twin has, or a commit in place of the real run's abort. */
+/** Describes an abort that only the indistinguishable run has, or a commit in place of the real run's abort. */
 const describeDecision = (real: Trace, twin: Trace): string | undefined => {
   const surplus = (id: NodeId, wanted: 'committed' | 'aborted'): number => {
     const count = ({ decisions }: Trace): number =>
@@ -38,7 +38,10 @@ const describeDecision = (real: Trace, twin: Trace): string | undefined => {
   return undefined;
 };
 
-/** Describes a leader that only the twin has: a new one, or an old one that carries on beside its successor. */
+/**
+ * Describes a leader that only the indistinguishable run has: a new one, or an old one that carries on beside its
+ * successor.
+ */
 const describeLeader = (real: Run, twin: Run): string | undefined => {
   const descriptionIn = ({ protocol, world }: Run, id: NodeId) =>
     descriptionOf(protocol, world.node(id).state);
@@ -57,7 +60,10 @@ const describeLeader = (real: Run, twin: Run): string | undefined => {
     : `${id} ${isOld ? 'still leads' : 'leads'} ${twin.protocol.epochWord} ${epoch}`;
 };
 
-/** Returns the weightiest thing that has happened only in the twin: `c1 has been told “committed”`. */
+/**
+ * Returns the most instructive thing that has happened only in the indistinguishable run, with its weight: `c1 has been
+ * told “committed”`.
+ */
 export const consequenceOf = (
   real: Trace,
   twin: Trace,

@@ -21,7 +21,10 @@ const differences = (before: unknown, after: unknown) => {
     .filter(({ is, was }) => !isSameValue(was, is));
 };
 
-/** A longer number is a clock reading or a hash, which would say nothing. */
+/**
+ * Formats a value if it is short, and otherwise returns null. A longer number is usually a clock reading or a hash,
+ * which would mean nothing to the reader.
+ */
 const formatShort = (value: unknown): string | null => {
   if (value === null) return 'none';
   const isScalar = typeof value === 'number' || (typeof value === 'string' && value !== '');
@@ -30,7 +33,7 @@ const formatShort = (value: unknown): string | null => {
     : null;
 };
 
-/** Lists the variables in which two states differ, as the inspector names them: `commitIndex`, `matchIndex[n2]`. */
+/** Lists the variables in which two states differ, named as in the server's panel: `commitIndex`, `matchIndex[n2]`. */
 export const listChangedVariables = (before: unknown, after: unknown): readonly ChangedVariable[] =>
   differences(before, after).map(({ is, key, was }) => {
     const [entry, other] = differences(was, is);

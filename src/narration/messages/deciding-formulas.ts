@@ -2,19 +2,23 @@ import { groupBy } from '../../check/replicas/difference.ts';
 import { type DecidingStep, decidingStepsOf } from '../../sim/changes/deciding-step.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 
-/** Whether a formula only spells its result, as `ABORT(T)` does `abort`. */
+/** Whether a formula is only a literal spelling of its result, as `ABORT(T)` is of `abort`. */
 const isLiteral = (formula: string, result: string): boolean =>
   formula.replace(/(?<=\w)\(\w\)$/, '').toLowerCase() === result.toLowerCase();
 
-/** Returns the words that stand for a formula before "is", or null if it only spells its result. */
+/** Returns the subject for a sentence of the form "… is <result>", or null if the formula is only a literal. */
 const nameFormula = (formula: string, withValues: string, result: string): string | null => {
   if (!isLiteral(withValues, result)) return withValues;
   if (isLiteral(formula, result)) return null;
-  // With its value filled in, a lone variable would read `4 is 4`. A condition's name can be a clause.
+  // Use the formula without its values, since a lone variable would read `4 is 4`. A condition is quoted, because its
+  // name can be a whole clause.
   return result === 'true' || result === 'false' ? `“${formula}”` : formula;
 };
 
-/** Gives both results with their values: `2 ≥ 2 is true; the paper’s 2 > 2 is false.` */
+/**
+ * Formats the results of the changed formula and the paper's, with their values filled in: `2 ≥ 2 is true; the paper’s
+ * 2 > 2 is false.`
+ */
 export const formatDecidingStep = (decidingStep: DecidingStep): string => {
   const { formula, original, originalResult, originalWithValues, result, withValues } =
     decidingStep;
@@ -23,7 +27,7 @@ export const formatDecidingStep = (decidingStep: DecidingStep): string => {
   return `${own} is ${result}; the paper’s ${papers} is ${originalResult}.`;
 };
 
-/** Returns each changed formula's first deciding step among some events. */
+/** For each changed formula, returns the first of these events in which it decides differently from the original. */
 export const findFirstDecidingSteps = (
   records: readonly EventRecord[],
 ): readonly { readonly decidingStep: DecidingStep; readonly record: EventRecord }[] =>

@@ -5,19 +5,22 @@ import { isSlowWrite } from '../../sim/protocol/slow-disks.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Forecast } from '../forecast/forecast.ts';
 
-/** A slow disk write that keeps messages from running nodes. */
+/** A slow disk write that delays messages to running nodes. */
 export interface SlowWrite {
   readonly node: NodeId;
   readonly startMicros: Micros;
   readonly dueMicros: Micros;
   readonly recipients: readonly NodeId[];
-  /** The requests that began it, or whose messages wait for it. */
+  /** The requests that caused the write, or whose messages wait for it. */
   readonly requests: readonly (string | null)[];
-  /** The event that completes it, if the forecast reaches that. */
+  /** The event that completes the write, if the lookahead reaches it. */
   readonly done?: EventRecord;
 }
 
-/** Lists the slow writes that end after a forecast's action and delay a message. Its world must stand at the horizon. */
+/**
+ * Lists the slow writes that end after a lookahead's action, and that delay a message. The lookahead's world must be at
+ * its horizon.
+ */
 export const listSlowWrites = (
   { records, world }: Forecast,
   eventAt: (index: number) => EventRecord | undefined,

@@ -1,4 +1,7 @@
-/** A search blames the fewest messages that would have helped. A quorum tolerates those, so the other faults are part of the reason. */
+/**
+ * Words the full reason for a timeout or delay. The search for a cause blames the fewest lost messages whose delivery
+ * would have helped. A quorum could tolerate those alone, so the other losses and faults belong in the reason too.
+ */
 
 import { formatCount, formatWithVerb } from '../../kit/presentation/words.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -7,7 +10,10 @@ import type { Forecast } from '../forecast/forecast.ts';
 import { nameMessages, recallMishaps } from './describe-mishaps.ts';
 import { isLost } from './mishaps.ts';
 
-/** Whether two messages served one request. Without a request, any exchange of a server that gathers votes counts. */
+/**
+ * Whether two messages are related: they serve the same request or, if there is none, `other` is to or from the server
+ * that gathers votes in `round`.
+ */
 const areRelated = (one: MessageInFlight, other: MessageInFlight, round?: EventRecord): boolean =>
   one.operation === null
     ? round !== undefined &&
@@ -15,7 +21,10 @@ const areRelated = (one: MessageInFlight, other: MessageInFlight, round?: EventR
       [other.from, other.to].some((id) => id === round.node)
     : one.operation === other.operation;
 
-/** Names the servers that could not have stood in for the ends of a lost message. */
+/**
+ * Returns a clause that names the unreachable servers, which could otherwise have replaced the sender or receiver of a
+ * lost message in a quorum.
+ */
 const describeAbsence = ({ log, world }: Forecast, { from, to }: MessageInFlight): string => {
   if (!log.protocol.quorumPairing || ![from, to].every(isServerId)) return '';
   const absent = world.nodeIds.filter(
@@ -32,7 +41,10 @@ const roundOf = ({ fromEvent, records }: Forecast, step: EventRecord): EventReco
   return setter && setter.sent.length > 1 ? setter : undefined;
 };
 
-/** Recalls the messages that are `blamed` for a step as a clause, with the related losses before it and any absent servers. */
+/**
+ * Returns a past-tense clause about the messages that are `blamed` for a step. It also counts the related losses before
+ * the step, and names any unreachable servers.
+ */
 export const recallWholeReason = (
   forecast: Forecast,
   blamed: readonly MessageInFlight[],

@@ -1,8 +1,9 @@
 import type { ViolationCause } from '../../check/run/violation-cause.ts';
 
 /**
- * Whether a violation is amber: an anomaly that the protocol allows, or after a broken assumption one that corrupts
- * no data. Lost safety is red even if it is expected, as when loyal generals disagree on a slow network.
+ * Whether a violation is shown in amber instead of red. That is so if the protocol allows it, or if it follows a broken
+ * assumption and corrupts no data. A safety violation is red even if it is expected, as when loyal generals disagree on
+ * a slow network.
  */
 export const isMildViolation = (cause: ViolationCause | undefined, sparesData = false): boolean =>
   cause === 'allows' || (cause === 'assumption' && sparesData);

@@ -4,10 +4,13 @@ import type { OperationId } from '../../sim/data/identifiers.ts';
 import type { Claim } from './claim.ts';
 import type { PlayStep, Stop } from './stop.ts';
 
-/** Identifies a result, whichever sentence tells it. */
+/**
+ * A topic: a key that identifies a result regardless of the sentence that reports it, so that Play reports it only
+ * once.
+ */
 export type Topic = string;
 
-/** Returns the topic of each kind of result that two sentences can tell. */
+/** Functions that return the topic for each kind of result that more than one sentence can report. */
 export const topicOf = {
   reply: ({ id }: OperationRecord): Topic => `reply ${id}`,
   violation: ({ propertyId }: Stop): Topic => `violation ${propertyId}`,
@@ -17,37 +20,40 @@ export const topicOf = {
   loss: (id: OperationId): Topic => `loss ${id}`,
 };
 
-/** An action or a result, as Play words it. */
+/** A Play caption: an action or a result, as Play words it. */
 export interface Bulletin {
   readonly stop: Stop;
   readonly text: string;
-  /** 0 for an ordinary result, and more for a graver one. */
+  /** How serious the news is: 0 for an ordinary result, and higher for a more serious one. */
   readonly gravity: number;
-  /** The request whose result it tells. */
+  /** The request whose result this caption reports. */
   readonly request?: OperationRecord | undefined;
-  /** The claim of an ending that it tells. */
+  /** For an ending (the last stop after an action), the main claim that this caption reports. */
   readonly claim?: Claim | undefined;
-  /** It is a repetition if any of these has been told. */
+  /** The caption's main topics. It counts as a repetition if any of them has been shown. */
   readonly topics?: readonly Topic[];
-  /** The lesser results that it tells in passing. */
+  /** The topics of the lesser results that this caption mentions in passing. */
   readonly implies?: readonly Topic[];
-  /** Set for an ending that adds nothing to this reply, and so does not replace its caption. */
+  /**
+   * For an ending that adds nothing to a reply, that reply's topic. The ending then does not replace the reply's
+   * caption.
+   */
   readonly echoes?: Topic;
-  /** Set for an ending to which Play returns after any later news. */
+  /** True for an ending whose caption Play shows again after any later news. */
   readonly hasLastWord?: boolean;
-  /** Set for a step of the protocol. Those are told in order, and the clock waits for them. */
+  /** Set if the caption describes a step of the protocol. Steps are shown in order, and the clock waits for them. */
   readonly step?: PlayStep['role'];
   readonly lesson?: PlayStep['lesson'];
-  /** Set for a conflict or siblings: what it says that each server holds. */
+  /** For a conflict or siblings, one key for each server that the caption names, which says what that server stores. */
   readonly holdings?: readonly string[];
 }
 
-/** Returns everything that a bulletin tells. */
+/** Returns all the topics that a Play caption covers, including those mentioned in passing. */
 export const topicsIn = ({ implies = [], topics = [] }: Bulletin): readonly Topic[] => [
   ...topics,
   ...implies,
 ];
 
-/** Whether a bulletin tells nothing that has been told. */
+/** Whether none of a Play caption's main topics is among those already shown (`told`). */
 export const isUntold = ({ topics = [] }: Bulletin, told: ReadonlySet<Topic>): boolean =>
   !topics.some((topic) => told.has(topic));

@@ -8,10 +8,16 @@ import { withoutRoutine } from '../cluster/routine-messages.ts';
 import type { Notch } from './ruler.ts';
 
 const SAMPLED_NOTCHES = 24;
-/** A shorter gap has no room for the two notches of a broadcast before its middle. */
+/**
+ * The shortest gap between events that gets a snap point. In a shorter gap, the two snap points of an interrupted
+ * broadcast would not fit before its middle.
+ */
 const MIN_GAP_MICROS = 6;
 const LAST_GAP_MICROS = milliseconds(2);
-/** A second request takes time to arrive, so what it meets can change while the first is still on its way. */
+/**
+ * The fractions of the first gap at which a moved request gets snap points. It needs several, because a second request
+ * takes time to arrive, so what it finds can change while the first is still on its way.
+ */
 const FIRST_GAP_SHARES = [0.02, 0.35, 0.7];
 
 /** An event that sends or receives a message other than a routine one. */
@@ -46,7 +52,10 @@ const readEvent = (
   return { atMicros, node, sent, when };
 };
 
-/** A crash spares the messages in flight, so time alone never interrupts a broadcast. */
+/**
+ * Returns the snap points at which a crash interrupts a broadcast: before any copy is sent, and after only one. A crash
+ * does not destroy messages in flight, so its timing alone could never interrupt a broadcast.
+ */
 const interruptBroadcast = (
   sentAtMicros: Micros,
   phase: string,
@@ -59,7 +68,10 @@ const interruptBroadcast = (
     broadcast: { sentAtMicros, reached: receivers.slice(0, count) },
   }));
 
-/** Lists a moment between each two events since a request, and two inside each new broadcast of the servers that crash. */
+/**
+ * Lists the snap points to which an action can be moved: one between each two message events since a request, and two
+ * inside each new broadcast of the servers that crash (the `victims`).
+ */
 export const listNotches = (
   { protocol, records }: Run,
   fromMicros: Micros,
@@ -88,7 +100,10 @@ export const listNotches = (
   return [...new Map(notches.map((notch) => [notch.atMicros, notch])).values()];
 };
 
-/** Keeps the edges of each phase, the interrupted broadcasts with the complete one, and an even sample of the rest. */
+/**
+ * Thins out a list of snap points. It keeps the first and last of each phase, the interrupted broadcasts with the
+ * complete one after them, and an even sample of the rest.
+ */
 export const thinNotches = (notches: readonly Notch[]): readonly Notch[] =>
   notches.filter(
     ({ broadcast, phase }, index) =>
@@ -99,7 +114,7 @@ export const thinNotches = (notches: readonly Notch[]): readonly Notch[] =>
       notches[index + 1]?.phase !== phase,
   );
 
-/** Returns the notch of the moment at which the action was taken. */
+/** Returns the snap point for the moment at which the action was actually taken. */
 export const findOwnNotch = (notches: readonly Notch[], atMicros: Micros): Notch => {
   const before = notches.findLast((notch) => notch.atMicros <= atMicros);
   if (before?.atMicros === atMicros) return before;

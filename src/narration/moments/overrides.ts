@@ -7,7 +7,7 @@ const STATUS_CHANGES: readonly Intervention['kind'][] = ['kill', 'restart', 'pau
 const sideOf = (groups: readonly (readonly NodeId[])[], node: NodeId): number =>
   groups.findIndex((group) => group.includes(node));
 
-/** Whether an intervention sets the status of a server or link that a fault has broken. */
+/** Whether a `later` intervention sets the status of the server or link that `fault` has broken. */
 const resets = (later: Intervention, fault: Intervention): boolean => {
   if (fault.kind === 'kill' || fault.kind === 'pause')
     return STATUS_CHANGES.includes(later.kind) && 'node' in later && later.node === fault.node;
@@ -21,8 +21,8 @@ const resets = (later: Intervention, fault: Intervention): boolean => {
 };
 
 /**
- * Whether an action would repeat or repair a fault that is moved before it. In "crash n1, restart n1, crash n1", moving
- * the last crash to the front would let the restart undo it, so the other two actions are left out.
+ * Whether `action` would repeat or repair a fault that is moved ahead of it. In "crash n1, restart n1, crash n1",
+ * moving the last crash to the front would let the restart undo it, so the other two actions are left out.
  */
 export const overrides = (action: TimedAction, moved: TimedAction): boolean =>
   moved.kind === 'fault' &&

@@ -8,8 +8,8 @@ import { hasTakenEffect } from '../model/result.ts';
 import type { MomentResult } from './ruler.ts';
 
 /**
- * Finds whether a request's result came after a retry. A copy has survived only if the server that answered held the
- * write before every retry: one at another server may have been overwritten. Moves the run.
+ * Finds whether a request's result came after a retry. It returns `copy-survived` only if the server that answered had
+ * the write before every retry, since a copy at another server may have been overwritten. Moves the run.
  */
 export const findRetry = (
   run: Run,
@@ -22,7 +22,7 @@ export const findRetry = (
   const [, ...resends] = [...run.records.between(invokedByEvent, run.eventCount)].filter(
     ({ node, sent }) => node === client && sent.some(({ operation }) => operation === id),
   );
-  // Following a redirect at once is no retry.
+  // Only a resend after a timer counts as a retry. Following a redirect at once does not.
   const first = resends.find(({ kind }) => kind === 'timer');
   if (first === undefined) return 'none';
   const holdersAt = ({ index }: EventRecord): readonly NodeId[] | undefined => {
@@ -30,7 +30,7 @@ export const findRetry = (
     return latestFatesOf(run, phases).find((fate) => fate.request.id === id)?.result.holders
       ?.running;
   };
-  // Retrying does not help a client without an answer, unless its first attempt left nothing.
+  // If the client never got an answer, its retry mattered only if the first attempt had left no copy.
   if (answeredBy === null)
     return result.holders?.running.length && holdersAt(first)?.length === 0 ? 'retried' : 'none';
   const hasSurvived =

@@ -7,25 +7,35 @@ import { awaitsResults, followsPhases, hasAccount, shownEpisode } from '../stops
 import { nextStopMicros } from '../stops/stops.ts';
 import { bulletinsSince, isCurrent } from './bulletins.ts';
 
-/** After an action, its messages move this share of a message delay, so that the user sees it start. */
+/**
+ * After an action, a paused run advances by this fraction of a message delay, so that the user sees the action's
+ * messages start to move.
+ */
 const START_SHARE = 0.3;
 
-/** Returns the time at which a paused run rests after an action, which is before the next stop. */
+/**
+ * Returns the time to which a paused run advances after an action. It is always before the next stop, where Next would
+ * pause.
+ */
 export const restMicrosAfter = (actionMicros: Micros, run: Run): Micros =>
   Math.min(
     actionMicros + Math.round(START_SHARE * delayOf(run.scenario)),
     (nextStopMicros(run) ?? actionMicros) - MIN_GAP_MICROS,
   );
 
-/** Whether a run rests where Next or an action has left it, or on an ending that is still true. */
+/**
+ * Whether a run is still where the Next button or an action left it at this stop, or the stop is an ending (the last
+ * after an action) whose caption is still true.
+ */
 const restsAt = (stop: Stop, run: Run): boolean =>
   run.nowMicros === stop.atMicros ||
   (stop.ending !== undefined && !isWithdrawn(stop, run)) ||
   (stop.action !== undefined && run.nowMicros === restMicrosAfter(stop.atMicros, run));
 
 /**
- * Returns the caption of a paused run, given the last stop that it has passed. Play tells a step before the stop at
- * which its messages have left, and also results that have no stop. Between two stops, the latest of those is the caption.
+ * Returns the caption of a paused run, given the last stop that it has passed. Between two stops it uses Play's latest
+ * caption instead, if there is one. Play describes a step earlier than its stop, which waits for the step's messages to
+ * leave, and also reports results that have no stop.
  */
 export const pausedCaptionOf = (stop: Stop, run: Run): string => {
   if (!followsPhases(run) || hasAccount(run) || awaitsResults(run) || restsAt(stop, run))

@@ -5,10 +5,13 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { holdingsOf } from '../cluster/copies.ts';
 
-/** Finds where requests take effect: at a quorum's commit, or else at the server's reply. Replies can reach clients in another order. */
+/**
+ * Finds the order in which requests take effect: at a quorum's commit, or else at the server's reply. The replies can
+ * reach the clients in a different order.
+ */
 export class EffectOrder {
   readonly #protocol: Protocol;
-  /** The requests with neither a commit nor a received reply, and whether their clients have given up. */
+  /** The requests with neither a commit nor a received reply. The value is true if the client has given up. */
   readonly #undecided = new Map<OperationId, boolean>();
   readonly #commits = new Map<OperationId, number>();
   readonly #replies = new Map<OperationId, number>();
@@ -17,12 +20,12 @@ export class EffectOrder {
     this.#protocol = protocol;
   }
 
-  /** Starts following a request. */
+  /** Starts tracking a request. */
   follow(id: OperationId): void {
     this.#undecided.set(id, false);
   }
 
-  /** Adds the next event. */
+  /** Reads the run's next event. */
   take(record: EventRecord, notes: readonly NoteEffect[], hasQuorum: boolean): void {
     if (this.#undecided.size === 0) return;
     if (notes.some(({ outcome }) => outcome === 'committed')) this.#takeCommit(record, hasQuorum);
@@ -49,7 +52,8 @@ export class EffectOrder {
     const copies = after ? holdingsOf(this.#protocol, after).copies : [];
     for (const [offset, { request, state }] of copies.entries()) {
       if (state !== 'applied' || !request || !this.#undecided.has(request)) continue;
-      // Without a quorum a commit can be lost, and a client that still waits then sends the request again.
+      // A commit without a quorum counts only if the client has given up. It can still be lost, and a waiting client
+      // would then send the request again.
       if (hasQuorum || this.#undecided.get(request))
         this.#decide(request, index + (offset + 1) / (copies.length + 1));
     }
@@ -61,8 +65,9 @@ export class EffectOrder {
   }
 
   /**
-   * Returns a request's position among the first `eventCount` events, with a fraction that orders the entries of one
-   * commit. One that was given up without a result stands at that moment, and one that still waits comes last.
+   * Returns the position among the first `eventCount` events at which a request took effect. A fractional part orders
+   * the entries of one commit. A request that was given up without a result gets the event at which its client gave up,
+   * and one that is still waiting comes last.
    */
   positionOf({ completedByEvent, id }: OperationRecord, eventCount: number): number {
     const commit = this.#commits.get(id) ?? eventCount;

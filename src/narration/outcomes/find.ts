@@ -4,7 +4,7 @@ import { hasHappened, type Outcome } from '../model/outcome.ts';
 import { outcomeLogOf, outcomesOf, violationsOf } from './run-outcomes.ts';
 import { describeStall } from './sentences.ts';
 
-/** Next passes over routine outcomes if another kind follows within this time. */
+/** The Next button skips routine outcomes if one that is not routine follows within this time. */
 const LOOKAHEAD_MICROS = 2_000_000;
 
 /** Finds the next outcome up to `untilMicros`, preferring one that is not routine. Moves the run, and yields between events. */
@@ -37,14 +37,15 @@ export const findPreviousOutcome = (run: Run): Outcome | null => {
   const isAtMain = outcomesOf(run).some(
     ({ atMicros, isRoutine }) => atMicros === run.nowMicros && !isRoutine,
   );
-  // Next came here from the first outcome that had this one within its lookahead.
+  // To retrace the Next button's path, go back to the first outcome from which Next would have skipped straight to this
+  // one.
   const origin = earlier
     .slice(Math.max(mainIndex, 0))
     .find(({ atMicros }) => run.nowMicros - atMicros <= LOOKAHEAD_MICROS);
   return (isAtMain ? origin : undefined) ?? earlier.at(-1) ?? null;
 };
 
-/** Explains why a search has found no outcome. */
+/** Returns the message to show when the Next button has found no further outcome. */
 export const explainQuiet = (run: Run, isEndOfRun: boolean): string => {
   const log = outcomeLogOf(run);
   const stall = log.world.isFaulty ? describeStall(log) : null;

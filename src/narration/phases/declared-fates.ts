@@ -1,4 +1,7 @@
-/** Words a request's fate from what a user's file declares in `presentation.fields` and `specification`. */
+/**
+ * Works out what has become of a request in a user's protocol, from the fields that the user's file declares in
+ * `presentation.fields` and `specification`.
+ */
 
 import { formatList } from '../../kit/presentation/words.ts';
 import { findPendingRequest } from '../../kit/protocol/pending-request.ts';
@@ -14,7 +17,7 @@ import { judgeCounterRead } from './counter-reads.ts';
 const readField = ({ servers }: ClusterView, name: string): readonly unknown[] =>
   servers.map(({ state }) => Object(state)[name]);
 
-/** Whether the logs name the request of each write, and none names this one. */
+/** Whether a write is in no log: the log entries record their requests, and none of them records this one. */
 const isInNoLog = ({ id }: OperationRecord, logs: readonly unknown[]): boolean => {
   const requestOf = (entry: unknown) => (isObject(entry) ? findPendingRequest(entry)?.id : null);
   const entries: readonly unknown[] = logs.filter(Array.isArray).flat();
@@ -60,7 +63,7 @@ const judgeEntry = (
         text: `${node} has committed ${copy.label} at index ${index}, but ${rival.node} has committed another entry there. ${text}`,
       };
   }
-  // An equal write may be the one that is committed.
+  // The committed entry may belong to another request that wrote the same value.
   if (fate.effect !== 'done') return { ...fate, label: 'Not committed' };
   return { ...fate, label: 'Committed', text: `${text} It is committed.` };
 };
@@ -84,12 +87,13 @@ const judgeProposal = (
   const learned = readField(cluster, decided).flatMap(
     (each) => plainValueOf(each)?.toString() ?? [],
   );
-  // A value may be chosen before any server knows it.
+  // If no server has learned a decision, do not say that there is none. A value may be chosen before any server knows
+  // it.
   if (learned.length === 0)
     return request.outcome === 'unknown'
       ? { ...fate, label: accepted ? 'Not learned' : 'Undecided' }
       : fate;
-  // A server keeps only one decision, so a second one may show only in a reply.
+  // Also collect the values in replies. A server keeps only one decision, so a second one may show only there.
   const returned = proposed.filter((each) => cluster.requests.map(returnedValue).includes(each));
   const values = [...new Set([...learned, ...returned])];
   const [winner] = values;
@@ -117,7 +121,10 @@ const judgeProposal = (
   };
 };
 
-/** Refines a fate that was read from replies and copies alone. It is unchanged unless a user's file declares a commit index, a decision or a counter. */
+/**
+ * Refines a request's fate that was inferred from replies and copies alone. It is returned unchanged unless a user's
+ * file declares a commit index, a decision or a counter.
+ */
 export const applyDeclaredFields = (
   protocol: Protocol,
   request: OperationRecord,

@@ -1,4 +1,7 @@
-/** While the clock stands still, several actions share an instant. Its caption tells only their net effect. */
+/**
+ * Reduces the actions of one instant to their net effect, which is all that their shared caption reports. Several
+ * actions share an instant when the user takes them while the run is paused.
+ */
 
 import { formatCount, toSentence } from '../../kit/presentation/words.ts';
 import { isServerId } from '../../sim/data/identifiers.ts';
@@ -15,8 +18,8 @@ import { type DirectedLink, linkGroupText } from '../text/link-group.ts';
 type Kind = Intervention['kind'];
 
 /**
- * The actions that end the effect of each kind, if they apply to the same server or to none. A restart does not
- * cancel a crash, which has erased the server's memory.
+ * For each kind of action, the kinds that cancel its effect if they apply to the same server, or to no particular
+ * server. A restart does not cancel a crash, which has erased the server's memory.
  */
 const CANCELLED_BY: Partial<Record<Kind, readonly Kind[]>> = {
   partition: ['partition', 'heal'],
@@ -30,7 +33,7 @@ const CANCELLED_BY: Partial<Record<Kind, readonly Kind[]>> = {
 
 const nodeOf = (action: Intervention) => ('node' in action ? action.node : null);
 
-/** Whether an action cuts or heals a link, whatever its state before. */
+/** Whether an action determines if a link is cut, regardless of the link's earlier state. */
 const decidesLink = ({ intervention, links = [] }: Action, { from, to }: DirectedLink): boolean =>
   intervention.kind === 'partition'
     ? [from, to].every((id) => isServerId(id) || intervention.groups.flat().includes(id))
@@ -42,9 +45,12 @@ const withoutKeysOf = <Settings extends object>(
 ): Partial<Settings> =>
   Object.fromEntries(
     Object.entries(settings).filter(([key]) => !others.some((each) => each && key in each)),
-  ) as Partial<Settings>; // Only keys were removed.
+  ) as Partial<Settings>; // The cast above is safe, because keys were only removed.
 
-/** Returns the part of a change of settings that later ones leave in force, or null. */
+/**
+ * Returns the part of a change of disk or link settings that the `later` actions leave in force, or null if none
+ * remains.
+ */
 const remainingChange = (
   change: InterventionOf<'setDisk' | 'setLink'>,
   later: readonly Intervention[],
@@ -77,11 +83,14 @@ const remainingChange = (
   return isEmpty(settings) ? null : { ...change, settings };
 };
 
-/** Returns whether an action changes links, and later ones of its instant change all of that again, as a dial's turns do. */
+/**
+ * Returns whether an action changes link settings that `later` actions of the same instant completely replace, as
+ * happens when a dial is dragged.
+ */
 export const isReplacedChange = (action: Intervention, later: readonly Intervention[]): boolean =>
   action.kind === 'setLink' && later.length > 0 && remainingChange(action, later) === null;
 
-/** Returns what remains of an action after the later ones of its instant, or null. */
+/** Returns what remains of an action after the `later` actions of the same instant, or null if they cancel it. */
 const remainderOf = (action: Action, later: readonly Action[]): Action | null => {
   const { intervention: own, links = [] } = action;
   const others = later.map(({ intervention }) => intervention);
@@ -119,7 +128,10 @@ export const netActions = (stops: readonly Stop[]): readonly Stop[] =>
     return action ? { ...stop, action } : [];
   });
 
-/** Counts the messages lost on links that one instant's actions have cut and healed again, since no sentence tells that cut. */
+/**
+ * Returns a sentence that counts the messages lost on links that were cut and healed again within one instant. No other
+ * sentence mentions such a cut. Returns the empty string if none were lost.
+ */
 export const describeBriefCut = (
   { interventions }: Run,
   actions: readonly Stop[],

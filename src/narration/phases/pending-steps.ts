@@ -1,4 +1,7 @@
-/** Words a step whose disk write is unfinished as what is happening: the server is writing, and its messages wait. */
+/**
+ * Rewords the caption of a step whose disk write is unfinished, to say what is true so far: the server is writing, and
+ * its messages are waiting.
+ */
 
 import { formatList, formatServers, formatTime } from '../../kit/presentation/words.ts';
 import { inNodeOrder } from '../../kit/replica/quorum.ts';
@@ -16,7 +19,9 @@ import { taskIn } from '../text/operations.ts';
 import { timerName } from '../waits/timer-names.ts';
 import type { Occurrence } from './occurrences.ts';
 
-/** Outcomes that a server reaches in memory, whatever its disk has. */
+/**
+ * The outcomes that a server reaches in memory, so that their captions are true even before the disk write finishes.
+ */
 const DECISIONS: readonly (string | undefined)[] = [
   'aborted',
   'blocked',
@@ -30,7 +35,7 @@ type Outgoing = Extract<AnyEffect, { readonly kind: 'send' | 'reply' }>;
 /** A step that waits for a slow disk. */
 interface PendingStep {
   readonly record: EventRecord;
-  /** Its messages and replies that have not left, and whether any others have. */
+  /** The step's messages and replies that are still waiting for the disk. `hasSent` is true if any others have left. */
   readonly held: readonly Outgoing[];
   readonly hasSent: boolean;
   readonly dueMicros: Micros;
@@ -41,7 +46,10 @@ const canWait = (effect: AnyEffect): effect is Outgoing =>
 
 const unique = <Item>(items: readonly Item[]): readonly Item[] => [...new Set(items)];
 
-/** Whether a later step has sent the same without waiting, as when a heartbeat carries a leader's new entry. */
+/**
+ * Whether a later step has already sent the same message without waiting, as when a heartbeat carries a leader's new
+ * entry.
+ */
 const isOvertaken = (effect: Outgoing, step: EventRecord, forecast: Forecast): boolean => {
   const { fromEvent, log, records, world } = forecast;
   if (effect.kind === 'reply') return false;
@@ -53,7 +61,10 @@ const isOvertaken = (effect: Outgoing, step: EventRecord, forecast: Forecast): b
     .some((each) => nameMessage(log.protocol, each.message) === label);
 };
 
-/** Returns the steps whose own writes are unfinished where the forecast stands, or whose messages wait for an earlier one. */
+/**
+ * Returns the steps, at the lookahead's current position, whose own disk writes are unfinished or whose messages wait
+ * for an earlier write.
+ */
 const findPendingSteps = (
   records: readonly EventRecord[],
   forecast: Forecast,
@@ -101,7 +112,9 @@ const describeHeld = (steps: readonly PendingStep[], { log }: Forecast): string 
   ]);
 };
 
-/** Returns `writing to disk, so their replies (ACK) must wait until 5.130 s.` */
+/**
+ * Returns the end of a sentence about pending steps: `writing to disk, so their replies (ACK) must wait until 5.130 s.`
+ */
 const describeWait = (steps: readonly PendingStep[], forecast: Forecast): string => {
   const held = describeHeld(steps, forecast);
   const due = formatTime(Math.max(...steps.map(({ dueMicros }) => dueMicros)));
@@ -121,7 +134,10 @@ const nameReceived = (record: EventRecord, { history, log }: Forecast): string =
     : nameMessage(log.protocol, message);
 };
 
-/** Returns the sentence that stands in place of the steps' own. It begins with the event that they share. */
+/**
+ * Returns the sentence that replaces the usual caption of pending steps. It begins with the message or timer that
+ * triggered them, if they share one.
+ */
 const describePending = (steps: readonly PendingStep[], forecast: Forecast): string => {
   const shared = (name: (record: EventRecord) => string): string => {
     const [first = '', other] = unique(steps.map(({ record }) => name(record)));
@@ -137,10 +153,9 @@ const describePending = (steps: readonly PendingStep[], forecast: Forecast): str
 };
 
 /**
- * Returns an occurrence's caption where the forecast stands: its own words for the servers that have finished the
- * step, and that the others are writing to disk.
- *
- * @param word returns its own words for some of its notes
+ * Returns the caption for a phase's occurrence while some of its servers are still writing to disk: the usual words for
+ * the servers that have finished, and a sentence about the others. Returns null if none is still writing.
+ * @param word returns the usual caption for some of the occurrence's notes
  */
 export const wordWithDisks = (
   { id, last, notes, phase }: Occurrence,
@@ -151,7 +166,8 @@ export const wordWithDisks = (
   const pending = findPendingSteps(unique(notes.map(({ record }) => record)), forecast);
   if (pending.length === 0) return null;
   const isDecision = phase ? decisions.includes(id) : DECISIONS.includes(last.effect.outcome);
-  // A leader may send an entry while it writes its own copy.
+  // The usual caption is true of a server whose messages have all left, as when a leader sends an entry while it writes
+  // its own copy.
   const isTrue = isDecision || pending.every(({ hasSent, held }) => hasSent && held.length === 0);
   const own = word(isTrue ? notes : notes.filter(({ node }) => !nodesOf(pending).includes(node)));
   const writes = forecast.history.flatMap(({ operation }) => writtenBy(operation));
@@ -160,7 +176,10 @@ export const wordWithDisks = (
     : describePending(pending, forecast);
 };
 
-/** Rewords the stop of a recovery or of a message's arrival, which comes in the instant of its step. */
+/**
+ * Rewords the caption of a recovery or of a message's arrival if its step is waiting for a slow disk. These captions
+ * come at the instant of the step, so they do not wait for the write.
+ */
 export const withPendingSteps = (stop: Stop, forecast: Forecast): Stop => {
   const { arrival, beganAtMicros = stop.atMicros, event, recovery, subject } = stop;
   if (!arrival && !recovery) return stop;

@@ -7,10 +7,16 @@ import { touchedBy } from '../messages/arrivals.ts';
 import type { Stop } from '../model/stop.ts';
 import type { Occurrence } from './occurrences.ts';
 
-/** A longer delay than the page offers is a way to withhold a message. */
+/**
+ * The longest wait for a delayed message. A delay that is longer than the page offers is taken as a way of withholding
+ * the message.
+ */
 const MAX_WAIT_MICROS = seconds(61);
 
-/** Returns how much longer than its horizon a forecast must be, to see what follows from the messages that these actions touched. */
+/**
+ * Returns how far a lookahead must extend beyond its usual horizon, to see the effects of the messages that these
+ * actions delayed.
+ */
 export const extraWaitMicros = (
   run: Run,
   fromEvent: number,
@@ -27,7 +33,10 @@ export const extraWaitMicros = (
   );
 };
 
-/** Returns the arrivals of the messages that these actions touched, each after the stops of the phases before it. */
+/**
+ * Returns the stops for the arrivals of the messages that these actions targeted. Each is timed after the stops of the
+ * phases that precede it.
+ */
 export const scheduleArrivals = (
   forecast: Forecast,
   actions: readonly InterventionRecord[],

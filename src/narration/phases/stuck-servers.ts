@@ -1,6 +1,7 @@
 /**
- * Finds the servers of a user's machine that are stuck. A chart does not tell "prepared" from "follower": both wait for
- * a message. So a wait counts only if no server rests in the same wait when the run has no faults.
+ * Finds the servers of a user's machine that are stuck. A state chart does not distinguish "prepared" from "follower",
+ * since both wait for a message. So a wait counts as stuck only if no server ends up in the same wait when the run has
+ * no faults.
  */
 
 import { groupBy } from '../../check/replicas/difference.ts';
@@ -21,7 +22,10 @@ import type { Claim } from '../model/claim.ts';
 /** The run without faults is cut short after this many events. */
 const MAX_EVENTS = 2_000;
 const EVENTS_PER_STEP = 16;
-/** A state recurs without faults if servers enter it this often in the second half of that run. */
+/**
+ * A state counts as recurring if servers enter it at least this many times in the second half of the run without
+ * faults.
+ */
 const MIN_ENTRIES = 3;
 
 /** A state in which a server stays. */
@@ -31,7 +35,10 @@ interface Stay extends ActiveState {
 
 const waitOf = ({ awaited }: ActiveState): string => awaited.toSorted().join();
 
-/** Lists the states that servers keep from some time on, given each server's steps from an earlier time. */
+/**
+ * Lists the states in which servers stay from `fromMicros` on. `steps` must include each server's steps from some
+ * earlier time.
+ */
 const listStays = (
   { listActive }: StateChanges,
   steps: readonly Pick<EventRecord, 'after' | 'atMicros' | 'node'>[],
@@ -57,7 +64,7 @@ interface Steps {
   readonly lateMicros: Micros;
 }
 
-/** Simulates a run in which only the clients' requests happen. */
+/** Simulates the run without its faults, so that the clients' requests are its only actions. */
 function* simulateWithoutFaults(
   { protocol, scenario }: Run,
   { fromMicros, untilMicros }: Forecast,
@@ -73,7 +80,7 @@ function* simulateWithoutFaults(
     while (world.eventCount < MAX_EVENTS && world.step(untilMicros))
       if (world.eventCount % EVENTS_PER_STEP === 0) yield;
   } catch (error) {
-    // The events before the error still show where servers rest.
+    // Ignore the error. The events before it still show which states the servers settle in.
     if (!(error instanceof ScenarioError)) throw error;
   }
   const isCutShort = world.eventCount >= MAX_EVENTS;
@@ -89,7 +96,10 @@ const listEntries = (changes: StateChanges, { lateMicros, steps }: Steps): reado
     return changes.listActive(after).flatMap(({ id, name }) => (earlier.includes(id) ? [] : name));
   });
 
-/** Returns a claim if the servers keep moving, but never into a state that they keep entering without faults, such as a lock's `holding`. */
+/**
+ * Returns a claim about a livelock: the servers keep changing state, but never enter a state that they keep entering
+ * without faults, such as a lock's `holding`.
+ */
 function* findLivelock(
   changes: StateChanges,
   run: Run,
@@ -97,7 +107,7 @@ function* findLivelock(
 ): Task<readonly Claim[]> {
   const { fromMicros, records: steps, requests, untilMicros } = forecast;
   const entries = listEntries(changes, { steps, lateMicros: (fromMicros + untilMicros) / 2 });
-  // A request's states are entered only as often as clients ask.
+  // Skip a run with requests, whose states are entered only as often as clients send one.
   if (entries.length === 0 || requests.length > 0) return [];
   const usual = listEntries(changes, yield* simulateWithoutFaults(run, forecast));
   const names = groupBy(usual, (name) => name).flatMap(([name = '', ...others]) =>
@@ -107,7 +117,10 @@ function* findLivelock(
   return names.length === 0 ? [] : [{ source: 'plain', kind: 'stuck', harm: 'blocked', text }];
 }
 
-/** Lists the states in which servers wait for a message through the second half of the forecast, with no timeout ahead. */
+/**
+ * Lists the states in which servers wait for a message throughout the second half of the lookahead, with no timeout
+ * that could free them.
+ */
 const listWaits = (changes: StateChanges, forecast: Forecast): readonly Stay[] => {
   const { fromMicros, records, untilMicros, world } = forecast;
   const lateMicros = (fromMicros + untilMicros) / 2;
@@ -122,7 +135,7 @@ const listWaits = (changes: StateChanges, forecast: Forecast): readonly Stay[] =
     world.node(id).status === 'up' || stepsOf(id).some(({ kind }) => kind === 'start');
   const lastEntry = (id: NodeId): number =>
     stepsOf(id).findLast((record) => changes.read(record))?.index ?? 0;
-  // A timer that has fired without moving the server will not free it.
+  // A timer that has already fired without changing the server's state will not free it.
   const hasTimedOut = (id: NodeId): boolean =>
     stepsOf(id).some(({ index, kind }) => kind === 'timer' && index > lastEntry(id));
   return listStays(changes, [...present, ...records], lateMicros).filter(
@@ -131,7 +144,9 @@ const listWaits = (changes: StateChanges, forecast: Forecast): readonly Stay[] =
   );
 };
 
-/** Returns a claim about the servers that stay in a state for want of a message, or else about a livelock, if there is one. */
+/**
+ * Returns a claim about the servers that are stuck waiting for a message, or else about a livelock, if there is one.
+ */
 export function* findStuckServers(
   changes: StateChanges,
   run: Run,
@@ -145,7 +160,8 @@ export function* findStuckServers(
   if (halt !== undefined || world.isHolding || !(hasFaults || isUnanswered)) return [];
   const waits = listWaits(changes, forecast);
   if (waits.length === 0) return hasFaults ? yield* findLivelock(changes, run, forecast) : [];
-  // Without faults, a request that gets no reply is the sign, and the servers rest where they began.
+  // If the run has no faults, an unanswered request is the sign of trouble, and the servers' initial states count as
+  // their normal resting states.
   const { lateMicros, steps } = hasFaults
     ? yield* simulateWithoutFaults(run, forecast)
     : { steps: [...run.records.between(0, run.firstEventCount)], lateMicros: 0 };

@@ -3,11 +3,14 @@ import type { Run } from '../../sim/run/run.ts';
 import type { Stop } from '../model/stop.ts';
 import { episodeAt } from '../stops/guide.ts';
 
-/** A moment, described by what has happened since the previous action. */
+/**
+ * An anchor: a moment described by what has happened since the previous action, so that the same moment can be found in
+ * another run.
+ */
 export interface Anchor {
-  /** The phases, and the kinds of other stops, that have passed. */
+  /** The names of the stops (moments at which Next pauses) that have passed: a phase's ID, or else the kind of stop. */
   readonly stops: readonly string[];
-  /** Whether the previous action has had its ending. */
+  /** True if the previous action has reached its ending, which is its final stop. */
   readonly isEnding: boolean;
   /** The time since the last stop. */
   readonly offsetMicros: Micros;
@@ -15,13 +18,16 @@ export interface Anchor {
   readonly delayMicros: Micros;
 }
 
-/** The stops that follow an action, and its time. */
+/** The time of an action, and the stops that follow it. */
 interface Stretch {
   readonly fromMicros: Micros;
   readonly stops: readonly Stop[];
 }
 
-/** Returns the stretch of the last action before a position. Without `findsStops`, which costs a forecast, it has no stops. */
+/**
+ * Returns the time and stops of the last action before a position. Finding the stops costs a lookahead simulation, so
+ * pass false for `findsStops` to get none.
+ */
 export const stretchAt = (run: Run, eventCount: number, findsStops = true): Stretch => {
   const fromMicros = run.interventions.findLast(({ index }) => index < eventCount)?.atMicros ?? 0;
   const stops = (findsStops && episodeAt(run, eventCount)?.stops) || [];
@@ -31,7 +37,7 @@ export const stretchAt = (run: Run, eventCount: number, findsStops = true): Stre
 const nameOf = ({ kind, phase, type }: Stop): string =>
   phase?.id ?? (type === 'retry' || type === 'recovery' ? type : kind);
 
-/** Describes a time by the stops before it. */
+/** Returns the anchor for a time, which describes it by the stops before it. */
 export const readAnchor = ({ fromMicros, stops }: Stretch, atMicros: Micros): Anchor => {
   const passed = stops.filter((stop) => stop.atMicros <= atMicros);
   return {
@@ -42,14 +48,20 @@ export const readAnchor = ({ fromMicros, stops }: Stretch, atMicros: Micros): An
   };
 };
 
-/** Finds the same occurrence of the last of some phases, or its latest if there are fewer. */
+/**
+ * Finds the stop that matches the last of `names`. If that name occurs n times in `names`, it is the nth stop with that
+ * name, or the latest if there are fewer.
+ */
 const findStop = (stops: readonly Stop[], names: readonly string[]): Stop | undefined =>
   stops
     .filter((stop) => stop.type !== 'ending' && nameOf(stop) === names.at(-1))
     .slice(0, names.filter((name) => name === names.at(-1)).length)
     .at(-1);
 
-/** Finds an anchor's time in another run. If its phase is missing there, the latest earlier phase stands in. */
+/**
+ * Finds an anchor's time in another run. If the anchor's phase does not occur there, the latest earlier phase is used
+ * instead, and `isFound` is false.
+ */
 export const locateAnchor = (
   { fromMicros, stops }: Stretch,
   { delayMicros, isEnding, offsetMicros, stops: names }: Anchor,

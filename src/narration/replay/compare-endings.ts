@@ -14,11 +14,11 @@ export interface EndingFacts {
   readonly violated: readonly { readonly id: string; readonly title: string }[];
 }
 
-/** One way in which a replay ends otherwise. */
+/** One way in which a replay ends differently from the original run. */
 export interface EndingDifference {
   /** A clause about the replay: `c1’s write x=1 is now aborted`. */
   readonly now: string;
-  /** A clause about the original, unless the first implies it: `it was committed`. */
+  /** A clause about the original run: `it was committed`. Absent if `now` implies it. */
   readonly before?: string;
 }
 
@@ -40,7 +40,10 @@ const isFate = (claim: Claim): claim is FateClaim => claim.result !== undefined;
 const isAnswered = ({ result: { reply } }: FateClaim): boolean =>
   reply === 'ok' || reply === 'fail';
 
-/** Words what has become of a request, to follow its name in the present tense and “it” in the past. */
+/**
+ * Returns two predicates for what has become of a request: one in the present tense, to follow the request's name, and
+ * one in the past tense, to follow “it”.
+ */
 const describeFate = (fate: FateClaim): { readonly present: string; readonly past: string } => {
   const { request, result } = fate;
   if (result.reply === 'ok' && (result.value !== null || isRead(request.operation.kind))) {
@@ -66,7 +69,7 @@ const compareFates = (name: string, old: FateClaim, fresh: FateClaim): EndingDif
       ? null
       : { now: `${name} ${isAnswered(fresh) ? 'now gets a' : 'no longer gets a'} reply` };
   }
-  // Two modes may have different words for one result.
+  // Different words alone are no difference, since two modes of a protocol may name one result differently.
   if (isSameResult(old.result, fresh.result) && isAnswered(old) === isAnswered(fresh)) return null;
   return { now: `${name} ${staleness ? `${staleness} and ` : ''}${present}`, before: `it ${past}` };
 };
@@ -107,7 +110,10 @@ const conditionOf = ({ allClaims }: EndingFacts): Claim | undefined =>
 const quoteCondition = (condition: Claim | undefined): string =>
   `“${`${uncapitalised(condition?.label ?? 'unharmed')} ${condition?.decided ?? ''}`.trim()}”`;
 
-/** Harmless conditions differ only in detail, such as which server leads, unless they have decided something. */
+/**
+ * Returns a key for comparing the cluster's conditions. Harmless conditions count as equal unless they have decided
+ * different values, since they otherwise differ only in details such as which server leads.
+ */
 const signatureOf = (condition: Claim | undefined): string | undefined =>
   condition && harmOf(condition) ? condition.kind : condition?.decided;
 
@@ -124,7 +130,7 @@ const compareConditions = (
     : [{ now: `the cluster’s state is ${is}`, before: `it was ${was}`, gravity }];
 };
 
-/** Lists how a replay ends otherwise than its original, the gravest first. */
+/** Lists the ways in which a replay ends differently from its original, the most serious first. */
 export const compareEndings = (
   protocol: Protocol,
   before: EndingFacts,

@@ -4,10 +4,16 @@ import { namedIn } from '../../sim/scenario/intervention.ts';
 import type { Role } from './roles.ts';
 import type { RoleSteps, Step } from './step.ts';
 
-/** For each server of a replay, the original server whose part it plays. The closest match of each comes first. */
+/**
+ * Maps each server of a replay to the original server whose part it plays. If several play the same part, the closest
+ * match comes first.
+ */
 export type Counterparts = ReadonlyMap<NodeId, NodeId>;
 
-/** Returns a key that is equal for servers that the steps treat alike, and empty for those that they leave alone. */
+/**
+ * Returns a key for what an action's steps do to a server. It is equal for servers that are treated alike, and empty
+ * for those that the steps leave alone.
+ */
 const treatmentOf = (steps: readonly Step[], id: NodeId): string =>
   [
     ...new Set(
@@ -26,8 +32,9 @@ const treatmentOf = (steps: readonly Step[], id: NodeId): string =>
     .join();
 
 /**
- * Chooses an original for each of `size` servers. Every treatment keeps a server, and the sides of a partition keep
- * their proportions. Otherwise, additional servers are treated as most others were.
+ * Chooses which original server each of `size` servers will play. Every kind of treatment (see `treatmentOf`) keeps at
+ * least one server, and the sides of a partition keep their proportions. Any additional servers are treated as most of
+ * the others were.
  */
 const chooseOriginals = ({ roles, steps }: RoleSteps, size: number): readonly Role[] => {
   const isTreated = ([first]: readonly Role[]): number =>
@@ -55,7 +62,10 @@ const chooseOriginals = ({ roles, steps }: RoleSteps, size: number): readonly Ro
     .flatMap(({ role }) => role ?? []);
 };
 
-/** Whether an action hits whole regions that the replay has too. One crashed server keeps its role instead, even if it is alone in its region. */
+/**
+ * Whether an action hits whole regions that the replay also has, so that servers should be matched by region. The crash
+ * of a single server is matched by role instead, even if it is alone in its region.
+ */
 const hitsRegions = ({ roles: originals, steps }: RoleSteps, roles: readonly Role[]): boolean => {
   const listRegions = (some: readonly Role[]): string =>
     some

@@ -12,17 +12,23 @@ import { resolveInSteps } from './resolve.ts';
 
 type Script = Scenario['script'];
 
-/** A script, divided at the end of a correction. */
+/** A script that the user has corrected, divided at the end of the correction. */
 interface Correction {
   /** The corrected script, up to and including the correction. */
   readonly script: Script;
-  /** The original's entries that come after it. */
+  /** The original script's entries that come after the correction. */
   readonly later: Script;
-  /** The time in the original from which the first of them counts its phases. */
+  /**
+   * The time in the original run from which to count phases, when working out which phase the first of `later`
+   * followed.
+   */
   readonly fromMicros: Micros;
 }
 
-/** Divides a script after an action that was taken in its past. That has dropped the later actions, unless they came with a link. */
+/**
+ * Divides a script just after an action that the user took in the run's past. Taking that action has removed the later
+ * actions from `corrected`, unless they came from a shared link.
+ */
 export const divideAtAction = (original: Script, corrected: Script): Correction => {
   const end = corrected.findLastIndex((entry) => !original.includes(entry)) + 1;
   const script = corrected.slice(0, end);
@@ -57,7 +63,10 @@ export const divideAtEdit = (original: Script, edited: Script): Correction | nul
   return later.length === 0 ? null : { script, later, fromMicros };
 };
 
-/** Reads the actions after a correction. The first counts its phases from there. */
+/**
+ * Reads the actions after a correction in replayable form. The first is positioned by the phases since the correction,
+ * and not since the previous action.
+ */
 function* readLaterActions(run: Run, { fromMicros, later }: Correction): Task<readonly Action[]> {
   const skipped = run.interventions.findIndex((each) => later.includes(scriptEntryOf(each)));
   const record = run.interventions[skipped];
@@ -72,8 +81,9 @@ function* readLaterActions(run: Run, { fromMicros, later }: Correction): Task<re
 }
 
 /**
- * Repeats the later actions of `original` after a correction, by phase and role, in the setup of `corrected`. The run
- * stands at its ending, and `gaps` names whatever could not be repeated. The protocol's guide must be loaded.
+ * Repeats the later actions of `original` after a correction, matched by phase and role, in the setup of `corrected`.
+ * The returned run is at its final stop, and `gaps` describes whatever could not be repeated. `loadGuide` must have
+ * finished for the protocol.
  */
 export function* repeatLaterInSteps(
   protocol: Protocol,
@@ -85,7 +95,8 @@ export function* repeatLaterInSteps(
   yield* advanceInSteps(whole, original.script.at(-1)?.atMicros ?? 0);
   const actions = yield* readLaterActions(whole, correction);
   const { fromMicros, script } = correction;
-  // After a deletion, the next action would otherwise count from an earlier one, or from the start of the run.
+  // After a deletion, keep the next action from coming before the deleted one's time. It would otherwise be timed from
+  // an earlier action, or from the start of the run.
   const isDeletion = script.every((entry) => original.script.some((each) => sameData(each, entry)));
   const { gaps, run } = yield* resolveInSteps(
     protocol,

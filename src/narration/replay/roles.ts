@@ -7,17 +7,17 @@ import { descriptionOf } from '../cluster/descriptions.ts';
 /** The part that a server plays at one moment. */
 export interface Role {
   readonly id: NodeId;
-  /** The paper's name: `Follower`. */
+  /** The name of the role in the protocol's paper: `Follower`. */
   readonly name: string;
   readonly leads: boolean;
   readonly status: NodeView['status'];
-  /** The first server that it can exchange messages with, which identifies its side of a partition. */
+  /** The first server that this one can exchange messages with, which identifies its side of a partition. */
   readonly side: NodeId;
-  /** Whether it took the latest step. */
+  /** True if this server took the latest step. */
   readonly isActor: boolean;
-  /** Whether a message about a request is on its way to it. */
+  /** True if a message about a request is on its way to this server. */
   readonly isReceiver: boolean;
-  /** A summary of its data, which tells a key's replicas from other servers. */
+  /** A summary of the server's data, which distinguishes a key's replicas from other servers. */
   readonly value: string;
   readonly region: string | undefined;
 }

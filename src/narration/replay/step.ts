@@ -3,12 +3,12 @@ import { type MessageInFlight, messageIdOf } from '../../sim/run/record.ts';
 import type { Intervention } from '../../sim/scenario/intervention.ts';
 import type { Role } from './roles.ts';
 
-/** One intervention. Its servers stand for their roles. */
+/** One intervention to replay. The servers that it names are replaced by those with the same roles in the replay. */
 export interface Step {
   readonly intervention: Intervention;
-  /** Set if it comes before events that are due at the same instant. */
+  /** True if the step comes before the events that are due at the same instant. */
   readonly isImmediate: boolean;
-  /** The type of its message, and the message's index among those of that type on the link. */
+  /** If the step targets a message: its type, and its index among the messages of that type on the link. */
   readonly message?: { readonly type: string; readonly index: number };
 }
 
@@ -30,7 +30,10 @@ export const messagesOn = (
     .filter((each) => each.from === from && each.to === to && each.message.type === type)
     .sort((a, b) => a.sequence - b.sequence || a.copy - b.copy);
 
-/** Describes an intervention. The world before it is needed only if it names a message. */
+/**
+ * Converts an intervention to a replayable step. `getWorld` returns the world just before it, and is called only if the
+ * intervention names a message.
+ */
 export const readStep = (
   intervention: Intervention,
   getWorld: () => WorldView,

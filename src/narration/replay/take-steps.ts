@@ -12,14 +12,17 @@ import type { Counterparts } from './counterparts.ts';
 import type { Role } from './roles.ts';
 import { messagesOn, type RoleSteps, type Step } from './step.ts';
 
-/** An action that has no exact counterpart in a setup. */
+/** A notice about an action that could not be replayed exactly in another setup. */
 export interface Gap {
-  /** Whether it was left out, or taken at another phase. */
+  /** Whether the action was left out, or taken at another phase. */
   readonly kind: 'omitted' | 'moved';
   readonly text: string;
 }
 
-/** Returns a step's interventions in the replay. One on a link or message is repeated for each counterpart of its ends. */
+/**
+ * Returns the interventions that carry out a step in the replay. A step on a link or a message is repeated for each
+ * counterpart of its two ends.
+ */
 const translate = (
   { world }: Run,
   { intervention, message }: Step,
@@ -64,7 +67,10 @@ const translate = (
   return [{ ...renamed, operation: { ...renamed.operation, action: translated } }];
 };
 
-/** Returns the name of a step's target if that is a leader and the replay has none. */
+/**
+ * If a step targets a leader and the replay has no running leader, returns the name of that role. Otherwise returns
+ * null.
+ */
 const findMissingRole = (
   { intervention }: Step,
   action: RoleSteps,
@@ -78,7 +84,7 @@ const findMissingRole = (
     : null;
 };
 
-/** Carries out a step. Returns why that is impossible, or null. */
+/** Carries out a step. Returns null on success, or else the reason that it is impossible. */
 const takeStep = (run: Run, step: Step, counterparts: Counterparts): string | null => {
   if (!step.isImmediate) run.advanceTo(run.nowMicros);
   const interventions = translate(run, step, counterparts);
@@ -96,7 +102,10 @@ const takeStep = (run: Run, step: Step, counterparts: Counterparts): string | nu
 /** Names a step in quotation marks. */
 export const quoteStep = ({ intervention }: Step): string => `“${interventionText(intervention)}”`;
 
-/** Carries out an action's steps and reports those left out. A smaller cluster has fewer links and messages, which is no gap. */
+/**
+ * Carries out an action's steps, and reports those that were left out. Steps on links or messages are reported only if
+ * all of them fail, since a smaller cluster naturally has fewer of those.
+ */
 export const takeSteps = (
   run: Run,
   action: RoleSteps,
@@ -106,7 +115,7 @@ export const takeSteps = (
   const results = action.steps.map((step, index) => {
     const missing = findMissingRole(step, action, roles);
     const { kind } = step.intervention;
-    // Cuts with another kind of step between them are separate gestures.
+    // Consecutive cuts are reported as one group. Cuts with another kind of step between them are separate groups.
     const previous = action.steps.findLastIndex(
       (each, at) => at < index && each.intervention.kind !== kind,
     );

@@ -2,7 +2,10 @@ import { sameData } from '../../scenario/schema/same-data.ts';
 import type { Micros } from '../../sim/data/time.ts';
 import { isSameRun, type NarratedAction, type NarratedStep, type Narration } from './narrate.ts';
 
-/** Inserting a stop delays its neighbours by a microsecond each. */
+/**
+ * Two times within this many microseconds count as the same, because inserting a caption delays its neighbours by a
+ * microsecond each.
+ */
 const SLACK_MICROS = 20;
 
 /** A caption, step or action. */
@@ -15,7 +18,7 @@ type Test<Before, After = Before> = (before: Before, after: After) => boolean;
 /** Returns whether two times are equal. */
 export const isSimultaneous: Test<Timed> = (one, other) => one.atMicros === other.atMicros;
 
-/** Returns whether two times differ only by the stops inserted between them. */
+/** Returns whether two times differ by no more than inserted captions can explain. */
 export const isNear: Test<Timed> = (one, other) =>
   Math.abs(one.atMicros - other.atMicros) <= SLACK_MICROS;
 
@@ -49,18 +52,22 @@ const requestIn = ({ interventions }: NarratedAction): unknown =>
     each.kind === 'operation' ? [[each.client, each.operation]] : [],
   );
 
-/** A request that is repeated after a correction may go to another server, such as the new leader. */
+/**
+ * Whether two actions are the same client's request. The server is ignored, because a request that is repeated after a
+ * correction may go to another one, such as the new leader.
+ */
 const isSameRequest: Test<NarratedAction> = (one, other) =>
   one.interventions.some(({ kind }) => kind === 'operation') &&
   sameData(requestIn(one), requestIn(other));
 
-/** Finds each action after an edit, which may have moved or changed it. */
+/** Maps each action before an edit to the same action after it. The edit may have moved or changed the action. */
 export const pairActions = (
   before: Narration,
   after: Narration,
 ): ReadonlyMap<NarratedAction, NarratedAction> => {
   const { clients, script } = after.scenario;
-  // In another setup, other servers can have the same roles, so only the order is reliable.
+  // If the setup has changed, match actions only by order and kind, because different servers may now have the same
+  // roles.
   const isReplay = !isSameRun({ ...before.scenario, clients, script }, after.scenario);
   return pairUp(
     before.actions,
@@ -85,7 +92,10 @@ const requestOf = ({ actions }: Narration, { action }: NarratedStep): NarratedAc
       interventions.some(({ kind }) => kind === 'operation'),
   );
 
-/** Finds each step after an edit, by its action, phase and occurrence. A step that no longer happens has no entry. */
+/**
+ * Maps each step before an edit to the same step after it, matching by action, phase and occurrence. A step that no
+ * longer happens has no entry.
+ */
 export const pairSteps = (
   before: Narration,
   after: Narration,
@@ -94,7 +104,8 @@ export const pairSteps = (
   const isPair: Test<NarratedAction | undefined> = (one, other) =>
     one === undefined || other === undefined ? one === other : actions.get(one) === other;
   const hasSameAction: Test<NarratedStep> = (one, other) => isPair(one.action, other.action);
-  // A fault that is added, moved or removed takes over the rest of a request's steps, or gives them back.
+  // Also match steps by their request. Adding, moving or removing a fault changes which action the rest of a request's
+  // steps follow.
   const hasSameRequest: Test<NarratedStep> = (one, other) =>
     !one.isAction && isPair(requestOf(before, one), requestOf(after, other));
   const hasSameName: Test<NarratedStep> = (one, other) => one.name === other.name;

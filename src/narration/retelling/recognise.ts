@@ -3,13 +3,16 @@ import type { Caption, Scenario } from '../../sim/scenario/scenario.ts';
 import type { NarratedStep, Narration } from './narrate.ts';
 import { hasSameText, isNear, isSimultaneous, pairUp, type Timed } from './pair-steps.ts';
 
-/** A written story's caption can lie on a step by chance, so each caption elsewhere needs more than this many on steps. */
+/**
+ * For a story to count as an edited run, it needs more than this many captions on computed steps for each caption
+ * elsewhere. A hand-written caption can fall on a step by chance.
+ */
 const MATCHES_PER_OTHER_CAPTION = 2;
 
 /**
- * Returns whether a story is an edited run: free play whose captions were copied and then perhaps reworded. Nothing
- * stored says so. It either still has a computed caption, or its captions lie on the very microseconds of computed steps.
- * Those at an action prove nothing, because any author puts a caption there.
+ * Returns whether a story is an edited run: free play whose computed captions were copied and then perhaps reworded. No
+ * stored field says so. Such a story either still has a computed caption, or has its captions at the exact microseconds
+ * of computed steps. Captions at an action prove nothing, because any author puts one there.
  */
 export const isEditedRun = (
   { actions, steps }: Narration,
@@ -28,11 +31,17 @@ export const isEditedRun = (
   return matches.length > MATCHES_PER_OTHER_CAPTION * others.length;
 };
 
-/** Whether a run can look at a time as it does at a step: after the step's event, and not after the next action. */
+/**
+ * Whether a caption at this time would show the run as it is at the step: after the step's event, and not after the
+ * next action.
+ */
 const canShow = ({ atMicros }: Timed, { eventMicros, nextAction }: NarratedStep): boolean =>
   eventMicros <= atMicros && atMicros <= (nextAction?.atMicros ?? atMicros);
 
-/** Finds the step that each caption of an edited run tells, by the caption's time. An added caption has none. */
+/**
+ * Finds the computed step that each caption of an edited run describes. The map is keyed by the caption's time, and has
+ * no entry for a caption that the author added.
+ */
 export const findToldSteps = (
   { steps }: Narration,
   captions: readonly Caption[],

@@ -11,14 +11,17 @@ import { loadGuide } from '../episodes/load-guide.ts';
 import { joinSubjects } from '../model/subjects.ts';
 import { hasWorkload, outcomeLogOf } from '../outcomes/run-outcomes.ts';
 
-/** An account has about this many sentences, of which each caption replaces several. */
+/**
+ * The budget of computed sentences for a run. Each caption that the run already has uses up `CLAUSES_PER_CAPTION` of
+ * them.
+ */
 const MAX_CLAUSES = 24;
 const CLAUSES_PER_CAPTION = 5;
-/** However many captions there are, this many actions and results after the last are told. */
+/** This many actions and results after the last existing caption are always narrated, even if the budget is used up. */
 const MIN_CLAUSES = 4;
 const MAX_CLAUSES_PER_INSTANT = 3;
 
-/** What a run without a rule ends in. */
+/** The failure in which a run without a rule ends. */
 interface Breach {
   readonly atMicros: Micros;
   /** The servers and clients that the verdict names. */
@@ -31,10 +34,16 @@ const listCited = (clauses: readonly Clause[], { nodes }: Breach): readonly Clau
     (node) => clauses.findLast(({ content, isResult }) => isResult && content.node === node) ?? [],
   );
 
-/** Actions and results explain each other, so they rank alike, above the steps between them. */
+/**
+ * Ranks a clause: 1 for an action or a result, and 0 for the steps between them. Actions and results rank alike,
+ * because they explain each other.
+ */
 const rankOf = ({ content, isResult }: Clause): number => Number(isResult || 'action' in content);
 
-/** Whether an action only waits for a message, and another clause tells it when it finds one. */
+/**
+ * Whether a clause is for an action that only waits for a matching message, and a later clause describes that action
+ * when it finds one.
+ */
 const isToldAgain = (
   { interventions }: Run,
   { event }: Clause,
@@ -54,7 +63,10 @@ const isToldAgain = (
   );
 };
 
-/** Tells the steps of a finished run that lead to a breach, between the captions and violations that it already has. */
+/**
+ * Returns computed captions for the steps of a finished run that lead to a failure. They fit between the captions and
+ * violations that the run already has, whose times are passed in.
+ */
 export const tellSteps = async (
   run: Run,
   breach: Breach,
@@ -70,17 +82,18 @@ export const tellSteps = async (
   const unmatched = run.interventions.filter(({ selected }) => selected?.isDone === false);
   const isUntold = ({ atMicros, content, event, isResult }: Clause): boolean =>
     (atMicros === 0 || !captionsMicros.includes(atMicros)) &&
-    // A verdict quotes the reply that violates it, and an action that waits for a message is told when it finds one.
+    // Skip a reply that causes a violation, since the verdict quotes it. Also skip an action that has not matched
+    // anything, which is narrated when it does.
     !(isResult && 'type' in content && violationsMicros.includes(atMicros)) &&
     unmatched.every(({ index }) => index !== event);
   const room = Math.max(0, MAX_CLAUSES - CLAUSES_PER_CAPTION * captionsMicros.length);
-  // A workload commits much that has nothing to do with the rule.
+  // With a workload, narrate only the actions, because most of its commits have nothing to do with the rule.
   const ranked = all
     .filter(({ content }) => !hasWorkload(run) || 'action' in content)
     .filter(isUntold)
     .reverse()
     .sort((one, other) => rankOf(other) - rankOf(one));
-  // Half of a rank would leave gaps that a reader cannot see, so minor steps are told only if all fit.
+  // Minor steps are narrated only if all of them fit. Narrating only some would leave gaps that a reader cannot see.
   const chosen = ranked.length <= room ? ranked : ranked.filter(rankOf).slice(0, room);
   const last = ranked
     .filter((each) => rankOf(each) > 0 && each.atMicros > Math.max(...captionsMicros))

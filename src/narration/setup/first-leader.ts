@@ -6,7 +6,10 @@ import { currentLeader, type LeadingNode } from '../cluster/leader.ts';
 import { setupOf } from './setup.ts';
 import { openingMicrosOf } from './timeouts.ts';
 
-/** An opening takes a few hundred events, but very short intervals could make it take millions. */
+/**
+ * The most events to simulate. Reaching the start of free play takes a few hundred, but very short intervals could make
+ * it take millions.
+ */
 const MAX_EVENTS = 5_000;
 
 /** Returns the server that leads when free play opens in a setup, or null. It runs the setup until then. */
@@ -19,7 +22,7 @@ export const firstLeaderOf = (protocol: Protocol, scenario: Scenario): LeadingNo
     );
     return currentLeader(run);
   } catch (error) {
-    // A changed formula can stop a run, which then says why.
+    // A changed formula can end the run with an error, which the real run will report.
     if (error instanceof ScenarioError && endsRunEarly(error)) return null;
     throw error;
   }

@@ -1,4 +1,7 @@
-/** Three regions are chosen to survive the loss of one, which needs a replica of every key in each. */
+/**
+ * Helpers for the “Three regions” placement. It is meant to survive the loss of one region, which needs a replica of
+ * every key in each.
+ */
 
 import { spellNumber } from '../../kit/presentation/why-not.ts';
 import type { Protocol } from '../../sim/protocol/protocol.ts';
@@ -12,11 +15,17 @@ const isRing = (protocol: Protocol, scenario: Scenario): boolean =>
   protocol.replicasOfKey !== undefined &&
   Number(parametersOf(protocol, scenario)['N']) < scenario.nodes;
 
-/** Returns a cluster's size on Three regions. A ring grows until the regions can take turns all the way round. */
+/**
+ * Returns the number of servers for a cluster in the “Three regions” placement. A ring is enlarged to a multiple of
+ * three, so that the regions can alternate all the way round.
+ */
 export const sizeOnThreeRegions = (protocol: Protocol, scenario: Scenario): number =>
   isRing(protocol, scenario) ? 3 * Math.ceil(scenario.nodes / 3) : scenario.nodes;
 
-/** Says what Three regions has done for a ring or a controller, or returns the empty string. */
+/**
+ * Explains how the “Three regions” placement has arranged a ring or a controller. Returns the empty string if there is
+ * nothing to explain.
+ */
 export const explainThreeRegions = (protocol: Protocol, scenario: Scenario): string => {
   if (findReadyPlacement(scenario) !== THREE_REGIONS) return '';
   const regions = serverRegionsOf(scenario);

@@ -7,7 +7,7 @@ import { serverIds } from '../../sim/world/nodes.ts';
 /** The ID of the What if question that destroys single servers. */
 export const SERVER_FAILURES = 'server-fails';
 
-/** Returns the name of the region whose servers are exactly these, if there is one. */
+/** Returns the name of the region whose servers are exactly `nodes`, if there is one. */
 export const findDestroyedRegion = (
   scenario: Scenario,
   nodes: readonly NodeId[],

@@ -5,7 +5,7 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 
 /** What a server did, without its name: `votes for n2 in term 1`. */
 export interface ServerFact {
-  /** The ID of its note, if like steps are to be folded. */
+  /** The ID of the step's note. Set it if repeated steps of the same kind should be merged. */
   readonly id?: string;
   readonly node: NodeId;
   readonly text: string;

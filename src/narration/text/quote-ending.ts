@@ -4,7 +4,10 @@ import { isSameResult } from '../model/result.ts';
 import type { Stop } from '../model/stop.ts';
 import { quote } from './quote.ts';
 
-/** Joins claims into one such caption, without a condition that only repeats a request's fate. */
+/**
+ * Joins claims into one caption for a reader who did not send the requests (see `quote`). A claim about the cluster
+ * that only repeats a request's sentence is left out.
+ */
 export const quoteAll = (claims: readonly Claim[]): string => {
   const fates = claims.flatMap(({ request, ...told }) => (request ? quote(told) : []));
   return [
@@ -13,8 +16,9 @@ export const quoteAll = (claims: readonly Claim[]): string => {
 };
 
 /**
- * Sums up a whole run by its ending: up to `count` claims, and whatever is blocked. Earlier damage comes first,
- * then the fates that differ from those of `others`.
+ * Summarises a whole run from its ending (the last stop), with up to `count` claims plus any about blocked requests or
+ * a harmed cluster. Damage comes first, even from earlier, and then the results that differ from those in the `others`
+ * endings.
  */
 export const quoteEnding = ({ ending }: Stop, others: readonly Stop[] = [], count = 2): string => {
   const { claims = [], allClaims = [] } = ending ?? {};

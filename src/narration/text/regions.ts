@@ -5,7 +5,10 @@ import { isPlaced, regionNameOf } from '../../sim/scenario/regions.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { clientIds, serverIds } from '../../sim/world/nodes.ts';
 
-/** Names the regions of each group of nodes. Returns none unless the cluster is placed and no two groups share a region. */
+/**
+ * Returns the names of the regions in each group of nodes. Returns an empty list unless the cluster has regions and no
+ * two groups share one.
+ */
 export const nameRegions = (
   scenario: Scenario,
   groups: readonly (readonly NodeId[])[],
@@ -16,7 +19,10 @@ export const nameRegions = (
   return isPlaced(scenario) && new Set(names.flat()).size === names.flat().length ? names : [];
 };
 
-/** Returns the name of a server's region with all its servers, if it has several. */
+/**
+ * Returns the name of a server's region and all the servers in it. Returns undefined unless the region has several
+ * servers.
+ */
 export const findSharedRegion = (scenario: Scenario, servers: readonly NodeId[], id: NodeId) => {
   const name = isPlaced(scenario) ? regionNameOf(scenario.regions, id) : undefined;
   const own = servers.filter((each) => regionNameOf(scenario.regions, each) === name);
@@ -29,7 +35,8 @@ export const describeRegionCut = (
   action: Intervention,
 ): { readonly label: string; readonly clause: string } | undefined => {
   if (action.kind !== 'partition' || !isPlaced(scenario)) return undefined;
-  // Unnamed servers form a side of their own, but an unnamed client may still reach both.
+  // Servers that no group names form a side of their own. A client that no group names may still reach both sides, so
+  // its region is not fully cut off.
   const isUnnamed = (id: NodeId): boolean => !action.groups.flat().includes(id);
   const groups = [...action.groups, serverIds(scenario).filter(isUnnamed)].filter(
     ({ length }) => length > 0,

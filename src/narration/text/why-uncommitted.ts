@@ -10,8 +10,8 @@ import { currentLeader } from '../cluster/leader.ts';
 import { surroundingsOf, waitsOf, withoutStop } from './why-not.ts';
 
 /**
- * Explains why a server has not committed an index: its waits for that entry, an earlier one, or
- * anything. `held` says which servers hold the entry.
+ * Returns the reasons why a server has not committed an index. It uses the server's wait for that entry or an earlier
+ * one, or else its first wait. `held` is a sentence that says which servers have the entry.
  */
 const commitReasons = (waits: readonly Wait[], index: number, held: string): readonly string[] => {
   const first = waits.find((each) => each.index !== undefined && each.index <= index) ?? waits[0];

@@ -3,7 +3,7 @@ import { changedVariables, type VariableReader } from './reader.ts';
 import { drawValue } from './rows.ts';
 import { phraseText } from './values.ts';
 
-/** Tells each variable that a step changed as a clause: `sets matchIndex[n4] to 2`. */
+/** Returns a clause for each variable that a step changed: `sets matchIndex[n4] to 2`. */
 export const describeAssignments = (
   reader: VariableReader,
   before: NodeState | null,

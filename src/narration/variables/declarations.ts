@@ -1,12 +1,14 @@
 import type { Line, Listing } from '../../kit/algorithm/listing.ts';
 
-/** A variable of a listing's `durable` or `volatile` block, or a field whose storage is unknown. */
+/**
+ * A variable that is declared in the pseudocode's `durable` or `volatile` block, or a field whose storage is unknown.
+ */
 export interface Declaration {
   readonly name: string;
   readonly storage: 'disk' | 'memory' | 'unknown';
-  /** The listing's comment on it. */
+  /** The pseudocode's comment on the variable. */
   readonly meaning: string | null;
-  /** Whether it belongs to a folded part, such as retries. */
+  /** True if the variable belongs to a part of the pseudocode that is folded away, such as retries. */
   readonly isFolded: boolean;
 }
 
@@ -37,7 +39,7 @@ const declarationsIn = (
   );
 };
 
-/** Lists the variables that one variant of a listing declares, in its order. */
+/** Lists the variables that one variant of the pseudocode declares, in order. */
 export const declarationsOf = (variant: Listing): readonly Declaration[] =>
   variant
     .filter(({ kind }) => kind === 'durable' || kind === 'volatile')

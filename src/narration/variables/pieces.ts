@@ -6,15 +6,15 @@ import type { Protocol } from '../../sim/protocol/protocol.ts';
 import { copiesAt } from '../cluster/places.ts';
 import { flatten } from './values.ts';
 
-/** A chip with the form and colour that it has on the stage. */
+/** A chip (the small box that shows a stored value), with the style and colour that it has on the stage. */
 export interface DrawnChip {
   readonly label: string;
   readonly index: number | undefined;
-  /** A log entry's epoch, in words: `term 2`. */
+  /** A log entry's epoch in the protocol's words: `term 2`. */
   readonly epoch: string | undefined;
   readonly state: CopyState;
   readonly colour: FigureColour;
-  /** The copy that pointing at the chip lights up. */
+  /** The stored value to highlight when the user points at this chip. */
   readonly copy: Copy | undefined;
 }
 
@@ -26,7 +26,7 @@ type Style = Pick<Protocol, 'colours' | 'epochWord'>;
 const epochText = ({ epochWord }: Style, epoch: number | undefined): string | undefined =>
   epoch === undefined ? undefined : `${epochWord} ${epoch}`;
 
-/** Draws a copy, such as one that a message carries. */
+/** Returns the chip for a copy of a value, such as one that a message carries. */
 export const drawCopy = (style: Style, copy: Copy): DrawnChip => {
   const { colour, epoch, label, place, state } = copy;
   const index = place.kind === 'index' ? place.index : undefined;
@@ -45,7 +45,10 @@ const defaultColour = ({ colours }: Style, { epoch, id }: Chip): FigureColour =>
   return epoch === undefined ? 'neutral' : entryColour(epoch);
 };
 
-/** Draws a phrase. Its chips follow this server's own copies, so they say only what it knows. */
+/**
+ * Converts a phrase to text and chips. The chips are styled from this server's own `holdings` (its stored copies), so
+ * they show only what the server knows.
+ */
 export const drawPhrase = (style: Style, holdings: Holdings, phrase: Phrase): readonly Piece[] =>
   flatten(phrase).map((piece) => {
     if (typeof piece === 'string') return piece;

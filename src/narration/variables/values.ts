@@ -3,13 +3,13 @@ import type { Chip, Hidden, List, Phrase, Readings, Table } from '../../kit/vari
 /** The value of a variable that is shown. */
 export type Value = List | Table | { readonly kind: 'single'; readonly phrase: Phrase };
 
-/** Gives a reading that is a bare phrase its kind. */
+/** Converts a variable's reading to a `Value`, by wrapping a bare phrase as the kind `single`. */
 export const toValue = (reading: Readings[string]): Value | Hidden =>
   typeof reading === 'object' && reading !== null && 'kind' in reading
     ? reading
     : { kind: 'single', phrase: reading };
 
-/** Returns a phrase's words and chips. */
+/** Flattens a phrase into a list of strings and chips (the small boxes that show stored values). */
 export const flatten = (phrase: Phrase): readonly (string | Chip)[] => {
   if (phrase === null) return ['none'];
   if (typeof phrase !== 'object') return [String(phrase)];

@@ -14,7 +14,7 @@ import { lastRequestOf } from './standing-evidence.ts';
 export interface ReadEvidence {
   readonly client: NodeId;
   readonly server: NodeId;
-  /** Set for the read that was wrong: `Answered x=1 before it got x=2`. */
+  /** For the read that was wrong, what its server answered: `Answered x=1 before it got x=2`. */
   readonly answer?: string;
 }
 
@@ -24,11 +24,16 @@ const valueIn = (run: Run, state: NodeState, { operation }: OperationRecord): st
 /** What was true when a read was answered. */
 interface ReplyFacts {
   readonly wasStale: boolean;
-  /** The server's own value, if its state is known. A coordinator may have answered with another's. */
+  /**
+   * The value that the answering server itself stored, if its state is known. A coordinator may have answered with
+   * another server's value.
+   */
   readonly stored: string | null | undefined;
 }
 
-/** Every frame asks, and a long run has to simulate an old event again. */
+/**
+ * A cache, because these facts are read in every frame, and a long run has to simulate an old event again to get them.
+ */
 const replyFacts = new WeakMap<OperationRecord, ReplyFacts>();
 
 const factsOf = (run: Run, read: OperationRecord): ReplyFacts => {
@@ -44,7 +49,7 @@ const factsOf = (run: Run, read: OperationRecord): ReplyFacts => {
   return facts;
 };
 
-/** Words what a server answered, and the value that has since repaired it. */
+/** Says what a server answered and, if it has since received a newer value, that value. */
 const describeAnswer = (run: Run, read: OperationRecord, server: NodeId): string => {
   const { operation, result } = read;
   if (operation.kind !== 'get' || result?.kind !== 'value')
@@ -57,8 +62,8 @@ const describeAnswer = (run: Run, read: OperationRecord, server: NodeId): string
 };
 
 /**
- * Lists the answered reads on the cards that a violation frames, and the latest stale read on any card. They stay
- * until their clients send another request, even if the servers have been repaired.
+ * Lists the answered reads on the client cards that a violation highlights (`framed`), and the latest stale read on any
+ * card. They are listed until their clients send another request, even if the servers have been repaired.
  */
 export const listReadEvidence = (
   run: Run,

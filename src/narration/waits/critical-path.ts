@@ -8,22 +8,27 @@ import type { Run } from '../../sim/run/run.ts';
 import type { QueuedMessage } from '../../sim/world/state.ts';
 import type { WaitActivity, WaitOrigin, WaitStep } from './request-wait.ts';
 
-/** The events that led to the end of a request, oldest first, and the intervals between them. */
+/**
+ * A critical path: the chain of events that led to the end of a request, oldest first, and the intervals between them.
+ */
 export interface CriticalPath {
   readonly events: readonly EventRecord[];
   readonly steps: readonly WaitStep[];
   readonly origin: WaitOrigin | null;
 }
 
-/** A step that begins where the one before it ends. */
+/** A step without its start time, which is the end of the previous step. */
 type StepEnd = WaitActivity & Pick<WaitStep, 'node' | 'toMicros'>;
 
-/** Returns when a message left its sender, which under the cost model may be busy. */
+/** Returns when a message left its sender. That is later than it was sent if the cost model keeps the sender busy. */
 export const departureMicrosOf = (
   message: MessageInFlight & Pick<QueuedMessage, 'departsAtMicros'>,
 ): Micros => message.departsAtMicros ?? message.sentAtMicros;
 
-/** Returns when an event's node was paused, if it resumed at the instant of the event. */
+/**
+ * If an event's node resumed at the instant of the event, returns the time at which it had been paused. Otherwise
+ * returns null.
+ */
 const pauseBefore = ({ interventions }: Run, event: EventRecord): Micros | null => {
   let pausedAtMicros: Micros | null = null;
   for (const { atMicros, entry, index, node } of interventions) {
@@ -36,7 +41,10 @@ const pauseBefore = ({ interventions }: Run, event: EventRecord): Micros | null 
   return null;
 };
 
-/** Returns when a message reached its receiver. Delivering a held one by hand overwrites that time. */
+/**
+ * Returns when a message originally reached its receiver. Delivering a held message by hand overwrites that time, so it
+ * is read from the action's record.
+ */
 const arrivalMicrosOf = ({ interventions }: Run, message: MessageInFlight): Micros => {
   const forced = interventions.find(
     ({ entry, touched }) =>
@@ -56,7 +64,7 @@ const cpuFreeMicrosOf = (run: Run, event: number, node: NodeId): Micros =>
       .nodes.find(({ id }) => id === node)?.cpuFreeAtMicros) ??
   0;
 
-/** Divides the time between an event's cause and the event. */
+/** Divides the time between an event's cause and the event into steps, such as queueing and transmission. */
 const divideGap = (run: Run, event: EventRecord, node: NodeId): readonly StepEnd[] => {
   const { atMicros, cause, index, sent } = event;
   const pausedAtMicros = pauseBefore(run, event);
@@ -113,7 +121,10 @@ const followCauses = (
   return events.reverse();
 };
 
-/** Returns since when an event had waited only for its node to resume, or else its own time. */
+/**
+ * Returns the time from which an event was waiting only for its node to resume. If its node was not paused, returns the
+ * event's own time.
+ */
 const stalledSince = (run: Run, event: EventRecord): Micros => {
   const pausedAtMicros = pauseBefore(run, event);
   if (pausedAtMicros === null || event.node === null) return event.atMicros;
@@ -138,7 +149,8 @@ const originOf = (run: Run, own: OperationRecord, first: EventRecord): WaitOrigi
         timer: first.timer,
         isForced: first.byHand,
         node,
-        // Any earlier request of the same client may have reset a timer.
+        // Do not name an earlier request of the same client as the origin, because any of those may have reset the
+        // timer.
         request: request?.client === own.client ? null : request,
       };
     case 'deliver': {
@@ -152,14 +164,17 @@ const originOf = (run: Run, own: OperationRecord, first: EventRecord): WaitOrigi
   }
 };
 
-/** Whether a server's periodic timer has only set itself again. */
+/**
+ * Whether the next step is only another tick of the same periodic timer at a server, so that the two steps can be
+ * merged.
+ */
 const isNextTick = (last: WaitStep, next: StepEnd): boolean =>
   last.kind === 'timer' &&
   next.kind === 'timer' &&
   last.timer === next.timer &&
   isServerId(next.node);
 
-/** Returns the critical path of a request that has ended, or an empty one. */
+/** Returns a request's critical path. It is empty if the request has not ended. */
 export const findCriticalPath = (run: Run, request: OperationRecord): CriticalPath => {
   const events = followCauses(run, request);
   const [first] = events;

@@ -28,7 +28,7 @@ export const describeOutage = (
   return `${node} ${when}${toMicros === null ? '' : `, and ${ended} at ${formatMoment(wait, toMicros)}`}`;
 };
 
-/** Lists the outages and elections on a diagram's lanes. */
+/** Describes the outages and elections of the nodes in a wait's diagram. */
 export const listLaneEvents = (wait: RequestWait): readonly string[] => [
   ...wait.outages
     .filter(({ node }) => wait.nodes.some(({ id }) => id === node))
@@ -36,7 +36,7 @@ export const listLaneEvents = (wait: RequestWait): readonly string[] => [
   ...wait.elections.map((election) => describeElection(wait, election)),
 ];
 
-/** More outages and senders than this are left to the diagram. */
+/** The most outages and senders of lost messages that a sentence mentions. The diagram shows the rest. */
 const MAX_OBSTACLES = 3;
 
 /** Says what stood in the way of a request that got no answer: the servers that it could not reach, and why. */
@@ -67,7 +67,10 @@ export const describeObstacles = (wait: RequestWait): string | null => {
 
 const SKIP_REASONS = { down: 'down', 'cut-off': 'cut off', paused: 'paused' } as const;
 
-/** Says what a placed client is assumed to know, since a real one would have had to find it out. */
+/**
+ * Says which servers a client skipped because it is assumed to know that they are unavailable. A real client would have
+ * had to find that out.
+ */
 export const describeSkips = ({ request: { client }, skips }: RequestWait): string | null => {
   const facts = [...new Set(skips.map(({ reason }) => reason))].map((reason) => {
     const servers = skips.filter((each) => each.reason === reason).map(({ server }) => server);

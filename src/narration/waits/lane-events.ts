@@ -34,7 +34,10 @@ const listOutages = ({ interventions }: Run, endEvent: number): readonly WaitOut
   return [...ended, ...lasting.values()];
 };
 
-/** Returns the server that an event made a leader. Only an event with a note can, and describing a state is slow. */
+/**
+ * Returns the election that an event completes, if it makes its server a leader. Events without a note are skipped
+ * first, since they cannot do that and describing a state is slow.
+ */
 const electionIn = ({ protocol }: Run, event: EventRecord): readonly WaitElection[] => {
   const { after, atMicros, before, effects, node } = event;
   if (!node || !isServerId(node) || !before || !after) return [];
@@ -56,9 +59,10 @@ export const findLaneEvents = (
     outages: listOutages(run, endEvent).filter(
       ({ toMicros }) => toMicros === null || toMicros > invokedAtMicros,
     ),
-    // Elsewhere, a server leads only one request or holds a lock.
+    // List elections only if the protocol needs a leader. In other protocols, a server “leads” only one request, or
+    // holds a lock.
     elections: run.protocol.needsLeader ? events.flatMap((event) => electionIn(run, event)) : [],
-    // The event that ends a request can also begin the client's next one.
+    // Exclude the event that ends the request, because it can also begin the client's next one.
     skips: events
       .filter(({ index, node }) => node === client && index < (completedByEvent ?? endEvent))
       .flatMap(skipsIn),

@@ -18,7 +18,7 @@ export type Delivery = Extract<EventRecord, { readonly kind: 'deliver' }>;
 /** A quorum with the answers that it counted. */
 export interface PathQuorum extends WaitQuorum {
   readonly event: number;
-  /** The types of message that count towards it. */
+  /** The types of message that count towards this quorum. */
   readonly types: readonly string[];
   readonly answers: readonly Delivery[];
 }
@@ -46,12 +46,12 @@ const serverQuorums = (
   for (const { message } of received) deliveries.take(message);
   const log = new QuorumLog(protocol, 0);
   const proof = proofOf(protocol, event, notes, deliveries);
-  // A client waits for a checklist, such as every participant's vote, just as it does for a quorum.
+  // Treat a checklist, such as every participant's vote, as a quorum, because a client waits for it in the same way.
   const meters = proof?.meters.map((meter) => ({ ...meter, isChecklist: false })) ?? [];
   log.takeNotes(event, notes, proof && { ...proof, meters });
   const types = notes.flatMap(({ quorum = [] }) => quorum);
   if (event.kind === 'deliver') types.push(event.message.message.type);
-  // One answer can commit several entries, which is one moment of the wait.
+  // Keep only the last quorum. One answer can commit several entries, but that is a single moment in the wait.
   return log.past.slice(-1).map((quorum) => {
     const members = [...new Set(quorum.counts.flatMap(({ have }) => have))];
     const answerOf = (member: NodeId): Delivery | undefined => {
@@ -76,7 +76,7 @@ const serverQuorums = (
   });
 };
 
-/** Returns the matching replies that a client collected, if it needs several. */
+/** If a client needs several matching replies, returns them as a quorum. */
 const clientQuorums = (
   event: EventRecord,
   received: readonly Delivery[],

@@ -1,18 +1,21 @@
 import type { Micros } from '../../sim/data/time.ts';
 import type { RequestWait, WaitMessage } from './request-wait.ts';
 
-/** A message between servers on the critical path, with its answer or the hops that pass it on. */
+/** One round of a wait: a message between servers on the critical path, with its answer or the hops that pass it on. */
 export interface WaitRound {
   readonly name: string;
   readonly fromMicros: Micros;
   readonly toMicros: Micros;
 }
 
-/** A label has the message's name before its payload, but after any group or transaction: `G1 ack index 4`. */
+/**
+ * Extracts a message's name from its label, such as `G1 ack index 4`. The name comes before the payload, but after any
+ * group or transaction.
+ */
 const nameOf = ({ label }: WaitMessage): string =>
   /(?<=^| )(?:[a-z-]+ [a-z]+|[a-zA-Z][a-zA-Z_-]+|\d[a-z])(?=$|[ (:])/.exec(label)?.[0] ?? label;
 
-/** Divides the critical path among the servers into rounds, each named after its first message. */
+/** Divides the messages between servers on the critical path into rounds, each named after its first message. */
 export const listRounds = ({ messages, steps }: RequestWait): readonly WaitRound[] => {
   const path = steps.flatMap((step) =>
     'message' in step

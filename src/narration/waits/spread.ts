@@ -8,7 +8,7 @@ import { holdingsOf, requestCopies } from '../cluster/copies.ts';
 import type { WaitSpread } from './request-wait.ts';
 import { describeDelivery } from './wait-messages.ts';
 
-/** A write is followed for this many events after its reply. */
+/** The number of events after a write's reply that are searched for its arrival in a second region. */
 const FOLLOWED_EVENTS = 1_000;
 
 /** Returns a test of whether an event gave its server a copy of a write. Null for a read, or a write of several keys. */
@@ -26,8 +26,9 @@ const gainsCopyOf = ({ protocol }: Run, request: OperationRecord) => {
 };
 
 /**
- * Returns when a write that was acknowledged in one region first reached another, and the position from which that
- * answer is final. It is null until then, and if a second region had the write before the reply.
+ * Finds when a write that was acknowledged in one region first reached another. `spread` is null until that happens,
+ * and also if a second region had the write before the reply. `finalEventCount` is the event count from which the
+ * answer no longer changes.
  */
 export const findSpread = (
   run: Run,

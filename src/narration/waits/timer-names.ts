@@ -29,7 +29,9 @@ const SERVER_TIMERS: Readonly<Record<string, readonly string[]>> = {
   'work time': ['thinkDone', 'workDone', 'processed'],
 };
 
-/** Spells out a timer's name in the code. An XState `after` without a named delay, such as `after80`, is `80 ms`. */
+/**
+ * Turns a timer's identifier into words. An XState `after` without a named delay, such as `after80`, becomes `80 ms`.
+ */
 export const timerWords = (timer: string): string =>
   wordsOf(timer).replace(/\bafter(\d+)$/, '$1 ms');
 

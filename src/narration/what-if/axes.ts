@@ -4,7 +4,10 @@ import type { Axis, TableLevel, TableQuestion } from '../../sim/protocol/tables.
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { changeSetup, setParameters } from '../setup/setup.ts';
 
-/** Lists an axis's rows or columns. A missing axis has one, which changes nothing. */
+/**
+ * Lists the levels (the rows or columns) of a table's axis. A missing axis has a single level, which changes no
+ * setting.
+ */
 export const levelsOf = (axis: Axis | undefined, { nodes }: Scenario): readonly TableLevel[] =>
   typeof axis === 'function' ? axis(nodes) : (axis ?? [{ label: '' }]);
 
@@ -32,7 +35,10 @@ export const applyLevel = (protocol: Protocol, setup: Scenario, level: TableLeve
   });
 };
 
-/** Takes the settings that a question varies out of a setup, so that playing a cell leaves its table as it is. */
+/**
+ * Resets the settings that a question's rows and columns vary, so that opening one cell's run does not change the
+ * table.
+ */
 export const withoutAxes = (
   protocol: Protocol,
   setup: Scenario,

@@ -3,7 +3,10 @@ import type { NodeId } from '../../sim/data/identifiers.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { currentLeader, currentReader } from '../cluster/leader.ts';
 
-/** Chooses among some servers the one that serves reads, or the leader, or else the first. */
+/**
+ * Chooses the server for a request among `servers`: for a read, the one that serves reads, or else the leader, or else
+ * the first.
+ */
 export const chooseServer = (
   run: Run,
   kind: OperationKind,

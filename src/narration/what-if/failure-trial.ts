@@ -15,7 +15,10 @@ const formatTitle = ({ kind, name }: Failure): string =>
     ? 'What if nothing fails?'
     : `What if ${name} is ${kind === 'destroyed' ? 'destroyed' : 'cut off'}?`;
 
-/** Returns the run to watch for a claim about a failure. It is ordinary free play, and ends on that claim. */
+/**
+ * Returns the run that the user watches for one statement in the table of failures. It is ordinary free play, with that
+ * statement as its last caption.
+ */
 export const trialOfFailure = (
   protocol: Protocol,
   failure: Failure,
@@ -32,7 +35,7 @@ export const trialOfFailure = (
   };
 };
 
-/** Returns the time at which such a run shows its claim. */
+/** Returns the time at which a run from `trialOfFailure` shows its last caption. */
 export const findClaimMicros = async (protocol: Protocol, scenario: Scenario): Promise<Micros> => {
   await loadGuide(protocol);
   const run = Run.start(protocol, scenario, { monitors: false });

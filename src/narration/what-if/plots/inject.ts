@@ -30,7 +30,10 @@ const isolate: Injector = (run, plan) => {
   return [plan.node];
 };
 
-/** Leaves the server with half of those that take part, rounded down. */
+/**
+ * Injects a partition that puts the faulty server on a side with half of the servers that take part, rounded down and
+ * counting itself.
+ */
 const partition: Injector = (run, plan) => {
   const { node, peers, reached } = plan;
   const side = [...new Set([node, ...(reached ?? []), ...peers])].slice(0, (peers.length + 1) / 2);

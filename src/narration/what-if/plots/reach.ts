@@ -9,7 +9,10 @@ import { createEpisodeSource } from '../../episodes/episodes.ts';
 import type { FaultPlan } from '../cases.ts';
 import { APART_MICROS, SLOW_MICROS } from './timing.ts';
 
-/** Returns the last moment before the request moves on: a server receives a message, or the faulty one times out. */
+/**
+ * Returns the last moment before the request makes further progress, that is, before a server receives a message or the
+ * faulty server times out.
+ */
 const lastQuietMicros = ({ protocol, world }: Run, { node }: FaultPlan): Micros =>
   Math.min(
     ...withoutRoutine(protocol, world.messages()).flatMap(({ arrivesAtMicros, to }) =>
@@ -23,7 +26,10 @@ const dropUnreached = (run: Run, { node, reached }: FaultPlan): void => {
     for (const drop of dropOutgoing(run.world, node, reached)) run.intervene(drop);
 };
 
-/** Advances to the stop of the receivers' step, so that Next tells it and a replay in another setup finds it. */
+/**
+ * Advances to the moment at which Next pauses for the receivers' step, so that the step gets its caption and a replay
+ * in another setup can find it.
+ */
 const awaitStep = (run: Run, plan: FaultPlan, phases: Phases<never>): void => {
   const limitMicros = lastQuietMicros(run, plan);
   const { stops } = createEpisodeSource({ ...phases, horizonMicros: SLOW_MICROS }, []).episodeFrom(
@@ -37,8 +43,9 @@ const awaitStep = (run: Run, plan: FaultPlan, phases: Phases<never>): void => {
 };
 
 /**
- * Makes a case's heading true: the servers that are reached handle the last messages and finish writing to their
- * disks, and the other copies are lost. No later delay or loss can then change who has them.
+ * Sets up the situation in a case's heading: the servers that are reached handle the faulty server's last messages and
+ * finish writing to their disks, and the other copies are lost. No later delay or loss can then change which servers
+ * have the messages.
  */
 export const establishReach = (run: Run, plan: FaultPlan, phases: Phases<never>): void => {
   const { protocol, world } = run;
@@ -46,14 +53,14 @@ export const establishReach = (run: Run, plan: FaultPlan, phases: Phases<never>)
   const outgoing = outgoingMessages(world, plan.node);
   const receivers = receiversOf(withoutRoutine(protocol, outgoing));
   if (receivers.length === 0) return;
-  // A heartbeat on the same link keeps its place in the order.
+  // Also deliver any heartbeat on the same link, so that the messages keep their order.
   for (const message of outgoing.toSorted((a, b) => a.arrivesAtMicros - b.arrivesAtMicros))
     if (receivers.includes(message.to))
       run.intervene({ kind: 'deliverNow', message: messageIdOf(message) });
   run.advanceTo(run.nowMicros);
   while (receivers.some((id) => world.node(id).pendingWrites > 0)) {
     if (run.stepForward() === null) return;
-    // The sender may retransmit while a slow disk writes.
+    // Drop again, because the sender may retransmit while a slow disk is writing.
     dropUnreached(run, plan);
   }
   awaitStep(run, plan, phases);
