@@ -1,4 +1,7 @@
-/** Says who leads in a user's protocol, which has no condition of its own that would name a leader. */
+/**
+ * Adds sentences about which server is the leader in a user's protocol, which has no description of the cluster's
+ * condition that would say so.
+ */
 
 import { formatList, formatServers } from '../../kit/presentation/words.ts';
 import type { NodeId } from '../../sim/data/identifiers.ts';
@@ -13,13 +16,13 @@ import type { Stop } from '../model/stop.ts';
 /** A server that is not down, and whose description says that it leads. */
 export interface Leader {
   readonly id: NodeId;
-  /** The file's word for it, in lower case: `primary`. */
+  /** The name of the leader's role in the user's file, in lower case: `primary`. */
   readonly role: string;
   readonly epoch: number | null;
   readonly isPaused: boolean;
 }
 
-/** Lists the leaders of a user's protocol. Any other protocol has none here. */
+/** Lists the leaders in a user's protocol. Returns an empty list for any other protocol. */
 export const listUserLeaders = (
   protocol: Protocol,
   { servers, world }: ClusterView,
@@ -37,7 +40,7 @@ const claimLeaders = (kind: string, leaders: readonly Leader[], text: string): C
   text,
 });
 
-/** Words leaders that have not stepped down: "n3 still acts as leader of term 1." */
+/** Describes leaders that have not stepped down: "n3 still acts as leader of term 1." */
 const describeRemaining = (protocol: Protocol, leaders: readonly Leader[]): string => {
   const clauses = leaders.map(({ epoch, id, isPaused, role }) => {
     const title = epoch === null ? role : `${role} of ${protocol.epochWord} ${epoch}`;
@@ -46,7 +49,10 @@ const describeRemaining = (protocol: Protocol, leaders: readonly Leader[]): stri
   return `${formatList(clauses)}.`;
 };
 
-/** Returns the claims about how the leaders have changed since `before`, which are none if they have not. */
+/**
+ * Returns claims (statements for a caption) about how the leaders have changed since `before`. Returns none if they
+ * have not changed.
+ */
 export const describeLeaderChange = (
   protocol: Protocol,
   before: readonly Leader[],
@@ -73,7 +79,10 @@ export const describeLeaderChange = (
   );
 };
 
-/** Gives an ending's new leader the sentence of its election, which also names the voters, if that election has a stop. */
+/**
+ * In an ending (the last stop after an action), replaces the sentence about a new leader with the first sentence of its
+ * election's caption, if there is one. That sentence also names the voters.
+ */
 export const recallElection = (stops: readonly Stop[]): readonly Stop[] =>
   stops.map((stop, index) => {
     if (stop.type !== 'ending') return stop;

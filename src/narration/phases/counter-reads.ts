@@ -10,14 +10,20 @@ interface Addition {
   readonly isAcknowledged: boolean;
 }
 
-/** Returns the least and the greatest total, if the additions that pass `isCertain` count and the others may. */
+/**
+ * Returns the least and the greatest possible total, given that the additions which pass `isCertain` are included and
+ * the others may be.
+ */
 const rangeOf = (additions: readonly Addition[], isCertain: (each: Addition) => boolean) => {
   const totalOf = (sign: number): number =>
     sum(additions.map((each) => (isCertain(each) || each.amount * sign > 0 ? each.amount : 0)));
   return { least: totalOf(-1), most: totalOf(1) };
 };
 
-/** Marks a read that returned more than was added, or that missed an acknowledged addition. Other fates are unchanged. */
+/**
+ * Marks a read's fate (its result) as inconsistent if it returned a total that the additions cannot give, or missed an
+ * acknowledged addition. Otherwise returns the fate unchanged.
+ */
 export const judgeCounterRead = (
   read: OperationRecord,
   { history, requests }: ClusterView,
