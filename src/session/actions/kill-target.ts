@@ -8,11 +8,14 @@ import { killOrRestart } from './node-actions.ts';
 /** The server that the crash button acts on, and what the button calls it. */
 export interface KillTarget {
   readonly node: NodeId;
-  /** Its role or ID: `leader`, `n3`. */
+  /** The server's role or ID, such as `leader` or `n3`. */
   readonly name: string;
 }
 
-/** Returns the servers outside a partition's largest sides. Crashing one would only undo the partition. */
+/**
+ * Returns the servers that are not on a partition's largest side. Crashing one of them would only undo the effect of
+ * the partition.
+ */
 const cutOffServers = (run: Run): readonly NodeId[] => {
   const sides = run.world.cutLinks().length > 0 ? requestSides(run) : [];
   const largest = Math.max(...sides.map(({ servers }) => servers.length));
@@ -46,7 +49,10 @@ export const killTarget = (run: Run, selection: Selection | null): KillTarget | 
   return down === undefined ? null : { node: down.id, name: down.id };
 };
 
-/** Returns the toolbar's target. Looking inside a follower, or having crashed one, does not turn it away from the leader. */
+/**
+ * Returns the target of the toolbar's Crash button. That is the selected server, with two exceptions that use the
+ * default target: the selected server is down, or its panel is open and the cluster has a leader.
+ */
 export const toolbarTarget = (
   run: Run,
   selection: Selection | null,

@@ -19,10 +19,13 @@ import { isPlaced } from '../../sim/scenario/regions.ts';
 import { formatShortcut } from '../../text/shortcut.ts';
 import { HEAL } from '../commands/heal-shortcut.ts';
 
-/** No more clients than this are added automatically, because the stage has no room for them. */
+/** The number of clients beyond which none is added automatically, because the stage has no room for more. */
 export const MAX_CLIENTS = 8;
 
-/** Two clients on a side are enough for requests to compete. Further requests queue. */
+/**
+ * The number of busy clients on one side of a partition at which further requests queue. Two are enough for requests to
+ * compete.
+ */
 const CLIENTS_PER_SIDE = 2;
 
 /** The client and server chosen for an operation, or the reason there are none. */
@@ -30,7 +33,7 @@ export type RequestRoute =
   | {
       readonly kind: 'asks';
       readonly client: NodeId;
-      /** Null leaves the server to the client. */
+      /** The server to send to. If null, the client chooses the server. */
       readonly to: NodeId | null;
     }
   /** A new client must join on the target server's side of the partition. */
@@ -38,7 +41,7 @@ export type RequestRoute =
       readonly kind: 'joins';
       readonly client: NodeId;
       readonly to: NodeId;
-      /** The interventions that keep the client on that side. */
+      /** The link cuts to apply before the request, which confine the new client to its server's side. */
       readonly before: readonly Intervention[];
     }
   | { readonly kind: 'nobody'; readonly why: string };
@@ -53,7 +56,8 @@ export const isConnected = (world: WorldView, client: NodeId, server: NodeId): b
  */
 const usualServer = (run: Run, parts: readonly NetworkComponent[]): NodeId | null => {
   const leader = currentLeader(run);
-  // Where any server may propose, a second proposal competes with the first instead of queuing behind it.
+  // In a leaderless protocol, avoid a server that is already handling a proposal, so that a second proposal competes
+  // with the first instead of queuing behind it.
   const { protocol, world } = run;
   const isLeaderless = protocol.needsLeader === false && protocol.operations.includes('propose');
   const busy = isLeaderless
@@ -71,7 +75,10 @@ const usualServer = (run: Run, parts: readonly NetworkComponent[]): NodeId | nul
 const declarationOf = ({ protocol }: Run, kind: OperationKind) =>
   protocol.namedOperations?.find((each) => each.kind === kind);
 
-/** Returns the running server, among some or all, that a protocol prefers for an operation. Null leaves it to the leader. */
+/**
+ * Returns the running server in `among` that the protocol prefers for a kind of operation. Returns null if there is no
+ * such server, in which case the usual default is the leader.
+ */
 export const preferredServer = (
   run: Run,
   kind: OperationKind,
@@ -104,7 +111,7 @@ const NO_SERVER = 'No server is running. Restart one first.';
 const downText = (server: NodeId): string =>
   `${server} is down and cannot take requests. Select another server, or restart it.`;
 
-/** The requested client and server. Null leaves the choice open. */
+/** The client and server that the caller wants for a request. A null field is chosen automatically. */
 export interface RequestEndpoints {
   readonly client: NodeId | null;
   readonly server: NodeId | null;
@@ -112,7 +119,10 @@ export interface RequestEndpoints {
   readonly isSuggested?: boolean;
 }
 
-/** Whether a request names no server, so that a placed client asks its nearest. */
+/**
+ * Returns true if the client should choose the server: the nodes are placed in regions, where a client uses its nearest
+ * server, and the user has not named one.
+ */
 export const isLeftToClient = (
   { scenario }: Run,
   { isSuggested, server }: RequestEndpoints,
@@ -140,7 +150,10 @@ const clientAsks = ({ world }: Run, client: NodeId, server: NodeId | null): Requ
       );
 };
 
-/** Returns the client whose queue should move first: one whose request has met no obstacle, with the fewest waiting. */
+/**
+ * Returns the client whose queue is likely to move first. It prefers a client whose open request is not blocked, and
+ * then the shortest queue.
+ */
 const leastBlocked = (world: WorldView, clients: readonly NodeId[]): NodeId | undefined =>
   clients
     .map((id) => {
@@ -209,7 +222,8 @@ export const routeRequest = (
   if (client !== undefined && !isSideFull) return { kind: 'asks', client, to };
   if (isSideFull || scenario.clients.length >= MAX_CLIENTS) {
     const queuing = leastBlocked(world, isSideFull ? busy : here);
-    // The leader may change before the request's turn, and the client will then know the new one.
+    // Name no server for a queued request. The leader may change before the request is sent, and the client will then
+    // know the new leader.
     const followsLeader = chosen === null && run.protocol.needsLeader === true;
     return queuing === undefined
       ? nobody(

@@ -10,10 +10,13 @@ import { captionStepOf, stepJustTaken } from '../follow/caption-step.ts';
 import { findRecentStep } from '../inspector/find-step.ts';
 import { type Selection, selectedServerOf } from '../view/selection.ts';
 
-/** Older steps are not shown, because finding them would replay the run. */
+/**
+ * How many events back to look for a server's step. Older steps are not shown, because finding them would replay the
+ * run.
+ */
 const EVENTS_LOOKED_BACK = 600;
 
-/** A server's step, and the part of the listing that it executed. */
+/** A server's step, and the part of the pseudocode listing that it executed. */
 export interface AlgorithmStep extends Execution {
   readonly record: EventRecord;
 }
@@ -27,7 +30,10 @@ const stepIn = (listing: Listing, record?: EventRecord | null): AlgorithmStep | 
 const stepAt = (run: Run, listing: Listing, index: number): AlgorithmStep | null =>
   stepIn(listing, run.records.at(index));
 
-/** Returns the step of this caption or instant in which a changed blank has decided otherwise than the original. */
+/**
+ * Returns the deciding step of the current caption or instant: the step in which a formula that the user has changed
+ * gave a different result from the original.
+ */
 const decidingStepOf = (
   run: Run,
   listing: Listing,
@@ -48,7 +54,10 @@ const decidingStepOf = (
   return found === null ? null : stepAt(run, listing, found);
 };
 
-/** Returns a server's latest step, passing over routine ones that mark no line unless they have only just happened. */
+/**
+ * Returns the latest step of a server, or of any server if `node` is null. Routine steps that highlight no line are
+ * skipped, unless they have only just happened.
+ */
 const latestStep = (run: Run, listing: Listing, node: NodeId | null): AlgorithmStep | null => {
   const { eventCount } = run;
   const find = (test: (step: AlgorithmStep) => boolean): EventRecord | null =>
@@ -65,14 +74,16 @@ const latestStep = (run: Run, listing: Listing, node: NodeId | null): AlgorithmS
   return stepIn(
     listing,
     find(({ lines, record }) => lines.length > 0 || record.index === taken?.index) ??
-      // An idle cluster would otherwise open on its recovery code.
+      // Otherwise take the latest step in the core of the algorithm. Without this, an idle cluster would show its
+      // recovery code.
       find(({ blocks }) => blocks.some(({ heading }) => heading.parts.length === 0)),
   );
 };
 
 /**
- * Returns the step that a listing highlights: the selected event, a deciding step, the selected server's latest, or the
- * caption's. A step that marks no line gives way to the latest that does.
+ * Returns the step that the pseudocode listing highlights. In order of priority, that is the selected event, a step
+ * that a changed formula decided, the selected server's latest step, or the caption's step. If the step highlights no
+ * line, the latest step that does is used.
  */
 export const shownStep = (
   run: Run,

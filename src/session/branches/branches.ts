@@ -23,7 +23,7 @@ export interface Branch {
   /** The time at which it forked from its parent. */
   readonly forkMicros: Micros;
   readonly scenario: Scenario;
-  /** Its disabled script entries. */
+  /** The script entries that are disabled in this branch. */
   readonly off: readonly ScriptEntry[];
   /**
    * Entries from the authored script, as opposed to user actions. They are kept when the user
@@ -32,14 +32,20 @@ export interface Branch {
   readonly authored: readonly ScriptEntry[];
   /** The entry whose edit created this branch. Further edits of it stay in the branch. */
   readonly edited: ScriptEntry | null;
-  /** The action in the past that made this branch, and the run whose later actions it left behind. No link holds it. */
+  /**
+   * Set if an action in the past created this branch. `entry` is that action, and `original` is the scenario whose
+   * later actions the branch lacks. Not stored in links.
+   */
   readonly correction?: { readonly entry: ScriptEntry; readonly original: Scenario } | undefined;
-  /** The ID of the experiment that this was until one of its actions was moved. No link holds it. */
+  /** The ID of the experiment that this branch showed until the user moved one of its actions. Not stored in links. */
   readonly movedExperiment?: string;
   /** The second cluster, which takes the same actions. */
   readonly partner?: Partner | undefined;
   readonly twin?: TwinOrigin;
-  /** The pair that the user left for this twin, and the server selected in its first cluster. A link holds only `twin.pairHash`. */
+  /**
+   * Set if the user opened this indistinguishable run from a pair of clusters: the pair to return to, and the server
+   * selected in its first cluster. A link stores only `twin.pairHash`.
+   */
   readonly pair?: {
     readonly protocol: Protocol;
     readonly tree: BranchTree;
@@ -85,6 +91,7 @@ export const currentBranch = (tree: BranchTree): Branch => {
   return branch;
 };
 
+/** Returns the tree with some fields of one branch replaced. */
 export const changed = (tree: BranchTree, id: number, change: Partial<Branch>): BranchTree => ({
   ...tree,
   branches: tree.branches.map((branch) => (branch.id === id ? { ...branch, ...change } : branch)),
@@ -100,7 +107,10 @@ export const partnerOf = (tree: BranchTree): Partner | undefined => {
   return partner && isFreePlay(scenario) ? partner : undefined;
 };
 
-/** Returns the run from before the current branch's correction, while its later actions can be repeated. */
+/**
+ * If an action in the past created the current branch, returns the scenario from before that action, whose later
+ * actions can be repeated. Returns undefined once the branch no longer contains that action.
+ */
 export const uncorrectedOf = (tree: BranchTree): Scenario | undefined => {
   const { correction, scenario } = currentBranch(tree);
   return correction && scenario.script.includes(correction.entry) ? correction.original : undefined;
@@ -257,7 +267,10 @@ export const inTreeOrder = ({ branches }: BranchTree): readonly PlacedBranch[] =
   return below(null, 0);
 };
 
-/** Whether a tree holds anything beyond its current scenario. */
+/**
+ * Returns true if a tree has more than a single scenario would describe: several branches, a renamed branch or disabled
+ * entries.
+ */
 export const hasBranchData = ({ branches }: BranchTree): boolean =>
   branches.length > 1 ||
   branches.some(({ name, off }) => name !== MAIN_BRANCH_NAME || off.length > 0);

@@ -16,7 +16,7 @@ const hasApi = (frame: Window): frame is Player => {
   try {
     return typeof Reflect.get(frame, 'API')?.LMSInitialize === 'function';
   } catch {
-    // This frame has another origin, but one above it may not.
+    // Reading a cross-origin frame throws. The caller goes on to the frame's parent, which may have the same origin.
     return false;
   }
 };
@@ -30,7 +30,10 @@ const findPlayerAbove = (frame: Window | null): Player | null => {
 const findPlayer = (): Player | null =>
   findPlayerAbove(window) ?? findPlayerAbove(window.top?.opener ?? null);
 
-/** Starts a new visit. Reloading only the package would read the values of the old one. */
+/**
+ * Starts a new SCORM visit by reloading the platform's page. Reloading only the package's frame would read the previous
+ * visit's values.
+ */
 export const reopenActivity = (): void => findPlayer()?.location.reload();
 
 const NOT_CONNECTED =
@@ -57,7 +60,8 @@ export const connectScorm = async (): Promise<void> => {
     else await recordAttempt(scorm, course, savedItems, visit.signal);
     window.addEventListener('pagehide', ({ persisted }) => {
       if (persisted) return;
-      // Some platforms store all of a visit's values when it ends.
+      // Do not finish a stale attempt. Some platforms store all of a visit's values when it finishes, which would
+      // overwrite newer work.
       if (!useAttempt.getState().attempt?.isStale) scorm.finish(readClock());
       visit.abort();
     });

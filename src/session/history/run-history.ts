@@ -29,12 +29,12 @@ export interface NotableEvent {
   /** The last event of a group of simultaneous link changes or destructions; otherwise the event itself. */
   readonly lastEvent: number;
   readonly atMicros: number;
-  /** The node at which it happened; null for a cluster-wide event. */
+  /** The node at which the event happened, or null for a cluster-wide event. */
   readonly node: NodeId | null;
-  /** The node's epoch just after the event, or null. */
+  /** The node's epoch (term, view or ballot) just after the event, or null. */
   readonly epoch: number | null;
   readonly kind: 'intervention' | 'narrated';
-  /** The kind of its actions, if those of one instant form a group; otherwise null. */
+  /** The kind of intervention, if it is a kind whose simultaneous events are merged into one entry. Otherwise null. */
   readonly links: 'cut' | 'mend' | 'destroy' | 'heal' | null;
   readonly important: boolean;
 }
@@ -49,13 +49,19 @@ export class RunHistory implements EventIndex {
   /** The cached records of narrated events. */
   readonly momentRecords = new MomentRecords();
   readonly #protocol: HistoryProtocol;
-  /** Rows of messages lost on arrival, which is only known once it has happened. */
+  /**
+   * The row indexes in `messages` of the messages that were lost on arrival. Such a loss is not known when the message
+   * is sent.
+   */
   readonly lateLosses: number[] = [];
   readonly #quietCuts: Cuts;
   readonly #scenery: LinkChanges;
   readonly #moments: number[] = [];
   readonly #keyMoments: NotableEvent[] = [];
-  /** Clients added because none was idle, each with the event of its first request. */
+  /**
+   * The clients that were added because no client was idle, each with the event of its first request, or infinity
+   * before that request.
+   */
   readonly #joined: Map<NodeId, number>;
   /** The nodes separated by the link cuts of the last narrated event. */
   #parted: readonly NodeId[] = [];
@@ -101,7 +107,10 @@ export class RunHistory implements EventIndex {
     return this.#version;
   }
 
-  /** The indexes of the narrated events, in order. A long run has too many for an object each. */
+  /**
+   * The indexes of the narrated events, in order. They are plain numbers, because a long run has too many for an object
+   * each.
+   */
   get moments(): readonly number[] {
     return this.#moments;
   }
@@ -137,7 +146,8 @@ export class RunHistory implements EventIndex {
   }
 
   /**
-   * Returns the source of a node's colour after `eventCount` events: its epoch, or else its tone.
+   * Returns the fields that determine a node's colour after `eventCount` events: its epoch or, if it has none, its
+   * tone.
    */
   hueAt(node: NodeId | null, eventCount: number): Pick<LifelineLook, 'epoch' | 'tone'> {
     return (node === null ? null : this.lifelines.at(node, eventCount)) ?? NO_HUE;
@@ -199,7 +209,8 @@ export class RunHistory implements EventIndex {
     }
     if (intervention?.kind === 'operation' && this.#joined.get(intervention.client) === Infinity) {
       this.#joined.set(intervention.client, index);
-      // The new client's links were cut only to place its request, so narrate just the request.
+      // The preceding cuts only put the new client on its side of a partition, so drop their entry and list just the
+      // request.
       if (isNext && this.#parted.includes(intervention.client)) {
         this.#popMoment();
         this.#version += 1;
@@ -292,7 +303,7 @@ export class RunHistory implements EventIndex {
   }
 
   #takeDelivery(row: number, record: EventRecord): void {
-    // A message that waited for a paused node was expected earlier.
+    // A message to a paused node is delivered later than its row expected, which changes indexed data.
     if (this.messages.row(row)?.endMicros !== record.atMicros) this.#version += 1;
     this.messages.deliver(row, record.index, record.atMicros);
   }
@@ -341,7 +352,9 @@ export const wholeHistoryOf = async (run: Run, signal?: AbortSignal): Promise<Ru
   return history;
 };
 
-/** Reads briefly, then returns a message's last known event, or null. */
+/**
+ * Indexes more of the run's events for a short time, then returns the index of a message's last known event, or null.
+ */
 export const eventOfMessage = (run: Run, id: MessageId): number | null => {
   readWithinBudget((most) => readerOf(run).read(most));
   return historyOf(run).eventOfMessage(id);

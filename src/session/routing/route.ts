@@ -18,7 +18,7 @@ export type LinkContent = 'all' | 'branch';
 export interface OpenedLab {
   readonly lab: Lab;
   readonly link: LabLink;
-  /** Whether the link's code is from the student's own file or saved progress, and so becomes the draft. */
+  /** True if the link's code comes from the student's own file or saved progress, so that it becomes their draft. */
   readonly isOwnCode?: boolean;
 }
 
@@ -27,23 +27,23 @@ export type PageRoute =
   | { readonly kind: 'problem'; readonly problem: LinkProblem }
   | { readonly kind: 'compare'; readonly comparison: ComparisonView }
   | { readonly kind: 'challenge'; readonly challenge: LinkedChallenge }
-  /** The address follows `hash`. */
+  /** A design problem. The address bar is kept equal to `hash`. */
   | { readonly kind: 'design'; readonly linked: LinkedProblem; readonly hash: string }
-  /** The address follows `hash`. */
+  /** A role play. The address bar is kept equal to `hash`. */
   | { readonly kind: 'role-play'; readonly hash: string }
   | { readonly kind: 'course'; readonly hash: string }
-  /** A heading or text of the lecture that this tab follows. */
+  /** A heading or text slide of the lecture that this browser tab is following. */
   | { readonly kind: 'slide'; readonly hash: string }
-  /** The address follows `hash`. */
+  /** A lab. The address bar is kept equal to `hash`. */
   | { readonly kind: 'lab'; readonly opened: OpenedLab; readonly hash: string }
-  /** `page` is the ID of a protocol or of a page about all of them; null for the map. */
+  /** The library. `page` is the ID of a protocol or of a page about all protocols, or null for the map of protocols. */
   | {
       readonly kind: 'library';
       readonly page: string | null;
       readonly query: string;
-      /** A protocol's Summary, or a table of rivals. */
+      /** The section to show, such as a protocol's Summary or a table that compares rival protocols. */
       readonly section: string | null;
-      /** The rule whose counterexample opens over a protocol's page. */
+      /** The ID of a rule whose counterexample opens on top of the protocol's page, or null. */
       readonly why: string | null;
     }
   | { readonly kind: 'help'; readonly page: string; readonly anchor: string }

@@ -19,7 +19,10 @@ export const isStory = ({ captions }: Scenario): boolean => (captions ?? []).len
 export const firstStopMicros = ({ captions }: Scenario): Micros | null =>
   stopsOf(captions)[0]?.atMicros ?? null;
 
-/** A story's stop. In an edited run, it borrows the picture of the `step` of free play that it tells. */
+/**
+ * A stop (a captioned moment) of a story. In an edited run, `step` is the step of free play that the caption describes,
+ * and the stage is drawn as it was for that step.
+ */
 export interface ShownStop extends StoryStop {
   readonly step?: Stop;
 }
@@ -33,23 +36,23 @@ export const stopsIn = (scenario: Scenario): readonly ShownStop[] => {
   return stops;
 };
 
-/** Replaces a story's stops with the same ones that have borrowed their steps. */
+/** Replaces a scenario's cached stops, once their `step` fields have been filled in. */
 export const setStopsIn = (scenario: Scenario, stops: readonly ShownStop[]): void =>
   void stopsByScenario.set(scenario, stops);
 
-/** Returns a story's stop at exactly a time. */
+/** Returns the story's stop at exactly the given time, if there is one. */
 export const stopAt = (scenario: Scenario, micros: Micros): ShownStop | undefined =>
   stopsIn(scenario).find(({ atMicros }) => atMicros === micros);
 
-/** Returns the step that the current caption of an edited run tells. */
+/** Returns the step of free play that the current caption of an edited run describes. */
 export const borrowedStepOf = ({ nowMicros, scenario }: Run): Stop | undefined => {
   const { step } = stopsIn(scenario).findLast(({ atMicros }) => atMicros <= nowMicros) ?? {};
-  // The story ends a microsecond after its last stop, and keeps that picture.
+  // A story ends one microsecond after its last stop, and should still show that stop's step there.
   const isEnd = nowMicros === scenario.untilMicros && step?.atMicros === nowMicros - 1;
   return isEnd ? { ...step, atMicros: nowMicros } : step;
 };
 
-/** The stop whose awaited action is overdue, or null. */
+/** Returns the first stop up to the current time whose requested action the user has not taken, or null. */
 const undone = (run: Run, stops: readonly StoryStop[]): StoryStop | null => {
   for (const stop of stops) {
     if (stop.awaits === null || stop.atMicros > run.nowMicros) continue;
@@ -67,7 +70,7 @@ export interface StoryPosition {
   readonly stops: readonly StoryStop[];
   /** The index of the stop whose caption is current; -1 before the first. */
   readonly index: number;
-  /** Returns the stop whose awaited action blocks the story, or null. */
+  /** The stop at which the story is waiting for the user to take an action, or null. */
   readonly awaiting: StoryStop | null;
   /** Whether playback is exactly at the stop rather than between stops. */
   readonly isAtStop: boolean;
@@ -94,7 +97,8 @@ export const storyPositionOf = (run: Run): StoryPosition | null => {
 export const stopAfter = (run: Run, positionMicros: number): StoryStop | null => {
   if (run.scenario.captions === undefined) return null;
   const stops = stopsIn(run.scenario);
-  // Captions after a skipped action would be false.
+  // If the user has skipped an action that the story asked for, the later captions would be false, so there is no next
+  // stop.
   const awaiting = undone(run, stops);
   if (awaiting !== null && awaiting.atMicros < positionMicros) return null;
   const stop = withAddedStops(run, stops).find(({ atMicros }) => atMicros > positionMicros) ?? null;
@@ -102,7 +106,10 @@ export const stopAfter = (run: Run, positionMicros: number): StoryStop | null =>
   return isLast ? { ...stop, pausesPlay: true } : stop;
 };
 
-/** Returns the last stop, written or added, up to a time, but none after a skipped action. */
+/**
+ * Returns the last stop up to a time, whether written by the author or added for a violation. Stops after an action
+ * that the user skipped are ignored.
+ */
 export const lastStopUpTo = (run: Run, micros: Micros): StoryStop | null => {
   const stops = stopsIn(run.scenario);
   const limitMicros = Math.min(micros, undone(run, stops)?.atMicros ?? micros);
@@ -148,7 +155,7 @@ export const storyAfter = (
     const recommended = others.find(({ scenario }) => scenario.title === quoted);
     if (recommended !== undefined) return recommended;
   }
-  // A rule's counterexample is no part of the library's sequence.
+  // A counterexample (a story with a rule switched off) is not part of the library's sequence, so no story follows it.
   if (current.rulesOff?.length && !own?.scenario.rulesOff?.length) return null;
   const index = own === undefined ? -1 : library.indexOf(own);
   return (
