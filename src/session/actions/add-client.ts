@@ -7,10 +7,13 @@ import { currentBranch } from '../branches/branches.ts';
 import { seekOnOpen } from '../playback/seek.ts';
 import type { Session } from '../store.ts';
 
-/** The most events that are replayed to add a node. The page waits meanwhile. */
+/** The maximum number of events that are replayed to add a node. The replay blocks the page. */
 export const MAX_REPLAYED_EVENTS = 100_000;
 
-/** Adds a client. In a placed cluster, it shares its server's region. */
+/**
+ * Returns the scenario with one more client, which prefers the given server. If the nodes are placed in regions, the
+ * client joins that server's region.
+ */
 export const withClientBeside = (scenario: Scenario, prefers: NodeId): Scenario => {
   const { regions } = scenario;
   const clients = [...scenario.clients, { prefers, byHand: true } as const];

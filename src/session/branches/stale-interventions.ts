@@ -6,7 +6,10 @@ import type { ScriptEntry } from '../../sim/scenario/intervention.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { World } from '../../sim/world/world.ts';
 
-/** The simulation budget for this check. Later problems are reported when playback reaches them. */
+/**
+ * The maximum number of events to simulate when looking for script entries that no longer apply. Later problems are
+ * reported when playback reaches them.
+ */
 const MAX_EVENTS = 50_000;
 const EVENTS_PER_STEP = 200;
 
@@ -28,7 +31,9 @@ export const findStaleInterventions = (
   asked: ScriptEntry | null = null,
 ): readonly ScriptEntry[] => complete(findStaleInSteps(protocol, scenario, asked));
 
-/** Like `findStaleInterventions`, a little at a time. */
+/**
+ * Like `findStaleInterventions`, but as a generator that yields regularly, so that the work can be spread over frames.
+ */
 export function* findStaleInSteps(
   protocol: Protocol,
   scenario: Scenario,
@@ -42,7 +47,7 @@ export function* findStaleInSteps(
       return found;
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      // Such a run is shown as far as it goes.
+      // An error that merely ends the run early is no entry's fault. The run is shown up to that error.
       if (endsRunEarly(error)) return found;
       const entry = script[error.entry ?? -1];
       if (entry === undefined || entry === asked) throw error;

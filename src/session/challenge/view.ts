@@ -9,10 +9,16 @@ import { createAttemptClock } from './clock.ts';
 import { concerns, labelOf, listOptions, usesClient } from './move-menu.ts';
 
 const USE_THE_LIST = 'Choose a move from the list below the stage.';
-/** A menu needs an item, to take the focus and to be closed by. */
+/**
+ * The placeholder for a menu with no moves. A menu needs at least one item, so that it can take the focus and be
+ * closed.
+ */
 const NO_MOVES = [{ label: 'No moves here', perform: (): void => {} }];
 
-/** A line drawn on the stage also separates clients, which a challenge's partition leaves connected. */
+/**
+ * Removes the clients from a partition. A line drawn on the stage also separates clients, but a challenge's partition
+ * leaves them connected.
+ */
 const withoutClients = (action: Intervention): Intervention =>
   action.kind === 'partition'
     ? {
@@ -23,15 +29,21 @@ const withoutClients = (action: Intervention): Intervention =>
       }
     : action;
 
-/** Creates the session that draws an attempt. Its stage offers only the allowed moves, and its actions become moves. */
+/**
+ * Creates the session that draws an attempt at a challenge. Its stage offers only the allowed moves, and every action
+ * on it becomes a move of the attempt.
+ */
 export const createAttemptView = (attempt: Attempt, isAnimated: boolean) => {
   const view = createSession();
-  // A greeting would put off loading the captions, for which the challenge waits.
+  // Turn off the introductory caption, which would postpone loading the captions that the challenge waits for.
   view.store.setState({ greeting: 'none' });
   const clock = createAttemptClock(attempt, view, isAnimated);
   const get = attempt.store.getState;
 
-  /** Returns how often an allowance can be used from the moment shown. */
+  /**
+   * Returns how many more times an allowance (a kind of move that the challenge permits) can be used from the moment
+   * shown.
+   */
   const remaining = (index: number): number =>
     get().game.remaining(index, get().game.positionAt(clock.runNow().nowMicros));
 
@@ -49,7 +61,10 @@ export const createAttemptView = (attempt: Attempt, isAnimated: boolean) => {
       .filter((each) => each.kind === 'operation')
       .filter((each) => each.client === client && each.operation.kind === kind);
 
-  /** A card chooses a request's data itself, so it stands for the closest request of its kind that its client is allowed. */
+  /**
+   * Converts an action on the stage into an allowed move. A client's card picks a request's data itself, so its request
+   * is replaced by the closest allowed request of the same kind from that client.
+   */
   const asAllowed = (action: Intervention): Intervention => {
     if (action.kind !== 'operation') return withoutClients(action);
     const allowed = requestsOf(action.client, action.operation.kind);

@@ -1,8 +1,9 @@
 import { type Lesson, lessons } from '../../course/lessons/library.ts';
 
 /**
- * The items that later releases inserted into the built-in course, as their indexes in that release, counting `FOLDED`.
- * Addresses number them last, in this order, so that an older link keeps its item.
+ * The items that later releases inserted into the built-in course. Each list has one release's new items, by their
+ * indexes in that release, including the lessons in `FOLDED`. In addresses, inserted items are numbered after the
+ * existing ones, in this order, so that an older link still opens the same item.
  */
 const INSERTIONS: readonly (readonly number[])[] = [
   [
@@ -20,7 +21,10 @@ const INSERTIONS: readonly (readonly number[])[] = [
   ],
 ];
 
-/** The lessons that have moved into their chapters, by their indexes after all insertions. They keep their numbers. */
+/**
+ * The lessons that have been merged into chapters, by their indexes after all insertions. They are no longer items, but
+ * keep their numbers in addresses.
+ */
 const FOLDED: ReadonlyMap<number, string> = new Map([
   [1, 'failure-models'],
   [25, 'logical-time'],
@@ -34,7 +38,10 @@ const FOLDED: ReadonlyMap<number, string> = new Map([
 
 const FIRST_RELEASE_COUNT = 71;
 
-/** Returns the index of each number's item, from the indexes before an insertion. */
+/**
+ * Applies one release's insertions. `indexes` maps each item number to its index before the insertions, and the result
+ * maps it to its index afterwards.
+ */
 const insert = (indexes: readonly number[], inserted: readonly number[]): readonly number[] => {
   const kept = [...Array(indexes.length + inserted.length).keys()].filter(
     (index) => !inserted.includes(index),
@@ -55,7 +62,10 @@ const INDEXES = UNFOLDED_INDEXES.map(withoutLessons);
 export const itemNumberAt = (courseAddress: string, index: number): number =>
   isBuiltIn(courseAddress) ? INDEXES.indexOf(index) + 1 || index + FOLDED.size + 1 : index + 1;
 
-/** Returns the index of the item that an address names by number, or -1 if the number is a folded lesson's. */
+/**
+ * Returns the index of the item that an address names by number, or -1 if the number belongs to a lesson that was
+ * merged into a chapter.
+ */
 export const itemIndexOf = (courseAddress: string, number: number): number =>
   isBuiltIn(courseAddress) ? (INDEXES[number - 1] ?? withoutLessons(number - 1)) : number - 1;
 

@@ -23,11 +23,14 @@ export const restoreFromPlatform = (
 
 interface ReportOptions {
   readonly countsOpenAnswers?: boolean;
-  /** The score that the platform holds, if it is known. */
+  /** The score that the learning platform has stored, if it is known. */
   readonly savedScore?: number | null;
 }
 
-/** Returns the report of the present work on `savedItems`. These include the items inside lessons, which earn no points. */
+/**
+ * Returns the report for the learning platform about the student's current work on `savedItems`. Those items include
+ * the ones inside lessons, which earn no points.
+ */
 export const measureReport = async (
   course: LoadedCourse,
   savedItems: readonly Item[],
@@ -40,7 +43,8 @@ export const measureReport = async (
   const earned =
     scoreByChecks(course, progress)?.score ??
     (total === 0 ? progress.done / items.length : progress.points / total);
-  // The platform may hold a score that was earned before the course had checks. Best attempts never fall.
+  // Never report less than the stored score, which may have been earned before the course had checks. A score that
+  // counts best attempts cannot fall anyway.
   const lowestScore = isScoredByChecks(course) ? (savedScore ?? 0) : 0;
   const { omitted, state } = encodeState(savedItems, work);
   return {

@@ -5,7 +5,7 @@ import type { NodeDescription } from '../../sim/protocol/descriptions.ts';
 
 /** A period in which a node's appearance in the diagram is constant. */
 export interface LifelineSegment {
-  /** The event that began it. */
+  /** The index of the event that began the segment. */
   readonly fromEvent: number;
   readonly fromMicros: number;
   readonly status: LifelineStatus;
@@ -18,6 +18,7 @@ export interface LifelineSegment {
   readonly leads: boolean;
 }
 
+/** A node's appearance during a segment of its lifeline, without the segment's start. */
 export type LifelineLook = Omit<LifelineSegment, 'fromEvent' | 'fromMicros'>;
 
 const sameLook = (one: LifelineLook, other: LifelineLook): boolean =>
@@ -48,7 +49,8 @@ export class Lifelines {
     this.#segments.set(node, segments);
     const latest = segments.at(-1);
     if (latest && sameLook(latest, look)) return;
-    // A client has two segments for each request, and a spread would make them half as large again.
+    // List the fields instead of spreading `look`, which would make each segment 50% larger in memory. That matters
+    // because a client has two segments per request.
     const { status, incarnation, state, epoch, tone, leads } = look;
     segments.push({ status, incarnation, state, epoch, tone, leads, fromEvent, fromMicros });
   }

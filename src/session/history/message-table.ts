@@ -18,12 +18,13 @@ export interface MessageRow {
   readonly message: SentMessage;
   readonly epoch: number | null;
   readonly sentEvent: number;
-  /** The event that delivered or lost it; null while it is in flight. */
+  /** The index of the event that delivered or lost the message, or null while it is in flight. */
   readonly endEvent: number | null;
-  /** The actual or expected time of its arrival or loss. */
+  /** The actual or expected time of the message's arrival or loss. */
   readonly endMicros: number;
   /**
-   * When it arrived or would have arrived. With the send time, this gives the slope of its line.
+   * The time at which the message arrived or would have arrived. With the send time, this gives the slope of its line
+   * in the diagram.
    */
   readonly arrivesMicros: number;
   readonly fate: DeliveryStatus;
@@ -33,7 +34,7 @@ const BLOCK_SIZE = 256;
 const ON_ITS_WAY = 0;
 const DELIVERED = 1;
 const LOST = 2;
-/** Row flags: a duplicate, and a rescheduled arrival. */
+/** The flag of a row whose message is a duplicate. `IS_TOUCHED` flags a message whose arrival was rescheduled. */
 export const IS_COPY = 1;
 export const IS_TOUCHED = 2;
 const fates: readonly DeliveryStatus[] = ['on-its-way', 'delivered', 'lost'];
@@ -199,7 +200,7 @@ export class MessageTable {
       if (!this.#overlaps(block, fromMicros, toMicros)) continue;
       const last = Math.min((block + 1) * BLOCK_SIZE, this.length);
       for (let row = Math.max(block * BLOCK_SIZE, firstRow); row < last; row += stride) {
-        // The columns are as long as the table: a missing value cannot occur within it.
+        // Every column has a value for every row of the table, so the casts are safe.
         const sent = this.#sent[row] as number;
         const end = this.#end[row] as number;
         if (end < fromMicros || sent > toMicros) continue;

@@ -19,7 +19,7 @@ export class ServiceRecords implements EventIndex {
     return this.#taken;
   }
 
-  /** The array grows in place, and `truncate` replaces it. */
+  /** The events so far. The same array grows as events are added, until `truncate` replaces it. */
   get events(): readonly ServiceEvent[] {
     return this.#events;
   }

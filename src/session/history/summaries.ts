@@ -6,7 +6,10 @@ import type { EventRecord, NodeState } from '../../sim/run/record.ts';
 import type { Run } from '../../sim/run/run.ts';
 import { ServiceRecords } from './service-history.ts';
 
-/** The engine's default checkpoint spacing, so that reading on from a summary replays one interval. */
+/**
+ * The number of events between summaries. It equals the engine's default checkpoint spacing, so that reading the events
+ * after a summary replays only one interval.
+ */
 const INTERVAL_EVENTS = 1_000;
 
 interface NodeSummary {

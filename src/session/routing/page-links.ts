@@ -1,6 +1,9 @@
 import { withCode } from '../../protocols/index.ts';
 
-/** Protocols that differ in all that the textbooks' table is about. */
+/**
+ * The default protocols to compare with. They differ in every respect that a textbook's table of replication methods
+ * compares.
+ */
 const contrasts = [
   'raft',
   'primary-backup:acknowledge=none',

@@ -9,23 +9,31 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isInClass, shownSlide } from '../lecture/slides.ts';
 import { useAuthoring } from './authoring.ts';
 
-/** What a replay adds to a story's captions. */
+/** The extra stops and closing text for a story, which are found by simulating the story in advance. */
 export interface Commentary {
   readonly stops: readonly StoryStop[];
-  /** Says what broke without a rule, or what its absence cost. */
+  /**
+   * A closing sentence that says which property broke, or what was lost, without a rule or with a changed formula. Null
+   * if there is none.
+   */
   readonly closing: string | null;
-  /** The time of the last caption, if nothing is left to tell after it. */
+  /** The time of the last caption, if the story can end there because nothing worth showing follows. */
   readonly endMicros?: Micros | undefined;
-  /** Set if the stops explain a failure, so that they are numbered with the written ones. */
+  /** True if the extra stops explain a failure step by step. They are then numbered together with the written stops. */
   readonly isAccount?: boolean;
-  /** Set if the stops tell the violations that matter, so that no other interrupts the story. */
+  /**
+   * True if the extra stops already cover the violations that matter, so that no other violation interrupts the story.
+   */
   readonly selectsViolations?: boolean;
 }
 
 /** Each scenario's commentary, or its pending computation. */
 const commentaries = new LoadCache<Scenario, Commentary | Promise<void>>();
 
-/** Computes a scenario's commentary once. If that fails, the story still has its captions and its monitors. */
+/**
+ * Computes and caches a scenario's commentary. A failure is ignored, since the story still has its written captions and
+ * its monitors' violations.
+ */
 export const cacheCommentary = async (
   scenario: Scenario,
   compute: () => Promise<Commentary>,
@@ -41,7 +49,7 @@ export const cacheCommentary = async (
   await commentaries.entries.get(scenario);
 };
 
-/** Returns the computation that a story waits for, or null. */
+/** Returns a promise that resolves when the story's commentary is ready, or null if none is being computed. */
 export const pendingCommentary = ({ scenario }: Run): Promise<void> | null => {
   const entry = commentaries.entries.get(scenario);
   return entry instanceof Promise ? entry : null;
@@ -52,7 +60,10 @@ const commentaryOf = ({ scenario }: Run): Commentary | undefined => {
   return entry instanceof Promise ? undefined : entry;
 };
 
-/** Returns the time at which a story ends. A lecture's item has its own end, and an author works on the whole run. */
+/**
+ * Returns the time at which a story ends, which may be before the end of its run. The whole run is used on a lecture
+ * slide, which has its own end, and while an author edits the story.
+ */
 export const storyEndOf = (run: Run): Micros => {
   const { endMicros } = commentaryOf(run) ?? {};
   return endMicros === undefined || shownSlide() || useAuthoring.getState().isAuthoring
@@ -80,7 +91,10 @@ export const createPause = (atMicros: Micros, text: string): StoryStop => ({
   pausesPlay: true,
 });
 
-/** One instant can have only one stop, so stops that share it are joined, and follow a written one. */
+/**
+ * Adjusts added stops so that no instant has two. Added stops at the same time are merged, and one at the time of a
+ * written stop moves one microsecond later.
+ */
 export const placeStops = (
   stops: readonly StoryStop[],
   written: readonly StoryStop[],
@@ -111,13 +125,13 @@ const stopOfViolation = (run: Run, finding: Finding): StoryStop => {
   return stop;
 };
 
-/** Returns whether a story tells only the violations that its commentary has chosen. */
+/** Returns true if a story stops only at the violations that its commentary has chosen. */
 export const selectsViolations = (run: Run): boolean =>
   commentaryOf(run)?.selectsViolations === true;
 
 /**
- * Returns whether a story may add a stop at a time. Before an audience, none comes between a question and its written
- * answer, and a lecture keeps only those that explain a missing rule or a change.
+ * Returns whether a story may have an added stop at a time. In front of a class, no stop may come between a question
+ * and its written answer. On a lecture slide, only stops that explain a missing rule or a changed formula are allowed.
  */
 export const allowsAddedStop = (
   run: Run,
@@ -145,14 +159,17 @@ export const withAddedStops = (run: Run, written: readonly StoryStop[]): readonl
     .filter(({ atMicros }, index, all) => atMicros !== all[index - 1]?.atMicros);
 };
 
-/** Returns all stops of a story that explains a failure, or null for any other. */
+/** Returns the written and added stops of a story that explains a failure. Returns null for any other story. */
 export const accountStopsOf = (
   run: Run,
   written: readonly StoryStop[],
 ): readonly StoryStop[] | null =>
   commentaryOf(run)?.isAccount ? withAddedStops(run, written) : null;
 
-/** Says what broke in a story in which a rule is off. Null in other stories, and if nothing did. */
+/**
+ * Returns the closing sentence that says what broke in a story with a rule switched off or a formula changed. Null in
+ * other stories, and if nothing broke.
+ */
 export const closingOf = (run: Run): string | null => {
   const [first] = run.scenario.rulesOff?.length ? run.broken : [];
   return commentaryOf(run)?.closing ?? (first ? stopOfViolation(run, first).text : null);

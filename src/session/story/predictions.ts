@@ -6,7 +6,10 @@ import type { StoryPosition } from './story-state.ts';
 export interface AnsweredQuestion {
   readonly ask: Prediction;
   readonly chosen: number | null;
-  /** Set once the outcome has been shown: the option that counts, or null if there was none by then. */
+  /**
+   * The option that counts for the score, which is fixed when the outcome is shown. Null if the user had not answered
+   * by then, and absent before then.
+   */
   readonly prediction?: number | null;
 }
 
@@ -51,8 +54,8 @@ export const predictionsAt = (
 };
 
 /**
- * Returns the question that an audience sees in place of the toolbar: from the press that leaves it, and through the next stop.
- * One before `startMicros` was never asked.
+ * Returns the question that a class has just moved past, which is shown in place of the toolbar from that press until
+ * the end of the next stop. A question before `startMicros` is ignored, because the slide never asked it.
  */
 export const markedQuestionAt = (
   { index, isAtStop, stops }: StoryPosition,

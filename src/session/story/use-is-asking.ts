@@ -12,7 +12,10 @@ import { useSession } from '../store.ts';
 import { markedQuestionAt, predictionsAt } from './predictions.ts';
 import { storyPositionOf } from './story-state.ts';
 
-/** Returns whether a pair or a lecture's item asks a question, or else whether the run's story passes a test. */
+/**
+ * A hook that returns true if a pair or a lecture item is asking a question. Outside a pair, it also returns true if
+ * `testStory` passes for the open run.
+ */
 export const useQuestionTest = (testStory: (run: Run) => boolean): boolean => {
   const question = useShownItemQuestion();
   return useSession(({ companion, run }) => {
@@ -28,7 +31,10 @@ export const useIsAsking = (): boolean =>
     return position !== null && predictionsAt(position, {}).asked !== null;
   });
 
-/** Returns the question that an audience has just left. One that was answered at this device gets feedback instead. */
+/**
+ * Returns the question that a class has just moved past, or null. A question that was answered on this device is not
+ * returned, because it gets feedback instead.
+ */
 export const useMarkedQuestion = (): Prediction | null => {
   const question = useItemQuestion();
   const isPresenting = usePageLayout((layout) => layout.isPresenting);
@@ -43,7 +49,10 @@ export const useMarkedQuestion = (): Prediction | null => {
   });
 };
 
-/** Returns whether the run has reached the result that answers that question. Only then is its right option marked. */
+/**
+ * Returns true if the run has reached the result that answers the previous question. Only then is the correct option
+ * marked.
+ */
 export const useHasResult = (): boolean =>
   useSession(({ run }) => {
     const position = run && storyPositionOf(run);

@@ -22,7 +22,7 @@ type Question = Extract<JudgeRequest, { kind: 'judge' }>;
 /** The checker's state for one run. */
 interface Case {
   operations: JudgedOperation[];
-  /** The operations in the checker's format; null after a change until they are rebuilt. */
+  /** The operations in the checker's format. Null after a change, until they are rebuilt. */
   history: readonly HistoryOperation[] | null;
   readonly judge: HistoryJudge;
 }

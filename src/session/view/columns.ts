@@ -7,67 +7,79 @@ import type { EvidencePlace } from '../../sim/protocol/monitor.ts';
 
 export { copiesAt, logOf, placeName };
 
-/** A server's data, and the copies that it has discarded in the current step. */
+/** A server's stored data (`holdings`), and the values that it has discarded in the current step. */
 export interface Holder {
   readonly id: NodeId;
   readonly holdings: Holdings;
   readonly discarded: readonly Copy[];
 }
 
-/** What one server has in one place. */
+/** What one server stores in one place: a log index, a key or a named slot. */
 export interface Cell {
   readonly copies: readonly Copy[];
   readonly discarded: readonly Copy[];
-  /** Equal at servers that hold the same data here, whatever they know of its commit. */
+  /**
+   * A key for comparing cells. It is equal at servers that store the same data here, whether or not they know it to be
+   * committed.
+   */
   readonly content: string;
 }
 
-/** One place across the cluster. Only the servers that have a slot for it have a cell. */
+/**
+ * One place (a log index, a key or a named slot) across the cluster. `cells` has an entry only for the servers that
+ * have that place.
+ */
 export interface Column {
   readonly place: Place;
-  /** Its position from left to right. */
+  /** The column's position from left to right. */
   readonly order: number;
-  /** Whether the stop names it or points at it. */
+  /** True if the current caption names this place or points at it. */
   readonly isSubject: boolean;
-  /** The servers whose cell is evidence of a violation. Their rows never fold it away. */
+  /**
+   * The servers whose cell is evidence of a violation. Their rows always show this column, even when others are
+   * collapsed.
+   */
   readonly framedAt?: readonly NodeId[];
   /** Whether the logs fork at this index. */
   readonly isFork: boolean;
   readonly cells: ReadonlyMap<NodeId, Cell>;
 }
 
-/** What matters at the moment shown. */
+/** The facts about the current moment that decide which columns are shown. */
 export interface Priorities {
-  /** The keys that the stop is about. */
+  /** The keys that the current caption is about. */
   readonly named: readonly string[];
-  /** The vector timestamps that the stop quotes. */
+  /** The vector timestamps that the current caption quotes. */
   readonly vectors?: readonly string[];
-  /** The write that the stop is about. */
+  /** The values of the write that the current caption is about. */
   readonly headline?: readonly Copy[];
   /** The log indices that a story points at. */
   readonly pointed: readonly number[];
   /** The evidence of the violation that the stage marks. */
   readonly evidence?: readonly EvidencePlace[];
-  /** The keys that have a slot even while empty, most recently used first. */
+  /** The keys that get a column even if no server stores a value for them, most recently used first. */
   readonly keys: readonly string[];
 }
 
-/** The most slots in a row. */
+/** The maximum number of columns that a server's row shows. */
 export const MAX_SLOTS = 4;
-/** A short log shows the slot of its next entry, up to this index. */
+/** A log with fewer entries than this also shows an empty slot for its next entry. */
 const PADDED_LENGTH = 3;
-/** How far back the start of a conflict is sought. */
+/** The maximum number of log indices to search backwards for the start of a conflict. */
 const MAX_CONFLICT_LENGTH = 64;
 
 /** Returns whether a copy is, or contains, the write with this ID. */
 export const hasWrite = ({ id, contains }: Copy, write: string): boolean =>
   id === write || contains?.includes(write) === true;
 
-/** Returns whether two copies stem from one write. Equal values do not, if their requests or versions differ. */
+/**
+ * Returns whether two copies come from the same write. Copies with equal values do not, if their requests or versions
+ * differ.
+ */
 export const isSameWrite = (one: Copy, other: Copy): boolean => {
   if (one.request && other.request && one.request !== other.request) return false;
   const isSamePlace = placeName(one.place) === placeName(other.place);
-  // Entries that write nothing, such as no-ops, are known by their place.
+  // Entries that write nothing, such as no-ops, can be identified only by their place.
   if ([one, other].every(({ key, value }) => key === undefined && value === null) && !isSamePlace)
     return false;
   const areVersions = [one, other].every(
@@ -93,7 +105,7 @@ const isConflict = (contents: readonly string[]): boolean =>
 
 const cellsAt = (holders: readonly Holder[], place: Place): Column['cells'] => {
   const name = placeName(place);
-  // A slot that only others have filled leaves a gap, which keeps the rows in line.
+  // A server with nothing in a slot that other servers have filled gets an empty cell, so that the rows stay aligned.
   const isShared =
     place.kind === 'slot' &&
     !holders.some(({ holdings }) => copiesAt(holdings, place)?.some((it) => it.isVariable));
@@ -108,16 +120,19 @@ const cellsAt = (holders: readonly Holder[], place: Place): Column['cells'] => {
   return cells;
 };
 
-/** A place that might be shown. `age` counts the places of its kind that were written since. */
+/** A place that might get a column. `age` is the number of places of the same kind that were written more recently. */
 interface Candidate {
   readonly place: Place;
   readonly age: number;
   readonly startsConflict?: boolean;
-  /** Set for the last entry that writes a value, which reads and no-ops must not push out. */
+  /** True for the last log entry that writes a value. Later reads and no-ops must not push it out of the row. */
   readonly isLastWrite?: boolean;
 }
 
-/** Returns the end of a log, its last write, and the indices at which the servers differ. */
+/**
+ * Returns the indices of one log that might get a column, including its last entries, its last write, and the indices
+ * at which the servers differ.
+ */
 const logCandidates = (
   holders: readonly Holder[],
   name: string,
@@ -143,7 +158,8 @@ const logCandidates = (
   let fork = Math.min(...differing.filter((index) => isConflict(contentsAt(index))));
   const earliest = Math.max(1, fork - MAX_CONFLICT_LENGTH);
   while (fork > earliest && isConflict(contentsAt(fork - 1))) fork--;
-  // After a fork, a row leaves out the other branch's indices, so a short log needs its own end.
+  // After a fork, a server's row omits the other branch's indices, so add each server's last index to keep a short log
+  // visible.
   const ends = Number.isFinite(fork)
     ? holders.flatMap(({ holdings }) => logOf(holdings, name)?.length ?? [])
     : [];
@@ -204,7 +220,10 @@ const candidatesOf = (holders: readonly Holder[], priorities: Priorities): reado
   ];
 };
 
-/** Returns whether a column tells apart two servers that have the same `look`. */
+/**
+ * Returns true if a column has different content at two servers that otherwise appear the same, that is, for which
+ * `look` returns the same string.
+ */
 export const separates = ({ cells }: Column, look: (id: NodeId) => string): boolean => {
   const seen = new Map<string, string>();
   for (const [id, { content }] of cells) {
@@ -217,8 +236,9 @@ export const separates = ({ cells }: Column, look: (id: NodeId) => string): bool
 };
 
 /**
- * Returns the cluster's places, most important first: a violation's evidence, those that the stop is about, the start of a conflict,
- * those in which servers differ, and then the latest. A row shows as many of them as fit.
+ * Returns the cluster's columns, most important first: a violation's evidence, the places that the caption is about,
+ * the start of a conflict, the places in which servers differ, and then the most recently written. A server's row shows
+ * as many of them as fit.
  */
 export const rankColumns = (
   holders: readonly Holder[],
@@ -259,9 +279,9 @@ export const rankColumns = (
       return cells.length === 0 ? [] : { column, rank, age, isFixed };
     })
     .sort((a, b) => b.rank - a.rank || a.age - b.age);
-  // A further slot is best spent on servers that still look alike.
+  // After the best column, prefer columns that distinguish servers which still look alike in the columns chosen so far.
   const chosen = waiting.splice(0, 1);
-  // A row's count of its other entries already tells apart logs of different lengths.
+  // Logs of different lengths already look different, because each row shows a count of its other entries.
   const lengths = new Map(holders.map(({ id, holdings }) => [id, logOf(holdings)?.length]));
   const look = (id: NodeId): string =>
     [lengths.get(id), ...chosen.map(({ column }) => column.cells.get(id)?.content)].join('\t');
