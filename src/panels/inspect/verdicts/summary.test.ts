@@ -129,7 +129,8 @@ describe('the summary of availability', () => {
     const shown = (changes: Partial<Availability>) =>
       linesToShow([availabilityLine({ ...idle, isUnused: true, ...changes })], true);
     expect(shown({})).toEqual([]);
-    expect(shown({ stuck: 'n2 stays in “wanted”.' })).toMatchObject([{ headline: 'Stuck' }]);
+    const stuck = { nodes: ['n2'], text: 'n2 stays in “wanted”.' };
+    expect(shown({ stuck })).toMatchObject([{ headline: 'Stuck at n2' }]);
   });
 
   it('says available only with a leader and without long waits', () => {
