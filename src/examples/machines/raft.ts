@@ -290,8 +290,8 @@ const machine = setup({
       entry: 'sendEntries', // Without new entries, this is a heartbeat.
       after: { heartbeat: { target: 'leader', reenter: true } },
       always: {
-        // Try: quorum('acks', 2). Put the leader in a minority, and then
-        // write at that leader.
+        // Try: quorum('acks', 2). Put the leader in a minority, and
+        // then write at that leader.
         guard: quorum('acks'),
         actions: ['commit', 'applyCommitted', 'countAcks'],
         description:

@@ -69,11 +69,14 @@ export const describeLeaderChange = (
     return [claimLeaders('leaders', [], `No running server is the ${role}.`)];
   if (leaders.length === 1 && added.length === 0)
     return [claimLeaders('leaders', leaders, `${id} is now the only ${role}.`)];
-  const names = formatServers(added.map((each) => each.id));
-  const news =
-    added.length > 1
-      ? claimLeaders('leaders', added, `${names} now each act as ${role}.`)
-      : claimLeaders('new-leader', added, `${id} is now the ${role}.`);
+  // Without epochs, no leader is newer than another, so one sentence names them all.
+  const areEqual =
+    leaders.length > 1 && leaders.every(({ epoch, isPaused }) => epoch === null && !isPaused);
+  if (areEqual || added.length > 1) {
+    const names = formatServers(leaders.map((each) => each.id));
+    return [claimLeaders('leaders', leaders, `${names} each act as ${role}.`)];
+  }
+  const news = claimLeaders('new-leader', added, `${id} is now the ${role}.`);
   return [news, claimLeaders('leaders', remaining, describeRemaining(protocol, remaining))].filter(
     ({ nodes }) => nodes?.length,
   );

@@ -127,6 +127,8 @@ const checkLeaders = (ending, before, servers): void => {
   const text = headlineOf(ending);
   const named = /(n\d) (?:is elected|is now the (?!coordinator)|still acts)/g;
   for (const [, id] of text.matchAll(named)) expect(leaders, text).toContain(id);
+  const [several] = text.match(/(n\d(, | and )?)+(?= each act as)/) ?? [];
+  if (several) expect(several.match(/n\d/g), text).toEqual(leaders);
   if (/is now the only/.test(text)) expect(leaders, text).toHaveLength(1);
   if (/No running server is the (leader|primary)/.test(text)) expect(leaders, text).toEqual([]);
   for (const id of leaders.filter((each) => !listLeaders(before).includes(each)))

@@ -218,6 +218,8 @@ describe('primary/backup', () => {
     expect((await play(protocol, { 500: crash('n1') })).headline).toContain(
       'n2 is now the primary.',
     );
+    const split = await play(protocol, { 500: cutOff('n1') });
+    expect(split.headline).toContain('n1 and n2 each act as primary.');
     const healed = await play(protocol, { 500: cutOff('n1'), 1000: { kind: 'heal' } });
     expect(healed.headline).toMatch(/n\d is now the only primary\./);
   });
