@@ -33,10 +33,13 @@ export interface ShownFigure {
   readonly stops: readonly Caption[];
 }
 
-/** A changed run is played at once, on the page's thread. */
+/** The maximum number of events in a figure's changed run, which is simulated in one go on the page's thread. */
 const MOST_EVENTS = 10_000;
 
-/** Returns the end of a figure's changed runs: by default, just before the part of the story that the figure leaves out. */
+/**
+ * Returns the time at which a figure's changed runs end. Unless the author sets it, this is just before the part of the
+ * story that the figure leaves out.
+ */
 export const endOfChange = ({ run: { played }, stops }: ShownFigure, part: FigurePart): Micros => {
   const lastMicros = stops.at(-1)?.atMicros ?? 0;
   const next = stopsOf(played.captions).find(({ atMicros }) => atMicros > lastMicros);
@@ -45,7 +48,10 @@ export const endOfChange = ({ run: { played }, stops }: ShownFigure, part: Figur
   return part.whatIf.untilMicros ?? Math.min(next.atMicros, ...later) - 1;
 };
 
-/** Reads the query of a `when` line. One that needs a time and has none is about the end. Throws a `CourseError`. */
+/**
+ * Parses the query of a figure's `when` line. A query that needs a time and gives none refers to `endMicros`. Throws a
+ * `CourseError` if it is invalid.
+ */
 export const readQuery = (
   { played, protocol }: FigureRun,
   query: string,
@@ -127,7 +133,10 @@ export const changeFigure = async (
   return { run, result: { atMicros: endMicros, text } };
 };
 
-/** Opens the original and the changed run where they part. The last step has both results. Throws a `CourseError`. */
+/**
+ * Creates a comparison of a figure's original and changed runs, starting where they first differ. Its last step shows
+ * both results. Throws a `CourseError`.
+ */
 export const compareFigure = async (
   figure: ControlledFigure,
   part: FigurePart,
@@ -154,7 +163,8 @@ export const compareFigure = async (
     ],
     stopsOf(stops),
   );
-  // A figure that opens as a pair has not shown its story alone, so "Original" would mean nothing.
+  // If the figure opens as a comparison, the reader has not seen the story alone, so the label lists the controls'
+  // initial positions instead of "Original".
   const originalLabel =
     part.whatIf.opening.length === 0
       ? 'Original'

@@ -6,17 +6,22 @@ import { parseValue, saveValue } from '../storage/values.ts';
 const STORAGE_KEY = 'quorate.courses';
 const MAX_DRAFTS = 40;
 
-/** Leaves room for the number in the longest title that a course may have. */
+/**
+ * The length to which a title is cut before a number such as " (2)" is appended, so that it stays within the limit for
+ * a course's title.
+ */
 const MAX_NUMBERED_CHARACTERS = 190;
 
 const draftSchema = v.object({
   title: v.string(),
   text: v.string(),
-  /** Shared by all versions of one course, whatever their titles. Earlier releases stored none. */
+  /**
+   * The ID that all versions of one course share, whatever their titles. Absent from drafts stored by earlier releases.
+   */
   id: v.optional(v.string()),
-  /** Whether the author has seen this version and gone on to another. */
+  /** True if the author has seen this version and replaced it with another. */
   isSuperseded: v.optional(v.boolean()),
-  /** Whether Quorate chose the title, and the author has edited nothing since. */
+  /** True if Quorate chose the title, and the author has edited nothing since. */
   hasDefaultTitle: v.optional(v.boolean()),
 });
 
@@ -29,9 +34,10 @@ export const idOf = ({ id, title }: Draft): string => id ?? title;
 const firstOfEach = (drafts: readonly Draft[], keyOf: (draft: Draft) => string): readonly Draft[] =>
   drafts.filter((draft) => drafts.find((each) => keyOf(each) === keyOf(draft)) === draft);
 
-/** Lists the drafts under a key, newest first and with earlier versions last. */
+/** Lists the drafts stored under a storage key, newest first and with earlier versions last. */
 export const readDrafts = (key = STORAGE_KEY): readonly Draft[] => {
-  // While this tab's list is only in memory, another tab may have stored one.
+  // Read both this tab's unsaved list and the stored one. If the browser refused this tab's list, another tab may have
+  // stored its own.
   const all = [...new Set([loadText(key), readStored(key)])].flatMap(
     (text) => parseValue(text, v.array(draftSchema)) ?? [],
   );
@@ -54,31 +60,39 @@ const numbered = (name: string, taken: readonly string[]): string => {
   return unused;
 };
 
-/** Numbers a title if another draft has it. Two with one title would be taken for versions of each other. */
+/**
+ * Returns the title, with a number appended if another draft already has it. Two drafts with the same title would be
+ * treated as versions of each other.
+ */
 export const unusedTitle = (title: string, ownId?: string): string =>
   numbered(
     title,
     listDrafts().flatMap((draft) => (idOf(draft) === ownId ? [] : draft.title)),
   );
 
-/** Returns an ID for a draft that is no version of a stored one. */
+/** Returns an ID for a new draft that no stored draft has. */
 export const unusedId = (title: string, key = STORAGE_KEY): string =>
   numbered(title, readDrafts(key).map(idOf));
 
-/** Stores the list. Only superseded versions are dropped, so one course never pushes out another. */
+/**
+ * Stores the list of drafts. To stay within the limit, it drops only superseded versions, so saving one course never
+ * deletes another.
+ */
 const writeDrafts = (key: string, drafts: readonly Draft[]): void => {
   const needed = new Set([
     ...firstOfEach(drafts, idOf),
     ...drafts.filter(({ isSuperseded }) => !isSuperseded),
   ]);
-  // Earlier releases marked nothing as superseded, so their versions must not use up the room.
+  // Always keep some room for superseded versions. Earlier releases marked nothing as superseded, so their versions
+  // could otherwise use it all.
   const room = Math.max(MAX_DRAFTS - needed.size, MAX_DRAFTS / 4);
   saveValue(key, [...needed, ...drafts.filter((draft) => !needed.has(draft)).slice(0, room)]);
 };
 
 /**
- * Returns a function that saves a draft in place of the last one that it added. Other versions are kept.
- * Without an ID, a draft follows the one with its title. `baseTexts` are the versions that it supersedes: by default, the latest.
+ * Returns a function that saves a draft, replacing the version that the same function added last. Other versions are
+ * kept. A draft without an ID becomes a version of the draft with the same title. `baseTexts` are the texts of the
+ * versions that the new one supersedes, by default the latest.
  */
 export const createDraftSaver = (
   key = STORAGE_KEY,

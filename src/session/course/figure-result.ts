@@ -12,7 +12,7 @@ import type { RunQuestion } from '../../sim/scenario/scenario.ts';
 import { toSentence, wordsOf } from '../text/format.ts';
 import { propertyNameOf } from '../verdicts/criteria.ts';
 
-/** Without questions from the author, a result names this many operations at most. */
+/** The maximum number of operations that a figure's result describes if the author has supplied no questions. */
 const MOST_OPERATIONS = 2;
 
 const describeOperation = ({ protocol }: Run, record: OperationRecord): string => {
@@ -34,7 +34,10 @@ const describeVerdict = (verdict: PropertyVerdict): string => {
     : `No violation of “${title}” has been found.`;
 };
 
-/** Replicas with the same log may store different data, so their comparison is used only if it says the same as the data. */
+/**
+ * Returns a sentence about whether the replicas agree. Replicas with the same log may still store different data, so
+ * the detailed comparison of replicas is used only if it matches the answer from their data.
+ */
 const describeAgreement = (run: Run, atMicros: Micros, when = ''): string => {
   const { answer } = matchAnswer(run.protocol, run.scenario, { kind: 'agree', atMicros }, []);
   const found = when === '' ? observeReplicas(outcomeLogOf(run), null) : null;

@@ -18,26 +18,29 @@ import { watchWork } from './watch-work.ts';
 
 /** A student's attempt at a SCORM package, which stays open until they finish it. */
 export interface Attempt {
-  /** Says how the attempt stands. */
+  /** A sentence about the attempt's status. */
   readonly summary: string;
-  /** The items whose work stays in this browser, because the platform has room only for their scores. */
+  /** The titles of the items whose work stays in this browser, because the platform has room only for their scores. */
   readonly omittedTitles?: readonly string[] | undefined;
-  /** Set once the visit has stopped writing, because it may have missed work on another device. */
+  /**
+   * True once this visit has stopped saving to the platform, because it was idle for so long that another device may
+   * have saved newer work.
+   */
   readonly isStale?: boolean;
-  /** Null once the student has finished, or the visit is stale. */
+  /** The actions for finishing the attempt. Null once the student has finished, or the visit is stale. */
   readonly finishing: {
-    /** Says what finishing now would mean, in paragraphs. */
+    /** Returns paragraphs that explain what finishing now would mean. */
     readonly explain: () => Promise<readonly string[]>;
     readonly confirm: () => Promise<void>;
   } | null;
 }
 
-/** The attempt is null unless a platform records this visit. */
+/** The store of the current attempt, which is null unless a learning platform is recording this visit. */
 export const useAttempt = createGlobalStore<{ readonly attempt: Attempt | null }>(() => ({
   attempt: null,
 }));
 
-/** Platforms store a percentage with two decimals. */
+/** The tolerance for comparing scores. Platforms store a percentage with two decimals. */
 const SCORE_ROUNDING = 0.0001;
 const RETRY_MILLIS = 10_000;
 
@@ -55,7 +58,10 @@ const NOT_RECORDED =
 const REPAIRED =
   'The platform’s score was lower than your result, so it was sent again. If your grade is still too low, export your progress and send the file to your lecturer.';
 
-/** The row that tells the attempt's other tabs that it has been finished. */
+/**
+ * The name of the stored row that counts how often the attempt has been finished. Other browser tabs watch it to learn
+ * of a finish.
+ */
 const FINISH_COUNT = 'finishes';
 
 const countFinishes = (): number => Number(readTable('results').get(FINISH_COUNT)) || 0;
@@ -97,7 +103,10 @@ const describeOpenAttempt = ({ passMark, withholdsScore }: ScormSession): string
 const updateAttempt = (changes: Partial<Attempt>): void =>
   useAttempt.setState(({ attempt }) => ({ attempt: attempt && { ...attempt, ...changes } }));
 
-/** Returns a function that sends a report. Until the signal aborts, it sends the last one again whenever that may be lost. */
+/**
+ * Returns a function that sends a report to the platform. Until the signal aborts, the last report is sent again
+ * whenever it may have been lost.
+ */
 const createSender = (scorm: ScormSession, signal: AbortSignal) => {
   let resend = (): void => {};
   let isDelivered = false;
@@ -114,7 +123,7 @@ const createSender = (scorm: ScormSession, signal: AbortSignal) => {
     markAttemptUsed(scorm);
     if (isStale()) return;
     resend = () => send(report, isFinal);
-    // Moodle accepts a commit that it cannot send.
+    // Also check that the browser is online, because Moodle reports success for a commit that it cannot send.
     const isSaved = (isFinal ? scorm.submit(report) : scorm.report(report)) && navigator.onLine;
     const [saved, refused] = isFinal ? [FINISHED, NOT_SUBMITTED] : [null, NOT_SAVED];
     useWorkStorage.setState({
@@ -145,7 +154,8 @@ export const recordAttempt = async (
   savedItems: readonly Item[],
   signal: AbortSignal,
 ): Promise<void> => {
-  // A student may close the window straight after the last answer.
+  // Count answers whose outcome has not been shown yet, because a student may close the window straight after the last
+  // answer.
   const options = { countsOpenAnswers: true, savedScore: scorm.savedScore };
   const send = createSender(scorm, signal);
   const explain = async (): Promise<readonly string[]> => {
@@ -177,7 +187,7 @@ export const recordAttempt = async (
   if (exceedsPlatform(opening, scorm) || !isEqual(own, saved ?? {}))
     send({ ...opening, score: Math.max(opening.score, scorm.savedScore) });
 
-  // A report can still be in progress when the student finishes.
+  // Check `isOpen` when sending, because a report may still be being computed when the student finishes.
   const stopReports = reportChanges(course, savedItems, (each) => isOpen && send(each), options);
   const stopWatching = watchWork(() => {
     const isFinishedElsewhere = isOpen && countFinishes() > finishCount;

@@ -8,7 +8,7 @@ export const experimentAddress = (protocol: string, id: string): string =>
 export const systemAddress = ({ id, protocol }: RealSystem): string =>
   `#/${protocol}/free-play?system=${id}`;
 
-/** Returns the link to a protocol's table of cases. */
+/** Returns the link to a protocol's What if table. */
 export const casesAddress = (protocol: string, question = 'crash.nothing'): string =>
   `#/${protocol}/free-play?tab=what-if&ask=${question}`;
 

@@ -30,7 +30,7 @@ export const momentNarration = (
   const last = Math.min(moment.lastEvent, eventCount - 1);
   if (told === null || last === moment.event) return told;
   const group = [...records.between(moment.event, last + 1)];
-  // Only the destructions of a group have a node.
+  // In a group of events, only those that destroy a server have a node.
   const destroyed = group.flatMap(({ node }) => node ?? []);
   if (destroyed.length > 0) return { ...told, text: `${formatServers(destroyed)} are destroyed` };
   const links = group.flatMap((each) => {

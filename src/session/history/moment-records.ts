@@ -1,7 +1,10 @@
 import type { EventRecord } from '../../sim/run/record.ts';
 import type { Records } from '../../sim/run/records.ts';
 
-/** The number of entries cached for interventions and key events, and for other narrated events. */
+/**
+ * The number of interventions, and of key events' sentences, that are cached. `MAX_OTHERS` limits the records of other
+ * narrated events.
+ */
 const MAX_RELEVANT = 8_000;
 const MAX_OTHERS = 4_000;
 
@@ -12,8 +15,8 @@ const evictOldest = (cache: Map<number, unknown>, maxSize: number): void => {
 };
 
 /**
- * Caches narrated events, which can be far apart and so slow to replay. A record retains two states of its
- * node, so of an older key event only the sentence remains.
+ * Caches narrated events, which can be far apart and so slow to replay. A record keeps two states of its node in
+ * memory, so for an older key event only the sentence is kept.
  */
 export class MomentRecords {
   readonly #interventions = new Map<number, EventRecord>();

@@ -24,7 +24,10 @@ const isUsable = ({ start, revision, history }: Recent, { eventCount, records }:
   start.eventCount < eventCount &&
   eventCount - history.eventCount <= MAX_LAG_EVENTS;
 
-/** Returns the history of the last few intervals, or null where the full history serves as well. */
+/**
+ * Returns a partial history that covers the last few checkpoint intervals, or null if the full history is recent enough
+ * to use.
+ */
 const recentOf = (run: Run): Recent | null => {
   const lag = run.eventCount - historyOf(run).eventCount;
   const cached = cache.get(run);
@@ -48,8 +51,8 @@ const recentOf = (run: Run): Recent | null => {
 };
 
 /**
- * Returns the history to draw. After a long seek the full history takes a while to catch up; until then, a view
- * that starts at `fromMicros` gets one that begins at a recent summary, if that covers it.
+ * Returns the history to draw from `fromMicros` on. After a long seek, the full history takes a while to catch up.
+ * Until then, this returns a partial history that starts at a recent checkpoint, provided that it covers `fromMicros`.
  */
 export const visibleHistoryOf = (run: Run, fromMicros = run.nowMicros): RunHistory => {
   const recent = recentOf(run);

@@ -105,7 +105,7 @@ export class RunReader {
     const end = Math.min(eventCount, observing.told + most);
     for (const record of records.between(observing.told, end)) observing.observer.observe(record);
     observing.told = Math.max(observing.told, end);
-    return end < eventCount ? null : (observing.observer as Kind); // as above
+    return end < eventCount ? null : (observing.observer as Kind); // The observer stored under `begin` was created by it.
   }
 
   /** Discards data invalidated by a change in the past. */
@@ -124,7 +124,10 @@ export class RunReader {
 
 const readers = new WeakMap<Run, RunReader>();
 
-/** From this many events on, reading a run again for each moment that a seek passes would slow it down. */
+/**
+ * The number of events from which a run counts as long. Reading such a run again at each moment that a seek passes
+ * would slow the seek down.
+ */
 const LONG_RUN_EVENTS = 50_000;
 
 /** Returns whether a seek is passing through a long run, so that views should wait for its arrival. */

@@ -17,20 +17,20 @@ import { createDraftSaver, listVersions, unusedTitle } from '../course/drafts.ts
 import type { ShownRun } from './beginning.ts';
 import { listLectures, type StoredLecture } from './stored-lectures.ts';
 
-/** An item to save. With an empty title, it is named after what it shows. */
+/** A lecture item to save. If its title is empty, the item is named after what it shows. */
 export type NewItem = Pick<ItemBlock, 'link' | 'title'>;
 
 /** An item of a stored lecture. */
 export interface SavedItem extends NewItem {
   readonly index: number;
-  /** Its number in a presentation. */
+  /** The item's slide number in a presentation. */
   readonly number: number;
 }
 
 const numberOf = (course: Course, index: number): number =>
   slideIndexOfItem(index, textSlidesOf(course)) + 1;
 
-/** Changes the latest version of a lecture, or a new one, and stores it. */
+/** Applies an edit to the latest version of the lecture with this ID, or to a new lecture, and stores the result. */
 const change = async (
   id: string | undefined,
   edit: (course: Course) => Course | Promise<Course>,
@@ -45,7 +45,10 @@ const change = async (
   return lecture;
 };
 
-/** Appends an item, after any that leads up to it, to a stored lecture or a new one, and returns a confirmation. Throws a `CourseError` if it does not fit. */
+/**
+ * Appends an item to a stored lecture or a new one, and returns a confirmation message. If `before` is given, it is
+ * appended first, to lead up to the item. Throws a `CourseError` if the item does not fit.
+ */
 export const addToLecture = async (
   item: NewItem,
   id?: string,
@@ -60,7 +63,10 @@ export const addToLecture = async (
   return `Added to “${lecture.title}” as ${before ? `slides ${number - 1} and` : 'slide'} ${number}.`;
 };
 
-/** Gives an item another link, and returns a confirmation. It keeps its place and any title that was typed for it. */
+/**
+ * Replaces a saved item's link, and returns a confirmation message. The item keeps its position and any title that was
+ * typed for it.
+ */
 export const updateItem = async (
   { link }: NewItem,
   id: string,
@@ -82,7 +88,10 @@ export const updateItem = async (
   return `Updated slide ${saved.number} of “${lecture.title}”.`;
 };
 
-/** Loads the run of the item before an index of a stored lecture, by default its last item. A class vote between two runs does not count. */
+/**
+ * Loads the run of the item before `index` in a stored lecture, by default of its last item. Role plays, in which the
+ * class votes, are skipped.
+ */
 export const loadRunBefore = async (
   id: string | undefined,
   index?: number,
@@ -94,7 +103,7 @@ export const loadRunBefore = async (
       .slice(0, index)
       .findLast(({ link }) => !isRolePlayLink(link));
   if (block === undefined || isComparisonLink(block.link)) return undefined;
-  // An item that no longer opens must not keep another from being added.
+  // Ignore an item that no longer opens, so that it does not prevent another item from being added.
   const scenario = (await loadItem(block).catch(() => null))?.story?.scenario;
   return (
     scenario && { scenario, endMicros: readView(block.link).end?.atMicros ?? scenario.untilMicros }
@@ -113,7 +122,7 @@ export const listSimilarItems = (
     [...itemBlocksOf(course).entries()]
       .filter(([, block]) => subjectOf(block.link) === subjectOf(link))
       .map(async ([index, block]) => {
-        // An item that no longer opens is one that needs updating.
+        // List an item even if it no longer opens, since such an item needs updating.
         const { title } = await loadItem(block).catch(() => block);
         return { index, link: block.link, number: numberOf(course, index), title };
       }),

@@ -12,10 +12,16 @@ import type { Entry } from './enter-item.ts';
 
 const SLICE_MILLIS = 32;
 
-/** Every still reads the events before it, and one that is no longer cached would be simulated again for each. */
+/**
+ * The number of event records cached by a run that several still pictures share. Each picture reads the events before
+ * it, and an uncached event would be simulated again for every picture.
+ */
 const SHARED_RECORDS = 50_000;
 
-/** With its branches, the run of “For all n3 knows…” is drawn as on the page. */
+/**
+ * The moment of a still picture. `tree` is set for an indistinguishable run (“For all n3 knows…”), which needs its
+ * branches to be drawn as on the page.
+ */
 type StillEntry = Entry & { readonly tree?: BranchTree };
 
 const seekInSlices = async (run: Run, moment: Moment, signal: AbortSignal): Promise<void> => {
@@ -55,7 +61,10 @@ export const openStill = async (
   return openSession(protocol, run, entry, view);
 };
 
-/** Returns each step with a session that is paused at it. Steps of the same scenario share one simulation, so none can be played on. */
+/**
+ * Returns each step with a session that is paused at it. Steps of the same scenario share one simulation, so these
+ * sessions must not be played further.
+ */
 export const openStills = async <Step extends Entry>(
   protocol: Protocol,
   steps: readonly Step[],

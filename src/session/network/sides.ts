@@ -16,7 +16,7 @@ export interface RequestSide {
   readonly target: NodeId;
 }
 
-/** Lists the sides that have a running server. A connected cluster has one. */
+/** Lists the sides of the current partition that have a running server. A cluster without a partition has one side. */
 export const requestSides = (run: Run): readonly RequestSide[] => {
   const { world, protocol } = run;
   const members = membersOf(world);
@@ -31,17 +31,20 @@ export const requestSides = (run: Run): readonly RequestSide[] => {
 /** A partition that the toolbar offers. */
 export interface ReadyPartition {
   readonly label: string;
-  /** The servers that it separates from the rest. */
+  /** The servers that the partition separates from the rest. */
   readonly servers: readonly NodeId[];
 }
 
-/** Servers with adjacent numbers are neighbours on the stage, so the boundary of this minority is a single line. */
+/**
+ * Returns the largest minority of consecutive servers that starts at `index`, wrapping around. Consecutive servers are
+ * neighbours on the stage, so a single line separates them from the rest.
+ */
 const minorityFrom = (servers: readonly NodeId[], index: number): readonly NodeId[] => {
   const arc = [...servers, ...servers].slice(index, index + Math.ceil(servers.length / 2) - 1);
   return servers.filter((id) => arc.includes(id));
 };
 
-/** Returns a largest minority that includes the leader. It is empty without one. */
+/** Returns a largest minority of servers that includes the leader. It is empty if there is no leader. */
 export const leaderMinority = (run: Run): readonly NodeId[] => {
   const { servers } = membersOf(run.world);
   const leader = currentLeader(run);

@@ -23,7 +23,10 @@ const SLICE_MILLIS = 30;
 
 const sourceOnStage = (): string | undefined => session.store.getState().run?.protocol.code?.source;
 
-/** Returns the page's code pane. From the first call on, it follows the stage, also while it is closed. */
+/**
+ * Returns the state of the page's code editor. From the first call on, it follows the code of the run on the stage,
+ * even while the editor is closed.
+ */
 export const pageEditor = lazy(() => {
   const editor = createEditor();
   const follow = (): void => {
@@ -42,7 +45,7 @@ export const pageEditor = lazy(() => {
   return editor;
 });
 
-/** Replays in slices, and begins again if the user moves the run meanwhile. */
+/** Replays the open run's actions on new code, in time slices. Starts again if the user moves the run meanwhile. */
 const replayShownRun = async (protocol: Protocol, signal: AbortSignal): Promise<CodeReplay> => {
   session.pause();
   const shown = session.playback.theRun();
@@ -56,7 +59,10 @@ const replayShownRun = async (protocol: Protocol, signal: AbortSignal): Promise<
   return replayShownRun(protocol, signal);
 };
 
-/** Loads code and makes its run. Nothing changes on the stage until the result is called. */
+/**
+ * Loads code and creates its run. Nothing changes on the stage until the returned function is called, which opens the
+ * run or returns the problem.
+ */
 const prepare = async (
   source: string,
   makeRun: (protocol: Protocol) => CodeReplay | Promise<CodeReplay>,
@@ -90,8 +96,8 @@ const prepare = async (
 };
 
 /**
- * Prepares to replay the user's actions on the pane's text. The result does that as a step that Undo takes back, and
- * returns whether the text runs. After a mistake, the old code stays.
+ * Replays the user's actions on the code in the editor, without showing the result yet. The returned function shows it
+ * as an undoable step, and returns whether the code runs. If the code has an error, the old code stays on the stage.
  */
 export const prepareRun = async (signal: AbortSignal): Promise<() => boolean> => {
   const editor = pageEditor();
@@ -104,14 +110,15 @@ export const prepareRun = async (signal: AbortSignal): Promise<() => boolean> =>
   return () => editor.run(asked, showCode);
 };
 
-/** Prepares to open a file in the pane, with a run of its own. The result does that. */
+/** Loads a file and creates a fresh run for it. The returned function opens both in the editor and on the stage. */
 export const prepareOpen = async (
   source: string,
   options: OpenOptions = { isUndoable: session.currentPlace() !== null },
 ): Promise<() => void> => {
   const editor = pageEditor();
   const showCode = await prepare(source, startAfresh, options);
-  // The pane is part of a run with code, so a file with a mistake needs one to stand beside.
+  // The editor is shown only beside a run of a user's code. If none is open and the file has an error, the starter's
+  // run is shown instead.
   const showStarter =
     sourceOnStage() === undefined ? await prepare(STARTER, startAfresh, options) : null;
   return () => {
@@ -124,10 +131,13 @@ export const prepareOpen = async (
   };
 };
 
-/** Returns the pane as it was before a reload, if the page is only now opening its address. */
+/** Returns the editor's state from before a reload, or null if the page has already opened a run since loading. */
 const paneBeforeReload = () => (session.store.getState().run === null ? recallPane() : null);
 
-/** Opens the short machine of that name, or else the newest draft or the starter, with the code beside the stage. */
+/**
+ * Opens the editor beside the stage, with the example machine called `name`, or else the newest draft or the starter
+ * code.
+ */
 export const openEditor = async (signal: AbortSignal, name?: string): Promise<void> => {
   const named = name === undefined ? undefined : shortMachineSource(name);
   const source = named ?? paneBeforeReload()?.text ?? listCodeDrafts()[0]?.source ?? STARTER;
@@ -143,7 +153,7 @@ export const openEditor = async (signal: AbortSignal, name?: string): Promise<vo
   if (!signal.aborted) open();
 };
 
-/** Brings back the pane and its edits, if a reload has just opened the code that they belong to. */
+/** Restores the editor and its edits after a reload, if the code on the stage is the code that they were made from. */
 export const restorePane = (): void => {
   const pane = recallPane();
   if (pane === null || pane.ran !== sourceOnStage()) return;

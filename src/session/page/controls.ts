@@ -7,7 +7,10 @@ export type Direction = 'next' | 'back';
 
 type Handler = (() => void) | undefined;
 
-/** A view's own effects for the commands that have an `inView`. A missing one disables its key. */
+/**
+ * A view's own handlers for the commands that have an `inView` field. If a handler is missing, that command's key is
+ * disabled.
+ */
 export interface ViewHandlers {
   readonly next?: Handler;
   readonly back?: Handler;
@@ -17,11 +20,14 @@ export interface ViewHandlers {
   readonly end?: Handler;
   readonly undo?: Handler;
   readonly redo?: Handler;
-  /** Takes a number key, as the index of an option. */
+  /** Handles a number key, which is passed as the index of an option. */
   readonly option?: (index: number) => void;
 }
 
-/** A part of the page that takes the keys from the page's run, such as a comparison or a challenge. */
+/**
+ * A part of the page, such as a comparison or a challenge, that receives the keyboard commands in place of the page's
+ * run.
+ */
 export interface View {
   readonly handlers: ViewHandlers;
   /** The session that commands such as Crash act on. Without one, they are disabled. */
@@ -43,14 +49,17 @@ interface Controls {
   readonly table: {
     readonly title: string;
     readonly cellCount: number;
-    /** The cells that a remote reveals together with the one before. */
+    /** The cells that a remote control reveals together with the previous cell, because they have the same reason. */
     readonly repeats: readonly number[];
   } | null;
-  /** Where the last press of a remote found the run. */
+  /**
+   * A key for the direction and the run's position at the remote control's last press. It detects a repeated press that
+   * has not moved the run.
+   */
   readonly lastPress: string;
 }
 
-/** The receivers of keys other than the page's run. */
+/** The store of what can receive keyboard and remote control commands, other than the page's run. */
 export const controls = createGlobalStore<Controls>(() => ({
   view: null,
   deck: null,
@@ -58,7 +67,7 @@ export const controls = createGlobalStore<Controls>(() => ({
   lastPress: '',
 }));
 
-/** Blanks or restores the screen, which on a slide belongs to the deck. */
+/** Blanks or restores the screen. If the page is on a slide of a reveal.js deck, the deck does this. */
 export const toggleBlank = (): void => {
   const { deck } = controls.getState();
   if (deck === null) pageLayout.setBlack(!usePageLayout.getState().isBlack);

@@ -6,10 +6,13 @@ import { Run } from '../../sim/run/run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { seekOnOpen } from './seek.ts';
 
-/** The longest wait before a run is shown. The rest is simulated on screen. */
+/** The longest real time for which a run is simulated before it is shown. The rest of its seek happens on screen. */
 const LONGEST_MILLIS = 1_000;
 
-/** Browsers wait 4 ms between nested timers, which would be a large share of shorter slices. */
+/**
+ * The length of each slice of simulation. Browsers wait 4 ms between nested timers, which would be a large share of
+ * shorter slices.
+ */
 const SLICE_MILLIS = 32;
 
 const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));

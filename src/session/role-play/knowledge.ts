@@ -19,11 +19,11 @@ export interface Knowledge {
   readonly server: NodeId;
   readonly role: string;
   readonly input: StepDescription['input'];
-  /** Null for a timer or a restart. */
+  /** The sender of the input, or null for a timer or a restart. */
   readonly sender: NodeId | null;
   readonly fields: readonly VariableRow[];
   readonly variables: VariablesView;
-  /** Only those that the decision needs, for a small screen or large type. */
+  /** The subset of `variables` that the decision needs, for a small screen or large type. */
   readonly keyVariables: VariablesView;
 }
 
@@ -36,7 +36,7 @@ const keepVariables = (view: VariablesView, names: readonly string[]): Variables
   }),
 });
 
-/** A fold could hide the item on which the decision turns. */
+/** Marks rows to be shown in full, because a collapsed collection could hide the item that the decision depends on. */
 const unfold = (rows: readonly VariableRow[]): readonly VariableRow[] =>
   rows.map((row) => ({ ...row, isWhole: true }));
 

@@ -9,7 +9,9 @@ import { withAllActions } from '../../narration/setup.ts';
 import { Run } from '../../sim/run/run.ts';
 import type { ShownEnding } from '../state.ts';
 
-/** Replaying a longer run by phase would take too long. */
+/**
+ * The longest run, in events, whose actions are replayed by phase in another setup. A longer run would take too long.
+ */
 export const MAX_REPLAYED_EVENTS = 100_000;
 
 /** Returns the ending after a run's last action, with the violations up to then. */
@@ -17,7 +19,7 @@ export function* lastEndingOf(run: Run): Task<ShownEnding | undefined> {
   const whole = yield* withAllActions(run);
   yield* prepareEpisodeAt(whole);
   const shown = episodeAt(whole);
-  // A move by hand shows no ending, but has one: the cluster at rest.
+  // A move in By hand mode shows no ending, but the narrator can still compute one, for when the cluster is at rest.
   const episode = shown?.isMove ? loadedGuide(whole)?.episodeFrom(whole, shown.fromEvent) : shown;
   const stop = episode?.stops.findLast(({ ending }) => ending);
   if (stop?.ending === undefined) return undefined;
@@ -26,7 +28,8 @@ export function* lastEndingOf(run: Run): Task<ShownEnding | undefined> {
   if (judged !== run) yield* advanceInSteps(judged, stop.atMicros);
   return {
     atMicros: Math.min(stop.atMicros, shown?.stops.at(-1)?.atMicros ?? stop.atMicros),
-    // By hand, a condition would take the waiting messages for a broken network.
+    // In By hand mode, keep only the claims about requests. A claim about the cluster would mistake the waiting
+    // messages for a broken network.
     allClaims: stop.ending.allClaims.filter(({ request }) => request || !shown?.isMove),
     answer: stop.ending.claims.find(({ source }) => source === 'answer'),
     violated: judged.broken

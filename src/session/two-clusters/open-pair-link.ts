@@ -21,7 +21,7 @@ import { session } from '../store.ts';
 import { showConclusion } from './conclusion.ts';
 import { hasConclusion, nextPairMicros } from './steps.ts';
 
-/** Advances both runs as Next would, and returns the stops that follow a moment. */
+/** Advances both runs of a pair as repeated presses of Next would, and returns every stop after `from`. */
 export const playStops = (
   partner: Partner,
   runs: readonly [Run, Run],
@@ -32,7 +32,10 @@ export const playStops = (
   return next.atMicros > from.atMicros ? [next, ...playStops(partner, runs, next)] : [];
 };
 
-/** Opens two clusters, or returns the link's problem. Without a time they start playing, except in a lecture. */
+/**
+ * Opens a link to two clusters side by side. Returns null on success, or the link's problem. If the link has no time,
+ * the clusters start playing, except in a lecture.
+ */
 export const openPairLink = async (
   hash: string,
   { loadProtocol }: RouterOptions,

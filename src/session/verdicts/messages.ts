@@ -23,7 +23,10 @@ export interface JudgedOperation {
 
 /** A message from the page to the checker worker. */
 export type JudgeRequest =
-  /** The operations at `places` are new or changed, and there are now `length` in total. */
+  /**
+   * Updates the worker's copy of a run's operations. `changes` has the new or changed operations with their indices,
+   * and `length` is the new total.
+   */
   | {
       readonly kind: 'learn';
       readonly run: RunNumber;
@@ -56,7 +59,7 @@ export interface Judged {
   readonly verdicts: readonly HistoryVerdict[];
   /** The number of acknowledged writes that reads show to be lost. */
   readonly lostWrites: number;
-  /** Their IDs, which the page adds. */
+  /** The IDs of the lost writes. The page adds this field, and not the worker. */
   readonly lostRequests?: readonly OperationId[];
   /**
    * The linearization points, if the history is linearizable: operation indices in order, and their

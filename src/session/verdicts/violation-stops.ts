@@ -5,7 +5,7 @@ import { isStory } from '../story/story-state.ts';
 
 /** A violated property and the event that violated it. */
 export interface PropertyViolation {
-  /** The monitor or criterion. */
+  /** The ID of the monitor or consistency criterion. */
   readonly id: string;
   readonly title: string;
   readonly atEvent: number;
@@ -51,9 +51,13 @@ export const monitorViolations = (run: Pick<Run, 'broken'>): readonly PropertyVi
     sentence: violation.sentence,
   }));
 
-/** Whether Play pauses at a violation: of safety, unless the protocol allows the anomaly. A story or a lab pauses at any. */
+/**
+ * Returns whether Play pauses at a violation. In free play it pauses at a safety violation, unless the protocol allows
+ * that anomaly. A story or a lab pauses at any violation.
+ */
 export const pausesPlay = (run: Run, { atEvent, id }: PropertyViolation): boolean => {
-  // A counterexample pauses at stops of its own, and a failure's run goes on to its claim.
+  // A counterexample story has its own stops for violations, and a run from the table of failures plays on to its
+  // concluding caption.
   if (selectsViolations(run) || run.scenario.freePlay?.claim !== undefined) return false;
   if (isStory(run.scenario))
     return allowsAddedStop(run, run.events.atMicrosOf(atEvent) ?? run.nowMicros);

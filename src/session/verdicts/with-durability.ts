@@ -13,14 +13,17 @@ const EVENTS_AT_ONCE = { short: 4_000, long: 500 } as const;
 const createIndex = ({ protocol, scenario }: IndexContext): DurabilityIndex =>
   new DurabilityIndex(protocol, scenario);
 
-/** Creates a function that returns the run's durability watch, or null while that is catching up. */
+/**
+ * Creates a function that returns the run's `DurabilityWatch`, which tracks lost writes, at the current event. The
+ * function returns null while the watch is still catching up with the run.
+ */
 export const durabilityReader = (run: Run): (() => DurabilityWatch | null) => {
   const reader = readerOf(run);
   const index = reader.eventIndex(createIndex);
   return () => {
     if (reader.isSuspended) return null;
     const maxEvents = EVENTS_AT_ONCE[run.records.length > SHORT_RUN_EVENTS ? 'long' : 'short'];
-    // Reading nothing still discards the events that a change of the past has removed.
+    // Reading zero events still makes the index discard any events that a change in the past has removed.
     reader.read(0);
     if (index.eventCount < run.eventCount) reader.read(maxEvents);
     return index.watchAt(run.eventCount, run.records, maxEvents);
@@ -28,8 +31,8 @@ export const durabilityReader = (run: Run): (() => DurabilityWatch | null) => {
 };
 
 /**
- * Replaces the worker's verdict on `no-lost-writes`, because the worker sees only the client history and not
- * the servers. With a null `watch` the verdict is left out; without one the run is replayed.
+ * Replaces the worker's verdict on `no-lost-writes`, because the worker sees only the client history and not the
+ * servers. If `watch` is null, that verdict is left out. If `watch` is omitted, the run is replayed to compute it.
  */
 export const withDurability = (
   run: Run,

@@ -5,23 +5,29 @@ import type { Judged, JudgeRequest, RunNumber } from './messages.ts';
 /** The worker handler that checks a run's client history. */
 export type JudgeApi = { readonly judge: (request: JudgeRequest) => Promise<Judged | null> };
 
-/** A follower of the worker. */
+/** A subscriber to the worker's results. */
 interface Listener {
   readonly onJudged: (judged: Judged) => void;
-  /** The worker has died with all that it was told. `failure` is null if another takes its place. */
+  /**
+   * Called when the worker has died, losing everything that was sent to it. `failure` is null if a new worker will
+   * replace it, and otherwise an error message.
+   */
   readonly onDeath: (failure: string | null) => void;
 }
 
-/** A worker that runs out of memory or closes sends no event, so a silent one counts as dead. */
+/**
+ * How long to wait for a reply before treating the worker as dead. A worker that runs out of memory or closes fires no
+ * event. The timeout doubles after each expiry, up to `MAX_TIMEOUT_MILLIS`.
+ */
 const FIRST_TIMEOUT_MILLIS = 5_000;
 const MAX_TIMEOUT_MILLIS = 60_000;
 
-/** After this many deaths in a row, only the next run starts another worker. */
+/** After the worker has died this many times in a row, no new worker is started until the next run opens. */
 const MAX_DEATHS = 3;
 
 const FAILURE = 'The consistency checker has stopped. Reload the page.';
 
-/** A browser may refuse to start a worker. Its calls then fail, as those of a dead one do. */
+/** Starts a worker. If the browser refuses, returns a stand-in whose calls all fail, like those of a dead worker. */
 const startOrRefuse = (start: () => PoolWorker<JudgeApi>): PoolWorker<JudgeApi> => {
   try {
     return start();
@@ -55,7 +61,7 @@ export const createJudge = (start: () => PoolWorker<JudgeApi> = startWebWorker<J
     clearTimeout(timer);
     if (unanswered === 0) return;
     timer = setTimeout(() => {
-      // The history may be hard, or the device slow.
+      // Allow longer next time, since the history may be hard to check, or the device slow.
       timeoutMillis = Math.min(2 * timeoutMillis, MAX_TIMEOUT_MILLIS);
       restart(new Error('The consistency checker does not reply.'));
     }, timeoutMillis);
@@ -83,7 +89,8 @@ export const createJudge = (start: () => PoolWorker<JudgeApi> = startWebWorker<J
       worker ??= startOrRefuse(start);
       const asked = worker;
       if (++unanswered === 1) awaitReply();
-      // Each of a dead worker's calls fails, and only the first one counts.
+      // Ignore a worker that has been replaced. All of a dead worker's calls fail, and only the first failure should
+      // restart it.
       asked.call('judge', message).then(
         (judged) => asked === worker && publish(judged),
         (error: unknown) => asked === worker && restart(error),

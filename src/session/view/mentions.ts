@@ -6,14 +6,17 @@ import { segmentsOf } from '../../text/prose.ts';
 /** A node, value or epoch that a caption names. `start` is an index into the caption. */
 export type Mention = { readonly start: number; readonly text: string } & (
   | { readonly kind: 'node' }
-  /** `chip` is the value as the stage writes it, if the caption words it differently. */
+  /** A value. `chip` is the value's text on the stage, if the caption writes it differently. */
   | { readonly kind: 'value'; readonly chip?: string }
-  /** A written value without its key. It names no one chip, and may be an ordinary word such as `new`. */
+  /**
+   * A written value without its key. It identifies no single chip on the stage, and may be an ordinary word such as
+   * `new`.
+   */
   | { readonly kind: 'verbatim' }
   | { readonly kind: 'epoch'; readonly epoch: number }
 );
 
-/** The names that have a counterpart in the picture. */
+/** The names that a caption can link to something on the stage. */
 export interface KnownNames {
   readonly nodes: readonly NodeId[];
   /** Values that are written without a key: `attack`, `B1`. */
@@ -25,7 +28,8 @@ export interface KnownNames {
 
 const findTokens = (caption: string, known: KnownNames): readonly Mention[] =>
   [...caption.matchAll(TOKEN)].flatMap(({ 0: text, index: start }): Mention[] => {
-    // Once `n2` is also a written value, the word could mean either, so it points at neither.
+    // If the user has also written a node's name, such as `n2`, as a value, the word could mean either, so it links to
+    // neither.
     if (known.nodes.includes(text))
       return [
         {
@@ -43,7 +47,7 @@ const findTokens = (caption: string, known: KnownNames): readonly Mention[] =>
       : [{ kind: 'epoch', start, text: text + number, epoch: Number(number) }];
   });
 
-/** A checker's verdict spells a written number as `x = 1` or `the write of 1`. */
+/** Matches a written number as a checker's verdict spells it: `x = 1` or `the write of 1`. */
 const SPELLED_NUMBER = /(?:(?<=\bwrite of )|\b(\w+) = )(\d+)(?![.,]?\w)/g;
 
 const findSpelledWrites = (caption: string, { writes = [] }: KnownNames): readonly Mention[] =>
@@ -73,7 +77,7 @@ export const findMentions = (caption: string, known: KnownNames): readonly Menti
     ({ isValue, start, text }): Mention | [] =>
       isValue ? { kind: isBare(text, known) ? 'verbatim' : 'value', start, text } : [],
   );
-  // A token can hold several values, as `x=1,2` does.
+  // Keep a token that fully contains written values, as `x=1,2` does. Drop a token that only partly overlaps one.
   const whole = tokens.filter((token) =>
     written.every(
       (value) =>

@@ -8,7 +8,7 @@ export type Selection =
   | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'event'; readonly index: number };
 
-/** Where a page shows the inside of a selection: beside the stage, or over it. */
+/** Where the page shows the selection's panel: in the column beside the stage, or in a sheet over it. */
 export type InspectorPlace = 'column' | 'sheet';
 
 /** Returns the selection if its panel has been opened. */
