@@ -50,6 +50,7 @@ it.each([
     new Set(['the first long member', 'the second long member', 'z']),
     ['x added z'],
   ],
+  ['one server’s index', { n1: 1, n2: 1, n4: 1 }, { n1: 1, n2: 2, n4: 1 }, ['x.n2 set 1 2']],
   ['the counts, if most has changed', entries(1, 2, 3, 4, 5), [], ['x set [5 items] []']],
 ])('shows of a long value only %s', (_, before, after, expected) => {
   expect(list({ x: before }, { x: after })).toEqual(expected);

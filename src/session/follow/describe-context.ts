@@ -5,10 +5,12 @@ import { isMap } from '../../sim/data/shared-map.ts';
 import type { EventRecord } from '../../sim/run/record.ts';
 import { variablesOf } from './step-changes.ts';
 
-/** A longer value is compared member by member if it has changed, and is otherwise only counted. */
-const MAX_CHARACTERS = 40;
+/** A longer collection that has changed is compared member by member. One that has not changed is only counted. */
+const MAX_CHARACTERS = 20;
+/** The longest value that is written out, by its change. A new member is the step's news, and has no old value beside it. */
+const MAX_VALUE_CHARACTERS = { none: MAX_CHARACTERS, set: 40, removed: 40, added: 80 };
 /** If more members of one variable have changed, it is shown as a whole. */
-const MAX_CHANGED_MEMBERS = 4;
+const MAX_CHANGED_MEMBERS = 3;
 const MAX_TIP_ITEMS = 12;
 
 /** A variable, or a member of one that has changed. */
@@ -26,8 +28,8 @@ export interface ContextItem {
 
 type Members = ReadonlyMap<string, unknown>;
 
-const isShort = (value: unknown): boolean =>
-  formatValue(value, MAX_CHARACTERS).length <= MAX_CHARACTERS;
+const isShort = (value: unknown, maxCharacters = MAX_CHARACTERS): boolean =>
+  formatValue(value, maxCharacters).length <= maxCharacters;
 
 /** Returns a collection's members by the suffix that names each, or null for any other value. A set's member is its own key. */
 const membersOf = (value: unknown): Members | null => {
@@ -45,8 +47,8 @@ const membersOf = (value: unknown): Members | null => {
 };
 
 /** Formats a value, or counts its members if it is long: `[12 items]`. */
-const formatBrief = (value: unknown): string => {
-  const count = isShort(value) ? undefined : membersOf(value)?.size;
+const formatBrief = (value: unknown, change: ContextItem['change']): string => {
+  const count = isShort(value, MAX_VALUE_CHARACTERS[change]) ? undefined : membersOf(value)?.size;
   if (count === undefined) return formatValue(value);
   return Array.isArray(value) || value instanceof Set
     ? `[${count} ${count === 1 ? 'item' : 'items'}]`
@@ -55,9 +57,7 @@ const formatBrief = (value: unknown): string => {
 
 const toItem = (name: string, change: ContextItem['change'], value: unknown): ContextItem => {
   const detail = formatValue(value, MAX_TIP_ITEMS);
-  // A new member is the step's news, and has no old value beside it.
-  const isWhole = change === 'added' && detail.length <= 2 * MAX_CHARACTERS;
-  const text = isWhole ? detail : formatBrief(value);
+  const text = formatBrief(value, change);
   return { name, change, value: text, ...(text !== detail && { detail }) };
 };
 
@@ -72,7 +72,7 @@ const withoutCommonEnd = (old: unknown, now: unknown): readonly unknown[] => {
 };
 
 const listChanges = (name: string, old: unknown, now: unknown): readonly ContextItem[] => {
-  const whole = [{ ...toItem(name, 'set', now), before: formatBrief(old) }];
+  const whole = [{ ...toItem(name, 'set', now), before: formatBrief(old, 'set') }];
   const [was, is] = withoutCommonEnd(old, now).map(membersOf);
   if ((isShort(old) && isShort(now)) || !was || !is) return whole;
   const members = [...new Set([...was.keys(), ...is.keys()])].flatMap((key) => {

@@ -1,6 +1,8 @@
+import { upperFirst } from 'es-toolkit/string';
 import { type CSSProperties, useEffect, useMemo, useRef } from 'react';
 import { descriptionOf } from '../../../../narration/cluster.ts';
 import type { FollowedStep, Following } from '../../../../session/follow/followed-step.ts';
+import type { StepDescription } from '../../../../session/inspector/describe-step.ts';
 import { unsentEffectsOf } from '../../../../session/inspector/unsent-messages.ts';
 import { useSession } from '../../../../session/store.ts';
 import type { EventRecord } from '../../../../sim/run/record.ts';
@@ -43,6 +45,22 @@ const Token = ({ record, run }: { readonly record: EventRecord; readonly run: Ru
   );
 };
 
+/** A step's message or timer under its heading, or else just the event's name, such as "Restart". */
+const Input = ({
+  input,
+  record,
+}: {
+  readonly input: StepDescription['input'];
+  readonly record: EventRecord;
+}) =>
+  record.kind === 'deliver' || record.kind === 'timer' ? (
+    <>
+      {input.heading} <Part {...input} />
+    </>
+  ) : (
+    <b>{upperFirst(input.name)}</b>
+  );
+
 const Step = ({
   code,
   onReveal,
@@ -72,8 +90,7 @@ const Step = ({
       {record && content ? (
         <>
           <p className={styles['input']}>
-            <Token record={record} run={run} /> {content.step.input.heading}{' '}
-            <Part {...content.step.input} />
+            <Token record={record} run={run} /> <Input record={record} input={content.step.input} />
           </p>
           <StepRows content={content} onReveal={onReveal} />
         </>

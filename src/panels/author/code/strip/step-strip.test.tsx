@@ -160,7 +160,7 @@ it('shows the one server that ran a line at the very start', () => {
   open(20_000);
   perform(() => goToLineRun(5, ({ kind, node }) => kind === 'start' && node === 'n1'));
   expect(aside()).toMatch(/n1 ran it last, at 0\.000\ss\.$/);
-  expect(strip().textContent).toContain('n1 Event start');
+  expect(strip().textContent).toContain('n1 Start');
 });
 
 it('names an unhandled message in the strip, or in a notice if the code is closed', () => {

@@ -4,6 +4,7 @@ import type { QuorumCount } from '../../../../kit/statechart/visits.ts';
 import { createVariableReader } from '../../../../narration/variables.ts';
 import { type ContextItem, describeContext } from '../../../../session/follow/describe-context.ts';
 import {
+  CRASH_RESULT,
   describeStep,
   narrateStep,
   type StepDescription,
@@ -32,7 +33,7 @@ export interface FalseGuard {
 /** One step, as the strip shows it. */
 export interface StripContent {
   readonly step: StepDescription;
-  /** Its result, apart from the messages: `goes from “candidate” to “leader”`, `votes: 3 of the 3 needed`. */
+  /** Its result, apart from its messages and its notes: `goes from “candidate” to “leader”`, `votes: 3 of the 3 needed`. */
   readonly results: readonly string[];
   readonly guards: readonly FalseGuard[];
   readonly context: readonly ContextItem[];
@@ -85,17 +86,25 @@ export const stripContentOf = (
   const step = describeStep(reader, record, unsent, { hasAllFields: true });
   const sentence = narrateStep(reader, record);
   if (isCrash(record))
-    return { step, results: step.notes, guards: [], context: [], caveat: null, speech: sentence };
+    return {
+      step,
+      results: [CRASH_RESULT],
+      guards: [],
+      context: [],
+      caveat: null,
+      speech: sentence,
+    };
   const marks = code.marksOf(record);
   const guards = marks?.filter(({ kind }) => kind === 'false').map(toFalseGuard) ?? [];
   const counts = marks?.flatMap(({ kind, quorums }) => (kind === 'taken' ? quorums : [])) ?? [];
   const context = describeContext(statesAround(run, record));
   const caveat = caveatOf(marks);
   // That a server stays in its only state goes without saying, and the row Ignored names the state too.
-  const isStateNews = step.isMove || (code.states.length > 1 && step.ignored === null);
+  const isStayNews = code.states.length > 1 && step.ignored === null;
+  const state = step.move ?? (isStayNews ? `stays in ${step.states}` : null);
   return {
     step,
-    results: [...(isStateNews ? [step.state] : []), ...step.notes, ...counts.map(nameCount)],
+    results: [...(state ? [state] : []), ...counts.map(nameCount)],
     guards,
     context,
     caveat,
